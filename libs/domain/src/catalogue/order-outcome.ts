@@ -1,5 +1,5 @@
 // Says whether an order came as the members were promised: at the confirmed price, and in time.
-import { days, Decimal, later, latest, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { days, Decimal, later, latest, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { onTime } from '../kinds/bulk-purchase/rules/supplier-record';
 import type { Purchase } from '../kinds/bulk-purchase/state/purchase';
 import { minorAt } from '../kinds/order-round/price-list/article';
@@ -40,7 +40,7 @@ function roundPricesHeld({ bills, order }: Round): boolean | null {
     const confirmed = goods.map(({ code, quantity }) => minorAt(order!.lines.get(code!)!.unitPrice, quantity!));
     return Decimal.sum(...confirmed)
       .times(tolerance)
-      .gte(Decimal.sum(...goods.map(({ minor }) => minor)));
+      .gte(sumMinor(goods));
   });
   return heldPerMember.length === 0 ? null : heldPerMember.every(Boolean);
 }

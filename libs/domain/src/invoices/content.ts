@@ -10,12 +10,15 @@ import {
   moneySchema,
   optional,
   partId,
+  groupBy,
+  sumMinor,
   type Currency,
   type DomainEvent,
   type EnterpriseId,
   type Money,
 } from '@jointly/kernel';
 import { idSchema, instantSchema, objectSchema, textSchema } from '../framework/schemas';
+import { roundedPart } from '../parts/tax';
 
 /** The categories of the streams whose events can bill members. */
 export const billingCategories = ['bulkPurchase', 'orderRound', 'sharedAsset'];
@@ -82,26 +85,20 @@ export function findMemberInvoice({ data }: DomainEvent<string, object>) {
 /** An amount without tax, and its rate of tax. */
 export type TaxedAmount = Pick<BilledLine, 'minor' | 'taxRate'>;
 
-export const sumOfLines = (lines: readonly TaxedAmount[]): number => sumBy(lines, ({ minor }) => minor);
-
 /** The tax on these lines. It is rounded once for each rate, halves away from zero. The lowest rate comes first. */
 export function computeTaxes(lines: readonly TaxedAmount[]): BilledTax[] {
-  const nets = new Map<string, number>();
-  for (const { taxRate, minor } of lines) {
-    if (taxRate === undefined) continue;
-    const rate = new Decimal(taxRate).toFixed();
-    nets.set(rate, (nets.get(rate) ?? 0) + minor);
-  }
-  // Adding zero turns -0 into 0.
-  const taxOn = (net: number, rate: string): number =>
-    new Decimal(net).times(rate).toDecimalPlaces(0, Decimal.ROUND_HALF_UP).toNumber() + 0;
-  const taxes = [...nets].map(([rate, net]) => ({ rate, net, tax: taxOn(net, rate) }));
+  const taxed = lines.filter(({ taxRate }) => taxRate !== undefined);
+  const taxes = [...groupBy(taxed, ({ taxRate }) => new Decimal(taxRate!).toFixed())].map(([rate, atRate]) => {
+    const net = sumMinor(atRate);
+    // Adding zero turns -0 into 0.
+    return { rate, net, tax: roundedPart(net, rate).toNumber() + 0 };
+  });
   return sortBy(taxes, [(one) => Number(one.rate)]);
 }
 
 export const taxOnLines = (lines: readonly TaxedAmount[]): number => sumBy(computeTaxes(lines), ({ tax }) => tax);
 
-export const sumWithTax = (lines: readonly TaxedAmount[]): number => sumOfLines(lines) + taxOnLines(lines);
+export const sumWithTax = (lines: readonly TaxedAmount[]): number => sumMinor(lines) + taxOnLines(lines);
 
 export const invoiceTotal = (lines: readonly BilledLine[], taxes: readonly BilledTax[], currency: Currency): Money =>
-  money(sumOfLines(lines) + sumBy(taxes, ({ tax }) => tax), currency);
+  money(sumMinor(lines) + sumBy(taxes, ({ tax }) => tax), currency);

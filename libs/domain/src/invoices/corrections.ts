@@ -1,42 +1,31 @@
 // Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's decision.
-import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, described, moneySchema, partId, refusals, type Policy } from '@jointly/kernel';
+import { accept, described, moneySchema, partId, refusals, type Policy } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
-import { idSchema, objectSchema } from '../framework/schemas';
+import { idSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
 import { ofMember, type InvoiceBookEvent } from './events';
-import { numbering, numbersOfAction, withLog, type InvoiceNumbers, type LogLookups } from './numbers';
+import { numbering, withLog, numbersCommand, type InvoiceNumbers, type LogLookups } from './numbers';
 
 export const invoiceRefusals = {
   INVOICE_REPLACED: ['This invoice was replaced already. Open the new one.', 'invoiceId', 'REFRESH'],
 } as const;
 const refusal = refusals(invoiceRefusals);
 
-const replacement = objectSchema({
-  ...ofMember,
-  invoiceId: described(idSchema, 'The invoice, as `memberInvoices` lists it.'),
-});
-type Replacement = Static<typeof replacement>;
+type Replacement = { readonly invoiceId: string };
 
 const replacementId = ({ invoiceId }: Replacement): string => partId('billing', invoiceId, 'replacement');
 
-const isNotReplaced: Policy<Replacement, InvoiceNumbers, unknown> = ({ data }, { billings }) =>
+const isNotReplaced: Policy<Replacement, InvoiceNumbers, AssociationLookups & LogLookups> = ({ data }, { billings }) =>
   billings.has(replacementId(data)) ? refusal('INVOICE_REPLACED') : undefined;
 
-export const ReplaceMemberInvoice = defineCommand<
-  Replacement,
-  InvoiceNumbers,
-  AssociationLookups & LogLookups,
-  InvoiceBookEvent
->({
+export const ReplaceMemberInvoice = numbersCommand({
   type: 'ReplaceMemberInvoice',
   description:
     'A treasurer or coordinator replaces a member’s invoice, so that it states the present details of both parties. A credit note cancels it, and the new one gets a new number. What the member owes stays the same. One person is enough: no amount or debtor changes, and issued invoices stay on record.',
-  input: replacement,
-  stream: numbersOfAction,
+  fields: { ...ofMember, invoiceId: described(idSchema, 'The invoice, as `memberInvoices` lists it.') },
   lookups: (command) => ({ ...withAssociation(command), ...withLog(command) }),
-  policies: [...mayKeepBooks, isNotReplaced],
+  rules: [...mayKeepBooks, isNotReplaced],
   decide: ({ data }, numbers, known) => {
     const billingId = replacementId(data);
     return accept<InvoiceBookEvent>(
@@ -46,16 +35,12 @@ export const ReplaceMemberInvoice = defineCommand<
   },
 });
 
-const change = objectSchema({ ...ofMember, itemId: idSchema, undoes: idSchema, amount: moneySchema });
-
 /** Does nothing if the item has its document, or if the joint action has issued no invoices. */
-export const InvoiceDecision = defineCommand<Static<typeof change>, InvoiceNumbers, LogLookups, InvoiceBookEvent>({
+export const InvoiceDecision = numbersCommand({
   type: 'InvoiceDecision',
   description: 'The system issues a credit note for what a decision on a dispute takes off a bill, or the opposite.',
-  input: change,
-  stream: numbersOfAction,
-  lookups: withLog,
-  policies: [systemOnly],
+  fields: { ...ofMember, itemId: idSchema, undoes: idSchema, amount: moneySchema },
+  rules: [systemOnly],
   decide: ({ data: { amount: total, ...data }, now }, numbers, known) => {
     const billingId = partId('billing', data.itemId, data.enterpriseId);
     if (numbers.billings.has(billingId) || !numbers.actions.has(data.action.id)) return accept();

@@ -1,12 +1,5 @@
 export * from './billing-details';
-export {
-  billedLineSchema,
-  findMemberInvoice,
-  billingCategories,
-  memberInvoiceId,
-  invoiceTotal,
-  sumOfLines,
-} from './content';
+export { billedLineSchema, findMemberInvoice, billingCategories, memberInvoiceId, invoiceTotal } from './content';
 export { ReplaceMemberInvoice } from './corrections';
 export { InvoicesNumbered, type InvoiceBookEvent, type InvoicesNumberedEvent } from './events';
 export { invoiceNumbers } from './kind';

@@ -1,27 +1,14 @@
 // The numbers of members' invoices. Each book has one stream, so that no number is left out or used twice.
-import type { Static } from '@sinclair/typebox';
+import type { Static, TObject } from '@sinclair/typebox';
 import type { Set } from 'immutable';
-import {
-  accept,
-  defineCommand,
-  ifSet,
-  logStream,
-  streamId,
-  type Command,
-  type StreamId,
-  type StreamState,
-} from '@jointly/kernel';
-import { objectSchema } from '../framework/schemas';
+import { accept, ifSet, logStream, streamId, type Command, type StreamState } from '@jointly/kernel';
 import { bookOf } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
-import { billingFields, type InvoicesNumberedEvent } from './events';
+import { billingFields, type InvoicesNumberedEvent, type InvoiceBookEvent } from './events';
 import type { Restores } from './restores';
+import { commandsIn } from '../framework/commands-in';
 
-const billingSchema = objectSchema(billingFields);
-type Billing = Static<typeof billingSchema>;
-
-export const numbersOfAction = ({ association, data }: Command<Pick<Billing, 'action'>>): StreamId =>
-  streamId('invoiceNumbers', association, bookOf(data.action.id));
+type Billing = Static<TObject<typeof billingFields>>;
 
 export type LogLookups = { readonly log: StreamState<Restores> };
 export const withLog = ({ association }: Command<unknown>) => ({ log: logStream(association) });
@@ -50,13 +37,22 @@ export function numbering(billing: Billing, numbers: InvoiceNumbers, { log }: Lo
   return { type: 'InvoicesNumbered', data: { ...billing, ...ifSet({ series }), first } };
 }
 
-export const NumberInvoices = defineCommand<Billing, InvoiceNumbers, LogLookups, InvoicesNumberedEvent>({
+/** Defines a command on the numbers of the book that a joint action belongs to. */
+export const { command: numbersCommand } = commandsIn<
+  InvoiceNumbers,
+  InvoiceBookEvent,
+  LogLookups,
+  Pick<Billing, 'action'>
+>({
+  stream: ({ association, data }) => streamId('invoiceNumbers', association, bookOf(data.action.id)),
+  lookups: withLog,
+});
+
+export const NumberInvoices = numbersCommand({
   type: 'NumberInvoices',
   description: 'The system gives the invoices of a billing their numbers, once the content of all of them is recorded.',
-  input: billingSchema,
-  stream: numbersOfAction,
-  lookups: withLog,
-  policies: [systemOnly],
+  fields: billingFields,
+  rules: [systemOnly],
   decide: ({ data }, numbers, known) =>
     numbers.billings.has(data.billingId) ? accept() : accept(numbering(data, numbers, known)),
 });

@@ -129,11 +129,15 @@ type ByMember = Static<TObject<typeof byMember>>;
 
 /**
  * Defines the commands of one kind of joint action. Refusals come in this order: the input is malformed; the person may
- * not do it; the joint action does not exist or has ended; then the command's own rules.
+ * not do it; the joint action does not exist or has ended; then the command's own rules. `Named` is the type of
+ * the streams in the kind's `lookupsOf`.
  */
-export function commandsOn<Action extends { readonly status: string }, E extends DomainEvent, Id extends string>(
-  kind: Kind<Action, Id>,
-) {
+export function commandsOn<
+  Action extends { readonly status: string },
+  E extends DomainEvent,
+  Id extends string,
+  Named = unknown,
+>(kind: Kind<Action, Id>) {
   type State = Action | { readonly status: 'ABSENT' };
   type ItsId = Readonly<Record<Id, string>>;
   type DataOf<Fields extends TProperties> = Static<TObject<Fields>> & ItsId;
@@ -144,15 +148,7 @@ export function commandsOn<Action extends { readonly status: string }, E extends
       state.status === 'ABSENT' ? kind.notFound : rule(state as Action, command, known);
 
   const define = <Data extends ItsId, Lookups extends Record<string, StreamState>>(
-    {
-      type,
-      description,
-      mayBeRecordedLater,
-      isStep,
-      lookups,
-      allowed = [],
-      ...options
-    }: Options<Action, E, Lookups, Data>,
+    { type, description, mayBeRecordedLater, isStep, allowed = [], ...options }: Options<Action, E, Lookups, Data>,
     fields: TProperties | undefined,
   ): CommandDefinition<Data, State, Lookups, E | PaperEvent> =>
     defineCommand({
@@ -161,7 +157,7 @@ export function commandsOn<Action extends { readonly status: string }, E extends
       mayBeRecordedLater,
       isStep,
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),
-      lookups: lookups ?? (withAssociation as NonNullable<typeof lookups>),
+      lookups: options.lookups ?? (withAssociation as NonNullable<typeof options.lookups>),
       lookupsOf:
         (kind.lookupsOf ?? options.lookupsOf) &&
         ((state, association, data) =>
@@ -184,7 +180,7 @@ export function commandsOn<Action extends { readonly status: string }, E extends
     command: <Lookups extends Record<string, StreamState>, Fields extends TProperties = NoFields>(
       options: Options<Action, E, Lookups, DataOf<Fields>> &
         WithFields<Fields> &
-        WithLookups<Lookups, AssociationLookups>,
+        WithLookups<Lookups, AssociationLookups & Named>,
     ) => define(options, options.fields),
 
     /** The two commands by which a second person approves or rejects a proposal. */
@@ -218,7 +214,7 @@ export function commandsOn<Action extends { readonly status: string }, E extends
       options: ByMandate<Action, DataOf<Fields>> &
         WithFields<Fields> &
         Options<Action, E, Lookups, DataOf<Fields> & ByMember, DataOf<Fields> & MemberData> &
-        WithLookups<Lookups, MemberLookups>,
+        WithLookups<Lookups, MemberLookups & Named>,
     ) => ({
       ...define<DataOf<Fields> & ByMember, Lookups>(
         {

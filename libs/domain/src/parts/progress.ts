@@ -106,3 +106,9 @@ export const progressPublished = (
   type: 'PoolProgressTold',
   data: { progress: stepOf(pool, quantityToDecimal(target), secret) },
 });
+
+/** Folds `PoolProgressTold`. Changes are counted anew from then on. */
+export const withToldProgress = <Action>(action: Action, { data }: EventOf<typeof PoolProgressTold>): Action => ({
+  ...action,
+  progress: { ...noProgress, told: data.progress },
+});

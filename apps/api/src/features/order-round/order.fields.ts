@@ -14,7 +14,6 @@ import {
   orderRefusal,
   receivedOf,
   requireExisting,
-  sumOfLines,
   supplyAgreementStream,
   takenInAll,
   unitPriceSchema,
@@ -31,6 +30,7 @@ import {
   moneySchema,
   nullable,
   quantityValueSchema,
+  sumMinor,
   type EnterpriseId,
 } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
@@ -175,7 +175,7 @@ export const order = defineField(orderRoundShape, 'order', {
     const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
     const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
     const [lines, { goods, freight, total }] = [listOrderLines({ round, articles }, demands, figures), figures];
-    const deposits = sumOfLines(depositsOn(articles, figures.lines));
+    const deposits = sumMinor(depositsOn(articles, figures.lines));
     return {
       lines,
       goods,

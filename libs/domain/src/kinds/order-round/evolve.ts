@@ -1,10 +1,19 @@
 // How each event changes the state of a round.
 import { Map } from 'immutable';
-import { days, Decimal, ifSet, later, type EnterpriseId, type EventId, type PersonId } from '@jointly/kernel';
+import {
+  days,
+  Decimal,
+  ifSet,
+  later,
+  type EnterpriseId,
+  type EventId,
+  type PersonId,
+  type Instant,
+} from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
-import { noProgress, withChangedPart } from '../../parts/progress';
+import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
 import { isPlanFixed } from './rules/allotment';
 import { afterCorrection } from './rules/correction';
@@ -17,6 +26,8 @@ import {
   type Round,
   type RoundState,
 } from './state';
+import type { OrderFigures } from './rules/order';
+import { withCorrectedTitle } from '../../parts/title';
 
 const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
   Map(lines.map((line) => [line.article, line]));
@@ -35,6 +46,16 @@ function withBasket(round: Round, basket: Omit<Basket, 'number'>, eventId: Event
 
 const pendingAllotment = (of: 'ORDER' | 'RECEIPT', articles: readonly string[]) =>
   articles.length > 0 ? { of, articles, done: 0 } : undefined;
+
+export const withOrder = (round: Round, { lines, goods, freight, total }: OrderFigures, orderedAt: Instant): Round => ({
+  ...round,
+  status: 'ORDERED',
+  order: { orderedAt, lines: byArticle(lines), goods, freight, total },
+  allotting: pendingAllotment(
+    'ORDER',
+    lines.map(({ article }) => article),
+  ),
+});
 
 function withAllotment(round: Round, { article, of, shares }: RoundData<'ArticleAllotted'>): Round {
   const field = of === 'ORDER' ? 'allotted' : 'replanned';
@@ -104,7 +125,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
       isUnbilled: true,
     }),
   },
-  TitleCorrected: (round, { data: { title } }) => ({ ...round, title }),
+  TitleCorrected: withCorrectedTitle,
   RoundDeadlineChanged: (round, { data: { closesAt } }) => ({ ...round, status: 'OPEN', closesAt }),
   RoundCollectionChanged: (round, { data }) => ({ ...round, ...data }),
   // It waits like a basket on paper, so the same commands confirm and reject it.
@@ -133,18 +154,10 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   },
   BasketDropped: (round, { data: { enterpriseId }, eventId }) =>
     withBasket(withWaiver(round, enterpriseId, 0), { enterpriseId, lines: [], goods: 0, limit: 0 }, eventId),
-  PoolProgressTold: (round, { data: { progress: told } }) => ({ ...round, progress: { ...noProgress, told } }),
+  PoolProgressTold: withToldProgress,
   BasketsClosed: (round) => ({ ...round, status: 'CLOSED' }),
   BasketLeftOut: (round, { data }) => withLeftOut(round, [data.enterpriseId]),
-  RoundOrderPlaced: (round, { data: { lines, goods, freight, total }, occurredAt: orderedAt }) => ({
-    ...round,
-    status: 'ORDERED',
-    order: { orderedAt, lines: byArticle(lines), goods, freight, total },
-    allotting: pendingAllotment(
-      'ORDER',
-      lines.map(({ article }) => article),
-    ),
-  }),
+  RoundOrderPlaced: (round, { data, occurredAt }) => withOrder(round, data, occurredAt),
   ArticleAllotted: (round, { data }) => withAllotment(round, data),
   OrderRoundCancelled: (round) => ({ ...round, status: 'CANCELLED' }),
   OrderRoundFailed: (round) => ({ ...round, status: 'FAILED' }),

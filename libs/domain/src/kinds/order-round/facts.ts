@@ -7,6 +7,7 @@ import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
 import type { RoundData, RoundEvent } from './events';
 import { isInOrder, type Round, type RoundState } from './state';
+import { factIds } from '../../parts/fact-ids';
 
 const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
   ...fact,
@@ -25,7 +26,7 @@ function committedFacts(
   const binding = isInOrder(basket);
   if (!binding && !earlier?.statedIn) return [];
   const value = money(binding ? basket.limit : 0, after.currency);
-  const ids = { id: `${eventId}/committed`, ...(earlier?.statedIn && { supersedes: `${earlier.statedIn}/committed` }) };
+  const ids = factIds('committed', eventId, earlier?.statedIn);
   return [roundFact(after, { fact: 'committed', enterprise, quantity: basketQuantity(1), value, binding, ...ids })];
 }
 

@@ -74,18 +74,10 @@ const continueIfUnfinished = ({ roundId, goesOn }: OfRound & { readonly goesOn?:
 
 /** A credit note is posted as the opposite of an invoice. */
 function postInvoice(owed: Owed): Reaction[] {
-  const { supplierId, invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt } = owed;
-  const datedAt = owed.invoicedAt;
+  const { invoiceId: itemId, number: document, total: amount, credits: undoes, dueAt, invoicedAt: datedAt } = owed;
+  const item = { itemId, action: actionOf(owed), amount, dueAt, undoes, document, datedAt };
   return [
-    ...postCredit(supplierParty(supplierId), {
-      itemId,
-      action: actionOf(owed),
-      amount,
-      dueAt,
-      undoes,
-      document,
-      datedAt,
-    }),
+    ...postCredit(supplierParty(owed.supplierId), item),
     ...postRecoveredTax(owed, `${itemId}_tax`, owed.recovered.minor, datedAt),
   ];
 }

@@ -16,6 +16,7 @@ import {
   type Meeting,
 } from './consortium';
 import { sharePrice, multiplyMoney } from './statutes';
+import { withCorrectedTitle } from '../../../parts/title';
 
 const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   ConsortiumProposed: {
@@ -37,7 +38,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
       words: Map(),
     }),
   },
-  TitleCorrected: (consortium, { data: { title } }) => ({ ...consortium, title }),
+  TitleCorrected: withCorrectedTitle,
   StatutesChanged: (consortium, { data: { consortiumId: _, ...changed } }) => ({ ...consortium, ...changed }),
   StatutesSigned: (consortium, { data: { enterpriseId, shares, statutesVersion: version, sellerId } }) => ({
     ...consortium,

@@ -10,15 +10,7 @@ import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { basketValue, isWaivedByRecord, limitWithTax } from '../rules/order';
 import { isCalledOff, isInOrder, type Round } from '../state';
-import {
-  leavingCommand,
-  linesRefusal,
-  memberRoundCommand,
-  roomRefusal,
-  withRoundMember,
-  type RoundLookups,
-  type RoundRule,
-} from './round-command';
+import { leavingCommand, linesRefusal, memberRoundCommand, roomRefusal, type RoundRule } from './round-command';
 
 export const basketInput = {
   lines: described(
@@ -86,7 +78,7 @@ export function pricedBasket(round: Round, articles: Articles, given: readonly B
   return { lines, goods: money(goods, round.currency), limit: money(limit, round.currency) };
 }
 
-export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof basketInput>({
+export const SetBasket = memberRoundCommand({
   type: 'SetBasket',
   description:
     'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices. It takes two people unless the member’s own delegate does it.',
@@ -94,7 +86,7 @@ export const SetBasket = memberRoundCommand<RoundLookups & MemberLookups, typeof
   mandate: 'COMMIT',
   binds: true,
   replacesUnconfirmed: true,
-  lookups: withRoundMember,
+
   lookupsOf: (round, association, data) =>
     isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
   rules: [...basketRules, isCoveredByMandate],

@@ -10,7 +10,7 @@ import { refusal } from '../refusals';
 import { standingPapers } from '../rules/invoice';
 import { exceedsAgreed, excessIn } from '../rules/invoice-approval';
 import { withoutPaper, type Round } from '../state';
-import { isNotBusy, roundCommand, withRound, type RoundLookups, type RoundRule } from './round-command';
+import { isNotBusy, roundCommand, type RoundRule } from './round-command';
 
 const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
 type OnInvoice = RoundRule<{ readonly invoiceId: string }>;
@@ -26,15 +26,12 @@ const isProposedByAnother: OnInvoice = (round, { actor, data }) => {
     : refusal('ALREADY_APPROVED');
 };
 
-const approval = { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs.') };
-
-export const ApproveRoundInvoice = roundCommand<RoundLookups, typeof approval>({
+export const ApproveRoundInvoice = roundCommand({
   type: 'ApproveRoundInvoice',
   description:
     'Another person approves the supplier’s invoice for a round. It is then owed, and members can be billed.',
   isStep: true,
-  fields: approval,
-  lookups: withRound,
+  fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs.') },
   allowed: mayKeepBooks,
   rules: [isProposedByAnother],
   decide: ({ data }, { invoices }) =>
@@ -59,14 +56,11 @@ const isNotReliedOn: OnInvoice = (round, { data: { invoiceId } }, known) => {
   return isReliedOn ? refusal('RELIED_ON') : undefined;
 };
 
-const voiding = { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') };
-
-export const VoidRoundInvoice = roundCommand<RoundLookups, typeof voiding>({
+export const VoidRoundInvoice = roundCommand({
   type: 'VoidRoundInvoice',
   description:
     'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing. One person is enough: no money leaves, and the paper stays on record.',
-  fields: voiding,
-  lookups: withRound,
+  fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
   allowed: mayVoidInvoice(findInvoice),
   rules: [isTheLastInvoice, isNotReliedOn, isNotBusy],
   decide: ({ data }, round) => {

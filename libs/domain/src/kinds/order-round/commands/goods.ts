@@ -1,37 +1,20 @@
 // What arrived. It is recorded only where it differs from the order.
 import { Type } from '@sinclair/typebox';
 import { Map } from 'immutable';
-import { sumBy } from 'es-toolkit';
 import { accept, Decimal, described, optional } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { amountRefusal } from '../../../parts/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
 import type { RoundEvent } from '../events';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
-import { listPriceOf, minorAt } from '../price-list/article';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { allotmentEvents, isPlanFixed } from '../rules/allotment';
 import { orderedOf, receivedOf } from '../rules/quantities';
 import { isWeighed } from '../rules/weighing';
 import type { Round } from '../state';
-import {
-  decimalsRefusal,
-  isNotBusy,
-  linesRefusal,
-  roundCommand,
-  withRound,
-  type RoundLookups,
-  type RoundRule,
-} from './round-command';
-
-const receipt = {
-  lines: described(
-    Type.Array(articleQuantitySchema, { maxItems: articleLimits.inList, default: [] }),
-    'What arrived in good condition, where it differs from the order: zero for a missing article, and any listed article as a replacement. These lines replace those of an earlier receipt.',
-  ),
-  evidence: optional(evidenceSchema, 'The delivery note.'),
-};
+import { decimalsRefusal, isNotBusy, linesRefusal, roundCommand, type RoundRule } from './round-command';
+import { valueAtListPrices } from '../rules/order';
 
 const isOrdered: RoundRule = ({ order }) => (order ? undefined : refusal('ROUND_NOT_ORDERED'));
 
@@ -43,14 +26,9 @@ const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity
   _round,
   { data: { lines } },
   known,
-) => {
-  const articles = articlesOf(known);
-  const valueOf = ({ article, quantity }: ArticleQuantity) => minorAt(listPriceOf(articles.get(article)!), quantity);
-  return (
-    linesRefusal(articles, lines, 'lines', decimalsRefusal) ??
-    amountRefusal(new Decimal(sumBy(lines, valueOf)), 'lines')
-  );
-};
+) =>
+  linesRefusal(articlesOf(known), lines, 'lines', decimalsRefusal) ??
+  amountRefusal(new Decimal(valueAtListPrices(articlesOf(known), lines)), 'lines');
 
 /** The articles of which members get another quantity than before. Once the plan is fixed, those that were short and came late. */
 function articlesToReplan(before: Round, after: Round, articles: Articles): string[] {
@@ -62,12 +40,17 @@ function articlesToReplan(before: Round, after: Round, articles: Articles): stri
   return [...before.order!.lines.keys()].filter(isPlanFixed(before) ? cameLate : hasChanged).sort();
 }
 
-export const RecordRoundReceipt = roundCommand<RoundLookups, typeof receipt>({
+export const RecordRoundReceipt = roundCommand({
   type: 'RecordRoundReceipt',
   description:
     'A coordinator or an inspector records what arrived, or corrects the count. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them. One person is enough: another person bills the goods.',
-  fields: receipt,
-  lookups: withRound,
+  fields: {
+    lines: described(
+      Type.Array(articleQuantitySchema, { maxItems: articleLimits.inList, default: [] }),
+      'What arrived in good condition, where it differs from the order: zero for a missing article, and any listed article as a replacement. These lines replace those of an earlier receipt.',
+    ),
+    evidence: optional(evidenceSchema, 'The delivery note.'),
+  },
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isOrdered, isNotBusy, didNotRecordInvoice, hasValidReceiptLines],
   decide: ({ data, actor: recordedBy, now: receivedAt }, round, known) => {

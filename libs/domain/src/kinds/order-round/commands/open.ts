@@ -23,7 +23,7 @@ import type { RoundEvent } from '../events';
 import { collectionFields, roundFields } from '../events/ordering';
 import { refusal } from '../refusals';
 import type { RoundState } from '../state';
-import { isNotBusy, isNotOrdered, roundCommand, withRound, type RoundLookups } from './round-command';
+import { isNotBusy, isNotOrdered, roundCommand } from './round-command';
 
 const opening = objectSchema({
   ...roundFields,
@@ -78,14 +78,11 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
   },
 });
 
-const deadline = { closesAt: optional(instantSchema, 'The new deadline. Absent to close ordering now.') };
-
-export const ChangeRoundDeadline = roundCommand<RoundLookups, typeof deadline>({
+export const ChangeRoundDeadline = roundCommand({
   type: 'ChangeRoundDeadline',
   description:
     'A coordinator moves the deadline for baskets, or closes ordering now. After the deadline, this opens the baskets again. One person is enough: members are bound only by what they asked for.',
-  fields: deadline,
-  lookups: withRound,
+  fields: { closesAt: optional(instantSchema, 'The new deadline. Absent to close ordering now.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [isNotOrdered, ({ terms }, { data: { closesAt }, now }) => closesAt && deadlineRefusal(terms, closesAt, now)],
   decide: ({ data: { roundId, closesAt }, now }, { status }) => {
@@ -98,12 +95,11 @@ export const ChangeRoundDeadline = roundCommand<RoundLookups, typeof deadline>({
   },
 });
 
-export const ChangeRoundCollection = roundCommand<RoundLookups, typeof collectionFields>({
+export const ChangeRoundCollection = roundCommand({
   type: 'ChangeRoundCollection',
   description:
     'A coordinator changes when the goods come, or where members collect them. Members with a basket are told. A field that is left out stays as it is. One person is enough: it changes no money, rights or evidence.',
   fields: collectionFields,
-  lookups: withRound,
   allowed: [requiresRole('COORDINATOR')],
   decide: ({ data }, round) => {
     const changed = pickBy(data, (value, field) => value !== round[field]);
@@ -112,14 +108,11 @@ export const ChangeRoundCollection = roundCommand<RoundLookups, typeof collectio
   },
 });
 
-const cancellation = { reason: described(reasonSchema, 'Why it is cancelled.') };
-
-export const CancelOrderRound = roundCommand<RoundLookups, typeof cancellation>({
+export const CancelOrderRound = roundCommand({
   type: 'CancelOrderRound',
   description:
     'A coordinator cancels a round before its goods have arrived. Its baskets then bind nobody. One person is enough: nobody owes more because of it.',
-  fields: cancellation,
-  lookups: withRound,
+  fields: { reason: described(reasonSchema, 'Why it is cancelled.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [({ receipt }) => (receipt ? refusal('ROUND_RECEIVED') : undefined), isNotBusy],
   decide: ({ data }, { agreementId, supplierId }) =>

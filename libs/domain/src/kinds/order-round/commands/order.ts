@@ -1,6 +1,5 @@
 // A coordinator turns the baskets into one order.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { Map } from 'immutable';
 import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
@@ -25,6 +24,7 @@ import {
   type RoundLookups,
   type RoundRule,
 } from './round-command';
+import { withOrder } from '../evolve';
 
 const leftOutSchema = named(
   'LeftOutBasket',
@@ -90,26 +90,22 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
     const order = orderOf(round, articlesOf(known), demandsIn(round), roundUp);
     const refused = orderRefusal(round, order, requireExisting(known.agreement.state), now);
     if (refused) return refuse(refused);
-    const lines = Map(order.lines.map((line) => [line.article, line]));
-    const allotting = { of: 'ORDER' as const, articles: order.lines.map(({ article }) => article), done: 0 };
-    const ordered = { ...round, order: { ...order, lines, orderedAt: now }, allotting };
     return accept<RoundEvent>(
       ...leftOut.map((basket) => ({ type: 'BasketLeftOut' as const, data: { roundId, ...basket } })),
       { type: 'RoundOrderPlaced', data: { roundId, agreementId: round.agreementId, ...order } },
       // The last argument is the room that the events above take in the append, counted in lines of an invoice.
-      ...allotmentEvents(ordered, articlesOf(known), lines.size / 2 + leftOut.length * 4),
+      ...allotmentEvents(withOrder(round, order, now), articlesOf(known), order.lines.length / 2 + leftOut.length * 4),
     );
   },
 });
 
 /** Does nothing if there is nothing to continue. */
-export const ContinueRound = roundCommand<RoundLookups>({
+export const ContinueRound = roundCommand({
   type: 'ContinueRound',
   description: 'The system records the next allotments or members’ invoices of a decision that needs several appends.',
-  lookups: withRound,
   allowed: [systemOnly],
   allowedWhenClosed: true,
-  decide: (_command, round, known) => {
+  decide: (_command, round, known: RoundLookups) => {
     if (!isBusy(round)) return accept();
     return accept(...(round.allotting ? allotmentEvents : memberBillEvents)(round, articlesOf(known)));
   },

@@ -35,7 +35,7 @@ export const {
   approval: roundApproval,
   memberCommand: memberRoundCommand,
   leavingCommand,
-} = commandsOn<Round, RoundEvent, 'roundId'>({
+} = commandsOn<Round, RoundEvent, 'roundId', PriceListLookups>({
   id: 'roundId',
   idDescription: 'The round, as `orderRounds` lists it.',
   stream: orderRoundStream,

@@ -1,7 +1,7 @@
 // A member's correction takes back each line that changed, and states it again as it is now.
-import { uniq } from 'es-toolkit';
-import { Decimal, groupBy, indexBy } from '@jointly/kernel';
-import { computeTaxes, sumOfLines, type BilledLine, type BilledTax } from '../../../invoices/content';
+import { uniq, compact } from 'es-toolkit';
+import { Decimal, groupBy, indexBy, sumMinor } from '@jointly/kernel';
+import { computeTaxes, type BilledLine, type BilledTax } from '../../../invoices/content';
 
 const keyOf = ({ kind, code, name, taxRate }: BilledLine): string =>
   kind === 'OTHER' ? `${kind} ${taxRate} ${name}` : `${kind} ${code}`;
@@ -9,7 +9,7 @@ const keyOf = ({ kind, code, name, taxRate }: BilledLine): string =>
 /** Adds up shared lines of the same name, so that a correction can tell all lines apart. Lines of nothing are left out. */
 export const merged = (lines: readonly BilledLine[]): BilledLine[] =>
   [...groupBy(lines, keyOf).values()]
-    .map((all) => ({ ...all[0]!, minor: sumOfLines(all) }))
+    .map((all) => ({ ...all[0]!, minor: sumMinor(all) }))
     .filter(({ kind, minor }) => minor !== 0 || kind === 'GOODS');
 
 const isSame = (one: BilledLine, other: BilledLine | undefined): boolean =>
@@ -34,9 +34,7 @@ export function correctingLines(billed: readonly BilledLine[], right: readonly B
   const [before, after] = [byKey(billed), byKey(right)];
   return uniq([...before.keys(), ...after.keys()]).flatMap((key) => {
     const [billedLine, rightLine] = [before.get(key), after.get(key)];
-    return billedLine && isSame(billedLine, rightLine)
-      ? []
-      : [...(billedLine ? [takenBack(billedLine)] : []), ...(rightLine ? [rightLine] : [])];
+    return billedLine && isSame(billedLine, rightLine) ? [] : compact([billedLine && takenBack(billedLine), rightLine]);
   });
 }
 

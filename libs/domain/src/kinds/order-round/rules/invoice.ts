@@ -1,8 +1,8 @@
 // The suppliers' invoices beside what was received and agreed.
 import { sumBy } from 'es-toolkit';
-import { Decimal, groupBy, ifSet, indexBy } from '@jointly/kernel';
+import { Decimal, groupBy, ifSet, indexBy, sumMinor } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
-import { sumOfLines, sumWithTax } from '../../../invoices/content';
+import { sumWithTax } from '../../../invoices/content';
 import type { FreeLine, InvoicedLine } from '../events/billing';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
@@ -103,7 +103,7 @@ const amountsOf = ({ lines, freight, freeLines = [] }: Invoiced, freightTaxRate 
   { minor: freight, taxRate: freightTaxRate },
 ];
 
-export const netAmountOf = (invoice: Invoiced): number => sumOfLines(amountsOf(invoice));
+export const netAmountOf = (invoice: Invoiced): number => sumMinor(amountsOf(invoice));
 
 export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
   sumWithTax(amountsOf(invoice, terms.freightTaxRate));

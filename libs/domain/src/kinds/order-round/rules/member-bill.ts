@@ -1,7 +1,7 @@
 // What one member pays in a round, and what it saves.
 import { sumBy } from 'es-toolkit';
-import { Decimal, ifSet } from '@jointly/kernel';
-import { sumOfLines, sumWithTax, taxOnLines, type BilledLine } from '../../../invoices/content';
+import { Decimal, ifSet, sumMinor } from '@jointly/kernel';
+import { sumWithTax, taxOnLines, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { minorAt, type Article } from '../price-list/article';
@@ -62,7 +62,7 @@ function excessOver(round: Round, articles: Articles, basket: Basket, lines: rea
   // What earlier versions billed at a higher rate of tax stays.
   const billed = hasSharedLines ? 0 : (round.bills.get(basket.enterpriseId)?.sums.total ?? 0);
   const mostWithTax = Math.max(billed, limitWithTax(round, articles, most).minor);
-  return Math.max(0, sumOfLines(lines) - basketValue(round, articles, most).limit, sumWithTax(lines) - mostWithTax);
+  return Math.max(0, sumMinor(lines) - basketValue(round, articles, most).limit, sumWithTax(lines) - mostWithTax);
 }
 
 /** A member's goods, and its parts of the freight and of the free lines. */
@@ -75,7 +75,7 @@ interface Parts {
 /** The member's whole invoice. Without goods, it has only the empties that the member returned. */
 export function billOf(round: Round, articles: Articles, basket: Basket, parts: Parts): Omit<MemberBill, 'billingId'> {
   const [{ terms, salesTax }, { goodsLines, sharedLines }] = [round, parts];
-  const [goods, shared] = [sumOfLines(goodsLines), sumOfLines(sharedLines)];
+  const [goods, shared] = [sumMinor(goodsLines), sumMinor(sharedLines)];
   const freight = goodsLines.length > 0 ? parts.freight : 0;
   const fee = roundedPart(Math.max(0, goods + freight + shared), round.fee).toNumber();
   const charged: BilledLine[] = [
@@ -87,7 +87,7 @@ export function billOf(round: Round, articles: Articles, basket: Basket, parts: 
   ];
   const relief = excessOver(round, articles, basket, charged);
   const lines = merged([...charged, { kind: 'RELIEF', minor: -relief }, ...emptiesOf(round, articles, basket)]);
-  const [net, tax] = [sumOfLines(lines), taxOnLines(lines)];
+  const [net, tax] = [sumMinor(lines), taxOnLines(lines)];
   const other = net - goods - freight - fee;
   const saving = computeSaving(goodsLines, articles, freight + fee + shared - Math.min(relief, Math.max(0, shared)));
   const sums = { goods, freight, fee, ...(other !== 0 && { other }), tax, total: net + tax, ...saving };
@@ -105,9 +105,9 @@ const withTaxAsCost = (lines: readonly BilledLine[], tax: number): BilledLine[] 
 function computeSaving(lines: readonly BilledLine[], articles: Articles, charges: number) {
   const priceAloneOf = ({ code }: BilledLine) => articles.get(code!)!.priceAlone;
   const compared = lines.filter(priceAloneOf);
-  const covered = sumOfLines(compared);
+  const covered = sumMinor(compared);
   if (covered === 0) return { covered, alone: 0, saving: 0 };
   const alone = sumBy(compared, (line) => minorAt(priceAloneOf(line)!, line.quantity!));
-  const theirCharges = new Decimal(charges).times(covered).div(sumOfLines(lines)).round().toNumber();
+  const theirCharges = new Decimal(charges).times(covered).div(sumMinor(lines)).round().toNumber();
   return { covered, alone, saving: alone - covered - theirCharges };
 }

@@ -1,6 +1,6 @@
 // How baskets become an order: which cases are ordered, and what they cost.
-import { Decimal, money, type Money } from '@jointly/kernel';
-import { sumOfLines, sumWithTax } from '../../../invoices/content';
+import { Decimal, money, sumMinor, type Money } from '@jointly/kernel';
+import { sumWithTax } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import { unitPriceAt } from '../../../parts/tiers';
 import type { SupplyTerms } from '../agreement/events';
@@ -8,6 +8,7 @@ import type { BasketLine, OrderLine } from '../events/ordering';
 import { listPriceOf, minorAt, type Article } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import { basketsIn, type Round } from '../state';
+import type { RoundData } from '../events';
 
 /** What all baskets want of an article, and the most that they accept. */
 export interface ArticleDemand {
@@ -49,12 +50,7 @@ export const depositAmounts = (
 export const depositsOn = (articles: Articles, lines: readonly Pick<OrderLine, 'article' | 'quantity'>[]) =>
   lines.flatMap(({ article, quantity }) => depositAmounts(articles.get(article)!, quantity));
 
-export interface OrderFigures {
-  readonly lines: OrderLine[];
-  readonly goods: Money;
-  readonly freight: Money;
-  readonly total: Money;
-}
+export type OrderFigures = Readonly<Omit<RoundData<'RoundOrderPlaced'>, 'roundId' | 'agreementId'>>;
 
 /**
  * The order that the baskets lead to, in the order of the price list.
@@ -83,7 +79,7 @@ export function orderOf(
     minor: minorAt(unitPrice, quantity),
     taxRate: articles.get(article)!.taxRate,
   }));
-  const goods = sumOfLines(amounts);
+  const goods = sumMinor(amounts);
   const freight = freightFor(terms, goods);
   const all = [...amounts, ...depositsOn(articles, lines), { minor: freight, taxRate: terms.freightTaxRate }];
   const total = sumWithTax(all);
@@ -96,19 +92,22 @@ const atListPrices = (articles: Articles, lines: readonly BasketLine[]) =>
     return { minor: minorAt(listPriceOf(article), quantity), taxRate: article.taxRate };
   });
 
+export const valueAtListPrices = (articles: Articles, lines: readonly BasketLine[]): number =>
+  sumMinor(atListPrices(articles, lines));
+
 /** The parts of the most that a basket can cost: its goods, all the freight, the fee on both, and the deposits. */
 function highestAmounts({ terms, fee, salesTax = '0' }: Round, articles: Articles, lines: readonly BasketLine[]) {
   if (lines.length === 0) return [];
   const accepted = lines.map(({ article, quantity, most = quantity }) => ({ article, quantity: most }));
   const costs = [...atListPrices(articles, accepted), { minor: terms.freight.minor, taxRate: terms.freightTaxRate }];
-  const ownFee = { minor: roundedPart(sumOfLines(costs), fee).toNumber(), taxRate: salesTax };
+  const ownFee = { minor: roundedPart(sumMinor(costs), fee).toNumber(), taxRate: salesTax };
   return [...costs, ownFee, ...depositsOn(articles, accepted)];
 }
 
 /** A basket's quantities at list prices, and the most that it can cost without tax. */
 export const basketValue = (round: Round, articles: Articles, lines: readonly BasketLine[]) => ({
-  goods: sumOfLines(atListPrices(articles, lines)),
-  limit: sumOfLines(highestAmounts(round, articles, lines)),
+  goods: valueAtListPrices(articles, lines),
+  limit: sumMinor(highestAmounts(round, articles, lines)),
 });
 
 /** The most that a basket can cost, with tax. */

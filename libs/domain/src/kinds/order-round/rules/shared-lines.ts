@@ -1,6 +1,5 @@
 // Shares the free lines of an invoice among the members, by the value of their goods on that invoice.
-import { sumBy } from 'es-toolkit';
-import { allocate, Decimal } from '@jointly/kernel';
+import { allocate, Decimal, sumMinor } from '@jointly/kernel';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
 import type { FreeLine } from '../events/billing';
@@ -15,7 +14,7 @@ export const sharedLinesOf = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): 
 /** Makes the function that gives the value of a member's goods on an invoice. An invoice without goods is about all. */
 function valueOn({ lines }: Invoiced): (goods: readonly BilledLine[]) => number {
   const codes = new Set(lines.map(({ article }) => article));
-  return (goods) => sumBy(goods, ({ code, minor }) => (codes.size === 0 || codes.has(code!) ? minor : 0));
+  return (goods) => sumMinor(goods.filter(({ code }) => codes.size === 0 || codes.has(code!)));
 }
 
 /**

@@ -1,6 +1,6 @@
 // Lists an enterprise's uses of a month on one invoice.
-import { money, partId, type Deadline } from '@jointly/kernel';
-import { sumOfLines, type BilledLine } from '../../../invoices/content';
+import { money, partId, sumMinor, type Deadline } from '@jointly/kernel';
+import type { BilledLine } from '../../../invoices/content';
 import type { SharedAssetEvent } from '../events';
 import type { Asset, UninvoicedUse } from '../state/asset';
 import { usesOfNextInvoice } from '../state/uninvoiced';
@@ -15,7 +15,7 @@ export function invoiceEvent(asset: Asset): SharedAssetEvent {
   const uses = usesOfNextInvoice(asset);
   const { assetId, enterpriseId, member, chargeId, invoiceAt, dueAt } = uses[0]!;
   const lines = uses.map((use) => toLine(use, asset));
-  const total = money(sumOfLines(lines), asset.currency);
+  const total = money(sumMinor(lines), asset.currency);
   const billingId = partId('billing', chargeId, 'month');
   const memberInvoice = { billingId, deliveredAt: invoiceAt!, dueAt, lines, taxes: [], total, lastOf: 1 };
   return { type: 'UsesInvoiced', data: { assetId, enterpriseId, member, ...ownersPart(asset, total), memberInvoice } };

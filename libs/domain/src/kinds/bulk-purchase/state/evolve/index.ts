@@ -3,7 +3,7 @@ import { Map } from 'immutable';
 import type { RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../../../authority/delegates';
 import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';
-import { withChangedPart, noProgress } from '../../../../parts/progress';
+import { withChangedPart, noProgress, withToldProgress } from '../../../../parts/progress';
 import { evolveByType } from '../../../../framework/fold-table';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from '../../events';
 import { tenderFolds } from '../../tender/state';
@@ -13,6 +13,7 @@ import { commitmentFolds } from './commitment';
 import { demandFolds } from './demand';
 import { handOutFolds } from './hand-out';
 import { settlementFolds } from './settlement';
+import { withCorrectedTitle } from '../../../../parts/title';
 
 export const evolveBulkPurchase = withUnconfirmedCommands(
   (state: BulkPurchaseState, event: RecordedEvent<BulkPurchaseEvent>): Purchase => {
@@ -67,8 +68,8 @@ const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
     demandClosed: false,
     progress: noProgress,
   }),
-  TitleCorrected: (purchase, { data: { title } }) => ({ ...purchase, title }),
-  PoolProgressTold: (purchase, { data: { progress: told } }) => ({ ...purchase, progress: { ...noProgress, told } }),
+  TitleCorrected: withCorrectedTitle,
+  PoolProgressTold: withToldProgress,
   ...demandFolds,
   ...tenderFolds,
   ...awardFolds,
