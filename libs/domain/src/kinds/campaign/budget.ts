@@ -9,7 +9,6 @@ import {
   sumMoney,
   recordAs,
   type StreamState,
-  type Money,
 } from '@jointly/kernel';
 import {
   clusterExists,
@@ -80,11 +79,11 @@ type AssetsLookups = AssociationLookups & Readonly<Record<string, StreamState<{ 
 
 const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) => {
   if (new Set(lines.map(({ name }) => name)).size < lines.length) return refusal('LINE_TWICE');
-  const amounts = lines.flatMap(({ amount, alone }, place): [string, Money | undefined][] => [
-    [`lines.${place}.amount`, amount],
-    [`lines.${place}.alone`, alone],
-  ]);
-  return firstRefusalIn(amounts, ([field, amount]) => moneyRefusal(campaign, amount, field));
+  return firstRefusalIn(
+    lines,
+    ({ amount, alone }, place) =>
+      moneyRefusal(campaign, amount, `lines.${place}.amount`) ?? moneyRefusal(campaign, alone, `lines.${place}.alone`),
+  );
 };
 
 /**

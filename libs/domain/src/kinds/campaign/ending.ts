@@ -12,11 +12,11 @@ import { unsharedSurplus } from '../../sharing-out/rules';
 import type { SharingOutState } from '../../sharing-out/state';
 import { fundingStream, sharingOutStream } from '../../framework/streams';
 import { campaignCommand, type CampaignRule } from './budget';
-import type { RecordedCampaignEvent } from './events';
+import type { CampaignData } from './events';
 import { refusal } from './refusals';
 import { spentOn, type Campaign } from './state';
 
-type Ending = RecordedCampaignEvent<'CampaignEnded'>['data'];
+type Ending = CampaignData<'CampaignEnded'>;
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<SharingOutState> };
 
 const nothingWaits: CampaignRule = ({ costs }) =>
@@ -55,7 +55,10 @@ function computeSavings(
   // Budget lines that each member would otherwise pay for alone, if money was spent on them.
   const lines = campaign.lines.filter(({ name, alone }) => alone && spentOn(campaign, name) > 0);
   if (lines.length === 0) return [];
-  const alone = amount(Decimal.sum(0, ...lines.map((line) => line.alone!.minor)));
+  const alone = money(
+    sumBy(lines, (line) => line.alone!.minor),
+    campaign.currency,
+  );
   const spentOnLines = Decimal.sum(0, ...lines.map(({ name }) => spentOn(campaign, name)));
   // How much of the spent money comes from each pledge and grant.
   const borne = shareLoss(fundings, spent, { isSpent: true });

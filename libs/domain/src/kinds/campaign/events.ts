@@ -1,14 +1,5 @@
 import { Type, type Static } from '@sinclair/typebox';
-import {
-  defineEvent,
-  moneySchema,
-  named,
-  optional,
-  personal,
-  described,
-  type EventOf,
-  type RecordedEvent,
-} from '@jointly/kernel';
+import { defineEvent, moneySchema, named, optional, personal, described, type EventOf } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import type { TitleEvent } from '../../parties/entry/events';
 import {
@@ -173,7 +164,5 @@ export const CampaignEnded = defineEvent(
 );
 export type CampaignEvent = EventOf<typeof import('./events')> | TitleEvent;
 
-/** A campaign's event as the log stores it. */
-export type RecordedCampaignEvent<Type extends CampaignEvent['type']> = RecordedEvent<
-  Extract<CampaignEvent, { type: Type }>
->;
+/** The data of the event of this type. */
+export type CampaignData<Type extends CampaignEvent['type']> = Extract<CampaignEvent, { type: Type }>['data'];

@@ -1,17 +1,13 @@
-import type { CampaignEvent } from './events';
+import type { CampaignEvent, CampaignData } from './events';
 import type { Campaign } from './state';
 import { ifSet, partId } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
 
-type Sales = Pick<
-  Extract<CampaignEvent, { type: 'CampaignSalesVerified' }>['data'],
-  'campaignId' | 'enterpriseId' | 'amount'
->;
 /**
  * The id of the proposal to verify what a member reported as its sales. Each reported amount has an id of its own, so
  * that nobody confirms an amount that they have not seen.
  */
-const salesProposalId = ({ campaignId, enterpriseId, amount }: Sales): string =>
+const salesProposalId = ({ campaignId, enterpriseId, amount }: CampaignData<'CampaignSalesVerified'>): string =>
   partId('sales', campaignId, `${enterpriseId} ${amount.minor}`);
 
 /** What a second person decides on in a campaign. */

@@ -1,6 +1,6 @@
 import { creditor, postCredit, postCancellation } from '../../accounts/settlement/postings';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
-import type { CampaignEvent, RecordedCampaignEvent } from './events';
+import type { CampaignEvent, CampaignData } from './events';
 
 /**
  * Connects campaigns with accounts, as a table of reactions without state: costs are owed to suppliers, and after the
@@ -21,7 +21,7 @@ export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('ca
 
 const campaignAction = (id: string) => ({ kind: 'campaign', id });
 
-function postCost(cost: RecordedCampaignEvent<'CampaignCostApproved'>['data']): Reaction[] {
+function postCost(cost: CampaignData<'CampaignCostApproved'>): Reaction[] {
   const { costId: itemId, supplierId, amount, dueAt } = cost;
   const action = campaignAction(cost.campaignId);
   return postCredit(creditor(action, supplierId), { itemId, action, amount, dueAt, against: 'cost' });

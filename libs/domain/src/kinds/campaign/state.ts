@@ -5,13 +5,14 @@ import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
 import type { JudgedCost } from '../../parts/cost';
-import type { BudgetLine, CampaignEvent, RecordedCampaignEvent } from './events';
+import type { BudgetLine, CampaignEvent, CampaignData } from './events';
+import { withCorrectedTitle } from '../../parts/title';
 
-type Proposal = RecordedCampaignEvent<'CampaignBudgetProposed'>['data'];
-type Ending = RecordedCampaignEvent<'CampaignEnded'>['data'];
+type Proposal = CampaignData<'CampaignBudgetProposed'>;
+type Ending = CampaignData<'CampaignEnded'>;
 
 /** A recorded cost, with the person who recorded it, and whether it awaits approval or was voided. */
-type CampaignCost = Omit<RecordedCampaignEvent<'CampaignCostApproved'>['data'], 'campaignId' | 'costId'> & JudgedCost;
+type CampaignCost = Omit<CampaignData<'CampaignCostApproved'>, 'campaignId' | 'costId'> & JudgedCost;
 
 interface CampaignSales {
   readonly amount: Money;
@@ -53,7 +54,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
       delegates: Map(),
     }),
   },
-  TitleCorrected: (campaign, { data: { title } }) => ({ ...campaign, title }),
+  TitleCorrected: withCorrectedTitle,
   CampaignBudgetProposed: (campaign, { data, metadata: { actor: proposedBy } }) => ({
     ...campaign,
     proposed: { ...data, proposedBy },

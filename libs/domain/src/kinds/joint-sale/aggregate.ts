@@ -5,12 +5,12 @@ import * as commands from './commands';
 import { saleApproval } from './commands/sale-command';
 import { passSaleDeadline, saleDeadlines } from './deadlines';
 import type { JointSaleEvent } from './events';
-import { evolveJointSale, noSale, type JointSaleState, type Sale } from './state';
+import { evolveJointSale, type JointSaleState, type Sale } from './state';
 
 /** Members sell one item together, to one buyer. */
 export const jointSale: Aggregate<JointSaleState, JointSaleEvent> = {
   category: 'jointSale',
-  initial: noSale,
+  initial: { status: 'ABSENT' },
   evolve: evolveJointSale,
   commands: [
     ...collectCommands(commands, [

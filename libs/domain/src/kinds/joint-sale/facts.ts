@@ -6,18 +6,16 @@ import {
   quantityOutcome,
   type EnterpriseId,
   type RecordedEvent,
-  type Money,
   type NewFact,
-  type Quantity,
   type SavingStage,
 } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
-import type { JointSaleEvent, PriceList } from './events';
+import type { JointSaleEvent, PriceList, SaleData } from './events';
 import { isComplete } from './phase';
 import { findBindingPromises, participants, noPrices, totalOf, worthOf } from './rules';
 import { expectedCosts } from './sharing';
-import type { JointSaleState, Sale } from './state';
+import { latestShares, type JointSaleState, type Sale } from './state';
 
 /** Translates a joint sale into facts: what members promised and delivered, and what they gained over selling alone. */
 export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
@@ -64,9 +62,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   MemberProceedsShared: (_before, { data }) => (data.isFinal ? [gainFact(data, 'REALISED')] : []),
   SaleGainVerified: (_before, _event, sale) =>
     // If the buyer's payment was returned, `withdrawnOrRestoredGains` counts the gain once the buyer pays again.
-    isComplete(sale)
-      ? [...sale.credits.values()].flatMap(({ share }) => (share ? [gainFact(share, 'VERIFIED')] : []))
-      : [],
+    isComplete(sale) ? latestShares(sale).map((share) => gainFact(share, 'VERIFIED')) : [],
   SaleSettlementRecorded: withdrawnOrRestoredGains,
   ...withoutFacts(
     'TitleCorrected',
@@ -83,15 +79,8 @@ const saleFact = ({ saleId: id }: { readonly saleId: string }, fact: FactWithout
   action: { kind: 'jointSale', id },
 });
 
-interface Gain {
-  readonly saleId: string;
-  readonly enterpriseId: EnterpriseId;
-  readonly quantity: Quantity;
-  /** What traders would have paid the member at the gate. */
-  readonly alone: Money;
-  /** What the member earns in the sale. */
-  readonly due: Money;
-}
+/** What a member earns in the sale (`due`), beside what traders would have paid it at the gate (`alone`). */
+type Gain = Readonly<Pick<SaleData<'MemberProceedsShared'>, 'saleId' | 'enterpriseId' | 'quantity' | 'alone' | 'due'>>;
 
 /** In a sale, `baselineCost` and `jointCost` contain income. The saving is how much higher the joint income is. */
 const gainFact = ({ saleId, enterpriseId: enterprise, quantity, alone, due }: Gain, stage: SavingStage): NewFact => {
@@ -108,8 +97,7 @@ function withdrawnOrRestoredGains(before: JointSaleState, _event: RecordedEvent,
   if (!sale.shared?.isFinal || isPaid === isComplete(requireExisting(before))) return [];
   const nothing = money(0, sale.currency);
   const stages = sale.shared.isVerified ? (['REALISED', 'VERIFIED'] as const) : (['REALISED'] as const);
-  return [...sale.credits.values()].flatMap(({ share }) => {
-    if (!share) return [];
+  return latestShares(sale).flatMap((share) => {
     const none = { ...share, quantity: { ...share.quantity, value: '0' }, alone: nothing, due: nothing };
     return stages.map((stage) => gainFact(isPaid ? share : none, stage));
   });

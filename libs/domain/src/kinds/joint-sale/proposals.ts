@@ -1,19 +1,18 @@
-import { sumBy } from 'es-toolkit';
-import { money } from '@jointly/kernel';
+import { sumMoney, subtractMoney } from '@jointly/kernel';
 import { advanceFor } from './commands/delivery';
 import type { JointSaleEvent } from './events';
-import type { Sale } from './state';
+import { latestShares, type Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
 /** What all members earned in the sale, beside what traders would have paid them. */
-function describeGain({ credits, currency }: Sale) {
+function describeGain(sale: Sale) {
   const total = (part: 'proceeds' | 'costs' | 'due' | 'alone') =>
-    money(
-      sumBy([...credits.values()], ({ share }) => share?.[part].minor ?? 0),
-      currency,
+    sumMoney(
+      latestShares(sale).map((share) => share[part]),
+      sale.currency,
     );
   const [earned, atTheGate] = [total('due'), total('alone')];
-  const gain = money(earned.minor - atTheGate.minor, currency);
+  const gain = subtractMoney(earned, atTheGate);
   return { proceeds: total('proceeds'), costs: total('costs'), earned, atTheGate, gain };
 }
 

@@ -69,8 +69,9 @@ function shareProceeds(sale: Sale): Parts {
 const promisedAt = (sale: Sale, prices: PriceList): Part[] =>
   [...sale.promises.keys()].map((id): Part => [id, totalOf(findBindingPromises(sale, prices, id))]);
 
-const totalCost = ({ costs }: Sale, bearer: Cost['borneBy']): number =>
-  sumBy([...costs.values()], ({ borneBy, amount }) => (borneBy === bearer ? amount.minor : 0));
+/** The costs that these members bear, or all costs, in minor units. */
+export const totalCost = ({ costs }: Sale, bearer?: Cost['borneBy']): number =>
+  sumBy([...costs.values()], ({ borneBy, amount }) => (!bearer || borneBy === bearer ? amount.minor : 0));
 
 /** What each member would bear of the costs so far if all handed over what they have to at these prices. */
 export const expectedCosts = (sale: Sale, prices: PriceList): Parts =>
@@ -93,7 +94,7 @@ function shareCosts(sale: Sale, handedOver: Parts): Parts {
 }
 
 /** A member's result so far. */
-export interface MemberPart {
+interface MemberPart {
   /** The quantity that it handed over. */
   readonly quantity: Decimal;
   readonly proceeds: Money;
@@ -104,35 +105,35 @@ export interface MemberPart {
   readonly alone: Money;
 }
 
-export function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
+function partsOf(sale: Sale): ReadonlyMap<EnterpriseId, MemberPart> {
   const { deliveries, currency, terms } = sale;
   const byMember = (measure: (one: Delivery) => Decimal): Parts =>
     sumByMember([...deliveries.values()].map((one) => [one.enterpriseId, measure(one)]));
   const handedOver = byMember(({ quantity }) => quantityToDecimal(quantity));
   const alone = byMember((one) => new Decimal(worthOf(sale, [one], gatePricesAt(sale, one.weighedAt)).minor));
-  const [proceeds, costs] = [shareProceeds(sale), shareCosts(sale, handedOver)];
+  const [allProceeds, allCosts] = [shareProceeds(sale), shareCosts(sale, handedOver)];
   const isFinal = isComplete(sale);
   const amountFor = (parts: Parts, id: EnterpriseId): Money => money(parts.get(id)?.toNumber() ?? 0, currency);
   return new Map(
     [...participants(sale)].sort().map((id) => {
-      const proceedsAndCosts = { proceeds: amountFor(proceeds, id), costs: amountFor(costs, id) };
+      const [proceeds, costs] = [amountFor(allProceeds, id), amountFor(allCosts, id)];
       const { advances, inAll: credited } = creditedTo(sale, id);
       // The final part can be less than what was credited. The member then owes the difference, or keeps its advances.
       const leastDue = !isFinal ? credited.minor : terms.overpaid === 'KEPT' ? advances.minor : -Infinity;
-      const due = money(Math.max(proceedsAndCosts.proceeds.minor - proceedsAndCosts.costs.minor, leastDue), currency);
+      const due = money(Math.max(proceeds.minor - costs.minor, leastDue), currency);
       return [
         id,
-        { ...proceedsAndCosts, quantity: handedOver.get(id) ?? new Decimal(0), due, alone: amountFor(alone, id) },
+        { proceeds, costs, quantity: handedOver.get(id) ?? new Decimal(0), due, alone: amountFor(alone, id) },
       ];
     }),
   );
 }
 
 /** Advances that members keep although less came in, in minor units. */
-export const totalKeptAdvances = ({ costs, lots }: Sale, parts: ReadonlyMap<EnterpriseId, MemberPart>): number =>
-  sumBy([...parts.values()], ({ due }) => due.minor) +
-  sumBy([...costs.values()], ({ amount }) => amount.minor) -
-  sumBy([...lots.values()], ({ result }) => result?.amount.minor ?? 0);
+export const totalKeptAdvances = (sale: Sale): number =>
+  sumBy([...partsOf(sale).values()], ({ due }) => due.minor) +
+  totalCost(sale) -
+  sumBy([...sale.lots.values()], ({ result }) => result?.amount.minor ?? 0);
 
 /** Each member's result by now. `amount` is the part of it that was not credited yet. */
 export const listShares = (sale: Sale) =>

@@ -5,7 +5,6 @@ import {
   addMoney,
   ifSet,
   money,
-  type Currency,
   type EnterpriseId,
   type EventId,
   type RecordedEvent,
@@ -17,14 +16,14 @@ import {
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { withUnconfirmedCommands, type UnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { evolveByType } from '../../framework/fold-table';
-import type { Item } from '../../parts/item';
-import { withChangedPart, noProgress, type Progress } from '../../parts/progress';
+import { withChangedPart, noProgress, withToldProgress, type Progress } from '../../parts/progress';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { JointSaleEvent, LotResult, PriceList, Promised, RecordedSaleEvent, SaleTerms } from './events';
+import type { JointSaleEvent, LotResult, PriceList, Promised, SaleData } from './events';
+import { withCorrectedTitle } from '../../parts/title';
 
-type Offer = Omit<RecordedSaleEvent<'SaleOfferRecorded'>['data'], 'evidence'>;
-type Proposal = RecordedSaleEvent<'SaleContractProposed'>['data'];
-type Contract = RecordedSaleEvent<'SaleContracted'>['data'];
+type Offer = Omit<SaleData<'SaleOfferRecorded'>, 'evidence'>;
+type Proposal = SaleData<'SaleContractProposed'>;
+type Contract = SaleData<'SaleContracted'>;
 
 interface GatePrices extends PriceList {
   readonly notedAt: Instant;
@@ -51,10 +50,7 @@ export interface Lot {
   readonly contract?: Contract;
 }
 
-export type Cost = Omit<
-  RecordedSaleEvent<'SaleCostRecorded'>['data'],
-  'saleId' | 'evidence' | 'difference' | 'itemId'
-> & {
+export type Cost = Omit<SaleData<'SaleCostRecorded'>, 'saleId' | 'evidence' | 'difference' | 'itemId'> & {
   readonly by: PersonId;
 };
 
@@ -64,18 +60,12 @@ export interface Credit {
   /** Advances and its parts of the proceeds. */
   readonly inAll: Money;
   /** Its latest part of the proceeds. */
-  readonly share?: RecordedSaleEvent<'MemberProceedsShared'>['data'];
+  readonly share?: SaleData<'MemberProceedsShared'>;
 }
 
 /** The state of a joint sale. Its phase is derived by `salePhase`. */
-export interface Sale {
+export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly status: 'UNDERWAY' | 'CANCELLED';
-  readonly saleId: string;
-  readonly clusterId: string;
-  readonly title: string;
-  readonly item: Item;
-  readonly currency: Currency;
-  readonly terms: SaleTerms;
   readonly openedAt: Instant;
   /** The id of the opening event. No member knows it, so it can blur the published progress (`stepOf`). */
   readonly openedIn: EventId;
@@ -121,8 +111,6 @@ export interface Sale {
 
 export type JointSaleState = { readonly status: 'ABSENT' } | Sale;
 
-export const noSale: JointSaleState = { status: 'ABSENT' };
-
 const ofBuyer = 'buyer';
 export const ofMembers = 'members';
 const ofSuppliers = 'suppliers';
@@ -163,8 +151,8 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     promises: sale.promises.delete(event.data.enterpriseId),
     progress: withChangedPart(sale.progress, event),
   }),
-  TitleCorrected: (sale, { data: { title } }) => ({ ...sale, title }),
-  PoolProgressTold: (sale, { data: { progress: told } }) => ({ ...sale, progress: { ...noProgress, told } }),
+  TitleCorrected: withCorrectedTitle,
+  PoolProgressTold: withToldProgress,
   SaleOfferRecorded: ({ offers, ...sale }, { data: { evidence: _, ...offer } }) => {
     const { buyerId, prices } = offer;
     return { ...sale, offers: prices.length > 0 ? offers.set(buyerId, offer) : offers.delete(buyerId) };
@@ -187,7 +175,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     gatePricesThen: { contracted: sale.gatePrices.at(-1) },
   }),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,
-  SaleDelivered: withDelivery,
+  SaleDelivered: (sale, { data }) => withDelivery(sale, data),
   SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),
   SalePromiseExcused: ({ excused, ...sale }, { data: { enterpriseId, isExcused } }) => ({
     ...sale,
@@ -237,7 +225,7 @@ export const evolveJointSale = withUnconfirmedCommands(
     withDelegate(evolveSaleEvents(state, event), event),
 );
 
-function withDelivery(sale: Sale, { data }: RecordedSaleEvent<'SaleDelivered'>): Sale {
+function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
   const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId } = data;
   const earlier = sale.deliveries.get(corrects ?? '');
   // For a corrected delivery, `amount` is only the change of its advance.
@@ -266,3 +254,7 @@ function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: bo
   const openCounts = sale.open.update(purpose, 0, (count) => count + Number(!settled) - Number(wasOpen));
   return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: openCounts };
 }
+
+/** The latest part of the proceeds of each member that has got one. */
+export const latestShares = ({ credits }: Sale): SaleData<'MemberProceedsShared'>[] =>
+  [...credits.values()].flatMap(({ share }) => share ?? []);

@@ -1,14 +1,6 @@
 // Events about a mark for members' products, and about the licences to use it.
 import { Type } from '@sinclair/typebox';
-import {
-  defineEvent,
-  optional,
-  personal,
-  described,
-  enumSchema,
-  type EventOf,
-  type RecordedEvent,
-} from '@jointly/kernel';
+import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
   enterpriseIdSchema,
@@ -132,6 +124,3 @@ export const MarkDecisionTurnedDown = defineEvent(
   { ...decided, reason: personal(reasonSchema, 'enterpriseId') },
 );
 export type QualityMarkEvent = EventOf<typeof import('./events')>;
-
-/** A quality mark's event as the log stores it. */
-export type RecordedMarkEvent = RecordedEvent<QualityMarkEvent>;

@@ -1,10 +1,17 @@
 // The state of a quality mark, made from its events, with the licences of all its holders.
 import { Map } from 'immutable';
-import { partId, enumSchema, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
+import {
+  partId,
+  enumSchema,
+  type EnterpriseId,
+  type Instant,
+  type PersonId,
+  type RecordedEvent,
+} from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType } from '../../framework/fold-table';
 import type { ByEnterprise } from '../../framework/lookups';
-import type { MarkDecision, RecordedMarkEvent, MarkSubject, QualityMarkEvent } from './events';
+import type { MarkDecision, MarkSubject, QualityMarkEvent } from './events';
 
 export const markStanding = enumSchema('MarkStanding', 'The standing of a licence.', {
   VALID: 'Its holder may use the mark for these products.',
@@ -80,14 +87,13 @@ export const markDecisionId = (about: {
 
 const standingAfter = { GRANT: 'VALID', RESTORE: 'VALID', SUSPEND: 'SUSPENDED', REVOKE: 'REVOKED' } as const;
 
-const withHolder = (
-  mark: QualityMark,
-  { enterpriseId }: ByEnterprise,
-  change: (holder: MarkHolder) => MarkHolder,
-): QualityMark => ({
-  ...mark,
-  holders: mark.holders.set(enterpriseId, change(holderIn(mark, enterpriseId))),
-});
+/** Makes the fold of an event that changes only the holder that it names. */
+const onHolder =
+  <Event extends { readonly data: ByEnterprise }>(change: (holder: MarkHolder, event: Event) => MarkHolder) =>
+  (mark: QualityMark, event: Event): QualityMark => ({
+    ...mark,
+    holders: mark.holders.update(event.data.enterpriseId, emptyHolder, (holder) => change(holder, event)),
+  });
 
 /** Removes the pending decision, and the application if the decision was about it. */
 const withoutPending = (holder: MarkHolder, subject: MarkSubject): MarkHolder => ({
@@ -108,42 +114,36 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     }),
   },
   MarkCriteriaChanged: (mark, { data }) => ({ ...mark, years: [...mark.years, data.years] }),
-  MarkAppliedFor: (mark, { data }) =>
-    withHolder(mark, data, (holder) => {
-      const { products, criteriaVersion } = data;
-      // Without products, the member withdraws its application.
-      const application = products.length > 0 ? { products, criteriaVersion } : undefined;
-      return { ...withoutPending(holder, 'APPLICATION'), application };
-    }),
-  MarkGivenUp: (mark, { data, occurredAt: decidedAt }) =>
-    withHolder(mark, data, (holder) => {
-      const licence = { ...holder.licences.at(-1)!, standing: 'GIVEN_UP' as const, decidedAt };
-      return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
-    }),
-  MarkApplicationLapsed: (mark, { data }) => withHolder(mark, data, (holder) => withoutPending(holder, 'APPLICATION')),
-  MarkAudited: (mark, { data, metadata: { actor: auditedBy } }) =>
-    withHolder(mark, data, (holder) => {
-      const { subject, auditId, decision, decidableAt } = data;
-      // The products failed the check for a licence, or an existing licence stays as it is.
-      if (!decision) return withoutPending(holder, subject);
-      const pending = { auditId, auditedBy, decision, decidableAt: decidableAt! };
-      return { ...holder, pending: holder.pending.set(subject, pending) };
-    }),
-  MarkNoticeAnswered: (mark, { data, occurredAt: decidableAt }) =>
-    withHolder(mark, data, (holder) => ({
-      ...holder,
-      pending: holder.pending.update('LICENCE', (one) => ({ ...one!, decidableAt })),
-    })),
-  MarkLicenceDecided: (mark, { data, occurredAt: decidedAt }) =>
-    withHolder(mark, data, (holder) => {
-      const { subject, decision, code, products, criteriaVersion, endsAt } = data;
-      const licence = { standing: standingAfter[decision], decidedAt, products, criteriaVersion, endsAt };
-      const { auditedBy } = holder.pending.get(subject)!;
-      return { ...withoutPending(holder, subject), code, auditedBy, licences: [...holder.licences, licence] };
-    }),
-  MarkDecisionTurnedDown: (mark, { data }) => withHolder(mark, data, (holder) => withoutPending(holder, data.subject)),
+  MarkAppliedFor: onHolder((holder, { data: { products, criteriaVersion } }) => {
+    // Without products, the member withdraws its application.
+    const application = products.length > 0 ? { products, criteriaVersion } : undefined;
+    return { ...withoutPending(holder, 'APPLICATION'), application };
+  }),
+  MarkGivenUp: onHolder((holder, { occurredAt: decidedAt }) => {
+    const licence = { ...holder.licences.at(-1)!, standing: 'GIVEN_UP' as const, decidedAt };
+    return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
+  }),
+  MarkApplicationLapsed: onHolder((holder) => withoutPending(holder, 'APPLICATION')),
+  MarkAudited: onHolder((holder, { data, metadata: { actor: auditedBy } }) => {
+    const { subject, auditId, decision, decidableAt } = data;
+    // The products failed the check for a licence, or an existing licence stays as it is.
+    if (!decision) return withoutPending(holder, subject);
+    const pending = { auditId, auditedBy, decision, decidableAt: decidableAt! };
+    return { ...holder, pending: holder.pending.set(subject, pending) };
+  }),
+  MarkNoticeAnswered: onHolder((holder, { occurredAt: decidableAt }) => ({
+    ...holder,
+    pending: holder.pending.update('LICENCE', (one) => ({ ...one!, decidableAt })),
+  })),
+  MarkLicenceDecided: onHolder((holder, { data, occurredAt: decidedAt }) => {
+    const { subject, decision, code, products, criteriaVersion, endsAt } = data;
+    const licence = { standing: standingAfter[decision], decidedAt, products, criteriaVersion, endsAt };
+    const { auditedBy } = holder.pending.get(subject)!;
+    return { ...withoutPending(holder, subject), code, auditedBy, licences: [...holder.licences, licence] };
+  }),
+  MarkDecisionTurnedDown: onHolder((holder, { data }) => withoutPending(holder, data.subject)),
 });
 
 /** Also remembers who acted for each member. These people can't decide on its licence. */
-export const evolveQualityMark = (state: QualityMarkState, event: RecordedMarkEvent): QualityMark =>
+export const evolveQualityMark = (state: QualityMarkState, event: RecordedEvent<QualityMarkEvent>): QualityMark =>
   withDelegate(evolveMarkEvents(state, event), event);

@@ -159,13 +159,13 @@ export const RecordSaleLotResult = saleCommand({
     const lot = getOrThrow(sale.lots, data.lotId);
     const { owed, buyerId } = billBuyer(sale, data);
     const amount = roundMoney(owed, sale.currency);
-    const { paymentDueDays } = getRules(association);
+
     const charge = {
       buyerId,
       amount,
       chargeId: newId('charge', id),
       difference: subtractMoney(amount, lot.result?.amount ?? money(0, sale.currency)),
-      dueAt: later(now, days(paymentDueDays)),
+      dueAt: later(now, days(getRules(association).paymentDueDays)),
     };
     return accept({ type: 'SaleLotJudged', data: { ...data, ...charge } });
   },

@@ -35,7 +35,7 @@ import { saleCostFields, type JointSaleEvent } from '../events';
 import { isComplete } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
-import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances, partsOf } from '../sharing';
+import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
 import { saleCommand } from './sale-command';
 
 /** The id of the cost that this command records. */
@@ -102,7 +102,7 @@ export const ShareSaleProceeds = saleCommand({
     const dueAt = later(now, days(getRules(association).paymentDueDays));
     const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
     // Members may keep advances above what they earned. Others bear the difference, less what they have borne before.
-    const keptAdvances = isFinal ? totalKeptAdvances(sale, partsOf(sale)) - sale.borne : 0;
+    const keptAdvances = isFinal ? totalKeptAdvances(sale) - sale.borne : 0;
     const fromBuyer = terms.advancesFrom === 'BUYER' ? keptAdvances : 0;
     const fromReserve =
       terms.advancesFrom === 'RESERVE' ? Math.min(keptAdvances, Math.max(0, freeReserve(account.state))) : 0;

@@ -1,5 +1,4 @@
 // Opens a sale, and records what members promise to sell.
-import { sumBy } from 'es-toolkit';
 import { accept, Decimal, defineCommand, money, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
 import { withCluster } from '../../../framework/lookups';
 import {
@@ -20,6 +19,7 @@ import { refusal } from '../refusals';
 import { findBindingPromises, gatePricesNow, gradesRefusal, hasRoomForMember, priceOf, type SaleRule } from '../rules';
 import type { JointSaleState } from '../state';
 import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
+import { totalCost } from '../sharing';
 
 const opening = objectSchema(saleFields);
 
@@ -117,8 +117,6 @@ export const CancelJointSale = saleCommand({
   fields: { reason: described(reasonSchema, 'Why the sale is cancelled.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [nothingIsHandedOver],
-  decide: ({ data }, { costs, currency }) => {
-    const lost = sumBy([...costs.values()], ({ amount }) => amount.minor);
-    return accept({ type: 'JointSaleCancelled', data: { ...data, lost: money(lost, currency) } });
-  },
+  decide: ({ data }, sale) =>
+    accept({ type: 'JointSaleCancelled', data: { ...data, lost: money(totalCost(sale), sale.currency) } }),
 });

@@ -1,4 +1,4 @@
-import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import type { EventOf } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
@@ -16,7 +16,5 @@ export const jointSaleEvents = collectEvents(contractEvents, deliveryEvents, pro
 /** Other kinds of joint action also have the events of the pool's progress and of a corrected title. */
 export type JointSaleEvent = EventOf<typeof jointSaleEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
 
-/** A joint sale's event as the log stores it. */
-export type RecordedSaleEvent<Type extends JointSaleEvent['type']> = RecordedEvent<
-  Extract<JointSaleEvent, { type: Type }>
->;
+/** The data of the event of this type. */
+export type SaleData<Type extends JointSaleEvent['type']> = Extract<JointSaleEvent, { type: Type }>['data'];
