@@ -1,5 +1,5 @@
 // The chart of accounts: the names of the accounts in a book, and the class of each.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { enumSchema } from '@jointly/kernel';
 
 export const incomeCategorySchema = enumSchema('IncomeCategory', 'What income of the book itself is from.', {
@@ -14,7 +14,7 @@ export const incomeCategorySchema = enumSchema('IncomeCategory', 'What income of
   OVERAGE: 'Money that was counted and that the books did not contain.',
   OTHER: 'Other income.',
 });
-export type IncomeCategory = keyof (typeof incomeCategorySchema)['words'];
+export type IncomeCategory = Static<typeof incomeCategorySchema>;
 
 export const expenseCategorySchema = enumSchema('ExpenseCategory', 'What an expense of the book itself is for.', {
   RENT: 'Rent, power and water.',
@@ -30,7 +30,7 @@ export const expenseCategorySchema = enumSchema('ExpenseCategory', 'What an expe
   SHORTFALL: 'Money that is missing, for example after a cash count.',
   OTHER: 'Other expenses.',
 });
-export type ExpenseCategory = keyof (typeof expenseCategorySchema)['words'];
+export type ExpenseCategory = Static<typeof expenseCategorySchema>;
 
 /** Such as `revenue:dues`. The name `income` is that of joint actions. */
 export const incomeAccount = (category: IncomeCategory): string => `revenue:${category.toLowerCase()}`;
@@ -65,6 +65,12 @@ export const categoryOfAccount = (account = '') =>
  */
 export const accountsOfBook =
   'bank|cash|mobile|tax|loss|reserve(:[A-Za-z0-9_-]{1,80})?|opening|equity|loan|(revenue|expense):[a-z_]{1,40}';
+
+export const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {
+  BANK: 'In the bank.',
+  CASH: 'In the cash box.',
+  MOBILE: 'In a mobile money account.',
+});
 
 export const isMoneyAccount = (account: string): boolean => ['bank', 'cash', 'mobile'].includes(account);
 

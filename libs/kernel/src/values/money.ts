@@ -96,6 +96,8 @@ export const addMoney = (a: Money, b: Money): Money => money(a.minor + sameCurre
 /** @throws InvalidMoney when currencies differ */
 export const subtractMoney = (a: Money, b: Money): Money => money(a.minor - sameCurrency(a, b).minor, a.currency);
 
+export const negateMoney = ({ minor, currency }: Money): Money => money(-minor, currency);
+
 export const sumMoney = (amounts: readonly Money[], currency: Currency): Money =>
   amounts.reduce(addMoney, money(0, currency));
 

@@ -4,6 +4,7 @@ import { days, later, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
+import { itemField } from './conditions';
 import type { ItemDocument } from './documents';
 import type { accounts } from './projection';
 
@@ -36,7 +37,7 @@ export class PromptnessQueries {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   async cases({ from, until }: Period): Promise<ObservedItem[]> {
-    const field = (name: string) => sql`coalesce(document ->> ${sql.lit(name)}, '')`;
+    const field = (name: string) => sql`coalesce(${itemField(name)}, '')`;
     // An item can be a case of the period only if its latest time is at most 30 days before the period begins.
     const lastTime = sql<Instant>`max(${sql.join(['recordedAt', 'openedAt', 'dueAt'].map(field))})`;
     const found = await this.reader

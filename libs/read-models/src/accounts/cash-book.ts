@@ -1,8 +1,8 @@
 // The cash book: every posting that moved money in the bank, in the cash box or in a mobile money account.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { sql } from 'kysely';
-import { instantSchema } from '@jointly/domain';
-import { described, enumSchema, money, moneySchema } from '@jointly/kernel';
+import { instantSchema, moneyPlaceSchema } from '@jointly/domain';
+import { described, money, moneySchema } from '@jointly/kernel';
 import { sortBy } from 'es-toolkit';
 import { defineDocument, type DocumentOf } from '../document';
 import { firstPage, readPage, type Page, type PageRequest } from '../paging';
@@ -11,12 +11,8 @@ import { statementLineShape } from './documents';
 import type { accounts } from './projection';
 import { isWithin, type InBook } from './conditions';
 
-export const moneyAccountSchema = enumSchema('MoneyAccount', 'Where a book keeps money.', {
-  BANK: 'In the bank.',
-  CASH: 'In the cash box.',
-  MOBILE: 'In a mobile money account.',
-});
-export type MoneyAccount = keyof (typeof moneyAccountSchema)['words'];
+export const moneyAccountSchema = { ...moneyPlaceSchema, title: 'MoneyAccount' };
+export type MoneyAccount = Static<typeof moneyAccountSchema>;
 
 const movementShape = defineDocument('CashMovement', 'Money that came into one account or left it.', {
   account: described(moneyAccountSchema, 'Where the money is kept.'),

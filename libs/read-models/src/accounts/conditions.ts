@@ -6,7 +6,7 @@ import type { AccountItemKind, ItemDocument, ItemStatus } from './documents';
 
 /** Absent conditions are not applied. */
 export interface ItemFilter {
-  readonly party?: string;
+  readonly party?: string | undefined;
   /** Null for the association's own book. */
   readonly book?: string | null;
   /** Whether an amount is open. */

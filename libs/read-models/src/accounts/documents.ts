@@ -1,5 +1,5 @@
 // What the read model of accounts stores and the API shows: items, entries in the books, and statements.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { expenseCategorySchema, idSchema, incomeCategorySchema, instantSchema } from '@jointly/domain';
 import {
   Decimal,
@@ -49,38 +49,35 @@ export const itemKindSchema = enumSchema('AccountItemKind', 'The kind of an acco
   INCOME_REFUND: 'Income of the book itself was paid back.',
   EXPENSE_REFUND: 'Money came back for an expense of the book itself.',
 });
-export type AccountItemKind = keyof (typeof itemKindSchema)['words'];
+export type AccountItemKind = Static<typeof itemKindSchema>;
 
-/** One side of a double entry. A positive amount is a debit: a charge raises what a member owes. */
-export interface EntryRow {
+/** An amount in a book, with its dates. */
+interface DatedRow {
   /** Null for the association's own book. */
   readonly book: string | null;
-  readonly account: string;
-  /** When it was posted. */
+  /** When it was recorded. */
   readonly at: Instant;
-  /** The accounting date, and its day in the association's time zone. */
+  /** The accounting date. */
   readonly datedAt: Instant;
-  readonly day: string;
   /** Its own date, if that lies in a year that was closed before. */
   readonly belongsAt: Instant | null;
+  readonly minor: number;
+}
+
+/** One side of a double entry. A positive amount is a debit: a charge raises what a member owes. */
+export interface EntryRow extends DatedRow {
+  readonly account: string;
+  /** The day of the accounting date in the association's time zone. */
+  readonly day: string;
   readonly kind: AccountItemKind;
   readonly itemId: string;
   readonly actionId: string | null;
-  readonly minor: number;
   readonly currency: string;
 }
 
-/** A change of an item's open amount, with the accounting date from which it counts. */
-export interface OpenChangeRow {
-  /** Null for the association's own book. */
-  readonly book: string | null;
+/** A change of an item's open amount. It is zero if only the due date may have changed. */
+export interface OpenChangeRow extends DatedRow {
   readonly item: string;
-  /** When it was recorded. */
-  readonly at: Instant;
-  readonly datedAt: Instant;
-  readonly belongsAt: Instant | null;
-  /** Zero if only the due date may have changed. */
-  readonly minor: number;
   readonly dueAt: Instant | null;
 }
 

@@ -6,12 +6,12 @@ import {
   isJointAction,
   openingKind,
   paymentOfDifference,
-  type AccountEvent,
 } from '@jointly/domain';
 import { ifSet } from '@jointly/kernel';
 import type { AccountItemKind, ItemDocument } from './documents';
+import type { EventOfType } from './tables';
 
-type ItemData = Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>['data'];
+type ItemData = EventOfType<'ItemEntered' | 'ItemPosted'>['data'];
 
 export function classifyItem(item: ItemData): AccountItemKind {
   const { kind, amount, undoes, party, bound: isForOneAction } = item;

@@ -1,15 +1,14 @@
 // Keeps the account items up to date: who owes what, what is still open, and who decided.
-import { getAccountingDate, paymentOfDifference, type AccountEvent } from '@jointly/domain';
+import { getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
+import { withSealPlaces } from '../documents';
 import { isWriteOff, type ItemDocument } from './documents';
 import { describeMovement } from './movements';
 import { dateOpenAmounts } from './open-by-date';
-import type { AccountTables } from './tables';
+import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
 import { classifyItem, describeOwnBusiness } from './item-kind';
-
-type EventOfType<Type extends AccountEvent['type']> = Recorded<Extract<AccountEvent, { type: Type }>>;
 
 /** Marks an item as changed by the event's command, so that the answer to the command lists it. */
 export const changedBy = ({ metadata }: Recorded) => ({ changedBy: metadata.commandId ?? null });
@@ -32,7 +31,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     settlesId: null,
     furtherBillIds: [],
     inFavourOf: amount.minor > 0 ? 'ASSOCIATION' : 'PARTY',
-    amount: money(Math.abs(amount.minor), amount.currency),
+    amount: absoluteAmount(amount),
     // `updateOpenAmounts` sets it as soon as the item is posted.
     open: money(0, amount.currency),
     settledAt: null,
@@ -58,19 +57,20 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
 }
 
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
-  const { itemId, reference, reason, meantFor, evidence, countsFrom, replaces } = event.data;
+  const { itemId, meantFor = null, alsoFor = [], takesUp, countsFrom, replaces } = event.data;
+  const { reference = null, reason = null, evidence } = withSealPlaces(event.data, event);
   tables.items.put(itemId, {
     ...newItem(event, tables),
     status: 'ENTERED',
     enteredById: event.metadata.actor,
-    settlesId: meantFor ?? null,
-    furtherBillIds: event.data.alsoFor ?? [],
-    ...ifSet({ takesUp: event.data.takesUp, countedAt: countsFrom, replacesId: replaces }),
+    settlesId: meantFor,
+    furtherBillIds: alsoFor,
+    ...ifSet({ takesUp, countedAt: countsFrom, replacesId: replaces }),
     // A correction keeps the paper of the wrong entry.
     ...(replaces && ifSet({ evidence: tables.items.getOrThrow(replaces).evidence })),
-    reference: reference ? sealedAt(reference, event) : null,
-    reason: reason ? sealedAt(reason, event) : null,
-    ...(evidence && { evidence: { ...evidence, uri: sealedAt(evidence.uri, event) } }),
+    reference,
+    reason,
+    ...ifSet({ evidence }),
   });
 }
 
@@ -116,7 +116,7 @@ export function updateOpenAmounts(
 ): void {
   const { data, occurredAt } = event;
   dateOpenAmounts(event, tables);
-  const happenedAt = 'paidAt' in data && data.paidAt !== undefined ? data.paidAt : occurredAt;
+  const happenedAt = ('paidAt' in data && data.paidAt) || occurredAt;
   for (const { itemId, open: unmatched, dueAt } of data.standing) {
     const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatched;
     tables.items.update(itemId, (known) => ({

@@ -1,9 +1,8 @@
 // What an item moves in the bank, in the cash box and on the phone. Unlike the cash book, it is known before approval.
-import { getAccountingDate, isMoneyAccount, type AccountEvent } from '@jointly/domain';
-import type { Recorded } from '@jointly/projections';
+import { getAccountingDate, isMoneyAccount } from '@jointly/domain';
 import { localDay } from './days';
 import type { ItemDocument } from './documents';
-import type { AccountTables } from './tables';
+import type { AccountTables, EventOfType } from './tables';
 
 export interface MovingItem extends ItemDocument {
   /** Its own day, even if that is in a closed year. */
@@ -14,10 +13,8 @@ export interface MovingItem extends ItemDocument {
   readonly replacesId?: string | undefined;
 }
 
-type Event = Recorded<Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' }>>;
-
 /** Undefined if the item moves no money, and is no bill or claim of the book itself. */
-export function describeMovement(event: Event, tables: AccountTables) {
+export function describeMovement(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: AccountTables) {
   const { kind, amount, action, undoes, against = kind === 'PAYMENT' ? 'bank' : '', to = '' } = event.data;
   const sides = Object.entries({ [against]: -amount.minor, [to]: amount.minor }).filter(([name]) =>
     isMoneyAccount(name),

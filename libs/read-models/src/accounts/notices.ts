@@ -1,10 +1,10 @@
 // Keeps the latest notice of payment with each bill.
 import type { AccountEvent } from '@jointly/domain';
-import { sealedAt } from '@jointly/kernel';
+import { sealedAt, ifSet } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import type { FoldsInto } from '../documents';
+import { withSealPlaces, type FoldsInto } from '../documents';
 import type { ItemDocument } from './documents';
-import type { AccountTables } from './tables';
+import type { AccountTables, EventOfType } from './tables';
 import { changedBy } from './items';
 
 type Notice = NonNullable<ItemDocument['paymentNotice']>;
@@ -19,7 +19,8 @@ function changeNotice(event: Recorded<NoticeEvent>, tables: AccountTables, chang
 
 export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
   PaymentReported: (event, tables) => {
-    const { itemId, amount, paidAt, through, reference, evidence, pauseEndsAt = null } = event.data;
+    const { itemId, amount, paidAt, through, pauseEndsAt = null } = event.data;
+    const { reference = null, evidence } = withSealPlaces(event.data, event);
     const paymentNotice: Notice = {
       status: 'OPEN',
       amount,
@@ -27,8 +28,8 @@ export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
       through,
       pauseEndsAt,
       reason: null,
-      reference: reference ? sealedAt(reference, event) : null,
-      ...(evidence && { evidence: { ...evidence, uri: sealedAt(evidence.uri, event) } }),
+      reference,
+      ...ifSet({ evidence }),
       reportedAt: event.recordedAt,
       reportedById: event.metadata.actor,
     };
@@ -47,7 +48,7 @@ const noticeByPaymentStatus: Readonly<Record<ItemDocument['status'], Partial<Not
 
 /** The notices that a payment answers follow its status. */
 export function updateAnsweredNotices(
-  event: Recorded<Extract<AccountEvent, { type: 'ItemEntered' | 'ItemPosted' | 'ItemRejected' }>>,
+  event: EventOfType<'ItemEntered' | 'ItemPosted' | 'ItemRejected'>,
   tables: AccountTables,
 ): void {
   const { takesUp: billIds = [], status } = tables.items.getOrThrow(event.data.itemId);

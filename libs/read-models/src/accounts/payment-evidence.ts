@@ -1,15 +1,13 @@
 // Keeps the evidence that is added to a payment after it was confirmed.
 import type { AccountEvent } from '@jointly/domain';
-import { sealedAt } from '@jointly/kernel';
 import { omit } from 'es-toolkit';
-import { type FoldsInto } from '../documents';
+import { withSealPlaces, type FoldsInto } from '../documents';
 import type { AccountTables } from './tables';
 import { changedBy } from './items';
 
 export const evidenceFolds: FoldsInto<AccountTables, Extract<AccountEvent, { type: `PaymentEvidence${string}` }>> = {
   PaymentEvidenceAdded: (event, tables) => {
-    const { itemId, evidence } = event.data;
-    const addedEvidence = { ...evidence, uri: sealedAt(evidence.uri, event) };
+    const { itemId, evidence: addedEvidence } = withSealPlaces(event.data, event);
     tables.items.update(itemId, { addedEvidence, ...changedBy(event) });
   },
   PaymentEvidenceConfirmed: ({ data: { itemId } }, { items }) => {

@@ -2,7 +2,7 @@ import { money, sumMinor, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
-import type { Reader } from '../reader';
+import type { Reader, Select } from '../reader';
 import { readCashBook, sumCashBook, type CashBookRequest } from './cash-book';
 import type { ItemDocument, LedgerDocument, StatementLine } from './documents';
 import type { MovingItem } from './movements';
@@ -26,6 +26,10 @@ interface Compared extends Pick<MovingItem, 'partyId' | 'bookId'> {
 }
 
 const waitsBefore = ({ since = Infinity }: Compared) => sql<boolean>`(status = 'ENTERED' AND since < ${since})`;
+
+async function readMovingItems(items: Select<typeof accounts, 'items'>): Promise<MovingItem[]> {
+  return (await items.select('document').execute()).map(parseDocument<MovingItem>);
+}
 
 /** Queries on accounts. A party is a member enterprise or a supplier, named by its id. */
 export class AccountQueries {
@@ -80,7 +84,7 @@ export class AccountQueries {
   /** The parties that owe something, or only this one. */
   owed(now: Instant, party?: string): Promise<Owed[]> {
     const open = itemField('$.open.minor');
-    return this.itemsWhere({ book: null, open: true, inFavourOf: 'ASSOCIATION', ...(party && { party }) })
+    return this.itemsWhere({ book: null, open: true, inFavourOf: 'ASSOCIATION', party })
       .select([sql<string>`party`.as('party'), sql<number>`sum(${open})`.as('open')])
       .select(sql<number>`sum(iif(${isOverdue(now)}, ${open}, 0))`.as('overdue'))
       .groupBy('party')
@@ -98,41 +102,35 @@ export class AccountQueries {
   }
 
   /** What moved money in a book and was not rejected: the opening balances, and all since then. */
-  async movements(since: Instant, book?: string): Promise<MovingItem[]> {
-    const found = await this.reader
+  movements(since: Instant, book?: string): Promise<MovingItem[]> {
+    const items = this.reader
       .from('items', { book: book ?? null, status: ['ENTERED', 'POSTED'] })
-      .select('document')
       .where(itemField('moved'), '!=', '{}')
       .where(sql<boolean>`(${itemField('datedAt')} >= ${since} OR ${itemField('kind')} = 'OPENING')`)
-      .orderBy('since')
-      .execute();
-    return found.map(parseDocument<MovingItem>);
+      .orderBy('since');
+    return readMovingItems(items);
   }
 
   /** The latest payments, income and expenses with the party, the amount and the direction of an entry. */
-  async paymentsLike(entry: Compared): Promise<MovingItem[]> {
+  paymentsLike(entry: Compared): Promise<MovingItem[]> {
     const { minor } = entry;
-    const found = await this.itemsWhere({ party: entry.partyId, inFavourOf: minor > 0 ? 'PARTY' : 'ASSOCIATION' })
-      .select('document')
+    const items = this.itemsWhere({ party: entry.partyId, inFavourOf: minor > 0 ? 'PARTY' : 'ASSOCIATION' })
       .where('minor', '=', Math.abs(minor))
       .where(sql<boolean>`${itemField('paidAt')} IS NOT NULL AND (status = 'POSTED' OR ${waitsBefore(entry)})`)
       .where('book', 'is', entry.bookId)
       .orderBy('since', 'desc')
-      .limit(500)
-      .execute();
-    return found.map(parseDocument<MovingItem>);
+      .limit(500);
+    return readMovingItems(items);
   }
 
   /** The book's own unpaid bills and claims in a category that have the amount and the direction of an entry. */
-  async billsLike(entry: Compared, category: string): Promise<MovingItem[]> {
-    const found = await this.itemsWhere({ book: entry.bookId, inFavourOf: entry.minor < 0 ? 'PARTY' : 'ASSOCIATION' })
-      .select('document')
+  billsLike(entry: Compared, category: string): Promise<MovingItem[]> {
+    const items = this.itemsWhere({ book: entry.bookId, inFavourOf: entry.minor < 0 ? 'PARTY' : 'ASSOCIATION' })
       .where('minor', '=', Math.abs(entry.minor))
       .where(itemField('categoryAccount'), '=', category)
       .where(sql<boolean>`${itemField('moved')} = '{}' AND ("isOpen" = 1 OR ${waitsBefore(entry)})`)
-      .limit(500)
-      .execute();
-    return found.map(parseDocument<MovingItem>);
+      .limit(500);
+    return readMovingItems(items);
   }
 
   /** What an account of money holds once all that was entered before an entry is approved. */

@@ -1,5 +1,6 @@
 // The database tables of the read model of accounts. Every table also has the columns `association` and `sequence`.
-import { documents, rows, type Writers } from '@jointly/projections';
+import { documents, rows, type Writers, type Recorded } from '@jointly/projections';
+import type { AccountEvent } from '@jointly/domain';
 import type { EntryRow, ItemDocument, OpenChangeRow } from './documents';
 import type { BookYears } from './years/documents';
 
@@ -56,5 +57,8 @@ export const tables = {
     ],
   }),
 };
+
+/** An account's event of one of these types. */
+export type EventOfType<Type extends AccountEvent['type']> = Recorded<Extract<AccountEvent, { type: Type }>>;
 
 export type AccountTables = Writers<typeof tables>;

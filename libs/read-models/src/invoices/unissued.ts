@@ -1,7 +1,7 @@
 // The content of invoices that wait for their numbers.
 import { omit } from 'es-toolkit';
 import { makePaymentReference, memberInvoiceId, type findMemberInvoice, type InvoiceBookEvent } from '@jointly/domain';
-import { Decimal, money, parseStreamId, partId, type Money } from '@jointly/kernel';
+import { Decimal, money, parseStreamId, partId, negateMoney, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { bookIdOf } from '../document';
 import type { MemberInvoiceDocument, UnissuedInvoice } from './documents';
@@ -46,8 +46,6 @@ export function toUnissuedInvoice(
   };
 }
 
-const opposite = ({ minor, currency }: Money): Money => money(0 - minor, currency);
-
 /** The note that cancels an invoice, with the old details of both parties, and the same invoice without any details. */
 export function toReplacements(
   invoice: MemberInvoiceDocument,
@@ -58,15 +56,15 @@ export function toReplacements(
   const note: UnissuedInvoice = {
     ...omit(content, ['itemId', 'paymentReference', 'prepaid']),
     id: noteId,
-    kind: kindOf(opposite(invoice.total)),
+    kind: kindOf(negateMoney(invoice.total)),
     corrects: invoice.id,
     lines: invoice.lines.map((line) => ({
       ...line,
-      amount: opposite(line.amount),
+      amount: negateMoney(line.amount),
       ...(line.quantity && { quantity: new Decimal(line.quantity).neg().toFixed() }),
     })),
-    taxes: invoice.taxes.map(({ rate, net, tax }) => ({ rate, net: opposite(net), tax: opposite(tax) })),
-    total: opposite(invoice.total),
+    taxes: invoice.taxes.map(({ rate, net, tax }) => ({ rate, net: negateMoney(net), tax: negateMoney(tax) })),
+    total: negateMoney(invoice.total),
     since,
   };
   const replacing = { id: newId, replaces: invoice.id, replacesNumber: invoice.number };

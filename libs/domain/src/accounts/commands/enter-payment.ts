@@ -6,6 +6,7 @@ import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, objectSchema } from '../../framework/schemas';
 import { bookOf } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
+import { moneyPlaceSchema } from '../chart';
 import { ItemEntered } from '../events';
 import { fieldsFromNotices } from '../notices/taking-up';
 import { findItem, type Item } from '../state/account';
@@ -23,9 +24,7 @@ export const paymentDirectionSchema = enumSchema('PaymentDirection', 'The direct
 
 /** Where a book keeps its money. */
 const tillSchema = enumSchema('Till', 'Where money is kept.', {
-  BANK: 'In the bank.',
-  CASH: 'In the cash box.',
-  MOBILE: 'In a mobile money account.',
+  ...moneyPlaceSchema.words,
   TAX: 'Nowhere. The amount was withheld and is owed to the tax office.',
 });
 

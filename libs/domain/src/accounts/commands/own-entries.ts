@@ -6,7 +6,6 @@ import {
   accept,
   days,
   described,
-  enumSchema,
   inputRefusal,
   later,
   money,
@@ -32,18 +31,13 @@ import {
   expenseCategorySchema,
   incomeAccount,
   incomeCategorySchema,
+  moneyPlaceSchema,
 } from '../chart';
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
 import { categoryExists, categoryNameField, withCategories, type CategoryLookups } from '../years/categories';
 import { canReplace, replacesField } from './correcting';
 import { newItemId, isValidAmount, isPaidAlready, statementFields } from './entries';
-
-const moneyPlaceSchema = enumSchema('MoneyPlace', 'Where a book keeps money.', {
-  BANK: 'In the bank.',
-  CASH: 'In the cash box.',
-  MOBILE: 'In a mobile money account.',
-});
 
 const entryFields = {
   amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),

@@ -4,7 +4,7 @@ import { sql, type Expression, type SqlBool } from 'kysely';
 import { orderBy, sortBy, sum, sumBy } from 'es-toolkit';
 import { parseDocument } from '../../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../../paging';
-import type { AccountItemKind, ItemDocument } from '../documents';
+import type { AccountItemKind, ItemDocument, EntryRow } from '../documents';
 import type { accounts } from '../projection';
 import { allOf, type Reader, type Select } from '../../reader';
 import { isWithin, itemField, type InBook } from '../conditions';
@@ -15,12 +15,8 @@ import type { UnfinishedWork } from './shapes';
 import { feeLines, type Balances } from './statement';
 
 /** One double entry. `since` is the number of the event that posted it. */
-export interface Posting {
+export interface Posting extends Pick<EntryRow, 'itemId' | 'at' | 'datedAt' | 'belongsAt'> {
   readonly since: number;
-  readonly itemId: string;
-  readonly at: Instant;
-  readonly datedAt: Instant;
-  readonly belongsAt: Instant | null;
   readonly lines: readonly { readonly account: string; readonly amount: Money }[];
 }
 
