@@ -1,6 +1,6 @@
 // The association's own record: how often it kept its word, and whether its members come back.
 import { Type, type Static } from '@sinclair/typebox';
-import { described, instantSchema, named, nullable, type Instant } from '@jointly/kernel';
+import { described, instantSchema, named, nullable, addTo, type Instant } from '@jointly/kernel';
 import { count, ratio, ratioShape, type Ratio } from './figure';
 import type { Period } from './participation/membership';
 
@@ -102,6 +102,6 @@ export function yearRecord(
 
 function sumStakesByMember(stakes: readonly Stake[], period: Period): Map<string, number> {
   const sums = new Map<string, number>();
-  for (const { member, at, minor } of stakes) if (isIn(at, period)) sums.set(member, (sums.get(member) ?? 0) + minor);
+  for (const { member, at, minor } of stakes) if (isIn(at, period)) addTo(sums, member, minor);
   return sums;
 }

@@ -21,3 +21,8 @@ export function indexBy<Item, Field extends keyof Item>(items: Iterable<Item>, f
   for (const item of items) index.set(item[field], item);
   return index;
 }
+
+/** Adds an amount to the sum under a key, which begins at zero. */
+export function addTo<Key>(sums: Map<Key, number>, key: Key, amount: number): void {
+  sums.set(key, (sums.get(key) ?? 0) + amount);
+}

@@ -1,10 +1,10 @@
 // Checks accounts for auditors: computes from the events what the account should hold, and compares.
 import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
-import type { RecordedEvent } from '@jointly/kernel';
-import type { AccountEvent } from './events';
+import { sumMinor, type RecordedEvent } from '@jointly/kernel';
+import type { AccountEvent, Posting } from './events';
 import type { Standing } from './events/schemas';
-import { noAccount, findItem, type AccountState, type Posting } from './state/account';
+import { noAccount, findItem, type AccountState } from './state/account';
 import { evolveAccount } from './state/evolve';
 import type { Item } from './state/items';
 
@@ -41,7 +41,7 @@ export function checkEvent(
   // `lines` is the double entry, `matches` are changes of matches, and `standing` is the new status of affected items.
   const { lines = [], matches = [], standing = [] } = event.data as Partial<Posting>;
   const linesOfParty = lines.filter(({ account }) => account === `party:${state.whose.party.id}`);
-  const balance = before.balance + sumBy(linesOfParty, ({ minor }) => minor);
+  const balance = before.balance + sumMinor(linesOfParty);
   const matched = before.matched.withMutations((all) => {
     for (const { debit, credit, minor } of matches)
       for (const id of [debit, credit]) all.update(id, 0, (known) => known + minor);
@@ -51,7 +51,7 @@ export function checkEvent(
   const faults = standing.flatMap(
     (recorded) => findFault(state.items.get(recorded.itemId), recorded, matched.get(recorded.itemId, 0)) ?? [],
   );
-  const imbalance = sumBy(lines, ({ minor }) => minor);
+  const imbalance = sumMinor(lines);
   if (imbalance !== 0) faults.push(`its lines come to ${imbalance} instead of 0`);
   if (balance !== open) faults.push(`the books say ${balance} and the items ${open}`);
   return { state, balance, open, matched, faults };

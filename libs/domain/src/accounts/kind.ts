@@ -1,12 +1,9 @@
 // What `catalogue.ts` needs to know about accounts: the aggregate, its events, the facts for the indicators, and
 // what a second person decides on (proposals).
 import { defineKind } from '../framework/kind';
-import { mergeProposals, type ProposalsOf } from '../framework/proposals';
 import { account } from './aggregate';
 import { counterpartProcess } from './commands/counterpart';
 import * as accountEvents from './events';
-import type { AccountEvent } from './events';
-import { evidenceProposals } from './evidence-proposals';
 import { accountFacts } from './facts';
 import { noticeRefusals } from './notices/refusals';
 import { accountProposals } from './proposals';
@@ -17,5 +14,5 @@ export const accountKind = defineKind({
   events: accountEvents,
   facts: accountFacts,
   process: counterpartProcess,
-  proposals: mergeProposals([accountProposals, evidenceProposals]) as ProposalsOf<AccountEvent>,
+  proposals: accountProposals,
 });

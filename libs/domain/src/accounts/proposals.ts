@@ -46,7 +46,7 @@ function exchangeResult({ amount, settledAmount = amount }: Entry) {
   return gain.minor === 0 ? {} : { [gain.minor > 0 ? 'exchangeGain' : 'exchangeLoss']: absoluteAmount(gain) };
 }
 
-export const partyOfProposal = ({ kind, id }: Entry['party']) =>
+const partyOfProposal = ({ kind, id }: Entry['party']) =>
   kind !== 'BOOK' && { [kind === 'MEMBER' ? 'enterpriseId' : 'supplierId']: id };
 
 /** What a second person decides on in an account. */
@@ -64,14 +64,24 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
         approve: 'ConfirmItem',
         reject: 'RejectItem',
         data: {
-          party: { ...party },
+          party,
           // The consortium in whose book the account is. Absent for the association's own book.
           ...ifSet({ book }),
           itemId: id,
-          ...(kind === 'PAYMENT' && action && { advanceFor: { ...action } }),
+          ...(kind === 'PAYMENT' && action && { advanceFor: action }),
         },
       };
     },
+    PaymentEvidenceAdded: ({ party, book, itemId, evidenceId, amount, paidAt }) => ({
+      id: evidenceId,
+      kind: 'PAYMENT_EVIDENCE',
+      amount,
+      paidAt,
+      ...partyOfProposal(party),
+      approve: 'ConfirmPaymentEvidence',
+      reject: 'RejectPaymentEvidence',
+      data: { party, ...ifSet({ book }), itemId, evidenceId },
+    }),
   },
   changes: {
     ItemEntered: {
@@ -96,11 +106,8 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
         };
       },
     },
+    PaymentEvidenceAdded: { leftOut: ['partyId'] },
   },
-  approved: {
-    ItemPosted: 'itemId',
-  },
-  rejected: {
-    ItemRejected: 'itemId',
-  },
+  approved: { ItemPosted: 'itemId', PaymentEvidenceConfirmed: 'evidenceId' },
+  rejected: { ItemRejected: 'itemId', PaymentEvidenceRejected: 'evidenceId' },
 };

@@ -1,7 +1,6 @@
-import { money, type Instant } from '@jointly/kernel';
-import type { AccountEvent } from '../accounts/events';
+import { negateMoney, type Instant } from '@jointly/kernel';
+import type { AccountEvent, Posting } from '../accounts/events';
 import { memberParty, postCancellation, postTransfer } from '../accounts/settlement/postings';
-import type { Posting } from '../accounts/state/account';
 import { cancellationId, isChangeByDispute } from '../accounts/state/item-ids';
 import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import type { DisputeEvent, RecordedDisputeEvent } from './events';
@@ -48,6 +47,6 @@ function bookLossOfSharedCost(posting: Posting): Reaction[] {
   // All other kinds of item say what they are posted `against`.
   const isSharedCost = against === undefined;
   if (!isChangeByDispute(posting) || !action || !isSharedCost) return [];
-  const loss = money(-amount.minor, amount.currency);
+  const loss = negateMoney(amount);
   return postTransfer({ itemId: `${itemId}_loss`, action, amount: loss, against: 'action', to: 'loss' });
 }

@@ -1,6 +1,6 @@
 // What people chose for the columns of imported lists, so that the next list with the same headings needs no choices.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, defineCommand, defineEvent, described, named, type Aggregate, type EventOf } from '@jointly/kernel';
+import { defineCommand, defineEvent, described, named, recordAs, type Aggregate, type EventOf } from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../authority';
 import { evolveByType } from '../framework/fold-table';
 import { bookField, bookOfCommand, withAssociation } from '../framework/lookups';
@@ -58,7 +58,7 @@ export const RememberListChoices = defineCommand<Choices, RememberedLists, Assoc
   lookups: withAssociation,
   input,
   policies: mayKeepBooks,
-  decide: ({ data }) => accept({ type: 'ListChoicesRemembered', data }),
+  decide: recordAs('ListChoicesRemembered'),
 });
 
 export const rememberedLists: Aggregate<RememberedLists, ChoicesEvent> = {

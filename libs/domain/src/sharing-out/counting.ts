@@ -1,45 +1,48 @@
 // The system counts what each party has paid for a joint action, and releases advances when it is over.
 import { uniqBy, sumBy } from 'es-toolkit';
-import { described, moneySchema, defineCommand, money, accept, type StreamState, type Command } from '@jointly/kernel';
-import { wholeActionSchema, partySchema, takingSchema } from '../accounts/events/schemas';
+import { described, moneySchema, money, accept, type StreamState } from '@jointly/kernel';
+import { wholeActionSchema, partySchema, takingSchema, type WholeAction } from '../accounts/events/schemas';
 import type { AccountState } from '../accounts/state/account';
 import { netReceived } from '../accounts/state/takings';
+import { commandsIn } from '../framework/commands-in';
 import { objectSchema } from '../framework/schemas';
 import { bookOf, accountStream, associationBook, sharingOutStream } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
 import type { SharingOutEvent } from './events';
 import { takingKey, type SharingOutState } from './state';
 
-/** A taking is what a party has paid for a joint action so far, of one kind. Negative if it received money. */
-const counting = objectSchema({
-  action: wholeActionSchema,
-  party: partySchema,
-  of: takingSchema.properties.of,
-  amount: described(moneySchema, 'The amount when the event was recorded. The account’s present amount counts.'),
-});
-
-type Counting = (typeof counting)['static'];
-
 type AccountsLookups = Record<string, StreamState<AccountState>>;
 
-/** A consortium's founder can have accounts in two books: the association keeps what is paid before registration. */
-const lookUpAccounts = ({ association, data: { party, action } }: Pick<Command<Counting>, 'association' | 'data'>) => {
-  const book = bookOf(action.id);
-  return {
-    account: accountStream(association, party.id),
-    ...(book !== associationBook && { ownersAccount: accountStream(association, party.id, book) }),
-  };
-};
+const { command: systemCommand } = commandsIn<
+  SharingOutState,
+  SharingOutEvent,
+  AccountsLookups,
+  { readonly action: WholeAction }
+>({
+  stream: ({ association, data }) => sharingOutStream(association, data.action.id),
+  input: (fields) => objectSchema({ action: wholeActionSchema, ...fields }),
+  allowed: [systemOnly],
+});
 
 const endsWithAction = (total: string): boolean => total === 'advance' || total === 'waiver';
 
-export const CountTakings = defineCommand<Counting, SharingOutState, AccountsLookups, SharingOutEvent>({
+export const CountTakings = systemCommand({
   type: 'CountTakings',
   description: 'The system records what a party has paid for a joint action so far, or is owed for it.',
-  stream: ({ association, data }) => sharingOutStream(association, data.action.id),
-  lookups: lookUpAccounts,
-  input: counting,
-  policies: [systemOnly],
+  // A taking is what a party has paid for a joint action so far, of one kind. Negative if it received money.
+  fields: {
+    party: partySchema,
+    of: takingSchema.properties.of,
+    amount: described(moneySchema, 'The amount when the event was recorded. The account’s present amount counts.'),
+  },
+  // A consortium's founder can have accounts in two books: the association keeps what is paid before registration.
+  lookups: ({ association, data: { party, action } }) => {
+    const book = bookOf(action.id);
+    return {
+      account: accountStream(association, party.id),
+      ...(book !== associationBook && { ownersAccount: accountStream(association, party.id, book) }),
+    };
+  },
   decide: ({ data }, state, accounts) => {
     const { action, party, of } = data;
     const minor = sumBy(Object.values(accounts), (account) => netReceived(account.state, action, of));
@@ -56,19 +59,9 @@ export const CountTakings = defineCommand<Counting, SharingOutState, AccountsLoo
   },
 });
 
-const ended = objectSchema({ action: wholeActionSchema });
-
-export const ReleaseAdvances = defineCommand<
-  (typeof ended)['static'],
-  SharingOutState,
-  Record<string, StreamState>,
-  SharingOutEvent
->({
+export const ReleaseAdvances = systemCommand({
   type: 'ReleaseAdvances',
   description: 'The system releases what is left of advances and deposits when a joint action is over.',
-  stream: ({ association, data }) => sharingOutStream(association, data.action.id),
-  input: ended,
-  policies: [systemOnly],
   decide: ({ data: { action } }, state) => {
     const pool = state.status === 'OPEN' ? state : undefined;
     const held = [...(pool?.takings.values() ?? [])].filter(({ of, minor }) => endsWithAction(of) && minor !== 0);

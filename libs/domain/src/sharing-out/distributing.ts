@@ -64,16 +64,11 @@ const presentFigures = (pool: Pool, known: AllLookups, now: Instant) => {
   );
 };
 
-const thereIsASurplus: ProposingRule = (pool, { data, now }, known) => {
-  const { received, spent, carried, surplus } = presentFigures(pool, known, now);
-  return data.undoes !== undefined || surplus.minor > 0
-    ? undefined
-    : refusal('NO_SURPLUS', { received, spent, carried });
-};
-
-const hasParts: ProposingRule = (pool, { data, now }, known) => {
-  const { method, parts, putAside, surplus } = presentFigures(pool, known, now);
-  if (data.undoes !== undefined || method === 'KEPT') return undefined;
+const hasSurplusToShare: ProposingRule = (pool, { data, now }, known) => {
+  if (data.undoes !== undefined) return undefined;
+  const { received, spent, carried, surplus, method, parts, putAside } = presentFigures(pool, known, now);
+  if (surplus.minor <= 0) return refusal('NO_SURPLUS', { received, spent, carried });
+  if (method === 'KEPT') return undefined;
   if (parts.length > mostParts) return refusal('TOO_MANY_PARTS', { parts: parts.length, most: mostParts });
   // The parts add up to less than the surplus if it is to be shared by a measure that nobody has yet, such as use.
   const shared = sumBy([...parts, ...putAside], ({ amount }) => amount.minor);
@@ -99,7 +94,7 @@ export const ProposeDistribution = poolCommand<AllLookups, { undoes: typeof undo
     funding: fundingStream(association, data.actionId),
   }),
   allowed: [...mayKeepBooks, isNotOfConsortium],
-  rules: [nothingIsProposed, undoesOnlyTheLatest, thereIsASurplus, hasParts],
+  rules: [nothingIsProposed, undoesOnlyTheLatest, hasSurplusToShare],
   decide: ({ id, now, actor, data }, pool, known) => {
     const earlier = data.undoes === undefined ? undefined : pool.distributions.at(-1);
     const proposal = earlier ? reverseDistribution(earlier.distribution, now) : presentFigures(pool, known, now);

@@ -1,11 +1,21 @@
 // Calculates the surplus of a joint action, and each party's part of it.
 import { sumBy, sum, uniq } from 'es-toolkit';
-import { allocate, Decimal, ifSet, latest, money, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
+import {
+  allocate,
+  Decimal,
+  ifSet,
+  latest,
+  money,
+  negateMoney,
+  days,
+  type EnterpriseId,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
 import type { TakingKind } from '../accounts/events';
-import type { Part, RecordedSharingOutEvent } from './events';
-import type { Pool, Taking } from './state';
+import type { Part, SharingMethod } from './events';
+import { takingsSinceDistribution, type Pool, type Taking, type Distribution } from './state';
 
-type Distribution = RecordedSharingOutEvent<'DistributionProposed'>['data'];
 type Figures = Omit<Distribution, 'action' | 'distributionId' | 'proposedBy' | 'undoes'>;
 
 /** What else the result depends on, beside the money of the joint action. */
@@ -17,13 +27,9 @@ export interface Circumstances {
   readonly now: Instant;
 }
 
-/** What the joint action has received of these kinds since its beginning, in minor units. Costs are negative. */
-const receivedInTotal = ({ takings }: Pool, kinds: readonly TakingKind[]): number =>
-  sumBy([...takings.values()], ({ of, minor }) => (kinds.includes(of) ? minor : 0));
-
-/** The same since the last distribution. */
-const receivedSinceDistribution = ({ takings, closed }: Pool, kinds: readonly TakingKind[]): number =>
-  sumBy([...takings], ([key, { of, minor }]) => (kinds.includes(of) ? minor - closed.counted.get(key, 0) : 0));
+/** What the joint action has received of these kinds, in minor units. Costs are negative. */
+const sumTakings = (takings: Iterable<Taking>, kinds: readonly TakingKind[]): number =>
+  sumBy([...takings], ({ of, minor }) => (kinds.includes(of) ? minor : 0));
 
 /**
  * What the joint action has earned in total and not shared yet. Negative if it made a loss.
@@ -31,7 +37,7 @@ const receivedSinceDistribution = ({ takings, closed }: Pool, kinds: readonly Ta
  * @param costs `cost` counts costs as soon as they are owed, and `spent` only once they are paid or written off
  */
 export const unsharedSurplus = (pool: Pool, covered: number, costs: 'cost' | 'spent' = 'cost'): number =>
-  receivedInTotal(pool, ['use', 'income', costs]) + covered - pool.distributed;
+  sumTakings(pool.takings.values(), ['use', 'income', costs]) + covered - pool.distributed;
 
 /**
  * How the money is shared, in the agreed order: earlier losses, reserves, interest on capital, and the rest. The parts
@@ -40,14 +46,15 @@ export const unsharedSurplus = (pool: Pool, covered: number, costs: 'cost' | 'sp
 export function computeDistribution(pool: Pool, { shares, covered, now }: Circumstances): Figures {
   const { currency = '', terms } = pool;
   const toMoney = (minor: number): Money => money(minor, currency);
-  const received = receivedSinceDistribution(pool, ['use', 'income']);
-  const costs = -receivedSinceDistribution(pool, ['cost']);
+  const recent = takingsSinceDistribution(pool);
+  const received = sumTakings(recent, ['use', 'income']);
+  const costs = -sumTakings(recent, ['cost']);
   const whole = unsharedSurplus(pool, covered);
   const putAside = fillReserves(pool, whole);
   const afterReserves = whole - sumBy(putAside, ({ amount }) => amount.minor);
   const interestParts = computeInterest(pool, now, Math.max(0, afterReserves));
   const rest = afterReserves - sumParts(interestParts);
-  const weights = agreedWeights(pool, shares);
+  const weights = agreedWeights(terms.rest, recent, shares);
   const restParts = allocateByWeight(toMoney(Math.max(0, rest)), weights, pool);
   const keptAmount = terms.rest === 'KEPT' ? rest : 0;
   return {
@@ -91,7 +98,7 @@ const fillReserves = ({ terms, putAside, currency = '' }: Pool, surplus: number)
     return minor > 0 ? [{ ...ifSet({ reserve }), amount: money(minor, currency) }] : [];
   });
 
-const yearMs = 365 * 86_400_000;
+const yearMs = days(365);
 
 /**
  * The yearly interest on paid capital, for the time since the last distribution. If the surplus is too small, all
@@ -119,16 +126,13 @@ function computeInterest(pool: Pool, now: Instant, available: number): Parts {
 }
 
 /** The weights by which the rest is shared, as agreed. Members without weight are left out. */
-function agreedWeights({ terms, takings, closed }: Pool, shares: Circumstances['shares'] = []): Parts {
-  const users = takings.toArray().flatMap(([key, { of, party, minor }]: [string, Taking]): [EnterpriseId, number][] => {
-    const paid = minor - closed.counted.get(key, 0);
-    return of === 'use' && party.kind === 'MEMBER' && paid > 0 ? [[party.id as EnterpriseId, paid]] : [];
-  });
-  switch (terms.rest) {
+function agreedWeights(method: SharingMethod, takings: readonly Taking[], shares: Circumstances['shares']): Parts {
+  const users = takings.filter(({ of, party, minor }) => of === 'use' && party.kind === 'MEMBER' && minor > 0);
+  switch (method) {
     case 'USE':
-      return new Map(users);
+      return new Map(users.map(({ party, minor }) => [party.id as EnterpriseId, minor]));
     case 'EQUAL':
-      return new Map(users.map(([id]) => [id, 1]));
+      return new Map(users.map(({ party }) => [party.id as EnterpriseId, 1]));
     case 'SHARES':
       return new Map(shares);
     case 'KEPT':
@@ -136,14 +140,12 @@ function agreedWeights({ terms, takings, closed }: Pool, shares: Circumstances['
   }
 }
 
-const opposite = ({ minor, currency }: Money): Money => money(-minor, currency);
-
 /** The figures of the distribution that takes an earlier one back. */
 export const reverseDistribution = (
   { distributionId, putAside, parts, ...earlier }: Distribution,
   countedAt: Instant,
 ) => {
-  const surplus = opposite(earlier.surplus);
+  const surplus = negateMoney(earlier.surplus);
   const nothing = money(0, surplus.currency);
   return {
     undoes: distributionId,
@@ -153,7 +155,7 @@ export const reverseDistribution = (
     carried: surplus,
     surplus,
     method: earlier.method,
-    putAside: putAside.map((one) => ({ ...one, amount: opposite(one.amount) })),
-    parts: parts.map((part) => ({ ...part, interest: opposite(part.interest), amount: opposite(part.amount) })),
+    putAside: putAside.map((one) => ({ ...one, amount: negateMoney(one.amount) })),
+    parts: parts.map((part) => ({ ...part, interest: negateMoney(part.interest), amount: negateMoney(part.amount) })),
   };
 };

@@ -1,5 +1,5 @@
-import { parseStreamId, partId, type DomainEvent, type RecordedEvent } from '@jointly/kernel';
-import type { AccountEvent, RecordedAccountEvent } from '../accounts/events';
+import { parseStreamId, partId, type RecordedEvent } from '@jointly/kernel';
+import type { AccountEvent, Posting } from '../accounts/events';
 import { defineProcessManager, type Reaction } from '../framework/process-manager';
 import { postCredit, memberParty, postTransfer } from '../accounts/settlement/postings';
 import type { SharingOutEvent } from './events';
@@ -8,18 +8,18 @@ import type { SharingOutEvent } from './events';
  * The events that end a joint action. They are handled by the same process that counts money, so that no earlier
  * advance is missed.
  */
-type Ending = DomainEvent<
-  | 'PurchaseFailed'
-  | 'BulkPurchaseCancelled'
-  | 'BulkPurchaseClosed'
-  | 'OrderRoundFailed'
-  | 'OrderRoundCancelled'
-  | 'RoundBillingFinished'
-  | 'JointSaleCancelled'
-  | 'SaleGainVerified'
-  | 'CampaignEnded'
-  | 'AssetRetired'
->;
+const endings = [
+  'PurchaseFailed',
+  'BulkPurchaseCancelled',
+  'BulkPurchaseClosed',
+  'OrderRoundFailed',
+  'OrderRoundCancelled',
+  'RoundBillingFinished',
+  'JointSaleCancelled',
+  'SaleGainVerified',
+  'CampaignEnded',
+  'AssetRetired',
+];
 
 /** `ReleaseAdvances` lists the parties that have advances left. `FreeAdvances` then changes each party's account. */
 const releaseAdvances = ({ stream }: RecordedEvent): Reaction[] => {
@@ -32,19 +32,10 @@ const releaseAdvances = ({ stream }: RecordedEvent): Reaction[] => {
  * actions are counted, parts of a surplus are credited, reserves are transferred, and advances for a joint action that
  * has ended become free.
  */
-export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountEvent | Ending>(
+export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountEvent>(
   'sharing-out',
   {
-    PurchaseFailed: releaseAdvances,
-    BulkPurchaseCancelled: releaseAdvances,
-    BulkPurchaseClosed: releaseAdvances,
-    OrderRoundFailed: releaseAdvances,
-    OrderRoundCancelled: releaseAdvances,
-    RoundBillingFinished: releaseAdvances,
-    JointSaleCancelled: releaseAdvances,
-    SaleGainVerified: releaseAdvances,
-    CampaignEnded: releaseAdvances,
-    AssetRetired: releaseAdvances,
+    ...Object.fromEntries(endings.map((type) => [type, releaseAdvances])),
     AdvancesReleased: ({ data: { action, parties } }) =>
       parties.map((party) => ({ type: 'FreeAdvances', data: { party, action } })),
     DistributionApproved: ({ data: { action, distributionId, putAside } }) =>
@@ -63,7 +54,7 @@ export const sharingOutProcess = defineProcessManager<SharingOutEvent | AccountE
   },
   // Any other event may post income or costs of joint actions, which are counted.
   ({ data }) => {
-    const { party, takings = [] } = data as Partial<RecordedAccountEvent<'ItemPosted'>['data']>;
+    const { party, takings = [] } = data as Partial<Posting>;
     return takings.map((taking) => ({ type: 'CountTakings', data: { party: party!, ...taking } }));
   },
 );

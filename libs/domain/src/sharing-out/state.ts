@@ -3,10 +3,10 @@ import { Map } from 'immutable';
 import { omit } from 'es-toolkit';
 import type { Currency, EnterpriseId, Instant } from '@jointly/kernel';
 import type { Party, TakingKind } from '../accounts/events';
-import { evolveByType } from '../framework/fold-table';
+import { evolveByType, unchanged } from '../framework/fold-table';
 import type { SharingOutEvent, RecordedSharingOutEvent, SharingTerms } from './events';
 
-type Distribution = RecordedSharingOutEvent<'DistributionProposed'>['data'];
+export type Distribution = RecordedSharingOutEvent<'DistributionProposed'>['data'];
 
 /** What a party has paid in total for one kind of item, in minor units. Negative if it is owed. */
 export interface Taking {
@@ -70,9 +70,13 @@ const openPool = (state: SharingOutState, action: Pool['action']): Pool =>
         distributions: [],
       };
 
+/** The takings without what the last distribution counted. */
+export const takingsSinceDistribution = ({ takings, closed }: Pool): Taking[] =>
+  [...takings].map(([key, taking]) => ({ ...taking, minor: taking.minor - closed.counted.get(key, 0) }));
+
 /** Whether money came in since the last distribution. */
-const hasEarned = ({ takings, closed }: Pool): boolean =>
-  takings.some(({ of, minor }, key) => (of === 'use' || of === 'income') && minor !== closed.counted.get(key, 0));
+const hasEarned = (pool: Pool): boolean =>
+  takingsSinceDistribution(pool).some(({ of, minor }) => (of === 'use' || of === 'income') && minor !== 0);
 
 /** How each event changes the pool. Events with `creates` may come first, and open it then. */
 export const evolvePool = evolveByType<SharingOutState, SharingOutEvent>({
@@ -91,7 +95,7 @@ export const evolvePool = evolveByType<SharingOutState, SharingOutEvent>({
   DistributionApproved: withApprovedDistribution,
   DistributionRejected: (pool) => omit(pool, ['proposed']),
   // The distribution was counted when it was approved.
-  SurplusShared: (pool) => pool,
+  SurplusShared: unchanged,
 });
 
 function withTaking(pool: Pool, { data, occurredAt: at }: RecordedSharingOutEvent<'TakingsCounted'>): Pool {

@@ -1,7 +1,7 @@
 // Keeps what is open of each item by accounting date. A payment of 31 December that settles a bill of 2 January is the
 // member's credit at the end of the year, although it was never open in the order of the log.
 import { getAccountingDate, type AccountEvent } from '@jointly/domain';
-import { earliest, latest, type Instant } from '@jointly/kernel';
+import { earliest, latest, addTo, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { isWriteOff } from './documents';
 import type { AccountTables } from './tables';
@@ -35,8 +35,7 @@ export function dateOpenAmounts(event: MatchingEvent, tables: AccountTables): vo
     if (minor > 0 && openedAt > item.openedAt) tables.items.update(id, { openedAt });
   };
   const matched = new Map<string, number>();
-  for (const { debit, credit, minor } of matches)
-    for (const id of [debit, credit]) matched.set(id, (matched.get(id) ?? 0) + minor);
+  for (const { debit, credit, minor } of matches) for (const id of [debit, credit]) addTo(matched, id, minor);
   // What no match explains is the posting itself: a new item, or a reversal of one.
   for (const { itemId, open } of standing)
     addToOpen(itemId, open - tables.items.getOrThrow(itemId).open.minor + (matched.get(itemId) ?? 0), eventDate);

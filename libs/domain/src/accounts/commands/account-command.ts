@@ -29,9 +29,9 @@ import type { AssociationState } from '../../parties/association/state';
 import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
 import type { SupplierState } from '../../parties/supplier/state';
 import type { SharingOutState } from '../../sharing-out/state';
-import type { AccountEvent, Action, Party } from '../events';
+import type { AccountEvent, Party, WholeAction } from '../events';
 import type { AccountState, Whose } from '../state/account';
-import { type PaymentInput } from './entries';
+import type { PaymentInput, OnItem } from './entries';
 
 /** The party that pays or is paid. */
 export type PartyLookups = AssociationLookups & {
@@ -61,10 +61,13 @@ const ofParty = { party: described(paidPartySchema, 'The party whose account it 
 type OfParty = Static<TObject<typeof ofParty>>;
 
 /** The party and the book, as events of an account contain them. */
-export function partyAndBook(data: Pick<OfParty, 'party'>): Whose {
+export function partyAndBook(data: OfParty): Whose {
   const book = bookOfCommand(data);
   return { party: data.party, ...(book !== associationBook && { book }) };
 }
+
+export const accountOfCommand = ({ association, data }: Command<OfParty>): StreamId =>
+  accountStream(association, data.party.id, bookOfCommand(data));
 
 /** The stream of each kind of party. */
 const partyStreams: Readonly<Record<Party['kind'], (association: AssociationId, id: string) => StreamId>> = {
@@ -74,10 +77,10 @@ const partyStreams: Readonly<Record<Party['kind'], (association: AssociationId, 
 };
 
 interface Advancing extends OfParty {
-  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
+  readonly advanceFor?: WholeAction;
 }
 
-const withParty = ({ association, data }: Pick<Command<Advancing>, 'association' | 'data'>) => ({
+const withParty = ({ association, data }: Command<Advancing>) => ({
   ...withAssociation({ association, data }),
   party: partyStreams[data.party.kind](association, data.party.id),
   ...(data.advanceFor && {
@@ -105,11 +108,7 @@ export const hasInterest = ({ party }: PartyLookups, person: PersonId): boolean 
  * Nobody handles the payments of their own enterprise, whatever roles they have. Only if there are no two others to do
  * it, they enter money that comes in with evidence, or confirm it after an officer without an interest entered it.
  */
-const isNotOwnAccount: AccountRule<Partial<PaymentInput> & { readonly itemId?: string; readonly evidence?: object }> = (
-  command,
-  account,
-  known,
-) => {
+const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, account, known) => {
   const { actor, now, data } = command;
   if (!hasInterest(known, actor)) return undefined;
   const entry = account.status === 'OPEN' ? account.entered.get(data.itemId!) : undefined;
@@ -154,7 +153,7 @@ export const { command: accountCommand, approval: accountApproval } = commandsIn
   PartyLookups,
   OfParty
 >({
-  stream: ({ association, data }) => accountStream(association, data.party.id, bookOfCommand(data)),
+  stream: accountOfCommand,
   lookups: withParty,
   input: (fields) => objectSchema({ ...ofParty, ...fields }),
   allowed: [keepsAccount, isNotClusterAgent, partyExists, isNotOwnAccount],

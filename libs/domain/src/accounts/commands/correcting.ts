@@ -12,11 +12,7 @@ import { currentDueDate, reversibleAmount, findItem, type AccountState } from '.
 import { dateField, dateRefusal } from '../state/dates';
 import { paymentOfDifference } from '../state/item-ids';
 import { accountCommand, type AccountRule } from './account-command';
-import { newItemId } from './entries';
-
-interface OnItem {
-  readonly itemId: string;
-}
+import { newItemId, type OnItem } from './entries';
 
 const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
   dateRefusal(data.datedAt, now, findItem(state, data.itemId)?.datedAt);

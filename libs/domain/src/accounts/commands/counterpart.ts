@@ -1,7 +1,7 @@
 // Money that passes between two books is entered in one of them. Once it is confirmed there, the system enters its
 // counterpart in the other, where one officer confirms it. The same holds for its reversals.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, days, defineCommand, ifSet, money, type Instant } from '@jointly/kernel';
+import { accept, days, defineCommand, ifSet, negateMoney, type Instant } from '@jointly/kernel';
 import { defineProcessManager } from '../../framework/process-manager';
 import { accountStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
@@ -79,7 +79,7 @@ export const counterpartProcess = defineProcessManager<AccountEvent>('counterpar
       ...counterpart,
       counterpart: { party, ...ifSet({ book }) },
       itemId: counterpartId(itemId),
-      amount: money(-amount.minor, amount.currency),
+      amount: negateMoney(amount),
       ...ifSet({ undoes: undoes && counterpartId(undoes), against, paidAt, datedAt }),
     };
     return [{ type: EnterCounterpart.type, data }];

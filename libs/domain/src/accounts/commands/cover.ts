@@ -2,7 +2,7 @@
 import { money, subtractMoney, type Money } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
 import { refusal } from '../../framework/refusals';
-import type { Party, Action } from '../events/schemas';
+import type { Party, WholeAction } from '../events/schemas';
 import { findItem, type AccountState } from '../state/account';
 import { totalAdvanced, freeCredit } from '../state/balances';
 import type { AccountRule, PartyLookups } from './account-command';
@@ -23,7 +23,7 @@ interface PaidOut {
   /** The wrong entry that it corrects. */
   readonly replaces?: string | undefined;
   /** The joint action of the advance. */
-  readonly action?: Pick<Action, 'kind' | 'id'> | undefined;
+  readonly action?: WholeAction | undefined;
 }
 
 /**

@@ -6,7 +6,7 @@ import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
-import type { Action } from '../events';
+import type { WholeAction } from '../events';
 import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
@@ -15,12 +15,9 @@ import { accountApproval, type AccountRule, hasInterest } from './account-comman
 import { reversalRefusal } from './correcting';
 import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';
+import type { OnItem } from './entries';
 import { aboveBillRefusal } from './foreign-payment';
 import { loanItems } from './loan';
-
-interface OnItem {
-  readonly itemId: string;
-}
 
 const getEntry = (state: AccountState, id: string): Entered => getOrThrow(requireExisting(state).entered, id);
 
@@ -33,7 +30,7 @@ function findEntry(account: AccountState, { itemId }: OnItem): Proposed | Refusa
 }
 
 interface Confirming extends OnItem {
-  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
+  readonly advanceFor?: WholeAction;
 }
 
 /** Something that was possible when it was entered may no longer be possible. */

@@ -5,7 +5,11 @@ import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
 import { reasonSchema } from '../../framework/schemas';
 import type { AssociationState } from '../../parties/association/state';
-import type { Action, Party } from '../events/schemas';
+import type { Party, WholeAction } from '../events/schemas';
+
+export interface OnItem {
+  readonly itemId: string;
+}
 
 /** The id of the item that this command enters. */
 export const newItemId = newIdOf('item');
@@ -37,11 +41,14 @@ export const isPaidAlready: Policy<{ readonly paidAt: Instant }, unknown, unknow
 
 /** What the rules look at of the input of `EnterPayment`. */
 export interface PaymentInput {
+  readonly party: Party;
   readonly direction: 'IN' | 'OUT';
   readonly amount: Money;
   readonly foreignAmount?: Money;
   readonly obligationId?: string;
   readonly furtherObligationIds?: readonly string[];
-  readonly advanceFor?: Pick<Action, 'kind' | 'id'>;
+  readonly advanceFor?: WholeAction;
   readonly payer?: Party;
+  readonly paidAt: Instant;
+  readonly evidence?: object;
 }

@@ -8,6 +8,7 @@ import { evidenceSchema } from '../../parts/evidence';
 import { findItem, type AccountState, type Item } from '../state/account';
 import { paymentOfDifference } from '../state/item-ids';
 import { accountCommand, partyAndBook, accountApproval, type AccountRule } from './account-command';
+import type { OnItem } from './entries';
 
 const itemId = described(idSchema, 'The payment, as `accountItems` lists it.');
 
@@ -16,7 +17,7 @@ function findPayment(state: AccountState, id: string): Item | undefined {
   return item?.kind === 'PAYMENT' && item.paidAt && !paymentOfDifference(id) ? item : undefined;
 }
 
-const lacksEvidence: AccountRule<{ readonly itemId: string }> = ({ data }, state) => {
+const lacksEvidence: AccountRule<OnItem> = ({ data }, state) => {
   const payment = findPayment(state, data.itemId);
   if (!payment) return noSuch('confirmed payment', 'itemId');
   return payment.hasEvidence || payment.addedEvidence ? refusal('HAS_EVIDENCE') : undefined;

@@ -6,11 +6,12 @@ import { refusal } from '../../framework/refusals';
 import { instantSchema } from '../../framework/schemas';
 import type { AssociationState } from '../../parties/association/state';
 import { calendarLater } from '../../parts/time-zone';
-import type { Action } from '../events';
+import type { NewItem } from '../events';
 import { newDebt } from '../rules/obligation';
-import type { Entered, NewItem, Whose } from '../state/account';
+import type { Entered, Whose } from '../state/account';
 import { numberedId, loanSettlementId } from '../state/item-ids';
 import type { AccountRule } from './account-command';
+import type { PaymentInput } from './entries';
 
 export const loanFields = {
   dueAt: optional(instantSchema, 'When the last part of a loan is due. Only for a loan, which `advanceFor` describes.'),
@@ -20,24 +21,19 @@ export const loanFields = {
   ),
 };
 
-interface Lending {
-  readonly direction: 'IN' | 'OUT';
-  readonly advanceFor?: Pick<Action, 'kind'>;
+interface LoanTerms {
   readonly dueAt?: Instant;
   readonly instalments?: number;
 }
 
 /** The due dates of the parts of a loan: one a month, and the last one at `dueAt`. */
-const instalmentDates = (
-  { dueAt, instalments = 1 }: Pick<Lending, 'dueAt' | 'instalments'>,
-  timeZone: string,
-): Instant[] =>
+const instalmentDates = ({ dueAt, instalments = 1 }: LoanTerms, timeZone: string): Instant[] =>
   Array.from({ length: instalments }, (_, place) =>
     calendarLater(dueAt!, { months: place + 1 - instalments }, timeZone),
   );
 
 /** A loan goes to a member and says when it is paid back. Other payments have no due date. */
-export const hasTermsOfLoan: AccountRule<Lending> = ({ now, data }, _state, { association }) => {
+export const hasTermsOfLoan: AccountRule<PaymentInput & LoanTerms> = ({ now, data }, _state, { association }) => {
   // A payment whose `advanceFor` is a consortium is a loan from this consortium.
   const isLoan = data.advanceFor?.kind === 'consortium';
   if (isLoan !== (data.dueAt !== undefined))

@@ -1,8 +1,8 @@
 // The system posts what a joint action costs or earns to the accounts of its parties.
-import { accept, money, type Cause } from '@jointly/kernel';
+import { accept, money, ifSet, type Cause } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
-import type { AccountEvent } from '../events';
+import type { AccountEvent, NewItem } from '../events';
 import {
   amountToCancel,
   reductionsForNewBill,
@@ -13,7 +13,7 @@ import {
 import { canBeRepeated, findCurrentBill, type RepeatedReduction } from '../rules/dispute-reductions';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings, buildReversal } from '../rules/postings';
-import { openAccount, findItem, type AccountState, type NewItem, type OpenAccount } from '../state/account';
+import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
 import { postingDateField } from '../state/dates';
 import { isChangeByDispute, numberedId } from '../state/item-ids';
 import { partyAndBook } from './account-command';
@@ -36,11 +36,7 @@ export const PostObligation = systemCommand({
     if (!amount) return accept(...replacedReductionEvents(state, data));
     if (amount.minor === 0 || findItem(state, data.itemId)) return accept();
 
-    const details = {
-      ...(data.document && { document: data.document }),
-      ...(data.purpose && { purpose: data.purpose }),
-      ...postingDateField(command),
-    };
+    const details = { ...ifSet({ document: data.document, purpose: data.purpose }), ...postingDateField(command) };
     const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details);
     const rest = reduceEarlierItems(postings, obligation, amount.minor);
     if (rest !== 0) {

@@ -21,7 +21,6 @@ export const PostTransfer = systemCommand({
     undoes: optional(idSchema),
     ...dateField,
   },
-  lookups: () => ({}),
   decide: (command, state) => {
     const { now, data } = command;
     const transfer = { ...omit(data, ['party', 'book']), ...postingDateField(command) };

@@ -24,7 +24,6 @@ type ActionLookups = PoolLookups & { readonly action: StreamState<{ readonly wai
 export const NoteWaiver = systemCommand({
   type: 'NoteWaiver',
   description: 'The system records the cost of a joint action that a member need not pay ahead, as it is at present.',
-  fields: {},
   lookups: ({ association, data: { action } }) => ({
     action: streamId(action.kind, association, action.id),
     pool: sharingOutStream(association, action.id),
@@ -39,8 +38,6 @@ export const NotePrepaidBill = systemCommand({
   type: 'NotePrepaidBill',
   description:
     'The system records that a member’s prepayment covered its whole bill, so that it counts for the allowance.',
-  fields: {},
-  lookups: () => ({}),
   decide: ({ data: { action } }, state) =>
     state.status === 'ABSENT' || state.prepaidBills?.has(action.id)
       ? accept()

@@ -14,7 +14,7 @@ import { amountSchema, idSchema, instantSchema, nameSchema, objectSchema, reason
 import { editedRowsAbout } from '../../lists/edited-rows';
 import { evidenceAbout } from '../../parts/evidence';
 import { categoryAccountSchema } from '../chart';
-import { partySchema } from '../events';
+import { partySchema, ofAccount } from '../events';
 import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
 
 /** It keeps each event below the size that every store accepts. */
@@ -95,7 +95,7 @@ export type DuesTerms = Static<typeof duesTermsSchema>;
 
 const ofBatch = {
   batchId: idSchema,
-  book: optional(idSchema, 'The book, by its owner’s id. Absent for the association’s own.'),
+  book: ofAccount.book,
 };
 
 const entries = {

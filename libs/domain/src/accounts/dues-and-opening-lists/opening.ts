@@ -12,6 +12,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
+import { firstRefusalIn } from '../../framework/first-refusal';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
 import { instantSchema, objectSchema } from '../../framework/schemas';
@@ -59,7 +60,7 @@ function lineRefusal(line: Line, path: string, association: AssociationState): R
 }
 
 const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { association }) =>
-  lines.map((line, place) => lineRefusal(line, `lines.${place}`, association.state)).find(Boolean);
+  firstRefusalIn(lines, (line, place) => lineRefusal(line, `lines.${place}`, association.state));
 
 /** Only runs of dues have a period. */
 const isOpeningList = ({ period }: Batch): boolean => !period;

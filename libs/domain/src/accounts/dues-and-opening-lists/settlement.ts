@@ -1,5 +1,5 @@
 // Posts the lines of an approved batch to the accounts, and reverses those that were taken back.
-import { money, partId } from '@jointly/kernel';
+import { money, partId, ifSet } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { duesKind, incomeAccount, openingKind } from '../chart';
 import type { AccountEvent, Action } from '../events';
@@ -35,15 +35,14 @@ function postLine(batch: BatchPostings, line: BatchLine): Reaction[] {
     amount: money(asDebit(line), amount.currency),
   };
   if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
-  const names = { ...(batch.title && { purpose: batch.title }), ...(document && { document }) };
+  const names = ifSet({ purpose: batch.title, document });
   return postDebt(party!, { ...item, ...names, against: batch.account ?? accounts[kind], dueAt });
 }
 
 function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
   const { itemId: undoes, kind, party, amount } = line;
   const item = { itemId: cancellationId(undoes), undoes, action: asAction(batch), datedAt: batch.datedAt };
-  if (isOnPartyAccount(line))
-    return postCancellation(party!, { ...item, ...(batch.title && { purpose: batch.title }) });
+  if (isOnPartyAccount(line)) return postCancellation(party!, { ...item, ...ifSet({ purpose: batch.title }) });
   return postTransfer({
     ...item,
     amount: money(-asDebit(line), amount.currency),

@@ -191,3 +191,11 @@ export type AccountEvent = EventOf<typeof import('./index')>;
 export type RecordedAccountEvent<Type extends AccountEvent['type']> = RecordedEvent<
   Extract<AccountEvent, { type: Type }>
 >;
+
+export type Posting = RecordedAccountEvent<'ItemPosted'>['data'];
+
+/** What a posting changed beside the item: matches, the status of items (`standing`), and totals (`takings`). */
+export type Effects = Pick<Posting, 'matches' | 'standing' | 'takings'>;
+
+/** An item without the changes that follow from posting it. */
+export type NewItem = Omit<Posting, 'party' | 'book' | 'lines' | keyof Effects>;

@@ -18,6 +18,7 @@ export const actionSchema = objectSchema({ kind: idSchema, id: idSchema, part: o
 export type Action = Static<typeof actionSchema>;
 
 export const wholeActionSchema = objectSchema({ kind: idSchema, id: idSchema });
+export type WholeAction = Static<typeof wholeActionSchema>;
 
 const idPattern = '[A-Za-z0-9_-]{1,80}';
 const ofActions = 'action|use|income|cost|capital|grant|asset|surplus';

@@ -4,14 +4,14 @@ import { accept, days, described, later, moneySchema, optional, type Policy } fr
 import type { MemberLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
-import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
+import { bookField, withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
-import { accountStream, enterpriseStream } from '../../framework/streams';
+import { enterpriseStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
 import { evidenceSchema } from '../../parts/evidence';
-import { accountCommand, paidPartySchema, partyAndBook } from '../commands/account-command';
-import { isValidAmount, isPaidAlready } from '../commands/entries';
+import { accountCommand, paidPartySchema, partyAndBook, accountOfCommand } from '../commands/account-command';
+import { isValidAmount, isPaidAlready, type OnItem } from '../commands/entries';
 import type { AccountEvent } from '../events';
 import { findItem, type AccountState } from '../state/account';
 import { paymentMethodSchema } from './events';
@@ -33,7 +33,7 @@ const isDelegate: Rule = ({ actor, now, data }, _account, { enterprise }) =>
 
 /** Any delegate may give these commands, also of a former member, which still pays what it owes. */
 const { command: delegateCommand } = commandsIn<AccountState, AccountEvent, MemberLookups, OfBill>({
-  stream: ({ association, data }) => accountStream(association, data.party.id, bookOfCommand(data)),
+  stream: accountOfCommand,
   onBehalfOf: ({ data }) => data.party.id,
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
@@ -54,7 +54,7 @@ const noNoticeWaits: Rule = ({ data }, account) => {
   return isEntered || openNotice(account, data.itemId) ? refusal('PAYMENT_REPORTED') : undefined;
 };
 
-const hasOpenNotice = ({ data }: { readonly data: { readonly itemId: string } }, account: AccountState) =>
+const hasOpenNotice = ({ data }: { readonly data: OnItem }, account: AccountState) =>
   openNotice(account, data.itemId) ? undefined : noSuch('notice', 'itemId');
 
 export const ReportPayment = delegateCommand({

@@ -1,7 +1,8 @@
 // What is posted when an entry is confirmed: the entry itself, and the difference that belongs to it.
 import { omit } from 'es-toolkit';
 import type { Money } from '@jointly/kernel';
-import { findItem, reversalChain, type Entered, type NewItem } from '../state/account';
+import type { NewItem } from '../events';
+import { findItem, reversalChain, type Entered } from '../state/account';
 import { differenceId, numberedId } from '../state/item-ids';
 import { findExchangeDifference } from './exchange-difference';
 import { Postings, buildReversal } from './postings';

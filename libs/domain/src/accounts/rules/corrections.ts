@@ -3,7 +3,8 @@
 import { uniq, sumBy } from 'es-toolkit';
 import { money, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { OpenAccount, NewItem } from '../state/account';
+import type { NewItem } from '../events';
+import type { OpenAccount } from '../state/account';
 import { isOfAction, itemsOfAction, type Item, type Items } from '../state/items';
 import {
   reductionsOfDecision,

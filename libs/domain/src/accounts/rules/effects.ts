@@ -1,17 +1,9 @@
 // Computes everything that a new item, a rejection, a dispute or the end of a joint action changes on an account.
 import { ifSet, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
+import type { Effects, NewItem, Posting } from '../events';
 import type { Action, Standing } from '../events/schemas';
-import {
-  withPostedItem,
-  withoutBinding,
-  currentDueDate,
-  findItem,
-  type OpenAccount,
-  type NewItem,
-  type Posting,
-  type Effects,
-} from '../state/account';
+import { withPostedItem, withoutBinding, currentDueDate, findItem, type OpenAccount } from '../state/account';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item } from '../state/items';
 import { changedTakings } from '../state/takings';
@@ -105,10 +97,11 @@ interface Dates {
 function collectEffects(before: OpenAccount, draft: Draft, changedIds: readonly string[], dates: Dates): Effects {
   const touched = new Set([...changedIds, ...draft.changes.flatMap(({ debit, credit }) => [debit, credit])]);
   const standing = [...touched].flatMap((itemId): Standing[] => {
+    const item = draft.item(itemId);
+    const { kind, action, open, lost } = item;
     // A transfer is never matched, so no part of it is open.
-    if (draft.item(itemId).kind === 'TRANSFER') return [];
-    const { action, open, lost } = draft.item(itemId);
-    const dueAt = dueDateAfterChange(before, draft, draft.item(itemId), dates);
+    if (kind === 'TRANSFER') return [];
+    const dueAt = dueDateAfterChange(before, draft, item, dates);
     return [{ itemId, ...ifSet({ action }), open, ...(lost > 0 && { lost }), ...ifSet({ dueAt }) }];
   });
   const takings = changedTakings(before, draft.account, touched);

@@ -2,8 +2,9 @@
 // What the bank took more or less than that is an expense or income of the book.
 import { Decimal, money, type Money } from '@jointly/kernel';
 import { expenseAccount, incomeAccount } from '../chart';
+import type { NewItem } from '../events';
 import { differenceId } from '../state/item-ids';
-import type { Entered, Item, NewItem } from '../state/account';
+import type { Entered, Item } from '../state/account';
 
 /**
  * What an amount in the bill's currency settles of it, in minor units of the book's currency. It is all that is open if

@@ -1,8 +1,9 @@
 // The double entry of each posting, for the association's books.
 import { sum } from 'es-toolkit';
+import { addTo } from '@jointly/kernel';
 import { accountsOfBook } from '../chart';
-import type { Action, EntryLine, MatchChange } from '../events';
-import type { Item, NewItem } from '../state/account';
+import type { Action, EntryLine, MatchChange, NewItem } from '../events';
+import type { Item } from '../state/account';
 import type { Draft } from './draft';
 
 /** Accounts that a book has only once, such as its bank account. */
@@ -18,13 +19,17 @@ const fullName = (account: string, action?: Action): string =>
  */
 export function doubleEntryLines(draft: Draft, { kind, amount, action, against, to }: NewItem): EntryLine[] {
   const oppositeAmounts = new Map<string, number>();
-  const add = (account: string, minor: number) =>
-    oppositeAmounts.set(account, (oppositeAmounts.get(account) ?? 0) + minor);
   // A write-off counts only as far as it is matched. The matches are added below.
-  if (kind !== 'WRITE_OFF') add(fullName(against ?? (kind === 'PAYMENT' ? 'bank' : 'action'), action), -amount.minor);
+  if (kind !== 'WRITE_OFF')
+    addTo(oppositeAmounts, fullName(against ?? (kind === 'PAYMENT' ? 'bank' : 'action'), action), -amount.minor);
   for (const change of draft.changes) {
     const writeOff = findWriteOff(draft, change);
-    if (writeOff) add(fullName(writeOff.against ?? 'loss', writeOff.action), -Math.sign(writeOff.minor) * change.minor);
+    if (writeOff)
+      addTo(
+        oppositeAmounts,
+        fullName(writeOff.against ?? 'loss', writeOff.action),
+        -Math.sign(writeOff.minor) * change.minor,
+      );
   }
   const ownAmount = -sum([...oppositeAmounts.values()]);
   const ownAccount = to === undefined ? `party:${draft.account.whose.party.id}` : fullName(to, action);

@@ -2,7 +2,8 @@
 import { Seq } from 'immutable';
 import { partition } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';
-import { currentDueDate, isOfAction, reversalChain, type Item, type NewItem, type OpenAccount } from '../state/account';
+import type { NewItem } from '../events';
+import { currentDueDate, isOfAction, reversalChain, type Item, type OpenAccount } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
@@ -26,20 +27,22 @@ export function undoMatches(draft: Draft, reversedId: string): string {
   return originalId;
 }
 
+/** The direction of the second item says which of the two is the debit. */
+const matchPair = (draft: Draft, id: string, otherId: string): number =>
+  draft.item(otherId).minor > 0 ? draft.match(otherId, id) : draft.match(id, otherId);
+
 /** Matches a new item with one that it names. A payment also replaces a write-off of that item. */
-export function matchWith(draft: Draft, { itemId, kind, amount }: NewItem, id: string): void {
-  const pair = amount.minor > 0 ? ([itemId, id] as const) : ([id, itemId] as const);
-  draft.match(...pair);
+export function matchWith(draft: Draft, { itemId, kind }: NewItem, id: string): void {
+  matchPair(draft, id, itemId);
   if (kind === 'PAYMENT') replaceWriteOffs(draft, id, itemId);
 }
 
 /** Matches what was written off of an item with another item instead, such as a late payment. */
 function replaceWriteOffs(draft: Draft, id: string, otherId: string): void {
-  const pair = draft.item(otherId).minor > 0 ? ([otherId, id] as const) : ([id, otherId] as const);
   const writtenOff = draft.getMatches(id).filter((match) => findWriteOff(draft, match));
   for (const match of writtenOff.toReversed()) {
     draft.reduce(match, draft.item(otherId).open);
-    draft.match(...pair);
+    matchPair(draft, id, otherId);
   }
 }
 

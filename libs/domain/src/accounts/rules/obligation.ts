@@ -4,8 +4,8 @@ import { ifSet, optional, moneySchema, instantSchema, later, days, type Money, t
 import { idSchema, nameSchema, amountSchema } from '../../framework/schemas';
 import type { AssociationRules } from '../../parties/association/rules';
 import { isJointAction } from '../chart';
+import type { NewItem } from '../events';
 import { ledgerAccountSchema, type Party, type Action } from '../events/schemas';
-import type { NewItem } from '../state/account';
 import { dateField } from '../state/dates';
 
 /** The most earlier documents that one document corrects. */
@@ -65,12 +65,12 @@ export function newDebt(
   const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
   // `reference` has no effect any more, but the event requires it.
   const observed = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
-  const origin = { action, ...ifSet({ against, guaranteed }) };
   const usualDueAt = against === 'cost' && amount.minor < 0 ? later(now, days(paymentDueDays)) : now;
   return {
     itemId,
     kind: 'OBLIGATION',
-    ...origin,
+    action,
+    ...ifSet({ against, guaranteed }),
     amount,
     ...ifSet({ foreignAmount }),
     dueAt: dueAt ?? usualDueAt,

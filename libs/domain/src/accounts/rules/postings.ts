@@ -1,8 +1,8 @@
 // Builds and posts the items of one command.
 import { ifSet, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { AccountEvent } from '../events';
-import { withPosting, reversibleAmount, type OpenAccount, type NewItem } from '../state/account';
+import type { AccountEvent, NewItem } from '../events';
+import { withPosting, reversibleAmount, type OpenAccount } from '../state/account';
 import { computePosting } from './effects';
 
 /** Posts items one after the other. Each finds the account as the earlier ones left it. */
@@ -33,6 +33,5 @@ export function buildReversal(
 ): NewItem {
   const { kind, minor, action, against, to, counterpart } = getOrThrow(items, undoes);
   const amount = money(-Math.sign(minor) * Math.min(reversibleAmount(items, undoes), limit), currency);
-  const ledgerAccounts = ifSet({ against, to });
-  return { itemId, kind, undoes, amount, ...ifSet({ action, counterpart }), ...ledgerAccounts };
+  return { itemId, kind, undoes, amount, ...ifSet({ action, counterpart, against, to }) };
 }

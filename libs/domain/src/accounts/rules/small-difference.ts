@@ -1,10 +1,11 @@
 // Lets a small difference between a payment and its bill go, so that nobody is reminded of it or has to refund it.
 import { money, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
+import type { NewItem } from '../events';
 import { getMatches } from '../state/balances';
 import { expenseAccount, incomeAccount } from '../chart';
 import { differenceId } from '../state/item-ids';
-import type { Item, NewItem, OpenAccount } from '../state/account';
+import type { Item, OpenAccount } from '../state/account';
 
 /** A bill must be at least this many times its difference. */
 const minBillToDifference = 100;

@@ -1,9 +1,9 @@
 // All kinds of joint action post to accounts, and learn about payments, by these functions. Posting the same item again
 // changes nothing.
-import { ifSet, money, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
+import { ifSet, negateMoney, type RecordedEvent, type Instant, type Money } from '@jointly/kernel';
 import type { Reaction } from '../../framework/process-manager';
 import { bookOf, associationBook } from '../../framework/streams';
-import type { RecordedAccountEvent, Action, Party, Standing } from '../events';
+import type { Action, Party, Standing, Posting } from '../events';
 import type { Obligation } from '../rules/obligation';
 
 export const memberParty = (id: string): Party => ({ kind: 'MEMBER', id });
@@ -28,10 +28,8 @@ interface Owed extends Omit<Obligation, 'party' | 'amount' | 'leaves' | 'dueAt' 
 /**
  * Posts an amount that the party owes for an action, or is owed if the amount is negative. Nothing is posted for zero.
  */
-export const postDebt = (party: Party, { dueAt, undoes, ...item }: Owed): Reaction[] => {
-  const optionalFields = ifSet({ dueAt, undoes });
-  return item.amount.minor === 0 ? [] : [commandOnAccount('PostObligation', party, { ...item, ...optionalFields })];
-};
+export const postDebt = (party: Party, { dueAt, undoes, ...item }: Owed): Reaction[] =>
+  item.amount.minor === 0 ? [] : [commandOnAccount('PostObligation', party, { ...item, ...ifSet({ dueAt, undoes }) })];
 
 const commandOnAccount = (
   type: string,
@@ -44,7 +42,7 @@ const commandOnAccount = (
 
 /** Posts an amount that the party is owed. */
 export const postCredit = (party: Party, { amount, ...item }: Owed): Reaction[] =>
-  postDebt(party, { ...item, amount: money(-amount.minor, amount.currency) });
+  postDebt(party, { ...item, amount: negateMoney(amount) });
 
 /** Cancels the item with the id `undoes`. If the amount `leaves` is given, so much of it is still owed. */
 export const postCancellation = (
@@ -77,7 +75,7 @@ export const itemsWithNewStatus = (
   { type, data }: RecordedEvent,
   kind?: string,
 ): readonly (Standing & { readonly party: Party; readonly action: Action })[] => {
-  const { party, itemId, standing = [] } = data as unknown as Partial<RecordedAccountEvent<'ItemPosted'>['data']>;
+  const { party, itemId, standing = [] } = data as unknown as Partial<Posting>;
   const newItemId = type === 'ItemPosted' ? itemId : undefined;
   return standing.flatMap(({ action, ...item }) =>
     action && (kind ?? action.kind) === action.kind && (item.open === 0 || item.itemId !== newItemId)

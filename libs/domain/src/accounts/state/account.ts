@@ -5,7 +5,7 @@ import { omit } from 'es-toolkit';
 import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
-import type { RecordedAccountEvent, Action, MatchChange } from '../events';
+import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
 import { isSmallDifference } from './item-ids';
 import { isOfAction, itemsOfAction, type Item, type Items } from './items';
 
@@ -13,14 +13,6 @@ export { isOfAction, type Item, type Items };
 
 /** The amount for which two items of opposite directions are matched. */
 export type Match = MatchChange;
-
-export type Posting = RecordedAccountEvent<'ItemPosted'>['data'];
-
-/** What a posting changed beside the item: matches, the status of items (`standing`), and totals (`takings`). */
-export type Effects = Pick<Posting, 'matches' | 'standing' | 'takings'>;
-
-/** An item without the changes that follow from posting it. */
-export type NewItem = Omit<Posting, 'party' | 'book' | 'lines' | keyof Effects>;
 
 /** An item that somebody entered and nobody has decided on yet. */
 export type Entered = NewItem & {

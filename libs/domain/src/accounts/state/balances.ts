@@ -1,7 +1,7 @@
 // What an account amounts to: its open items, what is owed in either direction, and the free reserve of a book.
 import { sumBy } from 'es-toolkit';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { Action, Party } from '../events';
+import type { Action, Party, WholeAction } from '../events';
 import { isOfAction, type AccountState, type Entered, type Item, type Match, type OpenAccount } from './account';
 import { inPostingOrder, itemsOfAction, itemsOfDocument, itemsOfReserve, signedAmountLeft } from './items';
 
@@ -36,13 +36,13 @@ export function freeCredit(account: OpenAccount, payer?: Party): number {
 }
 
 /** The party's credit and its advances for a joint action, less its debts. */
-export const creditForAction = (state: AccountState, action: Pick<Action, 'kind' | 'id'>): number =>
+export const creditForAction = (state: AccountState, action: WholeAction): number =>
   state.status === 'ABSENT'
     ? 0
     : sumOpen(state, (item) => item.minor < 0 && (!item.bound || isOfAction(item, action))) - totalDebt(state);
 
 /** All advances that the party received for a joint action, even if they were matched since. */
-export function totalAdvanced(state: AccountState, action: Pick<Action, 'kind' | 'id'>): number {
+export function totalAdvanced(state: AccountState, action: WholeAction): number {
   if (state.status === 'ABSENT') return 0;
   const advances = itemsOfAction(state.items, action).filter(({ kind, minor }) => kind === 'PAYMENT' && minor > 0);
   return sumBy(advances, ({ left }) => left);

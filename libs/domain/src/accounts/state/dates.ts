@@ -23,11 +23,16 @@ export function postingDateField({ data, cause, now }: Pick<Command<Dated>, 'dat
   return datedAt === now ? {} : { datedAt };
 }
 
-/** @param earliest the accounting date of the item that this one reverses or writes off */
-export function dateRefusal(datedAt: Instant | undefined, now: Instant, earliest?: Instant): Refusal | undefined {
+/** @param earliest such as the accounting date of the item that this one reverses or writes off */
+export function dateRefusal(
+  datedAt: Instant | undefined,
+  now: Instant,
+  earliest?: Instant,
+  field = 'datedAt',
+): Refusal | undefined {
   if (datedAt === undefined) return undefined;
-  if (datedAt > now) return refusal('OCCURRED_IN_THE_FUTURE', { field: 'datedAt' });
+  if (datedAt > now) return refusal('OCCURRED_IN_THE_FUTURE', { field });
   return earliest !== undefined && datedAt < earliest
-    ? refusal('TOLD_OUT_OF_ORDER', { since: earliest, field: 'datedAt' })
+    ? refusal('TOLD_OUT_OF_ORDER', { since: earliest, field })
     : undefined;
 }

@@ -78,10 +78,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
 });
 
 const withChangedNotices = (account: OpenAccount, bills: readonly string[], change: Partial<Notice>): OpenAccount =>
-  bills.reduce(
-    (all, bill) => ({ ...all, notices: all.notices!.set(bill, { ...getOrThrow(all.notices!, bill), ...change }) }),
-    account,
-  );
+  bills.reduce((all, bill) => ({ ...all, notices: updateOrThrow(all.notices!, bill, change) }), account);
 
 const withChangedItem = (account: OpenAccount, itemId: string, change: Partial<Item>): OpenAccount => ({
   ...account,

@@ -1,41 +1,21 @@
 // The items of an account, and the ways to find them. Old ones may be packed; see `packing.ts`.
 import { sortBy } from 'es-toolkit';
-import type { Instant, Money, PersonId } from '@jointly/kernel';
+import type { Instant, PersonId } from '@jointly/kernel';
 import { allValues, valuesBy, type Index, type PackableMap } from '../../framework/packed-map';
-import type { Action, ItemKind, MatchChange, Party } from '../events';
+import type { Action, MatchChange, NewItem } from '../events';
 import { isPostedByDecision } from './item-ids';
 
-/** An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. */
-export interface Item {
-  readonly itemId: string;
+/**
+ * An obligation, a payment, a write-off, a transfer, or the reversal of one, in either direction. It keeps most fields
+ * of its event, which describes them. Its `datedAt` is absent only while it is being posted.
+ */
+export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'countsFrom'>> {
   /** Its number in the order of posting. */
   readonly nth: number;
-  readonly kind: ItemKind;
   /** In minor units: above zero if the party owes or received it, below zero if it is in the party's favour. */
   readonly minor: number;
-  /** The joint action that it comes from, or that an advance is for. */
-  readonly action?: Action;
-  /** The opposite account of the double entry; see `ledgerAccountSchema`. */
-  readonly against?: string;
-  /** For a transfer within the book: the account that receives the amount. */
-  readonly to?: string;
-  /** The number of the invoice behind it. */
-  readonly document?: string;
-  /** The item that this one reverses. */
-  readonly undoes?: string;
-  /** Set for an advance or a deposit. Until its joint action is settled, it is matched only with items of that one. */
-  readonly bound?: true;
-  /** Since when it is bound. */
+  /** For an advance or a deposit: since when it is `bound`. */
   readonly boundAt?: Instant;
-  /** Who paid for the party, such as its guarantor. */
-  readonly payer?: Party;
-  /** For a payment between two books: its account in the other book. */
-  readonly counterpart?: { readonly party: Party; readonly book?: string };
-  /** Set if a guarantor settled it for the party. */
-  readonly guaranteed?: true;
-  /** For a bill or a payment in another currency: its whole amount in that currency. */
-  readonly foreignAmount?: Money;
-  readonly paidAt?: Instant;
   /** When a payment counts as made for the member's reliability, if that is later than `paidAt`. */
   readonly countsFrom?: Instant | undefined;
   /** For a payment: when it was posted. */
@@ -44,10 +24,6 @@ export interface Item {
   readonly hasEvidence?: true;
   /** Evidence that was added to a payment and waits for a second person. */
   readonly addedEvidence?: { readonly evidenceId: string; readonly by: PersonId } | undefined;
-  /** The accounting date. It is absent only while the item is being posted. */
-  readonly datedAt?: Instant;
-  /** Present if a member owes it, so that it counts for the member's reliability. */
-  readonly observed?: { readonly graceDays: number; readonly reference: Money; readonly unsigned?: number };
   /** The part of its amount that was not reversed. */
   readonly left: number;
   /** The part of that which is not matched. A transfer has no open part. */

@@ -1,6 +1,7 @@
 // Where financial years begin and end. A year includes its start and not its end.
 import { Temporal } from 'temporal-polyfill';
-import { instant, type Instant } from '@jointly/kernel';
+import { instant, later, type Instant } from '@jointly/kernel';
+import { localTime } from '../../parts/time-zone';
 
 export interface FinancialYear {
   readonly startsAt: Instant;
@@ -16,7 +17,7 @@ export interface YearRule {
 /** The twelve months around a moment, by the rule alone. */
 function twelveMonthsAround(at: Instant, { timeZone, rules }: YearRule): FinancialYear {
   const { financialYearStartMonth: month = 1 } = rules;
-  const local = Temporal.Instant.from(at).toZonedDateTimeISO(timeZone);
+  const local = localTime(at, timeZone);
   const startOfYear = (year: number): Instant =>
     instant(Temporal.PlainDate.from({ year, month, day: 1 }).toZonedDateTime(timeZone).epochMilliseconds);
   const year = local.month < month ? local.year - 1 : local.year;
@@ -38,4 +39,4 @@ export function findFinancialYear(at: Instant, rule: YearRule, closed: readonly 
 }
 
 /** The last moment before a year's start or end. */
-export const momentBefore = (at: Instant): Instant => instant(Date.parse(at) - 1);
+export const momentBefore = (at: Instant): Instant => later(at, -1);

@@ -1,31 +1,18 @@
 // The categories of a book's own income and expenses. Each is an account, so a new name changes no entry.
-import type { Static } from '@sinclair/typebox';
-import {
-  accept,
-  defineCommand,
-  ifSet,
-  inputRefusal,
-  type Command,
-  type Policy,
-  type StreamState,
-} from '@jointly/kernel';
-import { mayKeepBooks, type AssociationLookups } from '../../authority';
-import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
+import type { Static, TObject } from '@sinclair/typebox';
+import { ifSet, inputRefusal, recordAs, type Command, type Policy, type StreamState } from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
+import { withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { objectSchema } from '../../framework/schemas';
-import { financialYearsStream } from '../../framework/streams';
 import { categoryOfAccount, classOfAccount, standardCategories } from '../chart';
-import { categoryFields, type YearEvent } from './events';
+import { categoryFields } from './events';
 import { refusal } from './refusals';
 import type { YearsState } from './state';
+import { yearCommand, yearsOfCommand } from './year-command';
 
 const mostCategories = 200;
 
-const input = objectSchema({ ...bookField, ...categoryFields });
-type Category = Static<typeof input>;
-
-const yearsOfCommand = ({ association, data }: Pick<Command<unknown>, 'association' | 'data'>) =>
-  financialYearsStream(association, bookOfCommand(data));
+type Category = Static<TObject<typeof categoryFields>>;
 
 /** A standard category has a name already. Income and expenses may have the same. */
 const hasOwnName: Policy<Category, YearsState, unknown> = ({ data: { account, name } }, { categories = {} }) => {
@@ -39,15 +26,13 @@ const hasOwnName: Policy<Category, YearsState, unknown> = ({ data: { account, na
   return isTaken ? refusal('CATEGORY_EXISTS') : undefined;
 };
 
-export const SetCategory = defineCommand<Category, YearsState, AssociationLookups, YearEvent>({
+export const SetCategory = yearCommand({
   type: 'SetCategory',
   description:
     'A treasurer or coordinator adds a category of income or expenses under an account that the book does not have yet, or renames or hides one. One person is enough: no amount changes.',
-  stream: yearsOfCommand,
-  lookups: withAssociation,
-  input,
-  policies: [...mayKeepBooks, hasOwnName],
-  decide: ({ data }) => accept({ type: 'CategorySet', data }),
+  fields: categoryFields,
+  rules: [hasOwnName],
+  decide: recordAs('CategorySet'),
 });
 
 /** What a command needs that names a category by its `account`. */

@@ -8,39 +8,28 @@ import {
   named,
   newIdOf,
   optional,
+  recordAs,
   type Instant,
   type Money,
   type Policy,
 } from '@jointly/kernel';
-import { mayKeepBooks, type AssociationLookups } from '../../authority';
-import { commandsIn } from '../../framework/commands-in';
+import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
-import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
+import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, instantSchema, objectSchema, reasonSchema } from '../../framework/schemas';
-import { financialYearsStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { calendarLater } from '../../parts/time-zone';
 import { entryAmountRefusal } from '../commands/entries';
+import { dateRefusal } from '../state/dates';
 import { findFinancialYear, momentBefore } from './calendar';
-import { accountNumberSchema, YearClosingProposed, type YearEvent } from './events';
+import { accountNumberSchema, YearClosingProposed } from './events';
 import { accountGroupSchema } from './groups';
 import { refusal } from './refusals';
 import type { YearsState } from './state';
+import { yearApproval, yearCommand } from './year-command';
 
 type Rule<Data = unknown> = Policy<Data, YearsState, AssociationLookups>;
-
-const { command: yearCommand, approval: yearApproval } = commandsIn<
-  YearsState,
-  YearEvent,
-  AssociationLookups,
-  { readonly book?: string }
->({
-  stream: ({ association, data }) => financialYearsStream(association, bookOfCommand(data)),
-  lookups: withAssociation,
-  input: (fields) => objectSchema({ ...bookField, ...fields }),
-  allowed: mayKeepBooks,
-});
 
 interface OfYear {
   readonly yearEndsAt: Instant;
@@ -69,9 +58,8 @@ const isPossibleCount: Rule<OfYear & { readonly cashCounted: Money; readonly cou
   state,
   known,
 ) => {
-  const { startsAt: since } = yearEndingAt(yearEndsAt, state, known);
-  if (countedAt && countedAt > now) return refusal('OCCURRED_IN_THE_FUTURE', { field: 'countedAt' });
-  if (countedAt && countedAt < since) return refusal('TOLD_OUT_OF_ORDER', { since, field: 'countedAt' });
+  const wrongDate = dateRefusal(countedAt, now, yearEndingAt(yearEndsAt, state, known).startsAt, 'countedAt');
+  if (wrongDate) return wrongDate;
   // A cash box may be empty.
   const wrong = entryAmountRefusal(known.association.state, { ...cashCounted, minor: cashCounted.minor || 1 });
   return wrong && { ...wrong, field: 'cashCounted' };
@@ -137,7 +125,7 @@ export const [ConfirmYearChange, RejectYearChange] = yearApproval({
   reject: {
     type: 'RejectYearChange',
     description: 'Another person rejects that a year is closed or reopened, or the proposer takes it back.',
-    decide: ({ data }) => accept({ type: 'YearChangeRejected', data }),
+    decide: recordAs('YearChangeRejected'),
   },
 });
 
@@ -155,5 +143,5 @@ export const SetAccountNumbers = yearCommand({
   description:
     'A treasurer or coordinator sets the numbers under which the journal lists accounts. Groups that are left out keep their numbers. No amount changes. One person is enough: it changes no money, rights or evidence.',
   fields: { numbers: described(Type.Array(numberedGroup, { minItems: 1, maxItems: 100 }), 'The new numbers.') },
-  decide: ({ data }) => accept({ type: 'AccountNumbersSet', data }),
+  decide: recordAs('AccountNumbersSet'),
 });

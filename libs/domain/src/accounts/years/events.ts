@@ -4,8 +4,9 @@ import { defineEvent, described, moneySchema, optional, personal, type EventOf }
 import { idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 import { categoryAccountSchema } from '../chart';
+import { ofAccount } from '../events/schemas';
 
-const book = optional(idSchema, 'The book, by its owner’s id. Absent for the association’s own.');
+const { book } = ofAccount;
 const yearChangeId = described(idSchema, 'The proposal to close or reopen a year.');
 const ownerId = described(idSchema, 'The book’s owner, as the subject of the encrypted fields.');
 

@@ -1,4 +1,5 @@
 // The groups in which statements show accounts, and by which an accountant numbers them.
+import type { Static } from '@sinclair/typebox';
 import { enumSchema } from '@jointly/kernel';
 import { categoryOfAccount, classOfAccount, expenseCategorySchema, incomeCategorySchema } from '../chart';
 
@@ -33,7 +34,7 @@ export const accountGroupSchema = enumSchema('AccountGroup', 'A group of account
   ACTION_COSTS: 'Costs of a joint action, including depreciation.',
   LOSSES: 'What was written off, and other losses and gains.',
 });
-export type AccountGroup = keyof (typeof accountGroupSchema)['words'];
+export type AccountGroup = Static<typeof accountGroupSchema>;
 
 export const accountGroups = Object.keys(accountGroupSchema.words) as AccountGroup[];
 

@@ -9,7 +9,7 @@ import {
   type AccountClass,
   type AccountGroup,
 } from '@jointly/domain';
-import { money, type Currency } from '@jointly/kernel';
+import { money, addTo, type Currency } from '@jointly/kernel';
 import { sum, sortBy, uniq } from 'es-toolkit';
 import type { StatementSection } from './shapes';
 
@@ -46,11 +46,10 @@ const isIncomeOrExpense = (account: string): boolean => ['INCOME', 'EXPENSE'].in
  */
 export function balancesOfYear(opening: Balances, closing: Balances): Balances {
   const balances = new Map(closing);
-  const add = (account: string, minor: number) => balances.set(account, (balances.get(account) ?? 0) + minor);
   for (const [account, minor] of opening) {
     if (!isIncomeOrExpense(account)) continue;
-    add(account, -minor);
-    add(earlierResultsAccount, minor);
+    addTo(balances, account, -minor);
+    addTo(balances, earlierResultsAccount, minor);
   }
   return new Map([...balances].filter(([, minor]) => minor !== 0));
 }
@@ -78,7 +77,7 @@ function sumByRow(accountClass: AccountClass, balances: Balances): Map<string, n
     const group = groupOfAccount(account);
     const actionId = groupsByAction.includes(group) ? account.split(':')[2] : '';
     const key = [group, actionId, categoryOfAccount(account) && account].join(' ');
-    sums.set(key, (sums.get(key) ?? 0) + sign * minor);
+    addTo(sums, key, sign * minor);
   }
   return sums;
 }

@@ -1,6 +1,6 @@
 // Counts votes by the rules that applied when the meeting began, and decides elections.
 import { sum, sumBy } from 'es-toolkit';
-import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
+import { addTo, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { Office, Rule } from '../../../book-owner/schemas';
 import { ruleOn } from '../../../book-owner/statutes';
 import type { ConsortiumEvent, RecordedConsortiumEvent, Result } from '../events';
@@ -27,7 +27,7 @@ function validProxies({ proxies, opened }: Meeting) {
   const maxProxies = ruleValue(neededRule(opened!.statutes, 'PROXIES'));
   const proxiesPerHolder = new Map<EnterpriseId, number>();
   return proxies.filter((holder) => {
-    proxiesPerHolder.set(holder, (proxiesPerHolder.get(holder) ?? 0) + 1);
+    addTo(proxiesPerHolder, holder, 1);
     return proxiesPerHolder.get(holder)! <= maxProxies;
   });
 }
