@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../framework/refusals';
 
 /** Refusals about disputes. Each has a sentence and, where needed, the input field that it is about and what to do. */
 export const disputeRefusals = {
@@ -33,4 +33,4 @@ export const disputeRefusals = {
   ABOVE_DISPUTED: ['A dispute can’t make anybody owe more. Enter {most} at most.', 'amount'],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...disputeRefusals });
+export const refusal = refusalsWith(disputeRefusals);

@@ -228,7 +228,11 @@ export const commonRefusals = {
   CREDITED: ['There is a credit note for this invoice. Void the credit note first.', 'invoiceId', 'REFRESH'],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals });
+/** Makes the function that returns the refusals of this table, and the common ones. */
+export const refusalsWith = <Table extends RefusalTable>(table: Table) =>
+  refusals({ ...commandRefusals, ...commonRefusals, ...table });
+
+export const refusal = refusalsWith({});
 
 /** The same refusal is used for things of another association, so that it does not reveal whether they exist. */
 export const noSuch = (thing: string, field?: string): Refusal => refusal('NOT_FOUND', { thing, ...ifSet({ field }) });

@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../framework/refusals';
 
 /** Refusals about funding. Each has a sentence and, where needed, the input field that it is about and what to do. */
 export const fundingRefusals = {
@@ -26,4 +26,4 @@ export const fundingRefusals = {
   PLEDGE_OPEN: ['The enterprise’s pledge is not called yet. Wait until funding is closed and paid.', 'WAIT'],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...fundingRefusals });
+export const refusal = refusalsWith(fundingRefusals);

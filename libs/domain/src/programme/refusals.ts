@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../framework/refusals';
 
 /** Refusals about programmes. Each has a sentence and, where needed, the input field that it is about and what to do. */
 export const programmeRefusals = {
@@ -18,4 +18,4 @@ export const programmeRefusals = {
   PART_ABOVE_WHOLE: 'This figure is a part of another one, so it can’t be larger than that. Correct one of them.',
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...programmeRefusals });
+export const refusal = refusalsWith(programmeRefusals);

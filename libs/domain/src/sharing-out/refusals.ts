@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../framework/refusals';
 
 /**
  * Refusals about sharing a surplus. After the sentence, an entry can name the input field that it is about, or what the
@@ -21,4 +21,4 @@ export const sharingOutRefusals = {
   ],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...sharingOutRefusals });
+export const refusal = refusalsWith(sharingOutRefusals);

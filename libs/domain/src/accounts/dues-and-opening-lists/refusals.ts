@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 export const batchRefusals = {
   NOBODY_TO_CHARGE:
@@ -17,4 +17,4 @@ export const batchRefusals = {
   NOTHING_TO_TAKE_BACK: 'There is nothing to take back. It was not approved, or it was taken back already.',
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...batchRefusals });
+export const refusal = refusalsWith(batchRefusals);

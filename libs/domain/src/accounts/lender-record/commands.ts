@@ -2,8 +2,6 @@
 import { omit } from 'es-toolkit';
 import {
   ifSet,
-  refusals,
-  commandRefusals,
   optional,
   defineCommand,
   refuse,
@@ -18,7 +16,7 @@ import {
 import { enterpriseRefusal, type PolicyOn, type MemberLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { enterpriseOfCommand, withEnterprise } from '../../framework/lookups';
-import { commonRefusals, noSuch } from '../../framework/refusals';
+import { noSuch, refusalsWith } from '../../framework/refusals';
 import { objectSchema, enterpriseIdSchema, keyedHashSchema } from '../../framework/schemas';
 import { accountStream, legalIdentityStream, consortiumStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
@@ -51,7 +49,7 @@ export const recordRefusals = {
   ],
 } as const satisfies RefusalTable;
 
-const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...recordRefusals });
+const refusal = refusalsWith(recordRefusals);
 
 /** The leader of a network speaks for its members in joint actions, but not to their lenders. */
 const isOwnDelegate: PolicyOn<MemberLookups> = ({ actor, now }, _state, { enterprise: { state } }) => {

@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 export const noticeRefusals = {
   PAYMENT_REPORTED: [
@@ -8,4 +8,4 @@ export const noticeRefusals = {
   ],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...noticeRefusals });
+export const refusal = refusalsWith(noticeRefusals);

@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /** Refusals about closing and reopening a year, and about categories. */
 export const yearRefusals = {
@@ -16,4 +16,4 @@ export const yearRefusals = {
   TOO_MANY_CATEGORIES: 'A book can name {most} categories at most. Rename one that has no entries.',
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...yearRefusals });
+export const refusal = refusalsWith(yearRefusals);

@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /**
  * Refusals about bulk purchases. After the sentence come the input field, if it is about one, and the remedy, if it is
@@ -143,4 +143,4 @@ export const purchaseRefusals = {
   ],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...purchaseRefusals });
+export const refusal = refusalsWith(purchaseRefusals);

@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /** Refusals about campaigns: the sentence, and the field to correct or another remedy. */
 export const campaignRefusals = {
@@ -11,4 +11,4 @@ export const campaignRefusals = {
   COSTS_PENDING: ['A cost waits for approval. Ask another person to approve it, or void it first.', 'ASK_SOMEBODY'],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...campaignRefusals });
+export const refusal = refusalsWith(campaignRefusals);

@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /**
  * Refusals about consortia. If the statutes forbid something, the refusal names the clause. After the sentence, an
@@ -129,4 +129,4 @@ export const consortiumRefusals = {
   CAPITAL_CALL_OPEN: ['Capital is being raised until {until}. Wait until then.', 'amount', 'WAIT'],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...consortiumRefusals });
+export const refusal = refusalsWith(consortiumRefusals);

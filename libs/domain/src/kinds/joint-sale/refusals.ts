@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /**
  * Refusals about joint sales. Each has a sentence and, where needed, the input field that it is about and what to do.
@@ -41,4 +41,4 @@ export const saleRefusals = {
   HANDED_OVER: 'Members have handed over goods already. Remove their deliveries first.',
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...saleRefusals });
+export const refusal = refusalsWith(saleRefusals);

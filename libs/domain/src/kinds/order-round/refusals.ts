@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /** Refusals about price lists, supply agreements and order rounds. */
 export const roundRefusals = {
@@ -128,4 +128,4 @@ export const roundRefusals = {
   NOTHING_TO_BILL: 'Members are billed already, and nothing has changed since.',
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...roundRefusals });
+export const refusal = refusalsWith(roundRefusals);

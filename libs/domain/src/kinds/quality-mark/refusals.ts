@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /**
  * Refusals about quality marks. Each has a sentence and, where needed, the input field that it is about and what to do.
@@ -15,4 +15,4 @@ export const markRefusals = {
   NOTICE_RUNS: ['The member can answer until {until}. Decide after that, or as soon as it has answered.', 'WAIT'],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...markRefusals });
+export const refusal = refusalsWith(markRefusals);

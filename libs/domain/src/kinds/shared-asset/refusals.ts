@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 /**
  * Refusals about shared assets. Each has a sentence and, where needed, the input field that it is about and what to do.
@@ -120,4 +120,4 @@ export const assetRefusals = {
   NO_COST_TO_APPROVE: ['No cost of this run waits for a decision. Check its id.', 'runId', 'REFRESH'],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...assetRefusals });
+export const refusal = refusalsWith(assetRefusals);

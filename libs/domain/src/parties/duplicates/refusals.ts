@@ -1,5 +1,5 @@
-import { commandRefusals, refusals, type RefusalTable } from '@jointly/kernel';
-import { commonRefusals } from '../../framework/refusals';
+import type { RefusalTable } from '@jointly/kernel';
+import { refusalsWith } from '../../framework/refusals';
 
 export const joinRefusals = {
   ENTRY_HAS_HISTORY: [
@@ -18,4 +18,4 @@ export const joinRefusals = {
   ],
 } as const satisfies RefusalTable;
 
-export const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...joinRefusals });
+export const refusal = refusalsWith(joinRefusals);

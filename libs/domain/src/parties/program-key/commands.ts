@@ -1,12 +1,10 @@
 // Two people give a program a key. One person is enough to take it back.
 import {
   accept,
-  commandRefusals,
   days,
   later,
   logStream,
   newIdOf,
-  refusals,
   recordAs,
   type Policy,
   type RefusalTable,
@@ -15,7 +13,7 @@ import {
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { commandsIn } from '../../framework/commands-in';
-import { commonRefusals, noSuch } from '../../framework/refusals';
+import { noSuch, refusalsWith } from '../../framework/refusals';
 import { associationStream } from '../../framework/streams';
 import type { Restores } from '../../invoices/restores';
 import { bookkeepingRoles } from '../association/leaving-office';
@@ -29,7 +27,7 @@ export const keyRefusals = {
   KEY_NOT_SUSPENDED: ['This key is not suspended, so there is nothing to resume.', 'programKeyId'],
 } as const satisfies RefusalTable;
 
-const refusal = refusals({ ...commandRefusals, ...commonRefusals, ...keyRefusals });
+const refusal = refusalsWith(keyRefusals);
 
 const mostKeys = 20;
 /** Two years, also with a leap day and until the end of their last day. */
