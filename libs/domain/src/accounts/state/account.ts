@@ -9,7 +9,7 @@ import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
 import { isSmallDifference } from './item-ids';
 import { isOfAction, itemsOfAction, type Item, type Items } from './items';
 
-export { isOfAction, type Item, type Items };
+export { isOfAction, type Item, type Items, type Posting };
 
 /** The amount for which two items of opposite directions are matched. */
 export type Match = MatchChange;
