@@ -1,4 +1,5 @@
 // The frame around every page: the shell, what became of a form, and the page itself.
+import { hasLimitedPermit } from './components/shell/sections';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { Notice, reasonsId } from './components';
@@ -24,14 +25,9 @@ export interface PageContent {
 
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
 
-/**
- * Whether to tell an auditor that the permit limits what the page shows. The audit's own pages say so in their header,
- * and an auditor whose navigation has the books has a full permit.
- */
+/** Whether to tell an auditor that the permit limits what the page shows. The audit's own pages say so in their header. */
 const needsPermitNotice = (visit: MemberVisit): boolean =>
-  isOnlyAuditor(visit) &&
-  !visit.sections?.some(({ page }) => page === 'money') &&
-  visit.address.pathname.split('/')[2] !== 'audit';
+  isOnlyAuditor(visit) && hasLimitedPermit(visit) && visit.address.pathname.split('/')[2] !== 'audit';
 
 /** What became of the form that was sent: why it was refused, or what happened. */
 function Outcome() {

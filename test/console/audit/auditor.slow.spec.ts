@@ -162,7 +162,7 @@ test('An auditor', async () => {
     const closed = { logEntries: null, replayAction: null, savingTrace: null };
     expect(await village.members[0]!.by.ask(query, { id: purchaseId })).toEqual(closed);
     expect(await early.ask(query, { id: purchaseId })).toEqual({
-      ...closed,
+      savingTrace: { totals: [{ basis: 'STANDALONE' }] },
       logEntries: { totalCount: 0 },
       replayAction: { next: null, lastEntry: { type: 'AwardApproved' } },
     });

@@ -150,8 +150,67 @@ test('an auditor', async () => {
       'query ($id: ID!) { trialBalance { __typename } bulkPurchase(id: $id) { id } history(id: $id, first: 1) { nodes { type } } }';
     expect(await full.ask(query, { id: otherId })).toMatchObject({ trialBalance: [], bulkPurchase: { id: otherId } });
     expect(await late.ask(query, { id: otherId })).toEqual({
-      ...{ trialBalance: null, bulkPurchase: null },
+      ...{ trialBalance: [], bulkPurchase: null },
       history: { nodes: [{ type: 'Hidden' }] },
+    });
+  });
+
+  await step('of a period reads its books and the joint actions that touch it, and no other money', async () => {
+    const { treasurer, cashier, coordinator } = village.by;
+    const donate = async (amount: number, paidAt: string) => {
+      await moveClock(server, paidAt);
+      const income = {
+        category: 'DONATIONS',
+        amount: birr(amount),
+        paidAt,
+        reason: 'A gift',
+        reference: `G-${amount}`,
+      };
+      await cashier.does('decide', verdict(await treasurer.does('enterIncome', income, proposals)));
+    };
+    await donate(1_000, '2026-01-06T09:00:00.000Z');
+    await donate(7_000, '2026-01-07T09:00:00.000Z');
+    await donate(230, '2026-01-09T09:00:00.000Z');
+    await donate(54_321, '2026-01-12T09:00:00.000Z');
+    await coordinator.does('closeDemand', { purchaseId });
+    const laterId = await open();
+    const scope = { purpose: 'One week', start: '2026-01-08T00:00:00Z', end: '2026-01-11T00:00:00Z' };
+    const ofWeek = await giveRole(server, village, 'week@bank', {
+      role: 'AUDITOR',
+      scope,
+      end: '2026-03-01T00:00:00Z',
+    });
+    const { accountItems } = await treasurer.ask('{ accountItems(first: 9) { nodes { id } } }');
+    const [early, late] = ['"2026-01-06T12:00:00Z"', '"2027-01-01T00:00:00Z"'];
+    const seen = await ofWeek.ask(
+      `query ($touching: ID!, $later: ID!, $before: ID!, $after: ID!) {
+        touching: bulkPurchase(id: $touching) { id }
+        savingTrace(actionId: $touching) { within { id } }
+        later: bulkPurchase(id: $later) { id }
+        before: node(id: $before) { id }
+        after: node(id: $after) { id }
+        accountItems(first: 9) { nodes { amount { amount } } }
+        cashBook(first: 9, periodStartsAt: ${early}, periodEndsAt: ${late}) { nodes { movements { balance { amount } } } }
+        cashBookTotals { received { amount } }
+        journal(first: 9) { totalCount }
+        opening: trialBalance(periodEndsAt: ${early}) { balance { amount } }
+        recorded: trialBalance(asOf: ${early}) { balance { amount } }
+        closing: trialBalance(periodEndsAt: ${late}) { balance { amount } }
+        financialYears { endsAt }
+        annualStatement { surplus { amount } }
+        bookSummary { money { amount } }
+      }`,
+      { touching: purchaseId, later: laterId, before: accountItems.nodes[0].id, after: accountItems.nodes[3].id },
+    );
+    const balances = (amount: string) => [{ balance: { amount } }, { balance: { amount: `-${amount}` } }];
+    expect(seen).toEqual({
+      ...{ touching: { id: purchaseId }, savingTrace: { within: { id: purchaseId } } },
+      ...{ later: null, before: null, after: null, financialYears: [], annualStatement: null, bookSummary: null },
+      accountItems: { nodes: [{ amount: { amount: '230.00' } }] },
+      cashBook: { nodes: [{ movements: [{ balance: { amount: '8230.00' } }] }] },
+      cashBookTotals: { received: { amount: '230.00' } },
+      journal: { totalCount: 1 },
+      ...{ opening: balances('8000.00'), recorded: balances('8000.00'), closing: balances('8230.00') },
     });
   });
 

@@ -26,12 +26,12 @@ const findActionId = ({ association }: Viewer, document: object): string | undef
     .flatMap(([field, id]) => (/^id$|Id$/.test(field) && typeof id === 'string' ? [id] : []))
     .find((id) => actionStream(association, id));
 
-/** Closes the joint actions that the permit does not open, with their parts. */
+/** Closes the joint actions that the permit does not open, with their parts. Account items belong to their book. */
 export const limitOfAuditor = (viewer: Viewer): Limit => ({
   message: 'Your audit permit does not cover all of this. `history` shows the part that it covers.',
   async opens(document) {
     const id = findActionId(viewer, document);
-    return id === undefined || (await viewer.within(id)).isAuditing;
+    return id === undefined || 'inFavourOf' in document || (await viewer.within(id)).isAuditing;
   },
 });
 

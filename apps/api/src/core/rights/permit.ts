@@ -1,5 +1,5 @@
 // What an auditor's permit opens, and what it keeps closed.
-import { associationBook, bookOf, isWithin, qualityMarkStream, titledStream } from '@jointly/domain';
+import { associationBook, bookOf, qualityMarkStream, titledStream } from '@jointly/domain';
 import { parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { sendLook } from './inspect';
@@ -14,16 +14,18 @@ export function actionStream(association: AssociationId, id: string): StreamId |
 }
 
 /**
- * Whether the permit covers the present state of a joint action or a book. A state shows all of its events, so the
- * first and the last must be in the permit's period. A book never ends, so only a permit without a period covers one.
+ * Whether the permit opens a book, or a joint action that touches its period: the joint action ran then, or an entry on
+ * an account named it then. A joint action is opened whole. For a book, see `Viewer.withRightsIn`.
  */
-function isCovered({ association, permit }: Viewer, id: string, { log }: ReadModels): boolean {
+async function isCovered({ association, permit }: Viewer, id: string, { log, history }: ReadModels): Promise<boolean> {
   if (!permit || permit.scope.actions?.includes(id) === false) return false;
-  const { scope } = permit;
-  if (id === associationBook || id === bookOf(id)) return scope.start === undefined && scope.end === undefined;
+  if (id === associationBook) return true;
   const stream = actionStream(association, id);
-  const ends = stream && log.endsOf(stream);
-  return ends?.every((body) => isWithin(scope, readLeafBody(body).recordedAt)) === true;
+  const [first, last] = ((stream && log.endsOf(stream)) ?? []).map((body) => readLeafBody(body).recordedAt);
+  const { start, end } = permit.scope;
+  if (!first || (end && end <= first)) return false;
+  // A consortium keeps a book for as long as it exists.
+  return !start || start <= last! || id === bookOf(id) || (await history.events.count({ about: id, start, end })) > 0;
 }
 
 /** Opens what the permit covers, after the look is recorded. Each request asks once for each id. */
@@ -36,7 +38,7 @@ export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
 }
 
 async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
-  if (!isCovered(viewer, id, models)) return false;
+  if (!(await isCovered(viewer, id, models))) return false;
   const look = { at: 'RECORDS', about: id === associationBook ? null : id } as const;
   // A page asks several times. Looks at the same thing within one minute are one event.
   const { refusal } = await sendLook(viewer, look, `${id} ${models.clock.now().slice(0, 16)}`, models);

@@ -105,14 +105,18 @@ export class Viewer {
 
   /**
    * The same person with their rights in a joint action or a book. Officers of a consortium have the rights there that
-   * others have in the association's book.
+   * others have in the association's book. A book has the money of all times, so a permit for a period gives no rights
+   * there. The fields that can answer for a period ask `withinPermit` instead.
    */
   async withRightsIn(id: string): Promise<Viewer> {
     const viewer = await this.within(id);
     const book = bookOf(id);
-    if (book === associationBook) return viewer;
-    const owner = await this.load<ConsortiumState>(consortiumStream(this.association, book));
-    return viewer.with(owner, viewer.place, viewer.isAuditing);
+    const owner =
+      book === associationBook
+        ? viewer.owner
+        : await this.load<ConsortiumState>(consortiumStream(this.association, book));
+    const { start, end } = this.permit?.scope ?? {};
+    return viewer.with(owner, viewer.place, viewer.isAuditing && !(id === book && (start ?? end)));
   }
 
   /** The same person with the roles and the permit that reach a cluster, a joint action or a book. */

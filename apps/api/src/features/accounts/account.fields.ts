@@ -9,18 +9,15 @@ import {
   resultShape,
   sumResultsByAction,
   statementLineShape,
-  type LedgerDocument,
   type StatementLine,
 } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { defineQuery } from '../../core/queries/query';
-import { BookPageArgs, BookStateArgs, inBook, type BookPeriod } from './book.args';
-import { requireBookkeeper, seesAccount } from './book-rights';
+import { BookPageArgs, BookStateArgs, inBook } from './book.args';
+import { requireBookkeeper, withinPermit } from './book-rights';
 
 @ArgsType()
 class StatementArgs extends BookPageArgs {
@@ -49,28 +46,20 @@ export const memberStatement = defineField('Query', 'memberStatement', {
   type: connectionType(statementLineShape),
   args: StatementArgs,
   waitsFor: [accounts],
-  async answer(viewer, args, models): Promise<Connection<StatementLine>> {
-    if (!(await seesAccount(viewer, args.partyId, args.book))) throw notFound('account');
+  async answer(viewer, asked, models): Promise<Connection<StatementLine>> {
+    const args = await withinPermit(viewer, asked);
     const request = { ...inBook(args), latestFirst: args.latestFirst === true, byDate: args.byDate === true };
     return connectionOf(await models.accounts.statement(args.partyId, pageRequest(args), request));
   },
 });
 
-/** A query on the accounts of a book, for people who keep them. @throws Fault FORBIDDEN */
-const booksQuery = <Args extends BookPeriod, Answer>(answer: (accounts: LedgerDocument[]) => Answer) =>
-  defineQuery({
-    waitsFor: [accounts],
-    async answer(viewer, args: Args, models): Promise<Answer> {
-      await requireBookkeeper(viewer, args.book);
-      return answer(await models.accounts.balances(inBook(args)));
-    },
-  });
-
 export const trialBalance = defineField('Query', 'trialBalance', {
   description: 'The balance of every account of a book, at any date. Together they add up to zero.',
   type: [ledgerShape],
   args: BookStateArgs,
-  ...booksQuery((accounts) => accounts),
+  waitsFor: [accounts],
+  answer: async (viewer, args, models) =>
+    models.accounts.balances(inBook({ ...(await withinPermit(viewer, args)), periodStartsAt: null })),
 });
 
 export const balanceSheet = defineField('Query', 'balanceSheet', {
@@ -98,5 +87,7 @@ export const incomeAndCosts = defineField('Query', 'incomeAndCosts', {
     'Use `annualStatement`. Unlike it, this leaves out fees, and a campaign’s contributions and grants.',
   type: [resultShape],
   args: BookPeriodArgs,
-  ...booksQuery(sumResultsByAction),
+  waitsFor: [accounts],
+  answer: async (viewer, args, models) =>
+    sumResultsByAction(await models.accounts.balances(inBook(await withinPermit(viewer, args)))),
 });

@@ -14,8 +14,9 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
+import type { Viewer } from '../../core/rights/viewer';
 import { BookPageArgs, inBook } from './book.args';
-import { requireBookkeeper } from './book-rights';
+import { withinPermit } from './book-rights';
 
 @ArgsType()
 class CashBookArgs extends BookPageArgs {
@@ -26,7 +27,10 @@ class CashBookArgs extends BookPageArgs {
 @ArgsType()
 class TotalsArgs extends PickType(CashBookArgs, ['book', 'account', 'periodStartsAt', 'periodEndsAt']) {}
 
-const toRequest = (args: TotalsArgs) => ({ ...inBook(args), ...ifSet({ account: args.account }) });
+const toRequest = async (viewer: Viewer, args: TotalsArgs) => ({
+  ...inBook(await withinPermit(viewer, args)),
+  ...ifSet({ account: args.account }),
+});
 
 export const cashBook = defineField('Query', 'cashBook', {
   description:
@@ -36,8 +40,7 @@ export const cashBook = defineField('Query', 'cashBook', {
   cost: 200,
   waitsFor: [accounts],
   async answer(viewer, args, models) {
-    await requireBookkeeper(viewer, args.book);
-    return connectionOf(await models.accounts.cashBook(pageRequest(args), toRequest(args)));
+    return connectionOf(await models.accounts.cashBook(pageRequest(args), await toRequest(viewer, args)));
   },
 });
 
@@ -53,9 +56,8 @@ export const cashBookTotals = defineField('Query', 'cashBookTotals', {
   cost: 200,
   waitsFor: [accounts, directory],
   async answer(viewer, args, models) {
-    await requireBookkeeper(viewer, args.book);
     const { currency } = (await models.directory.association())!;
-    const totals = await models.accounts.cashBookTotals(toRequest(args));
+    const totals = await models.accounts.cashBookTotals(await toRequest(viewer, args));
     return mapValues(totals, (minor) => money(minor, currency));
   },
 });

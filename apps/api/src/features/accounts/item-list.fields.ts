@@ -19,14 +19,12 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { forbidden, notFound } from '../../core/http/fault';
 import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
-import type { Viewer } from '../../core/rights/viewer';
 import { toStoredBook } from './book.args';
-import { keepsBook, seesAccount } from './book-rights';
+import { withinPermit } from './book-rights';
 import { itemAt, type Item } from './item.queries';
 
 const itemOrders = {
@@ -82,8 +80,9 @@ export const accountItems = defineField('Query', 'accountItems', {
   type: connectionType(itemShape),
   args: ItemsArgs,
   waitsFor: [accounts],
-  async answer(viewer, args, models): Promise<Connection<Item>> {
-    await requireAccess(viewer, args);
+  async answer(viewer, asked, models): Promise<Connection<Item>> {
+    const message = 'Only people who keep the books can see all accounts. Name an enterprise that you act for.';
+    const args = await withinPermit(viewer, asked, message);
     const { orderBy, descending, partyId } = args;
     const now = models.clock.now();
     const read = async (page: PageArgs) =>
@@ -96,12 +95,6 @@ export const accountItems = defineField('Query', 'accountItems', {
     return sortedPage<Item>(all, orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] }, args);
   },
 });
-
-async function requireAccess(viewer: Viewer, { partyId, book }: ItemsArgs): Promise<void> {
-  if (partyId && !(await seesAccount(viewer, partyId, book))) throw notFound('account');
-  if (!partyId && !(await keepsBook(viewer, book)))
-    throw forbidden('Only people who keep the books can see all accounts. Name an enterprise that you act for.');
-}
 
 const toFilter = (args: ItemsArgs, now: Instant): ItemFilter => ({
   ...ifSet(pick(args, ['open', 'status', 'inFavourOf', 'actionId'])),

@@ -1,5 +1,5 @@
 // Account items as the API shows them.
-import { isPrepayment, makePaymentReference } from '@jointly/domain';
+import { isPrepayment, isWithin, makePaymentReference } from '@jointly/domain';
 import type { CommandId, Instant } from '@jointly/kernel';
 import {
   accounts,
@@ -12,7 +12,7 @@ import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
-import { seesAccount } from './book-rights';
+import { findPeriod } from './book-rights';
 
 export interface Item extends ItemDocument {
   /** Whether its amount is due, overdue or settled. Its `status` says whether the item counts yet. */
@@ -35,7 +35,10 @@ export const itemAt =
 /** The items with these ids that the viewer may see. */
 export async function itemsShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Item[]> {
   const found = await models.accounts.itemsById(ids);
-  const visible = await filterAsync(found, ({ partyId, bookId }) => seesAccount(viewer, partyId, bookId));
+  const visible = await filterAsync(found, async ({ partyId, bookId: book, datedAt }) => {
+    const period = await findPeriod(viewer, { partyId, book });
+    return period !== undefined && isWithin(period, datedAt);
+  });
   return visible.map(itemAt(models.clock.now()));
 }
 

@@ -7,7 +7,7 @@ import { defineField } from '../../core/fields/define-field';
 import { findVisibleScope, isFull } from '../../core/rights/inspect';
 
 const accessShape = defineDocument('AuditAccess', 'How much of the log the viewer may read.', {
-  isFull: described(Type.Boolean(), 'Whether it covers all joint actions and all times, and so the books too.'),
+  isFull: described(Type.Boolean(), 'Whether it covers all joint actions and all times.'),
   isRecorded: described(Type.Boolean(), 'Whether they read under a permit, so that each look is recorded.'),
   start: nullable(instantSchema, 'It covers records from this time on. Null for all since the founding.'),
   end: nullable(instantSchema, 'It covers records before this time. Null for all until now.'),

@@ -2,14 +2,17 @@
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, mapValues, orderBy, uniq } from 'es-toolkit';
-import { allEvents, isWithin } from '@jointly/domain';
+import type { VisibleScope } from '@jointly/audit';
+import { allEvents } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
 import { savingOf, type SavingLine } from '@jointly/indicators';
-import { addMoney, described, enumSchema, groupBy, moneySchema, nullable } from '@jointly/kernel';
+import { addMoney, described, enumSchema, groupBy, ifSet, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, facts, type EventFilter, type TitledDocument } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { inspectAll, inspectOnce } from '../../core/rights/inspect';
+import type { Viewer } from '../../core/rights/viewer';
 import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
@@ -107,11 +110,12 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   waitsFor: [...waitsFor, facts],
   async answer(viewer, { actionId, enterpriseId }, models) {
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
-    const scope = actionId
+    const { actions } = actionId
       ? await inspectOnce(viewer, look, models)
-      : await inspectAll(viewer, look, models).then(() => ({}));
-    const log = { scope, models };
-    const action = actionId ? await coveredAction(actionId, log) : undefined;
+      : await inspectAll(viewer, look, models).then((): VisibleScope => ({}));
+    // A joint action that touches the permit's period is open from its beginning to its end.
+    const log = { scope: ifSet({ actions }), models };
+    const action = actionId ? await requireAction(viewer, actionId, models) : undefined;
     const state = await models.indicators.state('savings', action ? { action: action.id } : {});
     const lines = Object.values(state).filter(
       ({ stage, enterprise }) => stage === 'REALISED' && (!enterpriseId || enterprise === enterpriseId),
@@ -124,15 +128,11 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   },
 });
 
-/** A saving follows from all events of its joint action, so a permit has to cover the first and the last. */
-async function coveredAction(id: string, log: VisibleLog): Promise<TitledDocument> {
-  const { events } = log.models.history;
-  const [action] = (await events.titledById([id])).filter(isJointAction);
+async function requireAction(viewer: Viewer, id: string, { history }: ReadModels): Promise<TitledDocument> {
+  const [action] = (await history.events.titledById([id])).filter(isJointAction);
   if (!action) throw notFound('joint action');
-  const [last] = (await events.find({ owner: id }, { first: 1, backward: true })).entries;
-  if ([action.openedAt, eventNumbered(last!, log.models)!.recordedAt].every((at) => isWithin(log.scope, at)))
-    return action;
-  throw forbidden('A part of this joint action is outside the period of your permit. Read its history.');
+  if ((await viewer.within(id)).seesMembers) return action;
+  throw forbidden('This joint action is outside the period of your permit.');
 }
 
 const typesLike = (pattern: RegExp): string[] => allEvents.map(({ type }) => type).filter((type) => pattern.test(type));

@@ -1,5 +1,5 @@
 // The annual statement of a book, and the figures by which a second person judges a closing.
-import { associationBook, type AccountClass, type FinancialYear } from '@jointly/domain';
+import { associationBook, type AccountClass } from '@jointly/domain';
 import type { SavingsFigure } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { earliest, instant, money, subtractMoney, type Instant } from '@jointly/kernel';
@@ -21,9 +21,10 @@ import {
 } from '@jointly/read-models';
 import { Temporal } from 'temporal-polyfill';
 import { sumBy } from 'es-toolkit';
-import { notFound } from '../../core/http/fault';
+import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { requireBook, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
+import type { Viewer } from '../../core/rights/viewer';
+import { openBook, isYearWithin, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
 import { AnnualStatementArgs } from './year.args';
 
 export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
@@ -90,16 +91,17 @@ async function savedBetween(book: Book, moments: readonly Instant[], { indicator
   });
 }
 
-/** The closing with this number, or else the one that holds. @throws Fault NOT_FOUND */
-export function findClosing(
-  { years, closed }: Book,
-  { startsAt }: FinancialYear,
-  number?: number | null,
-): Closing | null {
-  if (typeof number !== 'number') return closed.find((one) => one.startsAt === startsAt) ?? null;
-  const found = years.closings.find((one) => one.startsAt === startsAt && one.number === number);
-  if (!found) throw notFound('statement');
-  return found;
+/** The year with the closing of this number, or else with the one that holds. @throws Fault FORBIDDEN, NOT_FOUND */
+export async function requireYear(viewer: Viewer, args: AnnualStatementArgs, models: ReadModels) {
+  const [period, book] = await openBook(viewer, args, models);
+  const asked = yearEndingAt(book, args.yearEndsAt);
+  const isNumbered = typeof args.number === 'number';
+  const closings = isNumbered ? book.years.closings.filter(({ number }) => number === args.number) : book.closed;
+  const closing = closings.find(({ startsAt }) => startsAt === asked.startsAt) ?? null;
+  const year = closing ?? asked;
+  if (!isYearWithin(period, book, year)) throw forbidden('Your audit permit does not cover all of this year.');
+  if (isNumbered && !closing) throw notFound('statement');
+  return { period, book, closing, year };
 }
 
 /** @throws Fault FORBIDDEN, BAD_USER_INPUT, NOT_FOUND */
@@ -110,12 +112,12 @@ export const annualStatement = defineField('Query', 'annualStatement', {
   cost: 2_000,
   waitsFor: [...waitsFor, facts],
   async answer(viewer, args, models): Promise<AnnualStatement> {
-    const book = await requireBook(viewer, args, models);
-    const asked = yearEndingAt(book, args.yearEndsAt);
-    const closing = findClosing(book, asked, args.number);
-    const year = closing ?? asked;
+    const { period, book, closing, year } = await requireYear(viewer, args, models);
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
-    const earlier = cutsBefore(cuts, book.rule, book.years);
+    const { opening, closing: start } = cutsBefore(cuts, book.rule, book.years);
+    // Of a year before the permit's period, only the balances at its end are shown.
+    const isShown = isYearWithin(period, book, { ...year, startsAt: opening.until });
+    const earlier = { opening: isShown ? opening : start, closing: start };
     const balances = await balancesBetween(book, cuts);
     const before = await withoutSetOff(book, await balancesBetween(book, earlier), earlier);
     const counted = closing ?? (book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null);

@@ -9,7 +9,7 @@ import {
   type FinancialYear,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { days, later, type Instant, type Money } from '@jointly/kernel';
+import { days, earliest, later, type Instant, type Money } from '@jointly/kernel';
 import {
   accounts,
   classInStatement,
@@ -22,8 +22,8 @@ import {
 } from '@jointly/read-models';
 import { badInput } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
-import { type BookArgs, toStoredBook } from '../accounts/book.args';
-import { requireBookkeeper } from '../accounts/book-rights';
+import { type BookArgs, type BookPeriod, toStoredBook } from '../accounts/book.args';
+import { requireBookkeeper, withinPermit } from '../accounts/book-rights';
 
 export const waitsFor = [accounts, directory, proposals];
 
@@ -34,6 +34,17 @@ export async function requireBook(viewer: Viewer, { book }: BookArgs, models: Re
   await requireBookkeeper(viewer, book);
   return readBook(book ?? associationBook, models);
 }
+
+/** For a field that answers for a period: its arguments within the viewer's permit, and the book. @throws Fault FORBIDDEN */
+export const openBook = async <Args extends BookPeriod>(viewer: Viewer, args: Args, models: ReadModels) =>
+  [await withinPermit(viewer, args), await readBook(args.book ?? associationBook, models)] as const;
+
+/** Whether a year is within a period, as far as it has passed. A permit may have the days of another time zone. */
+export const isYearWithin = (
+  { periodStartsAt: start, periodEndsAt: end }: BookPeriod,
+  { now }: Book,
+  { startsAt, endsAt }: FinancialYear,
+): boolean => (!start || start < later(startsAt, days(1))) && (!end || earliest(endsAt, now) < later(end, days(1)));
 
 /** Checks no rights. */
 export async function readBook(id: string, models: ReadModels) {

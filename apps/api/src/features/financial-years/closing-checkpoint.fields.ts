@@ -9,8 +9,8 @@ import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { LRUCache } from 'lru-cache';
 import { defineField } from '../../core/fields/define-field';
-import { findClosing } from './annual-statement.fields';
-import { requireBook, waitsFor, yearEndingAt } from './book-years';
+import { requireYear } from './annual-statement.fields';
+import { waitsFor } from './book-years';
 import { AnnualStatementArgs } from './year.args';
 
 const closingCheckpointShape = defineDocument(
@@ -46,8 +46,7 @@ export const closingCheckpoint = defineField('Query', 'closingCheckpoint', {
   cost: 500,
   waitsFor,
   async answer(viewer, args, models) {
-    const book = await requireBook(viewer, args, models);
-    const closing = findClosing(book, yearEndingAt(book, args.yearEndsAt), args.number);
+    const { closing } = await requireYear(viewer, args, models);
     if (!closing) return null;
     const { association } = models;
     const size = closing.sequence;

@@ -23,7 +23,7 @@ import { connectionOf } from '../../core/lists/paging';
 import { pageAmong } from '../../core/lists/sorting';
 import { BookArg, BookArgs, toStoredBook } from '../accounts/book.args';
 import { refundable } from '../accounts/refundable';
-import { requireBook, waitsFor, type Book } from './book-years';
+import { openBook, requireBook, waitsFor, type Book } from './book-years';
 
 const summaryShape = defineDocument(
   'BookSummary',
@@ -125,8 +125,8 @@ export const debtsByAge = defineField('Query', 'debtsByAge', {
   args: DebtsArgs,
   cost: 500,
   waitsFor,
-  async answer(viewer, args, models) {
-    const book = await requireBook(viewer, args, models);
+  async answer(viewer, asked, models) {
+    const [args, book] = await openBook(viewer, asked, models);
     const open = await findOpenItems(book, args, models);
     if (open.length > mostOpen) throw badInput(`More than ${mostOpen} items are open. Use accountItems.`);
     const debts = open.filter(({ inFavourOf }) => inFavourOf === (args.inFavourOf ?? 'ASSOCIATION'));

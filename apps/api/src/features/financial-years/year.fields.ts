@@ -26,9 +26,9 @@ import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { requireBookkeeper } from '../accounts/book-rights';
+import { withinPermit } from '../accounts/book-rights';
 import { BookArgs, BookPageArgs } from '../accounts/book.args';
-import { requireBook, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
+import { openBook, isYearWithin, describeAccount, describeYear, accountNumber, waitsFor } from './book-years';
 
 /** A mistyped date must not make a list of centuries. */
 const maxYears = 50;
@@ -41,14 +41,14 @@ export const financialYears = defineField('Query', 'financialYears', {
   cost: 100,
   waitsFor,
   async answer(viewer, args, models): Promise<FinancialYearDocument[]> {
-    const book = await requireBook(viewer, args, models);
+    const [period, book] = await openBook(viewer, args, models);
     const { closings, waiting } = book.years;
     const proposed = [...closings, ...(waiting ? [waiting] : [])].map(({ endsAt }) => momentBefore(endsAt));
     const first = proposed.reduce(earliest, book.firstDate ?? book.now);
     const years = [book.yearAt(book.now)];
     while (years.at(-1)!.startsAt > first && years.length < maxYears)
       years.push(book.yearAt(momentBefore(years.at(-1)!.startsAt)));
-    return years.map((year) => describeYear(book, year));
+    return years.filter((year) => isYearWithin(period, book, year)).map((year) => describeYear(book, year));
   },
 });
 
@@ -59,8 +59,8 @@ export const journal = defineField('Query', 'journal', {
   args: BookPageArgs,
   cost: 200,
   waitsFor,
-  async answer(viewer, { periodStartsAt = null, periodEndsAt = null, ...args }, models) {
-    const book = await requireBook(viewer, args, models);
+  async answer(viewer, args, models) {
+    const [{ periodStartsAt, periodEndsAt }, book] = await openBook(viewer, args, models);
     const page = await book.queries.journal(periodStartsAt, periodEndsAt, pageRequest(args));
     // Counting reads the whole period, so only the first page does it.
     const total = args.after ? null : await book.queries.journalLength(periodStartsAt, periodEndsAt);
@@ -88,8 +88,8 @@ export const openingBalances = defineField('Query', 'openingBalances', {
   cost: 500,
   waitsFor,
   async answer(viewer, args, models): Promise<AccountAmount[]> {
-    const book = await requireBook(viewer, args, models);
-    const until = args.periodStartsAt ?? book.yearAt(book.now).startsAt;
+    const [{ periodStartsAt, periodEndsAt }, book] = await openBook(viewer, args, models);
+    const until = periodStartsAt ?? earliest(book.yearAt(book.now).startsAt, periodEndsAt ?? book.now);
     const beforeYear = await book.queries.balancesCounting(book.yearAt(until).startsAt);
     const balances = balancesOfYear(beforeYear, await book.queries.balancesCounting(until));
     return [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency)));
@@ -103,7 +103,7 @@ export const accountNumbers = defineField('Query', 'accountNumbers', {
   args: BookArgs,
   waitsFor,
   async answer(viewer, args, models) {
-    const book = await requireBook(viewer, args, models);
+    const [, book] = await openBook(viewer, args, models);
     return accountGroups.map((group) => ({ group, number: accountNumber(book, group) }));
   },
 });
@@ -115,7 +115,7 @@ export const categories = defineField('Query', 'categories', {
   args: BookArgs,
   waitsFor: [],
   async answer(viewer, { book }, models) {
-    await requireBookkeeper(viewer, book);
+    await withinPermit(viewer, { book: book ?? null });
     const { state } = await models.load<YearsState>(financialYearsStream(viewer.association, book ?? associationBook));
     const { categories: set = {} } = state;
     return uniq([...standardCategories.keys(), ...Object.keys(set)]).map((account) => ({ account, ...set[account] }));

@@ -5,9 +5,9 @@ import type { Instant } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
+import { withinPermit } from '../accounts/book-rights';
 import { association } from '../parties/association.fields';
 import { requireCluster, findClusterScope } from '../programme/cluster-actions';
 import { participation } from './indicators.fields';
@@ -29,16 +29,18 @@ class ResultsArgs {
 /** @throws Fault */
 export const results = defineField('Query', 'results', {
   description:
-    'What was saved, who took part and which commitments were kept in a period, with its months. Only for coordinators and treasurers.',
+    'What was saved, who took part and which commitments were kept in a period, with its months. For coordinators and treasurers, and for auditors within their permit’s period.',
   type: periodResultsShape,
   args: ResultsArgs,
   cost: 2_000,
   waitsFor: participation.waitsFor,
-  async answer(person, { clusterId, start, end }, models): Promise<PeriodResults> {
+  async answer(person, { clusterId, ...asked }, models): Promise<PeriodResults> {
     // Roles that are limited to other clusters do not count. Without a cluster, no limited role counts.
     const viewer = await person.within(clusterId ?? '');
-    if (!viewer.isCoordinatorOrTreasurer)
-      throw forbidden('Only coordinators and treasurers can see the results of a period.');
+    const message = 'Only coordinators and treasurers can see the results of a period.';
+    const dates = { periodStartsAt: asked.start, periodEndsAt: asked.end };
+    const permitted = viewer.isCoordinatorOrTreasurer ? dates : await withinPermit(person, dates, message);
+    const [start, end] = [permitted.periodStartsAt!, permitted.periodEndsAt!];
     const period = requirePeriod({ start, end }, maxYears * 366);
     if (clusterId) await requireCluster(clusterId, models);
     const { timeZone, currency } = await association.answer(viewer, {}, models);

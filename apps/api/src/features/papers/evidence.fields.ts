@@ -1,4 +1,5 @@
-import { systemActor, type SealPlace } from '@jointly/kernel';
+import { bookOf } from '@jointly/domain';
+import { parseStreamId, systemActor, type SealPlace } from '@jointly/kernel';
 import { history, proposals, topicOf } from '@jointly/read-models';
 import { EvidenceObject } from '../../core/graphql/types/evidence';
 import { defineField } from '../../core/fields/define-field';
@@ -30,7 +31,10 @@ const mayOpen = defineQuery({
     // A list shows many members. It stays a list, however it is cited.
     if (isList || (await models.proposals.sharedPapers([sha256])).size > 0) {
       const there = await withRightsAt(stream, viewer);
-      if (!(seesLists ?? (topicOf(stream) === 'MONEY' ? there.seesMembers : there.seesTotals))) return false;
+      // An auditor of a period finds only the lists that its entries cite.
+      const seesBook =
+        there.seesMembers || (await viewer.within(bookOf(parseStreamId(stream).id.split('-')[0]!))).isAuditing;
+      if (!(seesLists ?? (topicOf(stream) === 'MONEY' ? seesBook : there.seesTotals))) return false;
     }
     if (await mayCite.answer(viewer, { person: viewer.person, sha256 }, models)) return true;
     // Earlier releases took any hash, so the right of the person who cited it is checked here too.

@@ -10,4 +10,6 @@ export interface Section {
   /** Other pages that belong to it. */
   readonly also?: readonly string[];
   readonly isUnused?: boolean;
+  /** Set if the viewer's audit permit covers only a period or some joint actions. */
+  readonly isLimited?: boolean;
 }

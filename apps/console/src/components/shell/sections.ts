@@ -53,6 +53,7 @@ const permitDocument = graphql(`
   query PermitOfSections {
     auditAccess {
       isFull
+      actionCount
     }
   }
 `);
@@ -60,13 +61,13 @@ const permitDocument = graphql(`
 type Lists = Readonly<Record<string, { readonly nodes: readonly unknown[] } | null>>;
 
 interface Entry extends Section {
-  readonly isFor?: (visit: MemberVisit, hasFullPermit: boolean) => boolean;
+  readonly isFor?: (visit: MemberVisit, auditsBooks: boolean) => boolean;
 }
 
 const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length);
 
 /** Whether an auditor sees the books depends on the permit, so the API is asked. */
-const hasMoney: Entry['isFor'] = (visit, hasFullPermit) => seesMoney(visit) || hasFullPermit;
+const hasMoney: Entry['isFor'] = (visit, auditsBooks) => seesMoney(visit) || auditsBooks;
 
 const all: readonly Entry[] = [
   { page: 'home', icon: 'home', group: 'start' },
@@ -93,7 +94,7 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   const { data, errors = [] }: Answer = isOnlyAuditor(visit)
     ? { data: {} }
     : await server.ask(document as unknown as string);
-  const isFull = isAuditor && (await visit.query(permitDocument)).auditAccess?.isFull === true;
+  const access = isAuditor ? (await visit.query(permitDocument)).auditAccess : null;
   // A list whose read model is late is not known, and keeps its entry.
   const late = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
   const lists: Lists = Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !late.includes(page)));
@@ -101,6 +102,15 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   // An association that has done nothing yet is offered order rounds, with which most begin.
   const isNew = all.every(({ page, group }) => group !== 'actions' || !lists[page]?.nodes.length);
   return all
-    .filter(({ page, isFor }) => pages.includes(page) && lists[page] !== null && (isFor?.(visit, isFull) ?? true))
-    .map((section) => ({ ...section, isUnused: hasNone(section.page) && !(isNew && section.page === 'rounds') }));
+    .filter(
+      ({ page, isFor }) =>
+        pages.includes(page) && lists[page] !== null && (isFor?.(visit, access?.actionCount === null) ?? true),
+    )
+    .map((section) => ({
+      ...section,
+      isLimited: access?.isFull === false,
+      isUnused: hasNone(section.page) && !(isNew && section.page === 'rounds'),
+    }));
 }
+
+export const hasLimitedPermit = ({ sections }: MemberVisit): boolean => sections?.[0]?.isLimited === true;

@@ -1,6 +1,7 @@
 // What the pages of one book share: whose it is, the header and the tabs.
 import { graphql } from '../../api/graphql';
 import { LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
+import { hasLimitedPermit } from '../../components/shell/sections';
 import { categoryName } from '../../parts/money/group-name';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 
@@ -75,10 +76,11 @@ type Tab = keyof typeof paths;
 
 /** The top of each tab of a book. */
 export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
-  const { t, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
   const { consortium, name, currency, toApproveCount } = book;
-  // Few consortia charge dues, so theirs are under "More".
-  const tabs = (Object.keys(paths) as Tab[])
+  // The other tabs show what is open today. Few consortia charge dues, so theirs are under "More".
+  const tabs = (hasLimitedPermit(visit) ? (['cashBook', 'statement'] as const) : (Object.keys(paths) as Tab[]))
     .filter((one) => !consortium || one !== 'dues' || one === tab)
     .map((one) => ({
       href: book.linkTo(...paths[one]),
