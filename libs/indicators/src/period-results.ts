@@ -12,6 +12,7 @@ import { participantsIn } from './participation/participation-rate';
 import { hardShare, periodSavings, periodSavingsShape, SavingChanges } from './savings/period-savings';
 import { keptByKind, kindCountShape } from './reliability/record';
 import { keptOf } from './reliability/results';
+import { withoutUnearned } from './reliability/unearned';
 import { mergeStates, actionKey } from './scope';
 
 const monthShape = named(
@@ -113,9 +114,10 @@ export class PeriodFold {
     const participants = participantsIn(involvements, this.period);
     // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
     const countingTime = ({ dueAt }: Obligation): Instant => earliest(dueAt, asked.asOf);
-    const commitments = [...this.obligations.values()]
-      .flatMap((part) => Object.values(part))
-      .filter((one) => countingTime(one) >= from && countingTime(one) < until);
+    const obligations = [...this.obligations.values()].flatMap((part) => Object.values(part));
+    const commitments = withoutUnearned(obligations, asOf).filter(
+      (one) => countingTime(one) >= from && countingTime(one) < until,
+    );
     const byMonth = groupBy(commitments, (one) => monthEnds.find((end) => countingTime(one) < end)!);
     return {
       months: monthEnds.map((endsAt) => ({

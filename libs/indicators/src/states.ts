@@ -71,5 +71,5 @@ export const figuresOf = (states: States, asOf: Instant, rules: ReliabilityRules
 export const factsOfFigure = {
   PARTICIPATION: ['invited', 'responded', 'intended', 'committed', 'membership'],
   SAVINGS: ['baselineLocked', 'saving'],
-  RELIABILITY: ['obligationDue', 'obligationDischarged', 'obligationSetAside', 'otherDebt'],
+  RELIABILITY: ['obligationDue', 'obligationDischarged', 'obligationSetAside', 'obligationInvoiced', 'otherDebt'],
 } as const;

@@ -164,7 +164,7 @@ export async function start(): Promise<void> {
     'inspector',
     'verifier',
   ]);
-  const minimum = await village.by.coordinator.does('changeRules', { reliabilityMinimumObservations: 3 }, proposals);
+  const minimum = await village.by.coordinator.does('changeRules', { reliabilityMinimumMonths: 3 }, proposals);
   await village.by.treasurer.does('decide', verdict(minimum));
   await playHistory();
 }

@@ -681,6 +681,7 @@ export const forms = {
     { name: 'paymentReference', type: 'MoneyInput', fields: MoneyInput },
     { name: 'purchaseFee', type: 'Decimal', isShare: true },
     { name: 'reliabilityHalfLifeDays', type: 'Int' },
+    { name: 'reliabilityMinimumMonths', type: 'Int' },
     { name: 'reliabilityMinimumObservations', type: 'Int' },
     { name: 'salesTax', type: 'Decimal' },
     { name: 'sealedBidsAbove', type: 'MoneyInput', fields: MoneyInput },

@@ -67,6 +67,7 @@ export const rules = (
   paymentReference: { amount: paymentReference, currency },
   reliabilityHalfLifeDays: 365,
   reliabilityMinimumObservations: 3,
+  reliabilityMinimumMonths: 3,
   // An enterprise counts as a member of a period if it was one on at least half of the days.
   minimumMembershipShare: '0.5',
 });

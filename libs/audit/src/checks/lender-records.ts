@@ -23,7 +23,8 @@ export function lenderRecordRemarks(event: RecordedEvent, history: History): Rem
   const { rules, currency } = history.at(associationStream(association)).state as ActiveAssociation;
   const { reliability = null, formulaVersion, ...stated } = data.figures;
   const computed = computePaymentReliability(account as AccountState, data.enterpriseId, recordedAt, rules);
-  if (canonicalJson(stated) !== canonicalJson(computeAccountFigures(account as AccountState, currency, recordedAt)))
+  const totals = computeAccountFigures(account as AccountState, currency, recordedAt, formulaVersion > 3);
+  if (canonicalJson(stated) !== canonicalJson(totals))
     return [fault('the payment record states other bills or totals than the member’s account holds')];
   if (formulaVersion !== computed.formulaVersion)
     return [

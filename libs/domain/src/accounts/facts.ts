@@ -1,4 +1,4 @@
-import { sortBy, sumBy } from 'es-toolkit';
+import { sortBy, sumBy, union, uniq } from 'es-toolkit';
 import type { Discharge, ObligationFact } from '@jointly/indicators';
 import {
   days,
@@ -13,10 +13,12 @@ import {
 } from '@jointly/kernel';
 import { noFacts, type FactTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
-import type { AccountEvent, RecordedAccountEvent } from './events';
+import type { AccountEvent, Action, RecordedAccountEvent } from './events';
+import { isPrepayment } from './rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getMatches } from './state/balances';
 import { differenceId, paymentOfDifference } from './state/item-ids';
+import { itemsOfAction } from './state/items';
 
 /**
  * The facts of an account, from which the indicators are computed: what a member had to pay, and how it paid. Every
@@ -24,33 +26,47 @@ import { differenceId, paymentOfDifference } from './state/item-ids';
  */
 export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemEntered: noFacts,
-  ItemPosted: factsAboutChangedItems,
+  ItemPosted: (_before, { data: { standing, action }, association }, account) =>
+    factsAboutItems(account, union(idsOf(standing), prepaymentIds(account, action)), association),
   ItemRejected: factsAboutChangedItems,
   AdvancesFreed: factsAboutChangedItems,
   ItemDisputed: factsAboutChangedItems,
   ReductionReplaced: noFacts,
   PaymentEvidenceAdded: noFacts,
   PaymentEvidenceConfirmed: (_before, { data: { itemId }, association }, account) =>
-    debtsPaidBy(account, itemId).flatMap((debt) => factsAboutItem(account, debt, association)),
+    factsAboutItems(account, debtsPaidBy(account, itemId), association),
   PaymentEvidenceRejected: noFacts,
   WaiverChanged: noFacts,
-  PrepaymentBilled: noFacts,
+  PrepaymentBilled: (_before, { data: { action }, association }, account) =>
+    factsAboutItems(account, prepaymentIds(account, action), association),
   PaymentReported: noFacts,
   PaymentNoticeWithdrawn: noFacts,
   PaymentNoticeDismissed: noFacts,
-  ObligationLapsed: (_before, event, account) =>
-    factsAboutItem(account, getOrThrow(account.items, event.data.itemId), event.association),
+  ObligationLapsed: (_before, { data, association }, account) => factsAboutItems(account, [data.itemId], association),
 };
 
 function factsAboutChangedItems(
   _before: AccountState,
-  event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
+  event: RecordedAccountEvent<'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
   account: OpenAccount,
 ) {
-  return event.data.standing.flatMap(({ itemId }) =>
-    factsAboutItem(account, getOrThrow(account.items, itemId), event.association),
-  );
+  return factsAboutItems(account, idsOf(event.data.standing), event.association);
 }
+
+const idsOf = (items: readonly { readonly itemId: string }[]): string[] => items.map(({ itemId }) => itemId);
+
+const factsAboutItems = (account: OpenAccount, ids: readonly string[], association: string) =>
+  ids.flatMap((id) => factsAboutItem(account, getOrThrow(account.items, id), association));
+
+/** They are stated again whenever their purchase may have been billed. */
+const prepaymentIds = ({ items }: OpenAccount, action?: Action): string[] =>
+  action?.kind === 'bulkPurchase' ? idsOf(itemsOfAction(items, action)).filter(isPrepayment) : [];
+
+/** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
+export const isUnbilled = ({ items, prepaidBills }: OpenAccount, { itemId, action }: Item): boolean =>
+  isPrepayment(itemId) &&
+  !prepaidBills?.has(action!.id) &&
+  !itemsOfAction(items, action!).some((one) => one.observed && one.left > 0 && !isPrepayment(one.itemId));
 
 /** What an item of a member's account says about the member. */
 export function factsAboutItem(account: OpenAccount, item: Item, association: string): ObligationFact[] {
@@ -67,7 +83,13 @@ export function factsAboutItem(account: OpenAccount, item: Item, association: st
   const { graceDays } = observed;
   const due = { of: 'PAYMENT', counterparty: association, dueAt, graceDays, value } as const;
   return [
-    { fact: 'obligationDue', ...about, ...due, ...(unpaid > 0 && { unpaid }) },
+    {
+      fact: 'obligationDue',
+      ...about,
+      ...due,
+      ...(unpaid > 0 && { unpaid }),
+      ...(isUnbilled(account, item) && { unbilled: true }),
+    },
     ...withoutUnsigned(observedParts(account, item, due), item, dueAt).map(
       ({ minor: part, ...observation }): ObligationFact => {
         const share = shareOfValue(money(part, account.currency), value);
@@ -138,10 +160,9 @@ export const settlingCredits = (account: OpenAccount, obligation: string) =>
 /** A small difference that was let go, or a difference of exchange rates, counts as a part of its payment. */
 const payingItem = ({ items }: OpenAccount, id: string): Item => getOrThrow(items, paymentOfDifference(id) ?? id);
 
-function debtsPaidBy(account: OpenAccount, payment: string): Item[] {
+function debtsPaidBy(account: OpenAccount, payment: string): string[] {
   const credits = [payment, differenceId(payment)].filter((id) => account.items.has(id));
-  const debts = new Set(credits.flatMap((id) => getMatches(account, id).map(({ debit }) => debit)));
-  return [...debts].map((id) => getOrThrow(account.items, id));
+  return uniq(credits.flatMap((id) => getMatches(account, id).map(({ debit }) => debit)));
 }
 
 /** The minor units of a debt that the member itself paid by the due date. */

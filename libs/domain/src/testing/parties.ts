@@ -8,7 +8,7 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import type { Role } from '../parties/association/roles';
-import { defaultRules, type RuleSettings } from '../parties/association/rules';
+import { foundingRules, type RuleSettings } from '../parties/association/rules';
 import type { MandateScope } from '../parties/enterprise/events';
 import { coordinator, morning } from './world';
 
@@ -33,7 +33,7 @@ export const founded = (rules: Partial<RuleSettings> = {}, currency: Currency = 
     currency,
     currencyDigits: currencyDigits(currency),
     timeZone: 'Africa/Addis_Ababa',
-    rules: { ...defaultRules(currency), ...rules, version: 1 },
+    rules: { ...foundingRules(currency), ...rules, version: 1 },
   },
 });
 

@@ -1,7 +1,7 @@
 import { neutral, quantity, type ActionRef, type Fact } from '@jointly/kernel';
 import { participation } from '../participation/participation';
 import { participantsIn } from '../participation/participation-rate';
-import { initialReliabilityRules, reliability, reliabilityOf } from '../reliability/reliability';
+import { reliability, reliabilityOf } from '../reliability/reliability';
 import { savings } from '../savings/savings';
 import { mergeStates } from '../scope';
 import { day, fact, firm, fold, owes, saves, shows } from '../testing/facts';
@@ -124,7 +124,7 @@ describe('The savings of a shared asset', () => {
 });
 
 describe('Reliability for a shared asset', () => {
-  const rules = { ...initialReliabilityRules, version: 1, minimumObservations: 1 };
+  const rules = { halfLifeDays: 365, version: 1, minimumObservations: 1 };
   const of = (facts: readonly Fact[], enterprise = firm('abebe')) =>
     reliabilityOf(fold(reliability, facts), enterprise, day(0), rules);
 

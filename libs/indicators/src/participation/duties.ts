@@ -4,7 +4,7 @@ import {
   addDischarge,
   isExcused,
   metAt,
-  setAside,
+  withMarks,
   type Discharge,
   type ObligationFact,
 } from '../reliability/obligations';
@@ -25,8 +25,11 @@ export interface Duty {
 export type Duties = Readonly<Record<string, Duty>>;
 
 /** Notes a fact about an obligation. */
-export function noteDuty(duties: Duties, fact: Exclude<ObligationFact, { fact: 'otherDebt' }>): Duties {
-  if (fact.fact === 'obligationSetAside') return setAside(duties, fact);
+export function noteDuty(
+  duties: Duties,
+  fact: Exclude<ObligationFact, { fact: 'otherDebt' | 'obligationInvoiced' }>,
+): Duties {
+  if (fact.fact === 'obligationSetAside') return withMarks(duties, fact.obligation, { aside: fact.aside });
   const known = duties[fact.obligation];
   // If an obligation is stated again, earlier discharges no longer count, but it stays excused.
   const restarted = { metAt: null, discharges: [], ...(known?.aside && { aside: true }) };

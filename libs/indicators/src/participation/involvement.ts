@@ -49,6 +49,7 @@ export function noteInvolvement(state: ParticipationState, fact: Fact): Particip
     case 'saving':
     case 'exposure':
     case 'otherDebt':
+    case 'obligationInvoiced':
     case 'membership':
     case 'tie':
       return state;

@@ -5,8 +5,8 @@ import { described, instant, named, nullable, type Instant } from '@jointly/kern
 import { computed, count, decimal, ratio, ratioShape, sixDigits, type FigureOf } from '../figure';
 import { hasWeight, type Obligation } from './obligations';
 import { obligationsAt, type DatedObligationFact } from './obligations-over-time';
-import { reliability, type ReliabilityRules } from './reliability';
-import { evidenceOf, expectationOf, monthNumber, monthsOf, startOfMonth } from './reliability-months';
+import { publishedFigure, reliability, type ReliabilityRules } from './reliability';
+import { monthNumber, observe, startOfMonth } from './reliability-months';
 
 /** One member's figure at the start of one month, and the share of that month's obligations that it kept. */
 export interface Forecast {
@@ -72,14 +72,15 @@ export function forecastsOf(facts: readonly DatedObligationFact[], asOf: Instant
   const [knownNow = {}] = obligationsAt(facts, [asOf]);
   const obligations = Object.values(knownNow);
   const undecided = new Set(obligations.filter(isUndecided).map(({ dueAt }) => monthNumber(dueAt)));
-  const decided = monthsOf(obligations, asOf).filter(({ month }) => month < monthNumber(asOf) && !undecided.has(month));
+  const decided = observe(obligations, asOf).months.filter(
+    ({ month }) => month < monthNumber(asOf) && !undecided.has(month),
+  );
   // A forecast uses only what was recorded up to the last millisecond before its month.
   const cutOffs = decided.map(({ month }) => instant(startOfMonth(month) - 1));
   return [...obligationsAt(facts, cutOffs)].flatMap((known, index) => {
-    const [months, { month, kept, value }] = [monthsOf(Object.values(known), cutOffs[index]!), decided[index]!];
-    if (months.length < rules.minimumObservations) return [];
-    const expected = Number(sixDigits(expectationOf(evidenceOf(months, startOfMonth(month), rules.halfLifeDays))));
-    return [{ expected, outcome: kept / value }];
+    const { month, kept, value } = decided[index]!;
+    const expected = publishedFigure(observe(Object.values(known), cutOffs[index]!), startOfMonth(month), rules);
+    return expected ? { expected: Number(expected), outcome: kept / value } : [];
   });
 }
 

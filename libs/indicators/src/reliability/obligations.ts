@@ -6,6 +6,7 @@ import {
   neutral,
   shareDecimals,
   type ActionRef,
+  type EnterpriseId,
   type FactBody,
   type Instant,
   type Money,
@@ -22,22 +23,26 @@ export interface Discharge {
   readonly unpaid?: true;
 }
 
-/** What a dispute has made of an obligation. */
+/** What later facts say about an obligation. It stays if the obligation is stated again. */
 interface Marks {
   /** Whether it was excused. */
   readonly aside?: boolean;
   readonly disputed?: boolean;
+  /** The part of the joint action that has its bill, if that is not its own part. */
+  readonly invoice?: string;
 }
 
 export interface Obligation extends Marks {
   /** What was owed, such as a payment. `OTHER_DEBT` is in no figure. */
   readonly of: Extract<FactBody, { fact: 'obligationDue' }>['of'] | 'OTHER_DEBT';
+  readonly enterprise: EnterpriseId;
   readonly action: ActionRef;
   readonly dueAt: Instant;
   readonly graceDays: number;
   readonly value: Money | null;
   /** The minor units that are open or were written off. */
   readonly unpaid: number;
+  readonly unbilled?: boolean;
   readonly discharges: readonly Discharge[];
 }
 
@@ -47,33 +52,34 @@ export type Obligations = Readonly<Record<string, Obligation>>;
 export type ObligationFact = Extract<NewFact, { readonly obligation: string }>;
 
 /**
- * Marks an obligation as disputed or excused, or as neither any more. This includes obligations whose ids begin with
+ * Marks an obligation, such as disputed or excused. This includes obligations whose ids begin with
  * its id, such as the return of what was booked.
  */
-export const setAside = <Its extends Marks>(
+export const withMarks = <Its extends Marks>(
   obligations: Readonly<Record<string, Its>>,
-  { obligation, aside, disputed }: Extract<ObligationFact, { fact: 'obligationSetAside' }>,
+  obligation: string,
+  marks: Marks,
 ): Readonly<Record<string, Its>> =>
-  mapValues(obligations, (marked, id) =>
-    `${id}_`.startsWith(`${obligation}_`) ? { ...marked, aside, disputed: disputed === true } : marked,
-  );
+  mapValues(obligations, (marked, id) => (`${id}_`.startsWith(`${obligation}_`) ? { ...marked, ...marks } : marked));
 
 /**
  * Notes a fact about an obligation. If an obligation is stated again, earlier discharges no longer count, but it stays
  * disputed or excused. A discharge replaces the one that it supersedes. A discharge of an unknown obligation is ignored.
  */
 export function noteObligation(obligations: Obligations, fact: ObligationFact): Obligations {
-  if (fact.fact === 'obligationSetAside') return setAside(obligations, fact);
+  if (fact.fact === 'obligationSetAside')
+    return withMarks(obligations, fact.obligation, { aside: fact.aside, disputed: fact.disputed === true });
+  if (fact.fact === 'obligationInvoiced') return withMarks(obligations, fact.obligation, { invoice: fact.invoice });
   const known = obligations[fact.obligation];
   if (fact.fact === 'obligationDischarged')
     return known
       ? { ...obligations, [fact.obligation]: { ...known, discharges: addDischarge(known.discharges, fact) } }
       : obligations;
-  const { action, dueAt, value, unpaid = 0 } = fact;
-  const { of, graceDays } = fact.fact === 'otherDebt' ? ({ of: 'OTHER_DEBT', graceDays: 0 } as const) : fact;
+  const { enterprise, action, dueAt, value, unpaid = 0 } = fact;
+  const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
   return {
     ...obligations,
-    [fact.obligation]: { ...known, of, action, dueAt, graceDays, value, unpaid, discharges: [] },
+    [fact.obligation]: { ...known, of, enterprise, action, dueAt, graceDays, value, unpaid, unbilled, discharges: [] },
   };
 }
 

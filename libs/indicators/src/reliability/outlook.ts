@@ -2,11 +2,10 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, moneySchema, named, nullable, paymentOutcome, type Instant } from '@jointly/kernel';
-import { count, decimal, sixDigits } from '../figure';
+import { count, decimal } from '../figure';
 import { isOverdue, type Obligation } from './obligations';
-import { isHighEnough, type ReliabilityRules } from './reliability';
-import { evidenceOf, expectationOf, monthNumber, monthsOf, startOfMonth, usualAmount } from './reliability-months';
-import type { Month } from './reliability-months';
+import { isHighEnough, publishedFigure, type ReliabilityRules } from './reliability';
+import { monthNumber, observe, startOfMonth, usualAmount, type Observed } from './reliability-months';
 
 const monthsAhead = 36;
 
@@ -40,12 +39,11 @@ function asIfPaid(asOf: Instant, obligation: Obligation): Obligation {
 }
 
 /** The figure now, and after each further month in which everything is kept. Null while it is not published. */
-function figuresAhead(known: readonly Month[], asOf: Instant, rules: ReliabilityRules): (string | null)[] {
-  const months = [...known];
+function figuresAhead(known: Observed, asOf: Instant, rules: ReliabilityRules): (string | null)[] {
+  const months = [...known.months];
+  // Each further month has one obligation.
   const figureAt = (now: number) =>
-    months.length < rules.minimumObservations
-      ? null
-      : sixDigits(expectationOf(evidenceOf(months, now, rules.halfLifeDays)));
+    publishedFigure({ months, n: known.n + months.length - known.months.length }, now, rules);
   const figures = [figureAt(Date.parse(asOf))];
   // The next month is always computed, for `afterNextMonth`. Later ones only until the figure is high enough.
   for (let ahead = 1; ahead <= monthsAhead && (ahead === 1 || !figures.some(isHighEnough)); ahead++) {
@@ -60,7 +58,7 @@ function figuresAhead(known: readonly Month[], asOf: Instant, rules: Reliability
 export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
   const overdue = obligations.filter((one) => isOverdue(one, asOf));
   const settled = obligations.map((one) => (isOverdue(one, asOf) ? asIfPaid(asOf, one) : one));
-  const figures = figuresAhead(monthsOf(settled, asOf), asOf, rules);
+  const figures = figuresAhead(observe(settled, asOf), asOf, rules);
   const needed = figures.findIndex(isHighEnough);
   const minor = sumBy(overdue, ({ unpaid }) => unpaid);
   return {

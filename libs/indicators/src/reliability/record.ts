@@ -18,6 +18,7 @@ import { hasWeight, isOverdue, type Obligation, type Obligations } from './oblig
 import { outlookOf, outlookShape } from './outlook';
 import type { ReliabilityRules } from './reliability';
 import { countedResults, keptOf, resultOf, resultSchema, type Result } from './results';
+import { withoutUnearned } from './unearned';
 
 const kindSchema = enumSchema('CommitmentKind', 'What a member had to do.', {
   PAYMENT: 'Pay a bill of a joint action, or a part of a loan.',
@@ -115,10 +116,13 @@ export function keptByKind(obligations: readonly Obligation[], asOf: Instant): M
 
 export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
   const latestFirst = orderBy(Object.entries(obligations), [([, one]) => Date.parse(one.dueAt)], ['desc']);
-  const all = latestFirst.map(([, obligation]) => obligation);
-  const entries = latestFirst.flatMap(([lineId, obligation]) => {
+  const all = withoutUnearned(
+    latestFirst.map(([, one]) => one),
+    asOf,
+  );
+  const entries = all.flatMap((obligation, index) => {
     const result = resultOf(obligation, asOf);
-    return result ? [entryOf(lineId, obligation, result, asOf)] : [];
+    return result ? [entryOf(latestFirst[index]![0], obligation, result, asOf)] : [];
   });
   const results = countedResults(all, asOf);
   const lastBroken = results.findIndex((result) => result !== 'KEPT');
@@ -128,6 +132,6 @@ export function recordOf(obligations: Obligations, asOf: Instant, rules: Reliabi
     byKind: keptByKind(all, asOf),
     entries: entries.slice(0, mostEntries),
     notKept: entries.filter(({ result }) => result !== 'KEPT' && result !== 'EXCUSED').slice(0, mostEntries),
-    outlook: outlookOf(all, asOf, rules),
+    outlook: outlookOf(Object.values(obligations), asOf, rules),
   };
 }

@@ -1,7 +1,8 @@
 // The formula of reliability. It counts months, since nobody can multiply them as they can bills and purchases.
 import { sortBy, sum } from 'es-toolkit';
-import { days, groupBy, later, type Instant } from '@jointly/kernel';
-import { hasWeight, observedParts, type Discharge, type Obligation } from './obligations';
+import { days, groupBy, type Instant } from '@jointly/kernel';
+import { hasWeight, observedParts, type Obligation } from './obligations';
+import { isMissedPayment, withoutUnearned } from './unearned';
 
 /** What came due in one month, in minor units. The letters are those of docs/indicators.md. */
 export interface Month {
@@ -32,9 +33,6 @@ export const monthsLookedBack = 24;
 /** A missed payment weighs as much as so many usual months, at most. */
 const heaviestMiss = 12;
 
-/** A payment that comes this late at most is late, but not missed. */
-const lateButPaid = days(90);
-
 /** The month of a moment, in UTC. */
 export const monthNumber = (at: Instant): number => Number(at.slice(0, 4)) * 12 + Number(at.slice(5, 7)) - 1;
 
@@ -44,30 +42,34 @@ export const startOfMonth = (month: number): number => Date.UTC(Math.floor(month
 /** The second-largest withstands many tiny amounts and one huge one. Undefined for fewer than two. */
 export const secondLargest = (amounts: readonly number[]): number | undefined => amounts.toSorted((a, b) => b - a)[1];
 
-const isMissed = ({ of, dueAt }: Obligation, { outcome, paidAt }: Discharge): boolean =>
-  of === 'PAYMENT' && Number(outcome) === 0 && !(paidAt && paidAt <= later(dueAt, lateButPaid));
-
 function partsOf(obligation: Obligation, asOf: Instant): Month[] {
   return observedParts(obligation, asOf).map((part) => {
     const value = obligation.value!.minor * Number(part.share);
-    const missed = isMissed(obligation, part) ? value : 0;
+    const missed = isMissedPayment(obligation, part) ? value : 0;
     const kept = value * Number(part.outcome);
     return { month: monthNumber(obligation.dueAt), value, kept, missed, unpaid: part.unpaid ? missed : 0 };
   });
 }
 
-/** The months up to `asOf` in which something was observed, the earliest first. */
-export function monthsOf(obligations: readonly Obligation[], asOf: Instant): Month[] {
-  const parts = obligations
+/** What the formula works with. */
+export interface Observed {
+  /** The months up to now in which something was observed, the earliest first. */
+  readonly months: readonly Month[];
+  /** The number of obligations that were observed. */
+  readonly n: number;
+}
+
+export function observe(obligations: readonly Obligation[], asOf: Instant): Observed {
+  const partsOfEach = withoutUnearned(obligations, asOf)
     .filter(hasWeight)
-    .flatMap((obligation) => partsOf(obligation, asOf))
-    .filter(({ month, value }) => value > 0 && month <= monthNumber(asOf));
+    .map((obligation) => partsOf(obligation, asOf));
+  const parts = partsOfEach.flat().filter(({ month, value }) => value > 0 && month <= monthNumber(asOf));
   const months = [...groupBy(parts, ({ month }) => String(month)).values()].map((ofMonth) => {
     const total = (name: keyof Month): number => sum(ofMonth.map((part) => part[name]));
     const { month } = ofMonth[0]!;
     return { month, value: total('value'), kept: total('kept'), missed: total('missed'), unpaid: total('unpaid') };
   });
-  return sortBy(months, ['month']);
+  return { months: sortBy(months, ['month']), n: partsOfEach.filter(({ length }) => length > 0).length };
 }
 
 /** R: what the enterprise usually owed before this month. Undefined if it owed nothing for two years. */

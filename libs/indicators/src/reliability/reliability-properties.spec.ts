@@ -11,7 +11,7 @@ const history = fc
   .map(([february, march, others]): Bill[] => [{ ...february, month: 2 }, { ...march, month: 3 }, ...others]);
 
 const asOf = instant('2026-09-01');
-const figure = (facts: readonly Fact[]) => figureOf(facts, asOf, { minimumObservations: 1 });
+const figure = (facts: readonly Fact[]) => figureOf(facts, asOf, { minimumObservations: 1, minimumMonths: 1 });
 const expected = (facts: readonly Fact[]) => Number(figure(facts).expected);
 const holds = <Values>(property: fc.IProperty<Values>) => fc.assert(property, { seed: 53, numRuns: 200 });
 

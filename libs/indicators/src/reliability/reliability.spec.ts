@@ -38,7 +38,7 @@ describe('A member’s reliability figure', () => {
       broken: '0.000000',
       asOf: firstOfMay,
       rulesVersion: 4,
-      formulaVersion: 3,
+      formulaVersion: 4,
     });
     expect(figureOf(punctual(11_440_00))).toEqual(figureOf(punctual(11_44)));
   });
@@ -87,8 +87,14 @@ describe('A member’s reliability figure', () => {
     const twoMonths = [...bill({ month: 3, minor: 1_00 }), ...inApril(20, 1_00)];
     const unpublished = { status: 'INSUFFICIENT_EVIDENCE', expected: null, low: null, high: null, goodRecord: false };
     expect(figureOf(twoMonths)).toMatchObject({ ...unpublished, n: 21, months: 2 });
-    expect(figureOf(twoMonths, firstOfMay, { minimumObservations: 2 }).status).toBe('PUBLISHED');
+    expect(figureOf(twoMonths, firstOfMay, { minimumMonths: 2 }).status).toBe('PUBLISHED');
     expect(figureOf([])).toMatchObject({ ...unpublished, n: 0, evidence: '0.000000' });
+  });
+
+  test('counts obligations, not months, for the minimum of observations', () => {
+    const statusOf = (count: number) =>
+      figureOf(inApril(count, 1_00), firstOfMay, { minimumObservations: 12, minimumMonths: 1 }).status;
+    expect([11, 12].map(statusOf)).toEqual(['INSUFFICIENT_EVIDENCE', 'PUBLISHED']);
   });
 
   test('counts a bill that was paid early only once its month has begun', () => {

@@ -3,36 +3,26 @@ import { named, nullable, described, enumSchema, type EnterpriseId, type Fact, t
 import { betaQuantile } from './beta';
 import { computed, count, decimal, ratioShape, sixDigits, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
-import { hasWeight, isOverdue, noteObligation, observedParts, type Obligations } from './obligations';
-import { evidenceOf, expectationOf, monthsOf, prior, type Evidence } from './reliability-months';
+import { isOverdue, noteObligation, type Obligations } from './obligations';
+import { evidenceOf, expectationOf, observe, prior, type Observed } from './reliability-months';
 import { keptOf } from './results';
+import { withoutUnearned } from './unearned';
 
 /** The association's settings for this figure, with their version. */
 export interface ReliabilityRules {
   readonly version: number;
   /** A month of this age counts half. */
   readonly halfLifeDays: number;
-  /** With observations in fewer months, no figure is published. */
+  /** With fewer observed obligations, no figure is published. */
   readonly minimumObservations: number;
-  /** The probability of the published interval. */
-  readonly interval: number;
+  /** With observations in fewer months, no figure is published. */
+  readonly minimumMonths?: number;
 }
 
-/** The settings of a new association. Its own settings replace them. */
-export const initialReliabilityRules = {
-  halfLifeDays: 365,
-  minimumObservations: 3,
-  interval: 0.9,
-} as const satisfies Omit<ReliabilityRules, 'version'>;
-
-/** An association's settings, completed with those that are the same for all associations. */
-export const reliabilityRules = ({
-  version,
-  reliability: ownSettings,
-}: {
+export const reliabilityRules = (rules: {
   readonly version: number;
-  readonly reliability: Pick<ReliabilityRules, 'halfLifeDays' | 'minimumObservations'>;
-}): ReliabilityRules => ({ ...initialReliabilityRules, ...ownSettings, version });
+  readonly reliability: Omit<ReliabilityRules, 'version'>;
+}): ReliabilityRules => ({ ...rules.reliability, version: rules.version });
 
 /**
  * The obligations of the enterprises whose facts were folded. For the figure of one enterprise, fold its facts only.
@@ -49,7 +39,7 @@ const reliabilityStatus = enumSchema('ReliabilityStatus', 'Whether a reliability
 
 export const reliabilityShape = named(
   'Reliability',
-  'Starting from 0.85, the share of its obligations that an enterprise met on time. Each month counts once, recent months more, and a large missed payment up to twelve times.',
+  'Starting from 0.85, the share of its obligations that an enterprise met on time. A late payment counts in part. Each month counts once, recent months more, and a large missed payment up to twelve times.',
   Type.Object({
     enterpriseId: described(
       Type.Unsafe<EnterpriseId>(Type.String({ title: 'ID' })),
@@ -58,7 +48,7 @@ export const reliabilityShape = named(
     status: described(reliabilityStatus, 'Whether it is published.'),
     expected: nullable(
       decimal,
-      'Expected share of kept obligations, 0 to 1, 6 digits: (r + 1.7) / (r + s + 2). Null while too few months were observed.',
+      'Expected share of kept obligations, 0 to 1, 6 digits: (r + 1.7) / (r + s + 2). Null while too little was observed.',
     ),
     low: nullable(decimal, 'Lower bound of the 90 % interval.'),
     high: nullable(decimal, 'Upper bound of the 90 % interval.'),
@@ -96,7 +86,7 @@ export interface Reliability extends FigureOf<typeof reliabilityShape> {
  */
 export const reliability: Indicator<ReliabilityState, ReliabilityRules, readonly Reliability[]> = {
   name: 'reliability',
-  formulaVersion: 3,
+  formulaVersion: 4,
   initial: {},
 
   evolve(state: ReliabilityState, fact: Fact): ReliabilityState {
@@ -118,37 +108,38 @@ export function reliabilityOf(
   rules: ReliabilityRules,
 ): Reliability {
   const obligations = Object.values(state[enterprise] ?? {});
-  const months = monthsOf(obligations, asOf);
-  const evidence = evidenceOf(months, Date.parse(asOf), rules.halfLifeDays);
-  const figure = months.length < rules.minimumObservations ? unpublished : published(evidence, rules.interval);
+  const { months, n } = observe(obligations, asOf);
+  const { kept, broken } = evidenceOf(months, Date.parse(asOf), rules.halfLifeDays);
+  const expected = publishedFigure({ months, n }, Date.parse(asOf), rules);
+  const quantile = (p: number) => expected && sixDigits(betaQuantile(p, kept + prior.kept, broken + prior.broken));
   const overdue = obligations.filter((one) => isOverdue(one, asOf)).length;
   return {
     enterpriseId: enterprise,
-    ...figure,
-    n: obligations.filter((one) => hasWeight(one) && observedParts(one, asOf).length > 0).length,
+    status: expected ? 'PUBLISHED' : 'INSUFFICIENT_EVIDENCE',
+    expected,
+    low: quantile(0.05),
+    high: quantile(0.95),
+    n,
     months: months.length,
-    commitments: keptOf(obligations, asOf),
+    commitments: keptOf(withoutUnearned(obligations, asOf), asOf),
     overdue,
     disputed: obligations.filter(({ disputed }) => disputed).length,
-    goodRecord: overdue === 0 && isHighEnough(figure.expected),
-    evidence: sixDigits(evidence.kept + evidence.broken),
-    kept: sixDigits(evidence.kept),
-    broken: sixDigits(evidence.broken),
+    goodRecord: overdue === 0 && isHighEnough(expected),
+    evidence: sixDigits(kept + broken),
+    kept: sixDigits(kept),
+    broken: sixDigits(broken),
     asOf,
     rulesVersion: rules.version,
     formulaVersion: reliability.formulaVersion,
   };
 }
 
-const unpublished = { status: 'INSUFFICIENT_EVIDENCE', expected: null, low: null, high: null } as const;
-
-function published(evidence: Evidence, probability: number) {
-  const quantile = (p: number) =>
-    sixDigits(betaQuantile(p, evidence.kept + prior.kept, evidence.broken + prior.broken));
-  return {
-    status: 'PUBLISHED' as const,
-    expected: sixDigits(expectationOf(evidence)),
-    low: quantile((1 - probability) / 2),
-    high: quantile((1 + probability) / 2),
-  };
+/**
+ * E, or null while too little was observed.
+ * @param now in milliseconds since 1970
+ */
+export function publishedFigure({ months, n }: Observed, now: number, rules: ReliabilityRules): string | null {
+  const { minimumObservations, minimumMonths = 1, halfLifeDays } = rules;
+  const isEnough = n >= minimumObservations && months.length >= minimumMonths;
+  return isEnough ? sixDigits(expectationOf(evidenceOf(months, now, halfLifeDays))) : null;
 }

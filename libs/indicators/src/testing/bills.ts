@@ -1,9 +1,9 @@
 // Bills and what came of them, as accounts state them.
 import { days, instant, later, money, observedAt, paymentOutcome, type Fact, type Instant } from '@jointly/kernel';
-import { initialReliabilityRules, reliability, reliabilityOf, type ReliabilityRules } from '../reliability/reliability';
+import { reliability, reliabilityOf, type ReliabilityRules } from '../reliability/reliability';
 import { fact, firm, fold } from './facts';
 
-export const rules: ReliabilityRules = { ...initialReliabilityRules, version: 4 };
+export const rules: ReliabilityRules = { halfLifeDays: 365, minimumObservations: 3, minimumMonths: 3, version: 4 };
 export const abebe = firm('abebe');
 export const firstOfMay = instant('2026-05-01');
 

@@ -62,6 +62,15 @@ export type FactBody =
       readonly value: Money | null;
       /** For a payment: the minor units that are open or were written off. Absent if there are none. */
       readonly unpaid?: number;
+      /** Present for a prepayment whose purchase is not billed yet. The enterprise could still get it back. */
+      readonly unbilled?: true;
+    }
+  /** A booking is billed on a monthly invoice. `invoice` is the part of the joint action that this bill belongs to. */
+  | {
+      readonly fact: 'obligationInvoiced';
+      readonly obligation: string;
+      readonly enterprise: EnterpriseId;
+      readonly invoice: string;
     }
   /** A debt that is in no figure, such as dues. While it is overdue, the enterprise has no good record. */
   | {

@@ -67,7 +67,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 16,
+  foldVersion: 17,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -22,6 +22,7 @@ const document = graphql(`
         salesTax
         reliabilityHalfLifeDays
         reliabilityMinimumObservations
+        reliabilityMinimumMonths
         costLimit {
           amount
         }
@@ -79,6 +80,7 @@ const rules = {
   minimumMembershipShare: ['share', 'none'],
   reliabilityHalfLifeDays: ['number', 'none'],
   reliabilityMinimumObservations: ['number', 'none'],
+  reliabilityMinimumMonths: ['number', 'none'],
 } as const satisfies Record<keyof Rules, readonly [string, string]>;
 
 const groups = {
@@ -91,7 +93,13 @@ const groups = {
     'salesTax',
     'financialYearStartMonth',
   ],
-  results: ['minimumMembershipShare', 'reliabilityHalfLifeDays', 'reliabilityMinimumObservations', 'networkNames'],
+  results: [
+    'minimumMembershipShare',
+    'reliabilityHalfLifeDays',
+    'reliabilityMinimumObservations',
+    'reliabilityMinimumMonths',
+    'networkNames',
+  ],
 } as const;
 
 export async function settings(visit: MemberVisit): Promise<PageContent> {
@@ -134,7 +142,7 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
 function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, all: Rules) {
   const [kind, alone] = rules[name];
   const { currency } = who.association!;
-  const present = all[name] ?? '0';
+  const present = all[name] ?? (kind === 'number' ? 1 : '0');
   const value = typeof present === 'object' ? present.amount : String(present);
   const label = t(`change.field.${name}`);
   const props = { name, label, hint: t(`people.settings.alone.${alone}`), required: true };

@@ -1,7 +1,7 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
 import { sortBy, sumBy } from 'es-toolkit';
 import { days, Decimal, formatMoney, later, latest, money, type Instant } from '@jointly/kernel';
-import { settlingCredits } from '../facts';
+import { isUnbilled, settlingCredits } from '../facts';
 import { isPrepayment } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
 import { allItems } from '../state/items';
@@ -23,24 +23,27 @@ interface Bill {
 
 const sumParts = (parts: readonly { readonly minor: number }[]): number => sumBy(parts, ({ minor }) => minor);
 const unpaidAmount = ({ parts }: Bill): number => sumParts(parts.filter(({ settledAt }) => !settledAt));
+const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
+const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 const countDaysLate = (dueAt: Instant, at: Instant): number =>
   Math.max(0, Math.ceil((Date.parse(at) - Date.parse(dueAt)) / days(1)));
 
-function splitBySettlement(account: OpenAccount, { itemId, open }: Item): Part[] {
+function splitBySettlement(account: OpenAccount, { itemId, open }: Item, isStrict: boolean): Part[] {
   const settled = settlingCredits(account, itemId).map(({ credit: by, minor }): Part => ({
     minor,
     by,
-    ...(by.kind !== 'WRITE_OFF' && { settledAt: by.paidAt ?? by.datedAt! }),
+    ...(by.kind !== 'WRITE_OFF' && { settledAt: (isStrict ? by.countsFrom : undefined) ?? by.paidAt ?? by.datedAt! }),
   }));
   return open > 0 ? [...settled, { minor: open }] : settled;
 }
 
 /** The bills since `startsAt`, and older ones that are unpaid, by their due dates. */
-function listBills(account: AccountState, startsAt: Instant): Bill[] {
+function listBills(account: AccountState, startsAt: Instant, isStrict: boolean): Bill[] {
   if (account.status === 'ABSENT') return [];
   const all = allItems(account.items).flatMap((item) => {
     const dueAt = item.minor > 0 && item.left > 0 && !item.undoes ? currentDueDate(account.items, item) : undefined;
-    return dueAt ? { item, dueAt, parts: splitBySettlement(account, item) } : [];
+    if (!dueAt || (isStrict && isUnbilled(account, item))) return [];
+    return { item, dueAt, parts: splitBySettlement(account, item, isStrict) };
   });
   const listed = all.filter((bill) => latest(bill.item.datedAt!, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
   return sortBy(listed, [(one) => Date.parse(one.dueAt)]);
@@ -62,8 +65,8 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
     daysPastDue: Math.max(0, ...parts.map(({ settledAt }) => countDaysLate(dueAt, settledAt ?? now))),
     isPrepaid:
       isPrepayment(item.itemId) || parts.every(({ by }) => by?.paidAt !== undefined && by.paidAt < item.datedAt!),
-    isWrittenOff: parts.some(({ by }) => by?.kind === 'WRITE_OFF'),
-    isPaidByOthers: parts.some(({ by }) => Boolean(by?.payer ?? by?.guaranteed)),
+    isWrittenOff: parts.some(isWrittenOff),
+    isPaidByOthers: parts.some(isPaidByOthers),
     isDisputed: item.disputed !== undefined || (item.decidedBy?.length ?? 0) > 0,
     isExcused: item.excused === true,
   };
@@ -102,14 +105,24 @@ const twoYears = days(731);
 
 export type AccountFigures = Omit<PaymentFigures, 'reliability' | 'formulaVersion'>;
 
-export function computeAccountFigures(account: AccountState, currency: string, now: Instant): AccountFigures {
+/**
+ * @param isStrict false repeats a record of formula 3. That listed prepayments that were not billed, believed dates
+ * without evidence, and had no totals of what the member never paid.
+ */
+export function computeAccountFigures(
+  account: AccountState,
+  currency: string,
+  now: Instant,
+  isStrict = true,
+): AccountFigures {
   const startsAt = later(now, -twoYears);
-  const bills = listBills(account, startsAt);
+  const bills = listBills(account, startsAt, isStrict);
   const format = (minor: number): string => formatMoney(money(minor, currency));
   const openAndLateBy = (least: number, most: number): string => {
     const within = bills.filter(({ dueAt }) => countDaysLate(dueAt, now) >= least && countDaysLate(dueAt, now) <= most);
     return format(sumBy(within, ({ item }) => item.open));
   };
+  const totalOf = (is: (part: Part) => boolean) => format(sumParts(bills.flatMap(({ parts }) => parts).filter(is)));
   return {
     currency,
     startsAt,
@@ -123,5 +136,6 @@ export function computeAccountFigures(account: AccountState, currency: string, n
     arrearsTo90: openAndLateBy(61, 90),
     arrearsOver90: openAndLateBy(91, Infinity),
     daysLate: averageDaysLate(bills, now),
+    ...(isStrict && { writtenOff: totalOf(isWrittenOff), paidByOthers: totalOf(isPaidByOthers) }),
   };
 }

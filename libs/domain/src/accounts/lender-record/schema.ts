@@ -30,7 +30,7 @@ const billSchema = named(
     payments: described(Type.Array(paymentSchema), 'The payments for it, without what was set off.'),
     daysPastDue: described(
       Type.Integer(),
-      'Days from the due date to the last payment, or to the record if it is unpaid. 0 if on time.',
+      'Days from the due date to the last payment, or to the record if it is unpaid. 0 if on time. A payment without evidence counts as it does for reliability.',
     ),
     isPrepaid: flag('Whether it was paid ahead of the goods or of the bill.'),
     isWrittenOff: flag('Whether a part was written off. Small differences don’t count.'),
@@ -43,7 +43,7 @@ export type RecordedBill = Static<typeof billSchema>;
 
 export const paymentFiguresSchema = named(
   'PaymentFigures',
-  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book.',
+  'All bills of a member in 24 months, and all that is still unpaid, in the association’s own book. A prepayment is listed once its purchase is billed.',
   objectSchema({
     currency: described(currencySchema, 'The currency of all amounts, ISO 4217.'),
     startsAt: described(instantSchema, 'The beginning of the 24 months.'),
@@ -56,6 +56,11 @@ export const paymentFiguresSchema = named(
     arrearsTo60: amount('What is open 31 to 60 days after its due date.'),
     arrearsTo90: amount('What is open 61 to 90 days after its due date.'),
     arrearsOver90: amount('What is open over 90 days after its due date.'),
+    writtenOff: optional(Type.String(), 'What was written off of these bills. Null in records of formula 3.'),
+    paidByOthers: optional(
+      Type.String(),
+      'What others paid of them, such as a guarantor. Null in records of formula 3.',
+    ),
     daysLate: described(
       Type.String(),
       'The average days late, weighted by amount, with one decimal. Amounts that are not due yet are left out.',

@@ -17,7 +17,7 @@ import { getRules, type AssociationLookups } from '../../authority';
 import { accountStream, bookOf } from '../../framework/streams';
 import type { AssociationRules } from '../../parties/association/rules';
 import type { Action } from '../events';
-import { paidOnTime } from '../facts';
+import { isUnbilled, paidOnTime } from '../facts';
 import { isPrepayment, type Waiver } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
 import { creditForAction, openItems } from '../state/balances';
@@ -30,34 +30,26 @@ const purchaseKinds: ReadonlySet<string | undefined> = new Set(['bulkPurchase', 
 const purchaseDebts = ({ items }: OpenAccount): Item[] =>
   allItems(items).filter(({ observed, action, left }) => observed && left > 0 && purchaseKinds.has(action?.kind));
 
-/** What the member was billed, by the id of the purchase. */
-const billsByPurchase = (debts: readonly Item[]) =>
-  groupBy(
-    debts.filter(({ itemId }) => !isPrepayment(itemId)),
-    ({ action }) => action!.id,
-  );
-
 /**
  * The second-largest monthly sum that the member paid on time, so it is at most half of all that it paid. A prepayment
  * counts once its purchase is billed. Until then the member could take it back.
  */
 function provenAmount(account: OpenAccount, debts: readonly Item[], now: Instant): number {
-  const bills = billsByPurchase(debts);
   const ageInMonths = (debt: Item): number => monthNumber(now) - monthNumber(currentDueDate(account.items, debt)!);
-  const counted = debts
-    .filter(({ action }) => bills.has(action!.id) || account.prepaidBills?.has(action!.id))
-    .filter((debt) => ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack);
+  const counted = debts.filter(
+    (debt) => !isUnbilled(account, debt) && ageInMonths(debt) >= 0 && ageInMonths(debt) < monthsLookedBack,
+  );
   const months = groupBy(counted, (debt) => String(ageInMonths(debt))).values();
   return secondLargest([...months].map((month) => sumBy(month, (debt) => paidOnTime(account, debt)))) ?? 0;
 }
 
 /** Unpaid bills, and waivers that are not billed yet. What the member said before in this joint action is replaced. */
 function amountInUse(account: OpenAccount, debts: readonly Item[], actionId: string): number {
-  const bills = billsByPurchase(debts);
+  const billed = (id: string) =>
+    sumBy(debts, ({ itemId, action, left }) => (action!.id === id && !isPrepayment(itemId) ? left : 0));
   const isReplaced = ({ itemId, action }: Item): boolean => isPrepayment(itemId) && action?.id === actionId;
   const unpaid = openItems(account).filter((item) => isDebt(item) && !isReplaced(item));
-  const unbilled = ([id, waived]: [string, number]): number =>
-    id === actionId ? 0 : Math.max(0, waived - sumBy(bills.get(id) ?? [], ({ left }) => left));
+  const unbilled = ([id, waived]: [string, number]): number => (id === actionId ? 0 : Math.max(0, waived - billed(id)));
   return sumBy(unpaid, ({ open }) => open) + sumBy([...(account.waivers ?? [])], unbilled);
 }
 

@@ -2,7 +2,7 @@ import { noFacts, type FactTable } from '../../framework/fact-table';
 import type { SharedAssetEvent } from './events';
 import { requested, confirmed, displaced, excused, missed, released } from './facts/bookings';
 import { attendanceCounted, joiningClosed, runCancelled, runCompleted, runJoined, runLeft } from './facts/runs';
-import { handedOver, factsOfLockedBaseline, overdue, returned, saved } from './facts/usage';
+import { handedOver, factsOfLockedBaseline, invoiced, overdue, returned, saved } from './facts/usage';
 import type { Asset } from './state/asset';
 
 /**
@@ -46,7 +46,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   MeterRead: noFacts,
   MeterReadingCorrected: noFacts,
   UsageBilled: saved,
-  UsesInvoiced: noFacts,
+  UsesInvoiced: invoiced,
   BookingFeeCharged: noFacts,
   BookingFeeWaived: noFacts,
   DamageReported: noFacts,

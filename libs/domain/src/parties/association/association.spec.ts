@@ -16,7 +16,7 @@ import {
 import { CreateAssociation } from './commands';
 import { ChangeRules } from './rule-changes';
 import { GrantRole, RevokeRole } from './officers';
-import { defaultRules } from './rules';
+import { foundingRules } from './rules';
 import { roleSchema, type Role } from './roles';
 
 const tomorrow = later(anHourLater, days(1));
@@ -102,7 +102,7 @@ describe('an association', () => {
 
 describe('the rules of an association', () => {
   const costLimit = money(50_000, 'ETB');
-  const changed = { type: 'RulesChanged', data: { rules: { ...defaultRules('ETB'), costLimit, version: 2 } } };
+  const changed = { type: 'RulesChanged', data: { rules: { ...foundingRules('ETB'), costLimit, version: 2 } } };
 
   it('can be changed singly by a coordinator, and each change raises their version', () => {
     const start = given(...associationWith());

@@ -24,7 +24,7 @@ import { ConfirmRole, GrantRole, RevokeRole } from './officers';
 import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } from './payment-account';
 import { roleField } from './roles';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
-import { defaultRules, foreignAmount, someRulesSchema, withRules } from './rules';
+import { foundingRules, foreignAmount, someRulesSchema } from './rules';
 import { evolveAssociation, noAssociation, type AssociationState } from './state';
 import type { AssociationEvent } from './events';
 import { associationCommand } from './define';
@@ -117,7 +117,7 @@ export const CreateAssociation = associationCommand({
         data: {
           ...profile,
           currencyDigits: currencyDigits(profile.currency),
-          rules: { ...withRules(defaultRules(profile.currency), rules ?? {}), version: 1 },
+          rules: { ...foundingRules(profile.currency, rules), version: 1 },
         },
       },
       { type: 'RoleGranted', data: { personId, role: 'COORDINATOR' } },

@@ -42,7 +42,11 @@ const isSameValue = (one: StatedRules[RuleName] = '0', other: StatedRules[RuleNa
 /** The rules that have other values than the present ones. Without a setting, the year starts in January. */
 export const changedRules = (rules: SomeRules, present: StatedRules): RuleName[] =>
   (Object.keys(rules) as RuleName[]).filter(
-    (name) => !isSameValue(rules[name], { financialYearStartMonth: 1, networkNames: 'BOOKKEEPERS', ...present }[name]),
+    (name) =>
+      !isSameValue(
+        rules[name],
+        { financialYearStartMonth: 1, reliabilityMinimumMonths: 1, networkNames: 'BOOKKEEPERS', ...present }[name],
+      ),
   );
 
 const mayBeChangedAlone = <Name extends RuleName>(name: Name, rules: SomeRules, present: StatedRules): boolean =>

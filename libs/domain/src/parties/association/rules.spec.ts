@@ -17,7 +17,7 @@ import {
   treasurer,
 } from '../../testing';
 import { RevokeRole } from './officers';
-import { statedRulesOf, type SomeRules } from './rules';
+import { foundingRules, statedRulesOf, type SomeRules } from './rules';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
 import type { ActiveAssociation } from './state';
 
@@ -40,6 +40,7 @@ const looser: Required<Omit<SomeRules, 'paymentReference'>> = {
   disclosure: 'OPEN',
   reliabilityHalfLifeDays: 1,
   reliabilityMinimumObservations: 1000,
+  reliabilityMinimumMonths: 12,
   minimumMembershipShare: '1',
   financialYearStartMonth: 7,
   networkNames: 'AGENTS_TOO',
@@ -141,4 +142,13 @@ describe('The limit for sealed bids', () => {
     const proposed = given(...associationWith(roleGranted(treasurer, 'TREASURER'), { type: 'RulesProposed', data }));
     expect(rulesAfter(proposed.when(ConfirmRules, {}, { actor: treasurer }))).toBe(2_000);
   });
+});
+
+it('A new association waits three months for reliability, unless it states a minimum of observations alone', () => {
+  const stated = [{}, { reliabilityMinimumObservations: 12 }, { reliabilityMinimumMonths: 6 }];
+  expect(stated.map((some) => foundingRules(etb(0).currency, some).reliability)).toEqual([
+    { halfLifeDays: 365, minimumObservations: 3, minimumMonths: 3 },
+    { halfLifeDays: 365, minimumObservations: 12 },
+    { halfLifeDays: 365, minimumObservations: 3, minimumMonths: 6 },
+  ]);
 });

@@ -1,6 +1,6 @@
 // The rules that an association sets for itself, such as limits, fees and periods.
 import { Type, type Static } from '@sinclair/typebox';
-import { money, named, optional, described, enumSchema, type Currency, type Refusal } from '@jointly/kernel';
+import { ifSet, money, named, optional, described, enumSchema, type Currency, type Refusal } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
 import { amountSchema, objectSchema, shareSchema } from '../../framework/schemas';
 
@@ -85,7 +85,11 @@ export const statedRulesSchema = named(
     ),
     reliabilityMinimumObservations: described(
       Type.Integer({ minimum: 1, maximum: 1000 }),
-      'The number of months with observations from which a member’s reliability is published.',
+      'The number of observed obligations, such as bills, from which a member’s reliability is published.',
+    ),
+    reliabilityMinimumMonths: optional(
+      Type.Integer({ minimum: 1, maximum: 120 }),
+      'The number of different months in which they must have been due. Absent for 1. A new association that states neither minimum gets 3.',
     ),
     financialYearStartMonth: optional(
       Type.Integer({ minimum: 1, maximum: 12 }),
@@ -103,8 +107,13 @@ export type StatedRules = Static<typeof statedRulesSchema>;
 export const someRulesSchema = Type.Partial(statedRulesSchema);
 export type SomeRules = Static<typeof someRulesSchema>;
 
-const { reliabilityHalfLifeDays, reliabilityMinimumObservations, minimumMembershipShare, ...others } =
-  statedRulesSchema.properties;
+const {
+  reliabilityHalfLifeDays,
+  reliabilityMinimumObservations,
+  reliabilityMinimumMonths,
+  minimumMembershipShare,
+  ...others
+} = statedRulesSchema.properties;
 
 /** The rules of an association. A change makes a new version, and earlier decisions keep the version that they used. */
 const ruleSettingsSchema = objectSchema({
@@ -112,6 +121,7 @@ const ruleSettingsSchema = objectSchema({
   reliability: objectSchema({
     halfLifeDays: reliabilityHalfLifeDays,
     minimumObservations: reliabilityMinimumObservations,
+    minimumMonths: reliabilityMinimumMonths,
   }),
   participation: objectSchema({ minimumMembershipShare }),
 });
@@ -125,11 +135,12 @@ export type AssociationRules = Static<typeof rulesSchema>;
 const settingsOf = ({
   reliabilityHalfLifeDays: halfLifeDays,
   reliabilityMinimumObservations: minimumObservations,
+  reliabilityMinimumMonths: minimumMonths,
   minimumMembershipShare,
   ...others
 }: StatedRules): RuleSettings => ({
   ...others,
-  reliability: { halfLifeDays, minimumObservations },
+  reliability: { halfLifeDays, minimumObservations, ...ifSet({ minimumMonths }) },
   participation: { minimumMembershipShare },
 });
 
@@ -138,6 +149,7 @@ export const statedRulesOf = ({ reliability, participation, ...others }: RuleSet
   ...others,
   reliabilityHalfLifeDays: reliability.halfLifeDays,
   reliabilityMinimumObservations: reliability.minimumObservations,
+  ...ifSet({ reliabilityMinimumMonths: reliability.minimumMonths }),
   minimumMembershipShare: participation.minimumMembershipShare,
 });
 
@@ -157,6 +169,13 @@ export const defaultRules = (currency: Currency): RuleSettings => ({
 
 export const withRules = (rules: RuleSettings, some: SomeRules): RuleSettings =>
   settingsOf({ ...statedRulesOf(rules), ...some });
+
+/** Whoever states a minimum of observations gets no minimum of months that they did not ask for. */
+export const foundingRules = (currency: Currency, some: SomeRules = {}): RuleSettings =>
+  withRules(defaultRules(currency), {
+    ...(!some.reliabilityMinimumObservations && { reliabilityMinimumMonths: 3 }),
+    ...some,
+  });
 
 /** The refusal if a rule names an amount in another currency than the association's. */
 export function foreignAmount(rules: SomeRules, currency: Currency, fieldPrefix = ''): Refusal | undefined {

@@ -6,6 +6,7 @@ import { graceEnd } from '../state/bookings';
 import { minutesDown } from '../state/downtimes';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking } from '../state/asset';
+import { usesOfNextInvoice } from '../state/uninvoiced';
 import { assetFact } from './about';
 import { bookingIn, discharged, bookingResult, obligationDueFacts, confirmed } from './bookings';
 import type { HireBasis } from '../events/enums';
@@ -74,6 +75,13 @@ export function saved(asset: Asset, { data, eventId }: RecordedSharedAssetEvent<
     return assetFact(data, { fact: 'saving', stage: 'REALISED', enterprise, ...against, jointCost, ...ids }, bookingId);
   });
 }
+
+/** Links each booking to the monthly invoice that bills it. */
+export const invoiced = (asset: Asset, { data }: RecordedSharedAssetEvent<'UsesInvoiced'>): NewFact[] =>
+  usesOfNextInvoice(asset).map(({ bookingId: obligation, enterpriseId: enterprise }) => {
+    const invoice = data.memberInvoice.billingId;
+    return assetFact(asset, { fact: 'obligationInvoiced', obligation, enterprise, invoice }, obligation);
+  });
 
 /** A verified baseline is fixed, and uses can be compared with it. */
 export const factsOfLockedBaseline = (
