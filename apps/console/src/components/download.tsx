@@ -2,10 +2,12 @@ import { formats, type Format, type Sheet } from '../download';
 import { useVisit, withParameter, type Visit } from '../visit';
 import { Icon } from './icon';
 
-/** If the parameter of the address names a format, the sheet is made and sent in place of the page. */
-export function sendIfAsked({ address, onDownload }: Visit, makeSheet: () => Sheet, parameter = 'download'): void {
+/** If the parameter of the address names a format, the sheet is made and sent in place of the page. Says whether it was. */
+export function sendIfAsked({ address, onDownload }: Visit, makeSheet: () => Sheet, parameter = 'download'): boolean {
   const format = address.searchParams.get(parameter)?.trim() ?? '';
-  if (Object.hasOwn(formats, format)) onDownload?.(makeSheet(), format as Format);
+  if (!onDownload || !Object.hasOwn(formats, format)) return false;
+  onDownload(makeSheet(), format as Format);
+  return true;
 }
 
 interface DownloadProps {
@@ -14,7 +16,7 @@ interface DownloadProps {
   readonly isBare?: boolean;
 }
 
-/** Offers a sheet that is not the content of one `Table`, such as a report with several parts. */
+/** Offers a sheet that is not the content of one `Table`, such as a report. Its head is `listHeadings`. */
 export function Download({ sheet, isBare }: DownloadProps) {
   sendIfAsked(useVisit(), sheet);
   return isBare ? (

@@ -12,7 +12,7 @@ export * from './input';
 export * from './layout';
 export * from './print-sheet';
 export * from './status';
-export type { Column, TableColumns } from './table/columns';
+export type { Column, FileCells, TableColumns } from './table/columns';
 export { loadPage, rowsPerForm } from './table/state';
 export { Table } from './table/table';
 export * from './more-actions';

@@ -32,6 +32,9 @@ export interface Column<Row> {
 /** By their names in the address. The first one names the row. */
 export type TableColumns<Row> = Readonly<Record<string, Column<Row> | false | undefined>>;
 
+/** The values of a download's columns, by their names. */
+export type FileCells<Row> = Readonly<Record<string, (row: Row) => Value>>;
+
 /** The figure in a value, as decimal text. */
 export function getFigure(value: Value): string | undefined {
   if (typeof value === 'number') return `${value}`;
@@ -39,9 +42,14 @@ export function getFigure(value: Value): string | undefined {
   return 'amount' in value ? value.amount : value.value;
 }
 
-export const getCurrency = (value: Value) =>
-  typeof value === 'object' && value && 'currency' in value ? value.currency : '';
+const getCurrency = (value: Value) => (typeof value === 'object' && value && 'currency' in value ? value.currency : '');
 const getUnit = (value: Value) => (typeof value === 'object' && value && 'unit' in value ? value.unit : '');
+
+/** Empty if the values have no currency, or several. */
+export function findCommonCurrency(values: readonly Value[]): string {
+  const [currency = '', other] = new Set(values.map(getCurrency).filter(Boolean));
+  return other ? '' : currency;
+}
 
 /** @param currency that of the heading, which is not repeated */
 export function writeValue(value: Value, format: Formatter, currency = ''): string {
@@ -74,7 +82,7 @@ export function getSortKey(value: Value): string | number | undefined {
 /** A cell of a spreadsheet. Days are dates. Figures stay numbers, unless they need a unit that the heading does not have. */
 export function forSheet(value: Value, format: Formatter, currency: string): SheetCell {
   if (typeof value === 'object' && value && 'at' in value) return { day: format.field(value.at) };
+  if (typeof value === 'number') return value;
   const isPlainFigure = getFigure(value) !== undefined && !getUnit(value) && getCurrency(value) === currency;
-  if (!isPlainFigure) return writeValue(value, format);
-  return typeof value === 'number' ? value : { amount: getFigure(value)! };
+  return isPlainFigure ? { amount: getFigure(value)! } : writeValue(value, format);
 }

@@ -27,7 +27,7 @@ const Choice = ({ label, options, chosen, ...select }: ChoiceProps) => (
 export function Toolbar<Row>({
   list,
   hasSearch,
-  hasDownload,
+  download,
   downloadFrom = '',
   filters,
 }: TableProps<Row> & { list: List<Row> }) {
@@ -74,7 +74,7 @@ export function Toolbar<Row>({
         />
       )}
       <button>{t('table.apply')}</button>
-      {hasDownload && <DownloadMenu link={(format) => downloadFrom.split('?')[0] + state.link({ download: format })} />}
+      {download && <DownloadMenu link={(format) => downloadFrom.split('?')[0] + state.link({ download: format })} />}
     </form>
   );
 }
@@ -83,14 +83,14 @@ export function Toolbar<Row>({
  * The links to other pages, and the download if there is no toolbar. The API's cursors only lead forward, so the way
  * back is to the first page.
  */
-export function Pages<Row>({ list, hasDownload, hasSearch, filters }: TableProps<Row> & { list: List<Row> }) {
+export function Pages<Row>({ list, download, hasSearch, filters }: TableProps<Row> & { list: List<Row> }) {
   const { t } = useVisit();
   const { state, connection, page, pages, start, shown, matching } = list;
   const back = connection ? state.get('after') && state.link({}) : page > 1 && state.link({ page: `${page - 1}` });
   const next = connection
     ? connection.pageInfo.hasNextPage && state.link({ after: connection.pageInfo.endCursor })
     : page < pages && state.link({ page: `${page + 1}` });
-  const offersDownload = hasDownload && !hasSearch && !filters;
+  const offersDownload = download && !hasSearch && !filters;
   if (!back && !next && !offersDownload) return null;
   const total = !back && !next ? undefined : connection ? connection.totalCount : matching.length;
   return (

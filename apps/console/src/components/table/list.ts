@@ -1,10 +1,10 @@
 // Works out which rows and columns a table shows.
 import type { ComponentChildren } from 'preact';
-import type { Sheet } from '../../download';
+import type { DownloadName } from '../../download-columns';
 import type { Visit } from '../../visit';
 import type { MutationFormProps } from '../form';
 import type { CardProps } from '../layout';
-import { getCurrency, getFigure, forSheet, type Column, type TableColumns } from './columns';
+import { findCommonCurrency, getFigure, type Column, type FileCells, type TableColumns } from './columns';
 import { searchRows, rowsPerPage, sortRows, TableState } from './state';
 import type { Connection } from '../../api/all';
 
@@ -22,7 +22,12 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   readonly rows: readonly Row[] | Connection<Row>;
   readonly columns: TableColumns<Row>;
   readonly hasSearch?: boolean;
-  readonly hasDownload?: boolean;
+  /** Offers the rows as a file with the columns that `downloadColumns` declares under this name. */
+  readonly download?: DownloadName | false;
+  /** For columns of the file that the table lacks, or shows in another way. */
+  readonly fileCells?: FileCells<Row>;
+  /** For a heading of the file that names a unit. */
+  readonly fileUnit?: string;
   /** The page that gives the file, if it is not this one. */
   readonly downloadFrom?: string;
   /** The first one holds until another is chosen. The API filters its pages itself, so their filters are only labels. */
@@ -35,7 +40,7 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   readonly sortable?: readonly string[];
   /** `Infinity` for a form or a paper, which need all their rows. */
   readonly pageSize?: number;
-  /** Shown if there are no rows at all; usually an `EmptyState`. */
+  /** Shown if there are no rows at all; usually an `EmptyState`. With `false`, only the download remains. */
   readonly empty?: ComponentChildren;
   /** A tick box for each row. The field `name` gets the `value` of each ticked row, or of all that match. */
   readonly select?: {
@@ -82,6 +87,7 @@ export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
     name: props.name ?? props.title,
     state,
     connection,
+    all,
     columns,
     sort,
     matching,
@@ -100,8 +106,7 @@ function buildColumns<Row>(
   return Object.entries(columns).flatMap(([name, column]) => {
     if (!column) return [];
     const values = all.map((row) => column.value?.(row));
-    const currencies = new Set(values.map(getCurrency).filter(Boolean));
-    const currency = currencies.size === 1 ? [...currencies][0]! : '';
+    const currency = findCommonCurrency(values);
     return {
       ...column,
       name,
@@ -126,14 +131,4 @@ function matchingRows<Row>(
   const matching = search ? searchRows(filtered, columns, search, visit) : filtered;
   const sortColumn = columns.find(({ name }) => name === sort.replace(/^-/, ''));
   return sortColumn ? sortRows(matching, sortColumn, sort.startsWith('-'), visit) : matching;
-}
-
-/** All matching rows for a spreadsheet. */
-export function buildSheet<Row>({ name, columns, matching }: List<Row>, { format }: Visit): Sheet {
-  const filled = columns.filter(({ value }) => value);
-  return {
-    name,
-    head: filled.map(({ heading }) => heading),
-    rows: matching.map((row) => filled.map(({ value, currency }) => forSheet(value!(row), format, currency))),
-  };
 }

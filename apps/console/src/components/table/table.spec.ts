@@ -24,7 +24,6 @@ function shown(query: string, props: Partial<Omit<TableProps<Member>, 'name' | '
     name: 'Members',
     rows: members,
     hasSearch: true,
-    hasDownload: true,
     filters: { all: 'All', much: { label: 'Much', keeps: ({ owes }) => Number(owes.amount) > 60 } },
     columns: {
       name: { label: 'Name', value: (one) => one.name },
@@ -59,13 +58,40 @@ describe('A table', () => {
     expect(shown('show=constructor&sort=nothing&page=-4').names).toEqual(shown('').names);
   });
 
-  it('gives a download all matching rows, with figures as numbers', () => {
-    const { sheet } = shown('show=much&download=csv');
-    expect([sheet?.head, sheet?.rows.length, sheet?.rows[0]]).toEqual([
-      ['Name', 'Owes (KES)'],
-      60,
-      ['Farm 60', { amount: '60.10' }],
-    ]);
+  describe('with a download', () => {
+    const batch = {
+      download: 'batch',
+      columns: {
+        open: false,
+        note: { label: 'Note', value: () => 'Only on the page' },
+        name: { label: 'Firm', value: (one: Member) => one.name },
+      },
+      fileCells: { kind: () => 1257.6, amount: (one: Member) => one.owes },
+    } as const;
+
+    it('gives all matching rows in the declared columns, whatever the table shows', () => {
+      const { sheet } = shown('show=much&download=csv', batch);
+      expect([sheet?.head, sheet?.rows.length, sheet?.rows[0]]).toEqual([
+        ['Details', 'Type', 'Amount (KES)', 'Outstanding (ETB)'],
+        60,
+        ['Farm 60', 1257.6, { amount: '60.10' }, ''],
+      ]);
+    });
+
+    it('gives the same columns without rows, also if the page then shows no table', () => {
+      const props = { ...batch, rows: [], empty: false };
+      expect(shown('', props).html).toBe('');
+      expect(shown('download=csv', props).sheet?.head).toEqual([
+        'Details',
+        'Type',
+        'Amount (ETB)',
+        'Outstanding (ETB)',
+      ]);
+    });
+
+    it('fails on the page if a declared column has no value', () => {
+      expect(() => shown('', { download: 'sellers' })).toThrow('The download sellers lacks promised.');
+    });
   });
 
   it('sends every matching row for "Select all", also those on other pages', () => {

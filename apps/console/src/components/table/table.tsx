@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useVisit } from '../../visit';
+import { useVisit, type MemberVisit } from '../../visit';
 import { Checkbox } from '../choices';
 import { MutationForm } from '../form';
 import { classes, Icon } from '../icon';
@@ -7,7 +7,8 @@ import { Card } from '../layout';
 import { Badge, EmptyState } from '../status';
 import { sumValues, writeValue } from './columns';
 import { Pages, Toolbar } from './controls';
-import { buildList, buildSheet, type List, type ShownColumn, type TableProps } from './list';
+import { buildList, type List, type ShownColumn, type TableProps } from './list';
+import { prepareSheet } from './sheet';
 import { sendIfAsked } from '../download';
 
 type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
@@ -15,9 +16,11 @@ type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
 /** Rows that people can search, filter, order, tick and download. All of that is in the address, and needs no script. */
 export function Table<Row>(props: TableProps<Row>) {
   const visit = useVisit();
-  const { id, title, note, action, empty, isBare, hasDownload } = props;
+  const { id, title, note, action, empty, isBare, download } = props;
   const list = buildList(props, visit);
-  if (hasDownload) sendIfAsked(visit, () => buildSheet(list, visit), list.state.nameOf('download'));
+  const sheet = download && prepareSheet(download, props, list, visit as MemberVisit);
+  if (sheet && sendIfAsked(visit, sheet, list.state.nameOf('download'))) return null;
+  if (list.isEmpty && empty === false) return null;
   const content = list.isEmpty ? (
     (empty ?? <EmptyState title={visit.t('table.empty')} />)
   ) : (

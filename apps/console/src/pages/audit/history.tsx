@@ -3,7 +3,7 @@ import type { VariablesOf } from 'gql.tada';
 import { loadAll, type Connection } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Field, Hidden, LinkButton, Notice, Table, Download, Alert } from '../../components';
-import type { Sheet, SheetCell } from '../../download';
+import type { Sheet } from '../../download';
 import { joinWithDots } from '../../texts/join';
 import {
   entryFields,
@@ -19,6 +19,7 @@ import {
 import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
 import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 import { useMemberVisit, isDownload } from '../../visit';
+import { listHeadings } from '../../download-columns';
 
 export const entriesDocument = graphql(
   `
@@ -105,9 +106,7 @@ export const history: AuditPage = async (visit) => {
       <Filters access={access} subjects={subjects} filter={filter} />
       {rows && <Entries rows={rows} />}
       {total > mostInFile && <Notice>{t('audit.history.tooLong', { total, most: mostInFile })}</Notice>}
-      {Boolean(rows?.nodes.length) && total <= mostInFile && (
-        <Download sheet={() => buildSheet(visit, all.toReversed())} />
-      )}
+      {rows && total <= mostInFile && <Download sheet={() => buildSheet(visit, all.toReversed())} />}
     </>
   );
   return { ...inAuditFrame(visit, { tab: 'history' }, body), ...(isTooLong && { status: 422 }) };
@@ -185,22 +184,21 @@ function buildSheet(visit: AuditVisit, entries: readonly Entry[]): Sheet {
   const { t, format } = visit;
   const namesOf = ({ decisions }: Entry, ...steps: readonly string[]) =>
     decisions.flatMap(({ step, person }) => (steps.includes(step) ? describeActor(visit, person) : [])).join(', ');
-  const columns: readonly (readonly [string, (entry: Entry) => SheetCell])[] = [
-    [t('audit.history.entry'), ({ sequence }) => sequence],
-    [t('audit.entry.recorded'), ({ recordedAt }) => ({ day: format.timeField(recordedAt) })],
-    [t('audit.entry.dated'), ({ happenedAt }) => ({ day: format.field(happenedAt) })],
-    [t('audit.history.kind'), ({ topic }) => t(`audit.topics.${topic}`)],
-    [t('audit.history.action'), ({ within }) => within?.name],
-    [t('audit.history.what'), (entry) => describeEntry(visit, entry)],
-    [t('common.amount'), ({ amount }) => amount && { amount: amount.amount }],
-    [t('common.currency'), ({ amount }) => amount?.currency],
-    [t('audit.entry.recordedBy'), ({ recordedBy }) => describeActor(visit, recordedBy)],
-    [t('audit.history.proposedBy'), (entry) => namesOf(entry, 'PROPOSED')],
-    [t('common.approvedBy'), (entry) => namesOf(entry, 'APPROVED', 'CHECKED')],
-    [t('common.rejectedBy'), (entry) => namesOf(entry, 'REJECTED')],
-    [t('audit.history.hashes'), ({ papers }) => papers.map(({ sha256 }) => sha256).join(' ')],
-    [t('audit.history.type'), ({ type }) => type],
-  ];
-  const rows = entries.map((entry) => columns.map(([, cellOf]) => cellOf(entry)));
-  return { name: t('audit.tabs.history'), head: columns.map(([label]) => label), rows };
+  const rows = entries.map((entry) => [
+    entry.sequence,
+    { day: format.timeField(entry.recordedAt) },
+    { day: format.field(entry.happenedAt) },
+    t(`audit.topics.${entry.topic}`),
+    entry.within?.name,
+    describeEntry(visit, entry),
+    entry.amount && { amount: entry.amount.amount },
+    entry.amount?.currency,
+    describeActor(visit, entry.recordedBy),
+    namesOf(entry, 'PROPOSED'),
+    namesOf(entry, 'APPROVED', 'CHECKED'),
+    namesOf(entry, 'REJECTED'),
+    entry.papers.map(({ sha256 }) => sha256).join(' '),
+    entry.type,
+  ]);
+  return { name: t('audit.tabs.history'), head: listHeadings(t, 'history'), rows };
 }

@@ -141,7 +141,7 @@ function Parts({ total, id, path }: PartsProps) {
       rows={total.parts}
       pageSize={10}
       hasSearch={total.parts.length > 10}
-      hasDownload={total.parts.length > 1}
+      download={path.length === 0 ? 'auditSavings' : 'auditSavings.members'}
       columns={{
         name: {
           label: t(path.length === 0 ? 'audit.history.action' : 'audit.savings.member'),

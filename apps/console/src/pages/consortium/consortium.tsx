@@ -169,13 +169,14 @@ function Officers({ of: { officers } }: Parts) {
 
 function Shares({ of: { capTable } }: Parts) {
   const { t, format } = useVisit();
-  return capTable.length === 0 ? null : (
+  return (
     <Table
       title={t('consortium.shares.title')}
       rows={capTable}
       pageSize={10}
       hasSearch={capTable.length > 10}
-      hasDownload={capTable.length > 10}
+      download="capTable"
+      empty={false}
       columns={{
         member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
         shares: { label: t('common.shares'), value: (one) => one.shares, total: true, place: 'key' },

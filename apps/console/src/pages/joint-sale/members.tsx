@@ -44,7 +44,6 @@ export function Members({ sale }: OfSale) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const rows = listMembers(sale, format.now);
-  if (rows.length === 0) return null;
   const hasContract = sale.contract !== null;
   const missing = rows.filter(({ status }) => status === 'missing').length;
   return (
@@ -54,7 +53,8 @@ export function Members({ sale }: OfSale) {
       note={hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })}
       rows={rows}
       hasSearch={rows.length > 8}
-      hasDownload
+      download={hasContract ? 'sellers.contracted' : 'sellers'}
+      empty={false}
       columns={{
         name: memberColumn(visit),
         status: hasContract && {
@@ -78,7 +78,6 @@ export function Members({ sale }: OfSale) {
 /** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
 export function Shares({ sale: { shares } }: OfSale) {
   const { t, format } = useMemberVisit();
-  if (!shares.some(({ proceeds }) => isAboveZero(proceeds))) return null;
   const column = (name: 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount') => ({
     label: t(`sale.shares.${name}`),
     value: (share: (typeof shares)[number]) => share[name],
@@ -88,8 +87,9 @@ export function Shares({ sale: { shares } }: OfSale) {
     <Table
       id="shares"
       title={t('sale.shares.title')}
-      rows={shares}
-      hasDownload
+      rows={shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares : []}
+      download="saleShares"
+      empty={false}
       columns={{
         name: { label: t('common.member'), value: ({ enterprise }) => format.name(enterprise) },
         quantity: column('quantity'),

@@ -1,7 +1,17 @@
 // All members: their contact persons, how they take part, their record, what they saved and what they owe.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, EmptyState, LinkButton, Meter, loadPage, Table, Ticks, type Column } from '../../components';
+import {
+  Badge,
+  EmptyState,
+  LinkButton,
+  Meter,
+  loadPage,
+  Table,
+  Ticks,
+  type Column,
+  type FileCells,
+} from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
@@ -97,8 +107,6 @@ const selections = ['OWING', 'OVERDUE', 'NOT_TAKEN_PART'] as const;
 
 export async function members(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
-  // The file has plain columns and no figures, so that it can be imported again.
-  const isFile = isDownload(visit);
   const seesFigures = keepsBooks(visit);
   const sortable = seesFigures ? (Object.keys(orders) as (keyof typeof orders)[]) : (['name'] as const);
   const offered = seesFigures ? selections : [];
@@ -111,7 +119,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       only: offered.find((one) => one === show) ?? null,
       orderBy: orders[order ?? 'name'],
       descending: Boolean(order && sort?.startsWith('-')),
-      hasFigures: seesFigures && !isFile,
+      hasFigures: seesFigures && !isDownload(visit),
     });
     return enterprises && { ...enterprises, nodes: enterprises.nodes.map(withVisibleFigures) };
   });
@@ -134,11 +142,12 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       name={title}
       rows={rows}
       hasSearch
-      hasDownload
+      download="members"
       {...(!isNew && { filters })}
       sort="name"
       sortable={sortable}
-      columns={isFile ? fileColumns(visit) : { ...contactColumns(visit), ...(seesFigures && figureColumns(visit)) }}
+      fileCells={fileCells(visit)}
+      columns={{ ...contactColumns(visit), ...(seesFigures && figureColumns(visit)) }}
       empty={<EmptyState icon="people" title={t('people.members.empty')} />}
     />,
   );
@@ -216,15 +225,15 @@ const figureColumns = (visit: MemberVisit, { t, format } = visit): Columns => ({
   },
 });
 
-function fileColumns(visit: MemberVisit): Columns {
-  const { t } = visit;
+/** The file has plain columns and no figures, so that it can be imported again. */
+function fileCells(visit: MemberVisit): FileCells<Member> {
   const ofPeople = (field: 'name' | 'phone') => (one: Member) =>
     joinWithCommas(...currentMandates(visit, one).map(({ person }) => person?.[field]));
   return {
-    name: { label: t('common.name'), value: (one) => one.name },
-    number: { label: t('people.members.number'), value: (one) => one.memberNumber },
-    village: { label: t('people.village'), value: (one) => one.village },
-    person: { label: t('people.members.delegate'), value: ofPeople('name') },
-    phone: { label: t('people.phone'), value: ofPeople('phone') },
+    name: (one) => one.name,
+    number: (one) => one.memberNumber,
+    village: (one) => one.village,
+    person: ofPeople('name'),
+    phone: ofPeople('phone'),
   };
 }

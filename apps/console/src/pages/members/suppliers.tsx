@@ -4,7 +4,7 @@ import { Badge, Card, EmptyState, FieldGroup, Form, Input, loadPage, Table, type
 import { readText } from '../../forms/form-text';
 import { askBefore, question } from '../../forms/questions';
 import type { PageContent } from '../../frame';
-import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
+import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 import { loadActiveSuppliers } from '../../parts/pickers/parties';
 import { membersPage } from './header';
@@ -61,7 +61,7 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
         name={title}
         rows={page}
         hasSearch
-        hasDownload
+        download={isBuyer ? 'suppliers.buyers' : 'suppliers'}
         columns={{
           name: {
             label: t('common.name'),
@@ -73,22 +73,21 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
           onTime: share(t('tasks.record.onTime'), 'onTime'),
           accepted: share(t('people.suppliers.accepted'), 'accepted'),
           priceHeld: share(t('tasks.record.priceHeld'), 'priceHeld'),
-          remove: isCoordinator(visit) &&
-            !isDownload(visit) && {
-              label: t('people.suppliers.remove'),
-              cell: ({ id, status }) =>
-                status === 'ACTIVE' ? (
-                  <Form
-                    mutation="deactivateSupplier"
-                    values={{ supplierId: id }}
-                    submit={t('people.suppliers.remove')}
-                    look="plain"
-                  />
-                ) : (
-                  <Badge>{t('people.suppliers.inactive')}</Badge>
-                ),
-              place: 'end',
-            },
+          remove: isCoordinator(visit) && {
+            label: t('people.suppliers.remove'),
+            cell: ({ id, status }) =>
+              status === 'ACTIVE' ? (
+                <Form
+                  mutation="deactivateSupplier"
+                  values={{ supplierId: id }}
+                  submit={t('people.suppliers.remove')}
+                  look="plain"
+                />
+              ) : (
+                <Badge>{t('people.suppliers.inactive')}</Badge>
+              ),
+            place: 'end',
+          },
         }}
         empty={<EmptyState icon="truck" title={t(`people.${list}.empty`)} />}
       />

@@ -9,6 +9,7 @@ import { opening } from './dues-and-opening-lists/opening';
 import { loadBook, type Book } from './book';
 import { categories } from './categories';
 import { cash } from './payments/cash';
+import { cashFile } from './payments/cash-file';
 import { cashBook } from './cash-book/cash-book';
 import { lend } from './payments/lend';
 import { toPay, toReceive } from './open-items/open-items';
@@ -62,7 +63,7 @@ const forms: BookPages = {
 };
 const ofConsortium: BookPages = { lend };
 const ofAssociation: BookPages = {
-  cash,
+  cash: (visit, book) => (isDownload(visit) ? cashFile : cash)(visit, book),
   details: paymentDetails,
 };
 

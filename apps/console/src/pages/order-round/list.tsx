@@ -50,7 +50,7 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
       name={t('navigation.to.rounds')}
       title={agreementId && t('navigation.to.rounds')}
       rows={rows}
-      hasDownload={isStaff(visit)}
+      download={isStaff(visit) && 'rounds'}
       columns={{
         title: {
           label: t('round.round'),

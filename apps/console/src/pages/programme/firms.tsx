@@ -104,7 +104,8 @@ function Reports({ reports }: Pick<YearProps, 'reports'>) {
       name={t('programme.firms.title')}
       rows={reports}
       hasSearch
-      hasDownload
+      download="firms"
+      empty={false}
       columns={{ member, ...Object.fromEntries(columns) }}
     />
   );
@@ -159,7 +160,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
           </Card>
         )}
       </Columns>
-      {!firm && reports.length > 0 && <Reports reports={reports} />}
+      {!firm && <Reports reports={reports} />}
     </>
   );
   return { title: t('programme.firms.title'), body };

@@ -12,6 +12,7 @@ import { planFields, trainingFields } from './query';
 import { describeBasis, formatFigure, getTargetName } from './targets';
 import { describeAttendance } from './training';
 import type { Sheet } from '../../download';
+import { listHeadings } from '../../download-columns';
 
 const document = graphql(
   `
@@ -83,19 +84,7 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
   const totals = cluster!.firmTotals.find(({ year }) => !end || year < Number(format.field(end).slice(0, 4)));
   const sheet = (): Sheet => ({
     name: `${t('programme.report.title')} ${name}`,
-    head: [
-      ...[
-        '',
-        t('common.name'),
-        t('print.columns.day'),
-        t('programme.report.start'),
-        t('programme.report.end'),
-        t('programme.report.target'),
-        t('saving.saved'),
-      ],
-      ...Object.values(t.labels('programme.training.counts', ['members', 'women', 'men', 'under35'])),
-      t('programme.report.firms'),
-    ],
+    head: listHeadings(t, 'report'),
     // The rows of targets, joint actions and trainings share these columns. Each kind leaves some of them empty.
     rows: [
       ...targets.map((target) => [

@@ -60,7 +60,7 @@ function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
       title={t('qualityMark.holders')}
       rows={holders}
       hasSearch={holders.length > 10}
-      hasDownload
+      download="holders"
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
       columns={{
         member: {

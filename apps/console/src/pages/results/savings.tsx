@@ -10,6 +10,7 @@ import type { Savings } from './query';
 import { basisText, wordsFor, SavingsChart, type MonthsProps } from '../../parts/results/charts';
 import { memberColumn } from '../../parts/members/member-column';
 import { savingColumns } from '../../parts/results/saving-columns';
+import { listHeadings } from '../../download-columns';
 
 interface SavingsProps {
   readonly of: Savings;
@@ -107,7 +108,7 @@ export function ByMember({ id, of }: SavingsProps & { readonly id: string }) {
       sort="-saving"
       sortable={['member', 'alone', 'together', 'saving']}
       hasSearch={of.byMember.length > 5}
-      hasDownload={of.byMember.length > 5}
+      download={of.basis === gatePrice ? 'savings.sales' : 'savings'}
       pageSize={5}
       columns={{
         member: memberColumn(visit),
@@ -120,11 +121,9 @@ export function ByMember({ id, of }: SavingsProps & { readonly id: string }) {
 /** All joint actions in one file, each with its basis and currency. */
 export function buildSheet(visit: Visit, all: readonly Savings[], unpaid: Unpaid): Sheet {
   const { t } = visit;
-  const difference = t(all.some(({ basis }) => basis === gatePrice) ? 'results.savingOrGain' : 'results.saving');
-  const words = t.labels('results', ['action', 'alone', 'together', 'unpaid', 'currency', 'basis']);
   return {
     name: t('results.title'),
-    head: [words.action, words.alone, words.together, difference, words.unpaid, words.currency, words.basis],
+    head: listHeadings(t, all.some(({ basis }) => basis === gatePrice) ? 'results.sales' : 'results'),
     rows: all.flatMap(({ basis, byAction }) =>
       byAction.map(({ action, baselineCost, jointCost, saving }) => [
         action?.title,

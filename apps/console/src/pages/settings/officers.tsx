@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, FoldedForm, Form, Input, Stack, Table } from '../../components';
 import type { PageContent } from '../../frame';
-import { isCoordinator, useMemberVisit, isDownload, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { Search } from '../../parts/pickers/search';
 import { Phone } from '../../parts/members/phone';
@@ -109,7 +109,7 @@ function Roles({ association }: Data) {
       name={t('people.officers.title')}
       // The API also lists roles that have ended, which can be given again.
       rows={(association?.roles ?? []).filter(({ end }) => !end || end > format.now)}
-      hasDownload
+      download="officers"
       columns={{
         name: { label: t('common.name'), value: ({ person }) => format.name(person) },
         role: {
@@ -127,7 +127,7 @@ function Roles({ association }: Data) {
           value: ({ person }) => person?.phone,
           cell: ({ person }) => <Phone number={person?.phone} />,
         },
-        remove: !isDownload(visit) && {
+        remove: {
           label: t('people.officers.revoke'),
           place: 'end',
           cell: ({ person, role, awaits }) =>

@@ -43,7 +43,7 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
       title={t('equipment.booking.listTitle')}
       rows={rows}
       hasSearch={showsOthers && rows.length > 10}
-      hasDownload={showsOthers}
+      download={showsOthers && 'bookings'}
       empty={<EmptyState icon="clock" title={t('equipment.booking.none')} />}
       columns={{
         time: {

@@ -130,7 +130,7 @@ function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] })
       title={t('equipment.runningCosts')}
       rows={rows.map((one) => ({ ...one, status: statusOf(one) }) as const)}
       hasSearch={rows.length > 10}
-      hasDownload
+      download="costs"
       empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
       columns={{
         category: {

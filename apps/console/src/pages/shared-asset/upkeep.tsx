@@ -115,7 +115,8 @@ async function readings(visit: MemberVisit, asset: Asset) {
     <Table
       title={t('equipment.readings')}
       rows={rows}
-      hasDownload
+      download="readings"
+      fileUnit={meterUnit!}
       columns={{
         day: {
           label: t('common.date'),

@@ -64,15 +64,14 @@ export function Contributors({ action }: { readonly action: Funded }) {
       share: pledge.called ? latestAmount(pledge) : undefined,
     })),
   ]);
-  if (rows.length === 0 && !maySend(action, 'recordGrant')) return null;
   return (
     <Table
       id="contributors"
       title={t('funding.contributors')}
       rows={rows}
       hasSearch={rows.length > 10}
-      hasDownload={rows.length > 10}
-      empty={<EmptyState icon="people" title={t('funding.noPledges')} />}
+      download="contributors"
+      empty={maySend(action, 'recordGrant') && <EmptyState icon="people" title={t('funding.noPledges')} />}
       columns={{
         name: { label: t('funding.contributor'), value: (one) => format.name(one) },
         status: {

@@ -76,7 +76,7 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
         name={title}
         rows={inPeriod.sort((a, b) => Number(a.isOver) - Number(b.isOver))}
         {...(isLong && { hasSearch: true, filters })}
-        hasDownload
+        download={kind === 'purchases' || kind === 'consortia' ? `actions.${kind}` : 'actions'}
         columns={{
           title: {
             label: t('common.title'),

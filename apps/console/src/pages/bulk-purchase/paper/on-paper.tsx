@@ -27,6 +27,7 @@ import {
 } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
+import { listHeadings } from '../../../download-columns';
 
 /**
  * Enters the answers that members without a phone gave at a meeting. They are typed into one table, shown again in
@@ -75,7 +76,7 @@ const isLong = ({ participants }: StaffPurchase): boolean => participants.length
 
 const buildSheet = ({ t }: MemberVisit, { title, item, participants }: StaffPurchase) => ({
   name: title,
-  head: [t('common.member'), t('purchase.fields.quantity', { unit: item.unit }), t('purchase.onPaper.signature')],
+  head: listHeadings(t, 'onPaper', { unit: item.unit }),
   rows: participants.map(({ enterprise, commitment, demand }) => {
     const quantity = (commitment ?? demand)?.quantity;
     return [enterprise?.name, quantity && Number(quantity.value), null];

@@ -76,7 +76,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const rows = buildRows(purchase);
-  if (rows.length === 0) return null;
+  const isShared = rows.some((row) => row.acceptedQuantity);
   const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
   const filters = [...groupBy(rows, ({ status }) => status)].map(([status, { length }]) => {
     const label = `${t(`purchase.status.${status as Status}`)} (${format.number(length)})`;
@@ -95,7 +95,8 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         hasSearch: true,
         filters: { all: t('jointActions.all'), ...Object.fromEntries(filters) },
       })}
-      hasDownload
+      download={isShared ? 'participants.shared' : 'participants'}
+      empty={false}
       pageSize={25}
       columns={{
         name: {
@@ -114,7 +115,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           place: 'brief',
         },
         quantity: {
-          label: t(rows.some((row) => row.acceptedQuantity) ? 'purchase.handOut.share' : 'common.quantity'),
+          label: t(isShared ? 'purchase.handOut.share' : 'common.quantity'),
           value: (row) => row.quantity,
           total: true,
           place: 'brief',

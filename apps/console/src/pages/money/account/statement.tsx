@@ -53,7 +53,14 @@ export function StatementSheet({ of, issuer }: { of: Statement; issuer: Issuer }
       }
       footer={issuer.checkpoint && <Seal checkpoint={issuer.checkpoint} />}
     >
-      <Table name={title} rows={of} columns={buildColumns(visit)} hasDownload={isDownload(visit)} isBare />
+      <Table
+        name={title}
+        rows={of}
+        columns={buildColumns(visit)}
+        download={isDownload(visit) && 'statement'}
+        fileCells={{ purpose: (row) => describePurpose(visit, row), recorded: ({ at }) => at && { at } }}
+        isBare
+      />
       <p>
         <b>{describeBalance(visit, of.name, of.nodes.at(-1)!.balance, of.pageInfo.hasNextPage)}</b>
       </p>
@@ -69,13 +76,13 @@ function describeBalance({ t, format }: MemberVisit, name: string, balance: Mone
   return t(isAboveZero(balance) ? 'print.closing.owes' : 'print.closing.isOwed', { name, amount });
 }
 
+const describePurpose = (visit: MemberVisit, { item, action = null }: Row) => billFor(visit, { ...item, action });
+
 function buildColumns(visit: MemberVisit): TableColumns<Row> {
   const { t, format, linkTo } = visit;
-  const isSheet = isDownload(visit);
-  const purposeOf = ({ item, action = null }: Row) => billFor(visit, { ...item, action });
   const noteOf = ({ item, at, datedAt, ...row }: Row) =>
     joinWithCommas(
-      purposeOf({ ...row, datedAt, item: item ?? null }),
+      describePurpose(visit, { ...row, datedAt, item: item ?? null }),
       item?.paymentReference &&
         item.standing !== 'SETTLED' &&
         t('print.reference', { reference: item.paymentReference }),
@@ -95,9 +102,7 @@ function buildColumns(visit: MemberVisit): TableColumns<Row> {
       href: (row) => (row.item?.memberInvoice ? linkTo('invoices', row.item.memberInvoice.id) : receiptOf(row)),
       place: 'full',
     },
-    purpose: isSheet && { label: t('money.columns.purpose'), value: purposeOf },
     amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
     balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
-    recorded: isSheet && { label: t('print.columns.recorded'), value: ({ at }) => at && { at } },
   };
 }

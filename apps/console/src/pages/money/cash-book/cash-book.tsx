@@ -3,11 +3,11 @@ import { minBy } from 'es-toolkit';
 import { EmptyState, LinkButton, Notice, Stat, Stats, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useVisit, isDownload, type MemberVisit } from '../../../visit';
+import { useVisit, type MemberVisit } from '../../../visit';
 import { NegativeBalance } from '../../../parts/money/balance';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { BookHeader, type Book } from '../book';
-import { cashBookColumns, type Row } from './columns';
+import { cashBookCells, cashBookColumns, type Row } from './columns';
 import { loadCashBook, type Balances, type Line } from './cash-book.query';
 import { loadLatestWaiting } from '../items/items.query';
 import { plus, isZero } from '../../../parts/money/amounts';
@@ -41,11 +41,12 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
       <Table
         name={t('money.tabs.cashBook')}
         rows={data.isEmpty ? [] : buildRows(visit, data)}
-        columns={cashBookColumns(visit, book, isDownload(visit) ? data.accounts : accountsInUse(data))}
+        columns={cashBookColumns(visit, book, accountsInUse(data))}
         filters={accounts}
         sortable={[]}
         hasSearch
-        hasDownload
+        download={data.accounts.length > 1 ? 'cashBook' : `cashBook.${data.accounts[0]!}`}
+        fileCells={cashBookCells(visit, book)}
         downloadFrom={book.linkTo('cashbook')}
         empty={
           <EmptyState icon="money" title={t('money.empty.payments')} action={opening}>

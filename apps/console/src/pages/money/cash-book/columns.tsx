@@ -1,14 +1,15 @@
 import { sumValues } from '../../../components/table/columns';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import { isDownload, type MemberVisit } from '../../../visit';
+import { type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Balances, Line, Till } from './cash-book.query';
 import { billFor } from '../../../parts/money/bill';
 import { hasReceipt, getItemWords } from '../items/item-words';
 import { getTexts } from '../payments/payments';
-import type { TableColumns, Column } from '../../../components';
+import type { TableColumns, Column, FileCells } from '../../../components';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
+import { tills } from '../till';
 
 /** A line of the cash book or, with a `title`, the opening or closing balances. */
 export interface Row {
@@ -27,9 +28,7 @@ const findMoved = ({ line }: Row) => line?.movements[1]?.amount;
 
 export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readonly Till[]): TableColumns<Row> {
   const { t, linkTo } = visit;
-  const isSheet = isDownload(visit);
   const nameOf = ({ line, title }: Row) => title ?? (line?.item && getItemWords(visit, book, line.item).name);
-  const purpose = (row: Row) => describePurpose(visit, book, row);
   const balances = accounts.map((till): [string, Column<Row>] => [
     till,
     { label: t(`money.cashBook.balance.${till}`), value: (row) => row.balances[till], place: 'brief' },
@@ -39,10 +38,9 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
       label: t('common.details'),
       value: nameOf,
       cell: (row) => (row.title ? <b>{row.title}</b> : nameOf(row)),
-      note: purpose,
+      note: (row) => describePurpose(visit, book, row),
       href: ({ line }) => line?.item && linkTo('money', 'items', line.item.id),
     },
-    purpose: isSheet && { label: t('money.columns.purpose'), value: purpose },
     date: {
       label: t('common.date'),
       value: ({ datedAt }) => datedAt && { at: datedAt },
@@ -57,11 +55,16 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
     },
     ...Object.fromEntries(balances),
     paper: { label: t('money.cashBook.paper'), cell: (row) => linkToPaper(visit, row), place: 'end' },
-    recorded: isSheet && { label: t('print.columns.recorded'), value: ({ line }) => line && { at: line.at } },
-    // A column of its own, so that the amounts still add up to the change of the balances.
-    moved: isSheet && { label: t('money.cashBook.moved'), value: findMoved },
   };
 }
+
+export const cashBookCells = (visit: MemberVisit, book: Book): FileCells<Row> => ({
+  ...Object.fromEntries(tills.map((till) => [till, (row: Row) => row.balances[till]])),
+  purpose: (row) => describePurpose(visit, book, row),
+  recorded: ({ line }) => line && { at: line.at },
+  // A column of its own, so that the amounts still add up to the change of the balances.
+  moved: findMoved,
+});
 
 /** The bill that a payment names or else its kind, with its reference and its reason. */
 function describePurpose(visit: MemberVisit, book: Book, { line }: Row): string | undefined {

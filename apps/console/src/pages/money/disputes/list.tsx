@@ -84,7 +84,7 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
       name={title}
       rows={all}
       hasSearch={all.length > 8}
-      hasDownload
+      download="disputes"
       columns={{
         action: {
           label: t('change.field.action'),

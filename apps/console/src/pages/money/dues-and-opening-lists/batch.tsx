@@ -162,7 +162,7 @@ function Lines({ batch: { lines, status, dues } }: Props) {
       name={dues?.title ?? t('opening.title')}
       rows={lines}
       hasSearch
-      hasDownload
+      download="batch"
       {...(isApproved && {
         filters: { all: t('batch.all'), open: { label: t('money.columns.open'), keeps: isOpen } },
       })}

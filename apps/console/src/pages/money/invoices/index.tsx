@@ -107,7 +107,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
     <Table
       name={title}
       rows={rows}
-      hasDownload
+      download={firm ? 'invoices.own' : 'invoices'}
       columns={{
         number: {
           label: t('invoices.number'),

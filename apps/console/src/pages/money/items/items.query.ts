@@ -29,6 +29,7 @@ export const itemFields = graphql(`
     recordedAt
     dueAt
     paidAt
+    through
     party {
       __typename
       id

@@ -95,7 +95,7 @@ export async function ageing(visit: MemberVisit, book: Book): Promise<PageConten
         columns={buildColumns(visit, book)}
         sort="-total"
         hasSearch
-        hasDownload
+        download="ageing"
         empty={<EmptyState icon="check" title={t(`money.empty.${side}`)} />}
       />
     </>,

@@ -7,6 +7,7 @@ import type { Book } from '../book';
 import { loadItems } from '../items/items.query';
 import { byUrgency } from './open-items';
 import { Download } from '../../../components';
+import { listHeadings } from '../../../download-columns';
 
 export async function openItemsFile(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, format } = visit;
@@ -17,11 +18,10 @@ export async function openItemsFile(visit: MemberVisit, book: Book): Promise<Pag
     dueAt && { day: format.field(lastMomentBefore(dueAt)) },
   ]);
   const title = t('money.title');
-  const head = [t('common.member'), t('money.tabs.receivables'), t('money.tabs.payables'), t('money.dueOn')];
   const body = (
     <>
       <h1>{title}</h1>
-      <Download sheet={() => ({ name: title, head, rows })} />
+      <Download sheet={() => ({ name: title, head: listHeadings(t, 'money'), rows })} />
     </>
   );
   return { title, body };

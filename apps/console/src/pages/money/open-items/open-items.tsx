@@ -1,6 +1,15 @@
 // The tabs "To receive" and "To pay".
 import { graphql } from '../../../api/graphql';
-import { Badge, EmptyState, LinkButton, Notice, Stats, Table, type TableColumns } from '../../../components';
+import {
+  Badge,
+  EmptyState,
+  LinkButton,
+  Notice,
+  Stats,
+  Table,
+  type TableColumns,
+  type FileCells,
+} from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
@@ -61,13 +70,12 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
         action={<LinkButton href={linkToAgeing(book, side)}>{t('money.ageing.title')}</LinkButton>}
         note={overdue && t('money.overdueTotal', { amount: format.money(overdue) })}
         rows={nodes.length > 0 || isNarrowed ? { ...rows, nodes } : []}
-        columns={
-          isDownload(visit) ? sheetColumns(visit, book) : buildColumns(visit, book, isWhole ? sum(nodes) : undefined)
-        }
+        fileCells={fileCells(visit, book)}
+        columns={buildColumns(visit, book, isWhole ? sum(nodes) : undefined)}
         filters={{ all: t('money.show.all'), overdue: t('money.show.overdue') }}
         sortable={address.searchParams.get('q') ? [] : Object.keys(orders)}
         hasSearch
-        hasDownload
+        download="openItems"
         empty={
           <EmptyState icon="check" title={t(`money.empty.${side}`)}>
             {t(`money.empty.${side}Help`)}
@@ -164,22 +172,19 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
   };
 }
 
-function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Row> {
+function fileCells(visit: MemberVisit, book: Book): FileCells<Row> {
   const { t } = visit;
   const figure = (of: (row: Row) => Money) => (row: Row) => Number(of(row).amount);
   return {
-    name: { label: t('money.columns.party'), value: (row) => getPartyName(visit, book, row) },
-    purpose: { label: t('money.columns.purpose'), value: (row) => getItemWords(visit, book, row).purpose },
-    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
-    due: { label: t('money.dueOn'), value: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) } },
-    status: {
-      label: t('common.status'),
-      value: (row) => (row.state && row.state !== 'later' ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
-    },
-    billed: { label: t('money.columns.billed'), value: figure(({ amount }) => amount) },
-    paid: { label: t('money.columns.settled'), value: figure(computePaid) },
-    open: { label: t('money.columns.open'), value: figure(({ open }) => open) },
-    currency: { label: t('common.currency'), value: ({ open }) => open.currency },
+    name: (row) => getPartyName(visit, book, row),
+    purpose: (row) => getItemWords(visit, book, row).purpose,
+    date: ({ datedAt }) => ({ at: datedAt }),
+    due: ({ dueAt }) => dueAt && { at: lastMomentBefore(dueAt) },
+    status: (row) => (row.state && row.state !== 'later' ? t(`money.status.${row.state}`) : dueInWords(visit, row)),
+    billed: figure(({ amount }) => amount),
+    paid: figure(computePaid),
+    open: figure(({ open }) => open),
+    currency: ({ open }) => open.currency,
   };
 }
 

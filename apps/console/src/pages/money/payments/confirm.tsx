@@ -6,7 +6,7 @@ import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import { useVisit, useMemberVisit, isDownload, keepsBooks, type MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit, keepsBooks, type MemberVisit } from '../../../visit';
 import { getNewValue } from '../../../parts/approvals/proposal';
 import { changeFields, ChangesInBrief } from '../../../parts/approvals/changes';
 import { RejectForm } from '../../../parts/approvals/decisions';
@@ -127,7 +127,12 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
         note={total && t('money.confirm.total', { amount: format.money(total) })}
         rows={payments}
         pageSize={Infinity}
-        hasDownload
+        download="confirm"
+        fileCells={{
+          kind: (one) => describeKind(visit, one),
+          date: (one) => ({ at: one.paidAt ?? one.proposedAt }),
+          reference: (one) => one.reference,
+        }}
         columns={buildColumns(visit)}
         select={{ name: 'each.decisions.*.', value: ({ id }) => `proposalId=${id}&verdict=FOR`, isTicked: isRoutine }}
         form={{ mutation: 'decide', done: t('money.confirm.done') }}
@@ -149,7 +154,6 @@ function describeKind({ t }: MemberVisit, one: Payment): string {
 
 function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   const { t, format } = visit;
-  const isSheet = isDownload(visit);
   const note = (one: Payment) => (
     <>
       <div>{joinWithCommas(describeKind(visit, one), describeTransfer(visit, one))}</div>
@@ -165,9 +169,6 @@ function buildColumns(visit: MemberVisit): TableColumns<Payment> {
   );
   return {
     name: { label: t('money.columns.party'), value: (one) => getPartyName(visit, one), note },
-    kind: isSheet && { label: t('common.type'), value: (one) => describeKind(visit, one) },
-    date: isSheet && { label: t('common.date'), value: (one) => ({ at: one.paidAt ?? one.proposedAt }) },
-    reference: isSheet && { label: t('money.reference'), value: ({ reference }) => reference },
     changes: {
       label: t('common.details'),
       cell: (one) => <Details one={one} />,

@@ -91,6 +91,17 @@ it('The money overview shows the balance of each account, and the entries that a
   expect(html).toContain('href="people/suppliers"');
 });
 
+it('A program that downloads /money/cash gets the cash payments, the latest first', async () => {
+  const paid = (name: string, through: string, reference = 'Slip 7') => payment(name, { through, reference });
+  const visit = treasurerWith([paid('Mill', 'BANK', 'Cash'), paid('Dairy', 'BANK'), paid('Press', 'CASH')]);
+  const { head, rows } = (await downloaded(visit, 'money', 'cash'))!;
+  expect(head).toEqual(['Day', 'Member', 'Amount', 'Status']);
+  expect(rows.map(([day, name]) => [day, name])).toEqual([
+    ['2026-02-01', 'Press'],
+    ['2026-02-01', 'Mill'],
+  ]);
+});
+
 it('A program that downloads /money gets the open items in four columns', async () => {
   const bills = [
     item({ dueAt: '2026-03-10T00:00:00Z' }),

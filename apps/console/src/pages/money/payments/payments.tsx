@@ -1,9 +1,9 @@
 // All payments and corrections of a book, also those that wait or were rejected.
 import { uniq } from 'es-toolkit';
-import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns } from '../../../components';
+import { Badge, EmptyState, LinkButton, Notice, Table, type TableColumns, type FileCells } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
-import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
 import { findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
@@ -42,10 +42,11 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
       <Table
         name={title}
         rows={nodes.length > 0 || address.search ? { ...rows, nodes } : []}
-        columns={isDownload(visit) ? sheetColumns(visit, book) : buildColumns(visit, book, nodes)}
+        fileCells={fileCells(visit, book)}
+        columns={buildColumns(visit, book, nodes)}
         filters={t.labels('money.show', filterNames)}
         hasSearch
-        hasDownload
+        download="payments"
         downloadFrom={book.linkTo('payments')}
         empty={
           <EmptyState icon="money" title={t('money.empty.payments')}>
@@ -133,24 +134,21 @@ function showStatus({ t, linkTo }: MemberVisit, item: Item) {
 }
 
 /** Only payments that count are under "Money in" and "Money out", so that these columns can be added up. */
-function sheetColumns(visit: MemberVisit, book: Book): TableColumns<Item> {
+function fileCells(visit: MemberVisit, book: Book): FileCells<Item> {
   const { t } = visit;
   const counted = (kinds: readonly string[]) => (item: Item) =>
     isAmong(kinds, item) && !findFlaw(item) ? Number(item.amount.amount) : undefined;
   return {
-    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
-    name: { label: t('money.columns.party'), value: (item) => getPartyName(visit, book, item) },
-    kind: { label: t('common.type'), value: (item) => getItemWords(visit, book, item).kind },
-    purpose: {
-      label: t('money.columns.purpose'),
-      value: (item) => joinWithCommas(getItemWords(visit, book, item).purpose, item.reason),
-    },
-    reference: { label: t('money.reference'), value: getReference },
-    amount: { label: t('common.amount'), value: ({ amount }) => Number(amount.amount) },
-    in: { label: t('money.show.in'), value: counted(moneyIn) },
-    out: { label: t('money.show.out'), value: counted(moneyOut) },
-    currency: { label: t('common.currency'), value: ({ amount }) => amount.currency },
-    status: { label: t('common.status'), value: (item) => t(findFlaw(item)?.key ?? 'money.status.approved') },
-    recorded: { label: t('print.columns.recorded'), value: ({ recordedAt }) => ({ at: recordedAt }) },
+    date: ({ datedAt }) => ({ at: datedAt }),
+    name: (item) => getPartyName(visit, book, item),
+    kind: (item) => getItemWords(visit, book, item).kind,
+    purpose: (item) => joinWithCommas(getItemWords(visit, book, item).purpose, item.reason),
+    reference: getReference,
+    amount: ({ amount }) => Number(amount.amount),
+    in: counted(moneyIn),
+    out: counted(moneyOut),
+    currency: ({ amount }) => amount.currency,
+    status: (item) => t(findFlaw(item)?.key ?? 'money.status.approved'),
+    recorded: ({ recordedAt }) => ({ at: recordedAt }),
   };
 }

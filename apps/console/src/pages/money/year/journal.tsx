@@ -21,6 +21,7 @@ import {
 } from './journal.query';
 import { asOnePage } from '../../../api/all';
 import { withHeader } from '../../../parts/page-content';
+import { listHeadings } from '../../../download-columns';
 
 export async function journal(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, address } = visit;
@@ -112,19 +113,6 @@ function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
 function buildSheet(visit: MemberVisit, book: Book, name: string, entries: readonly Entry[]): Sheet {
   const { t, format } = visit;
   const day = (at: string | null) => at && { day: format.field(at) };
-  const columns = [
-    'entryNumber',
-    'date',
-    'number',
-    'account',
-    'of',
-    'entry',
-    'debit',
-    'credit',
-    'currency',
-    'belongsTo',
-    'recorded',
-  ] as const;
   const rows = entries.flatMap((entry) => {
     const text = describeEntry(visit, entry);
     return entry.lines.map((line) => {
@@ -135,7 +123,7 @@ function buildSheet(visit: MemberVisit, book: Book, name: string, entries: reado
       return [entry.sequence, day(entry.datedAt), line.number, account, of, text, ...sides, ...more];
     });
   });
-  return { name, head: columns.map((column) => t(`year.journal.${column}`)), rows };
+  return { name, head: listHeadings(t, 'journal'), rows };
 }
 
 /** A period with a start begins with the balances that are brought forward. */

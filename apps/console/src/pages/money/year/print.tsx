@@ -10,6 +10,7 @@ import { balanceDay, CashCount, PartTable, stateInWords, yearNames } from './fig
 import { buildParts, loadStatement, type Part, type Statement } from './statement.query';
 import { linkToYear, nameOfYear, loadYears } from './years';
 import { printPage } from '../../../parts/page-content';
+import { listHeadings } from '../../../download-columns';
 
 const closedDocument = graphql(`
   query ClosingSeal($book: ID!, $yearEndsAt: DateTime!, $number: Int!) {
@@ -87,6 +88,7 @@ function buildSheet(visit: MemberVisit, name: string, statement: Statement): She
       previous!,
     ]),
   );
-  const years = yearNames(visit, statement).map((year) => `${year} (${statement.surplus.currency})`);
-  return { name, head: [visit.t('year.part'), visit.t('year.journal.account'), ...years], rows };
+  const [year, previous] = yearNames(visit, statement);
+  const { currency } = statement.surplus;
+  return { name, head: listHeadings(visit.t, 'annualStatement', { year, previous, currency }), rows };
 }

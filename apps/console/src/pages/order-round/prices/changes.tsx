@@ -146,7 +146,7 @@ export async function changesTable(visit: MemberVisit, id: string) {
       title={t('round.changes.title')}
       rows={rows}
       filters={{ all: t('round.changes.all'), ...filters }}
-      hasDownload
+      download="priceChanges"
       columns={{
         article: { label: t('round.article'), value: (one) => (one.after ?? one.before)!.name },
         kind: {

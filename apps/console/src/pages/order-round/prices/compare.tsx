@@ -69,7 +69,7 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
       note={t('round.withoutTax')}
       rows={rows}
       sort="total"
-      hasDownload
+      download="comparison"
       columns={{
         list: {
           label: t('common.supplier'),

@@ -66,7 +66,7 @@ export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (c
       note={t('round.withoutTax')}
       rows={rows}
       hasSearch
-      hasDownload
+      download="priceList"
       columns={{
         name: {
           label: t('round.article'),

@@ -76,7 +76,7 @@ export async function basketsPage(visit: MemberVisit, round: StaffRound): Promis
       name={t('round.baskets')}
       rows={rows}
       hasSearch={rows.length > 8}
-      hasDownload
+      download={round.orderedAt ? 'baskets.ordered' : 'baskets'}
       {...(round.terms.paidAhead && !round.orderedAt && { filters })}
       {...(mayLeaveOut && {
         select: { name: 'without', value: (one: Answer) => one.enterprise!.id },
@@ -117,7 +117,7 @@ export async function silentPage(visit: MemberVisit, round: StaffRound): Promise
         name={t('round.answer.NO_ANSWER')}
         rows={rows}
         hasSearch={rows.length > 8}
-        hasDownload
+        download="baskets.missing"
         columns={memberColumns(visit, round)}
         empty={<EmptyState icon="check" title={t('round.remind.nobody')} />}
       />

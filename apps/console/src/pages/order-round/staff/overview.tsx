@@ -53,7 +53,7 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
       note={t(orderedAt ? 'round.withoutTax' : 'round.cases.about')}
       rows={order.lines}
       hasSearch={order.lines.length > 12}
-      hasDownload
+      download={receivedAt ? 'round.received' : orderedAt ? 'round' : 'round.open'}
       columns={{
         article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },

@@ -3,7 +3,7 @@ import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Facts, Notice, PrintSheet, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { isDownload, type MemberVisit } from '../../../visit';
+import { type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import { isCalledOff } from '../progress';
@@ -89,7 +89,9 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
           rows={lines}
           pageSize={Infinity}
           isBare
-          hasDownload
+          download="purchaseOrder"
+          // A supplier's program can't calculate with "8 bags".
+          fileCells={{ unit: (one) => one.article.unit, number: (one) => Number(one.quantity) }}
           columns={{
             article: articleColumn(visit),
             code: { label: t('round.code'), value: (one) => one.article.code, place: 'brief' },
@@ -101,12 +103,6 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
             },
             price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
             amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
-            // A supplier's program can't calculate with "8 bags".
-            unit: isDownload(visit) && { label: t('round.unit'), value: (one) => one.article.unit },
-            number: isDownload(visit) && {
-              label: t('round.purchaseOrder.number'),
-              value: (one) => Number(one.quantity),
-            },
           }}
         />
         <OrderSums order={order} />

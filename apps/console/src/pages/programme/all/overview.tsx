@@ -133,7 +133,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
       <Table
         name={title}
         rows={all}
-        hasDownload
+        download="clusters"
         columns={{
           name: {
             label: t('common.cluster'),

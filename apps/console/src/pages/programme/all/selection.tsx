@@ -4,6 +4,7 @@ import {
   Badge,
   Card,
   CheckboxList,
+  Download,
   EmptyState,
   Facts,
   FieldGroup,
@@ -19,6 +20,7 @@ import { mayPlan, type Named } from '../header';
 import { PaperLink } from '../paper-link';
 import { FieldRows } from '../text-rows';
 import { ProgrammeHeader } from './header';
+import { listHeadings } from '../../../download-columns';
 
 const document = graphql(`
   query ClusterSelection {
@@ -78,23 +80,35 @@ function Ranking(selection: Selection) {
     };
     return [`mark${place}`, column] as const;
   });
+  const nameOf = (one: Candidate) => `${one.rank}. ${one.cluster!.name}`;
+  const decisionOn = (one: Candidate) => (isChosen(selection, one) ? t('programme.selection.chosen') : '');
+  // The association names the criteria, so their columns can't be declared.
+  const sheet = () => ({
+    name: t('programme.selection.ranking'),
+    head: listHeadings(t, 'selection').toSpliced(1, 0, ...byCriterion.map(([, { label }]) => label)),
+    rows: selection.candidates.map((one) => [
+      nameOf(one),
+      ...byCriterion.map(([, { value }]) => value(one)),
+      format.number(one.score),
+      decisionOn(one),
+    ]),
+  });
   return (
     <Table
       name={t('programme.selection.ranking')}
       title={t('programme.selection.presentMarks')}
       rows={selection.candidates}
-      hasDownload
+      action={<Download sheet={sheet} isBare />}
       columns={{
         name: {
           label: t('common.cluster'),
-          value: (one) => `${one.rank}. ${one.cluster!.name}`,
+          value: nameOf,
           href: (one) => linkTo('clusters', one.cluster!.id, 'organisation'),
         },
         ...Object.fromEntries(byCriterion),
         score: { label: t('programme.selection.score'), value: (one) => format.number(one.score), place: 'key' },
         chosen: {
           label: t('programme.selection.decision'),
-          value: (one) => (isChosen(selection, one) ? t('programme.selection.chosen') : ''),
           cell: (one) => isChosen(selection, one) && <Badge tone="good">{t('programme.selection.chosen')}</Badge>,
         },
       }}

@@ -1,0 +1,32 @@
+// Fills the columns that a download declares with the rows of a table.
+import type { Sheet } from '../../download';
+import { downloadColumns, writeHeading, type DownloadName } from '../../download-columns';
+import type { MemberVisit } from '../../visit';
+import { findCommonCurrency, forSheet } from './columns';
+import type { List, TableProps } from './list';
+
+/**
+ * Gives the function that makes the file. A column that the table hides stays in the file, and is empty.
+ * @throws at once if the table has no value for a column, so that the specs of the page notice it
+ */
+export function prepareSheet<Row>(download: DownloadName, props: TableProps<Row>, list: List<Row>, visit: MemberVisit) {
+  const { columns, fileCells, fileUnit: unit = '' } = props;
+  const declared = downloadColumns[download].map((name) => {
+    const value = fileCells?.[name] ?? (columns[name] || undefined)?.value;
+    if (!value && (columns[name] || !(name in columns))) throw new Error(`The download ${download} lacks ${name}.`);
+    return { name, value };
+  });
+  return (): Sheet => {
+    const filled = declared.map((column) => ({
+      ...column,
+      currency: findCommonCurrency(list.all.map((row) => column.value?.(row))) || visit.who.association!.currency,
+    }));
+    return {
+      name: list.name,
+      head: filled.map(({ name, currency }) => writeHeading(visit.t, download, name, { currency, unit })),
+      rows: list.matching.map((row) =>
+        filled.map(({ value, currency }) => forSheet(value?.(row), visit.format, currency)),
+      ),
+    };
+  };
+}

@@ -1,0 +1,99 @@
+// The columns of every download. Programs read these files, so a column keeps its place and its heading, and a new one
+// comes last. The headings are the texts `downloads.<name>.<column>`, which no page shares.
+import type { Translate, Values } from '@jointly/languages';
+
+const savings = ['name', 'alone', 'together', 'saving'];
+const byMember = ['member', 'alone', 'together', 'saving', 'rate'];
+const results = ['action', 'alone', 'together', 'saving', 'unpaid', 'currency', 'basis'];
+const participants = ['name', 'status', 'quantity', 'due'];
+const articles = ['article', 'price', 'wanted', 'ordered'];
+const cashBook = (...balances: string[]) => ['name', 'purpose', 'date', 'amount', ...balances, 'recorded', 'moved'];
+
+/** `name.variant` is the same file for another reader, filter or stage. Its headings can choose words by `variant`. */
+export const downloadColumns = {
+  actions: ['title', 'opened', 'stage'],
+  'actions.consortia': ['title', 'stage'],
+  'actions.purchases': ['title', 'supplier', 'opened', 'stage'],
+  ageing: ['name', 'notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days', 'total'],
+  annualStatement: ['part', 'account', 'year', 'previous'],
+  auditSavings: savings,
+  'auditSavings.members': savings,
+  baskets: ['member', 'status', 'goods', 'limit'],
+  'baskets.missing': ['member', 'status'],
+  'baskets.ordered': ['member', 'status', 'goods', 'billed'],
+  batch: ['name', 'kind', 'amount', 'open'],
+  bookings: ['time', 'member', 'status', 'cost'],
+  capTable: ['member', 'shares'],
+  cash: ['date', 'name', 'amount', 'status'],
+  cashBook: cashBook('BANK', 'CASH', 'MOBILE'),
+  'cashBook.BANK': cashBook('BANK'),
+  'cashBook.CASH': cashBook('CASH'),
+  'cashBook.MOBILE': cashBook('MOBILE'),
+  clusters: ['name', 'stage', 'study', 'targets'],
+  comparison: ['list', 'goods', 'freight', 'total'],
+  confirm: ['name', 'kind', 'date', 'reference', 'amount'],
+  contributors: ['name', 'status', 'pledged', 'share'],
+  costs: ['category', 'day', 'status', 'amount'],
+  disputes: ['action', 'member', 'opened', 'reason', 'amount', 'status'],
+  firms: ['member', 'jobs', 'women', 'young', 'sales', 'exports'],
+  history: [
+    'entry',
+    'recorded',
+    'dated',
+    'kind',
+    'action',
+    'what',
+    'amount',
+    'currency',
+    'recordedBy',
+    'proposedBy',
+    'approvedBy',
+    'rejectedBy',
+    'hashes',
+    'type',
+  ],
+  holders: ['member', 'products', 'status', 'until'],
+  invoices: ['number', 'member', 'action', 'issued', 'due', 'total'],
+  'invoices.own': ['number', 'action', 'issued', 'due', 'total'],
+  journal: ['entry', 'date', 'number', 'account', 'of', 'text', 'debit', 'credit', 'currency', 'belongsTo', 'recorded'],
+  members: ['name', 'number', 'village', 'person', 'phone'],
+  money: ['name', 'receive', 'pay', 'due'],
+  officers: ['name', 'role', 'phone'],
+  onPaper: ['member', 'quantity', 'signature'],
+  openItems: ['name', 'purpose', 'date', 'due', 'status', 'billed', 'paid', 'open', 'currency'],
+  participants,
+  'participants.shared': participants,
+  payments: ['date', 'name', 'kind', 'purpose', 'reference', 'amount', 'in', 'out', 'currency', 'status', 'recorded'],
+  priceChanges: ['article', 'kind', 'before', 'after'],
+  priceList: ['name', 'code', 'unit', 'case', 'tax', 'alone', 'price'],
+  purchaseOrder: ['article', 'code', 'quantity', 'cases', 'price', 'amount', 'unit', 'number'],
+  readings: ['day', 'occasion', 'reading'],
+  report: ['part', 'name', 'day', 'start', 'end', 'target', 'saved', 'members', 'women', 'men', 'under35', 'firms'],
+  results,
+  'results.sales': results,
+  round: [...articles, 'amount'],
+  'round.open': [...articles, 'amount'],
+  'round.received': [...articles, 'received', 'taken', 'amount'],
+  rounds: ['title', 'phase', 'closesAt', 'total'],
+  saleShares: ['name', 'quantity', 'proceeds', 'costs', 'due', 'amount'],
+  savings: byMember,
+  'savings.sales': byMember,
+  selection: ['name', 'score', 'chosen'],
+  sellers: ['name', 'promised'],
+  'sellers.contracted': ['name', 'status', 'promised', 'delivered'],
+  statement: ['date', 'what', 'purpose', 'amount', 'balance', 'recorded'],
+  suppliers: ['name', 'orders', 'onTime', 'accepted', 'priceHeld'],
+  'suppliers.buyers': ['name'],
+};
+
+export type DownloadName = keyof typeof downloadColumns;
+
+/** Empty for the first column of `report`, which has no heading. @param values such as `currency` */
+export function writeHeading(t: Translate, download: DownloadName, column: string, values?: Values): string {
+  const [name, variant = ''] = download.split('.');
+  return t.optional(`downloads.${name}.${column}`, { variant, ...values }) ?? '';
+}
+
+/** The head of a `Sheet`. */
+export const listHeadings = (t: Translate, download: DownloadName, values?: Values): string[] =>
+  downloadColumns[download].map((column) => writeHeading(t, download, column, values));
