@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { ApolloClient, gql, HttpLink, InMemoryCache, type OperationVariables } from '@apollo/client';
 import { parse, print, type OperationDefinitionNode } from 'graphql';
 import { SpawnedServer } from '../harness/spawned-server';
+import { agreed, opened } from '../scenes/mill';
 import { found, kg, opening, type Village } from '../scenes/village';
 import { pressInService, slot } from '../scenes/workshop';
 
@@ -64,6 +65,34 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
     });
     await staysRight('Purchase', asked, 'registerDemand', { ...demand, quantity: kg(300) });
     await staysRight('Purchase', asked, 'withdrawFromPurchase', { ...part, reason: 'COST' });
+  });
+
+  it('keeps the basket on a member’s home when another query or a mutation reads other fields of it', async () => {
+    const { agreementId } = await agreed(village);
+    const [roundId] = [await opened(village, agreementId, 1), await opened(village, agreementId, 2)];
+    const shown = await staysRight('Home', {}, 'setBasket', {
+      roundId,
+      enterpriseId,
+      lines: [{ article: 'S1', quantity: '2' }],
+    });
+    const [{ baskets, bills }] = (
+      shown as { me: { enterprises: [{ baskets: { id: string; status: string }[]; bills: [] }] } }
+    ).me.enterprises;
+    expect([baskets.map(({ status }) => status).sort(), bills]).toEqual([['FILLED', 'NO_ANSWER'], []]);
+    const { data } = await client.query({
+      query: gql(`{
+        me { id roles }
+        orderRound(id: "${roundId}") { id basket { id lines { article { id name } } } articles(first: 9) { nodes { id } } }
+      }`),
+    });
+    const { basket, articles } = (data as { orderRound: Record<string, any> }).orderRound;
+    expect(basket.id).toBe(baskets.find(({ status }) => status === 'FILLED')!.id);
+    expect(articles.nodes.map(({ id }: { id: string }) => id === basket.lines[0].article.id)).toEqual([
+      false,
+      false,
+      true,
+    ]);
+    expect(client.readQuery({ query: gql(print(queryOf('Home'))) })).toEqual(shown);
   });
 
   it('shows a machine’s week and the member’s home with a booking that was made or given back on it', async () => {

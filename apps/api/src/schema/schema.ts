@@ -4,7 +4,7 @@ import type { Type } from '@nestjs/common';
 import { lexicographicSortSchema, printSchema } from 'graphql';
 import { AppModule } from '../app.module';
 import { completeObjectTypes } from '../core/graphql/types/output';
-import { queryInPayloads } from '../core/graphql/execution/query-in-payloads';
+import { completeSchema } from '../core/graphql/execution/complete-schema';
 import { listDerivedFields } from '../core/graphql/derived-fields';
 
 /** The classes among a module's imports or providers. Factories and values are left out, since they hold no resolvers. */
@@ -19,5 +19,5 @@ export async function schemaText(): Promise<string> {
   completeObjectTypes();
   const schema = await builder.get(GraphQLSchemaFactory).create([...providers]);
   await builder.close();
-  return `${printSchema(lexicographicSortSchema(queryInPayloads(schema)))}\n`;
+  return `${printSchema(lexicographicSortSchema(completeSchema(schema)))}\n`;
 }

@@ -14,6 +14,7 @@ export type introspection_types = {
       'cutOffHours': { name: 'cutOffHours'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'holdMinutes': { name: 'holdMinutes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'horizonDays': { name: 'horizonDays'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isBilledAsBooked': { name: 'isBilledAsBooked'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'isInvoicedMonthly': { name: 'isInvoicedMonthly'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'lateReleaseOutcome': { name: 'lateReleaseOutcome'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
@@ -69,6 +70,7 @@ export type introspection_types = {
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'paidAt': { name: 'paidAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };
+      'payTo': { name: 'payTo'; type: { kind: 'OBJECT'; name: 'PaymentAccount'; ofType: null; } };
       'paymentNotice': { name: 'paymentNotice'; type: { kind: 'OBJECT'; name: 'PaymentNotice'; ofType: null; } };
       'paymentReference': { name: 'paymentReference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'purpose': { name: 'purpose'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -79,7 +81,7 @@ export type introspection_types = {
       'settles': { name: 'settles'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'standing': { name: 'standing'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStanding'; ofType: null; }; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStatus'; ofType: null; }; } };
-      'through': { name: 'through'; type: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; } };
+      'through': { name: 'through'; type: { kind: 'ENUM'; name: 'MoneyPlace'; ofType: null; } };
       'toAccount': { name: 'toAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'undoes': { name: 'undoes'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
     'AccountItemConnection': { kind: 'OBJECT'; name: 'AccountItemConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItemEdge'; ofType: null; }; }; }; } };
@@ -93,10 +95,12 @@ export type introspection_types = {
     'AccountItemStanding': { name: 'AccountItemStanding'; enumValues: 'DUE' | 'OVERDUE' | 'SETTLED'; };
     'AccountItemStatus': { name: 'AccountItemStatus'; enumValues: 'ENTERED' | 'POSTED' | 'REJECTED'; };
     'AccountNumber': { kind: 'OBJECT'; name: 'AccountNumber'; fields: { 'group': { name: 'group'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountGroup'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'number': { name: 'number'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'AccountSide': { name: 'AccountSide'; enumValues: 'ASSOCIATION' | 'PARTY'; };
     'Acquisition': { kind: 'OBJECT'; name: 'Acquisition'; fields: { 'acquiredAt': { name: 'acquiredAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'granted': { name: 'granted'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lifeYears': { name: 'lifeYears'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'price': { name: 'price'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'salvage': { name: 'salvage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -194,6 +198,7 @@ export type introspection_types = {
       'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'charge': { name: 'charge'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AllocatedLine'; ofType: null; }; }; }; } };
       'prepaid': { name: 'prepaid'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'relief': { name: 'relief'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -213,6 +218,7 @@ export type introspection_types = {
       'closing': { name: 'closing'; type: { kind: 'OBJECT'; name: 'YearClosing'; ofType: null; } };
       'expenses': { name: 'expenses'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
       'funds': { name: 'funds'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'income': { name: 'income'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
       'lateEntryCount': { name: 'lateEntryCount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'liabilities': { name: 'liabilities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
@@ -272,6 +278,7 @@ export type introspection_types = {
       'code': { name: 'code'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'deposit': { name: 'deposit'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
       'depositTaxRate': { name: 'depositTaxRate'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'priceAlone': { name: 'priceAlone'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
       'section': { name: 'section'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -319,6 +326,7 @@ export type introspection_types = {
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AssetCost'; ofType: null; }; } }; }; };
     'AssetKind': { name: 'AssetKind'; enumValues: 'EQUIPMENT' | 'FACILITY' | 'SPECIALIST'; };
     'AssetOwner': { kind: 'OBJECT'; name: 'AssetOwner'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'OwnerKind'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'AssetPhase': { name: 'AssetPhase'; enumValues: 'ACQUIRED' | 'AVAILABLE' | 'FUNDING' | 'OUT_OF_SERVICE' | 'PROPOSED' | 'RETIRED'; };
@@ -326,6 +334,7 @@ export type introspection_types = {
       'bookings': { name: 'bookings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'costRecovery': { name: 'costRecovery'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CostRecovery'; ofType: null; }; } };
       'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'runs': { name: 'runs'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'sequence': { name: 'sequence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -342,6 +351,7 @@ export type introspection_types = {
       'rules': { name: 'rules'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AssociationRules'; ofType: null; }; } };
       'timeZone': { name: 'timeZone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'AssociationRecord': { kind: 'OBJECT'; name: 'AssociationRecord'; fields: { 'growingStakes': { name: 'growingStakes'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'quarters': { name: 'quarters'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'QuarterRecord'; ofType: null; }; }; }; } };
       'returning': { name: 'returning'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
       'year': { name: 'year'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
@@ -351,6 +361,7 @@ export type introspection_types = {
       'disclosure': { name: 'disclosure'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Disclosure'; ofType: null; }; } };
       'financialYearStartMonth': { name: 'financialYearStartMonth'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'graceDays': { name: 'graceDays'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'invoiceTolerance': { name: 'invoiceTolerance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'minimumMembershipShare': { name: 'minimumMembershipShare'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'networkNames': { name: 'networkNames'; type: { kind: 'ENUM'; name: 'NetworkNames'; ofType: null; } };
@@ -366,6 +377,7 @@ export type introspection_types = {
       'version': { name: 'version'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'AssociationRulesInput': { kind: 'INPUT_OBJECT'; name: 'AssociationRulesInput'; isOneOf: false; inputFields: [{ name: 'awardApprovals'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; defaultValue: null }, { name: 'costLimit'; type: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; defaultValue: null }, { name: 'directAwardLimit'; type: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; defaultValue: null }, { name: 'disclosure'; type: { kind: 'ENUM'; name: 'Disclosure'; ofType: null; }; defaultValue: null }, { name: 'financialYearStartMonth'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; defaultValue: null }, { name: 'graceDays'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; defaultValue: null }, { name: 'invoiceTolerance'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; defaultValue: null }, { name: 'minimumMembershipShare'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; defaultValue: null }, { name: 'networkNames'; type: { kind: 'ENUM'; name: 'NetworkNames'; ofType: null; }; defaultValue: null }, { name: 'paymentDueDays'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; defaultValue: null }, { name: 'paymentReference'; type: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; defaultValue: null }, { name: 'purchaseFee'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; defaultValue: null }, { name: 'reliabilityHalfLifeDays'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; defaultValue: null }, { name: 'reliabilityMinimumMonths'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; defaultValue: null }, { name: 'reliabilityMinimumObservations'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; defaultValue: null }, { name: 'salesTax'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; defaultValue: null }, { name: 'sealedBidsAbove'; type: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; defaultValue: null }, { name: 'smallDifferenceLimit'; type: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; defaultValue: null }]; };
     'Attendance': { kind: 'OBJECT'; name: 'Attendance'; fields: { 'guests': { name: 'guests'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'men': { name: 'men'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'sexUnknown': { name: 'sexUnknown'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
@@ -374,6 +386,7 @@ export type introspection_types = {
     'AuditAccess': { kind: 'OBJECT'; name: 'AuditAccess'; fields: { 'actionCount': { name: 'actionCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'end': { name: 'end'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'expiresAt': { name: 'expiresAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isFull': { name: 'isFull'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isRecorded': { name: 'isRecorded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'start': { name: 'start'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
@@ -381,6 +394,7 @@ export type introspection_types = {
       'awaitsConfirmation': { name: 'awaitsConfirmation'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'end': { name: 'end'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'expiresAt': { name: 'expiresAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'purpose': { name: 'purpose'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'start': { name: 'start'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
@@ -388,11 +402,13 @@ export type introspection_types = {
     'AuditSubject': { kind: 'OBJECT'; name: 'AuditSubject'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'AuditSubjects': { kind: 'OBJECT'; name: 'AuditSubjects'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isComplete': { name: 'isComplete'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; }; }; } };
       'people': { name: 'people'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; }; }; } }; }; };
     'Award': { kind: 'OBJECT'; name: 'Award'; fields: { 'approvalsOutstanding': { name: 'approvalsOutstanding'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'approvedBy': { name: 'approvedBy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'offerId': { name: 'offerId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'proposedBy': { name: 'proposedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -406,6 +422,7 @@ export type introspection_types = {
     'BalanceSheet': { kind: 'OBJECT'; name: 'BalanceSheet'; fields: { 'assets': { name: 'assets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'capital': { name: 'capital'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'grants': { name: 'grants'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'money': { name: 'money'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'payables': { name: 'payables'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'receivables': { name: 'receivables'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -416,13 +433,15 @@ export type introspection_types = {
     'Ballot': { kind: 'OBJECT'; name: 'Ballot'; fields: { 'choice': { name: 'choice'; type: { kind: 'ENUM'; name: 'VoteChoice'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'hasVoted': { name: 'hasVoted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'proxy': { name: 'proxy'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'votes': { name: 'votes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
-    'BankComparison': { kind: 'OBJECT'; name: 'BankComparison'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; }; } };
+    'BankComparison': { kind: 'OBJECT'; name: 'BankComparison'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyPlace'; ofType: null; }; } };
       'bookBalance': { name: 'bookBalance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'difference': { name: 'difference'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'earlier': { name: 'earlier'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'firstDay': { name: 'firstDay'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lastDay': { name: 'lastDay'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'listBalance': { name: 'listBalance'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'onlyInBook': { name: 'onlyInBook'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnlistedCashBookLine'; ofType: null; }; }; }; } };
@@ -458,6 +477,7 @@ export type introspection_types = {
       'credit': { name: 'credit'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'goods': { name: 'goods'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isPaidAhead': { name: 'isPaidAhead'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'leftOutReason': { name: 'leftOutReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'limit': { name: 'limit'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -465,6 +485,7 @@ export type introspection_types = {
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BasketArticle'; ofType: null; }; }; }; } };
       'number': { name: 'number'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'paperWaits': { name: 'paperWaits'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'round': { name: 'round'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } };
       'savingOnGoods': { name: 'savingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BasketStatus'; ofType: null; }; } };
       'waived': { name: 'waived'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } }; }; };
@@ -483,6 +504,7 @@ export type introspection_types = {
       'fee': { name: 'fee'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'freight': { name: 'freight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'goods': { name: 'goods'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'other': { name: 'other'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'saving': { name: 'saving'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'tax': { name: 'tax'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -492,6 +514,7 @@ export type introspection_types = {
       'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'BasketDraft': { kind: 'OBJECT'; name: 'BasketDraft'; fields: { 'goods': { name: 'goods'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'limit': { name: 'limit'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'limitWithTax': { name: 'limitWithTax'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BasketArticle'; ofType: null; }; }; }; } };
@@ -544,10 +567,12 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'BillingDetails': { kind: 'OBJECT'; name: 'BillingDetails'; fields: { 'address': { name: 'address'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'taxNumber': { name: 'taxNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'BlockKind': { name: 'BlockKind'; enumValues: 'BOOKING' | 'DOWNTIME' | 'MAINTENANCE' | 'RUN'; };
     'BookSummary': { kind: 'OBJECT'; name: 'BookSummary'; fields: { 'advances': { name: 'advances'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'loans': { name: 'loans'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'money': { name: 'money'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'notYetDue': { name: 'notYetDue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -592,17 +617,21 @@ export type introspection_types = {
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Booking'; ofType: null; }; } }; }; };
     'BookingEnding': { kind: 'OBJECT'; name: 'BookingEnding'; fields: { 'at': { name: 'at'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'cause': { name: 'cause'; type: { kind: 'ENUM'; name: 'EndingCause'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'late': { name: 'late'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'BookingExcuse': { kind: 'OBJECT'; name: 'BookingExcuse'; fields: { 'at': { name: 'at'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'BookingFee': { kind: 'OBJECT'; name: 'BookingFee'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'cause': { name: 'cause'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'FeeCause'; ofType: null; }; } };
       'charge': { name: 'charge'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'waivedAt': { name: 'waivedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
     'BookingQuote': { kind: 'OBJECT'; name: 'BookingQuote'; fields: { 'cutOffAt': { name: 'cutOffAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'expectedCharge': { name: 'expectedCharge'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lateReleaseFee': { name: 'lateReleaseFee'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'nextFreeSlots': { name: 'nextFreeSlots'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Slot'; ofType: null; }; }; }; } };
       'noShowFee': { name: 'noShowFee'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -699,9 +728,11 @@ export type introspection_types = {
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'title': { name: 'title'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'CalendarFeed': { kind: 'OBJECT'; name: 'CalendarFeed'; fields: { 'expiresAt': { name: 'expiresAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'path': { name: 'path'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'CalendarPeriod': { name: 'CalendarPeriod'; enumValues: 'DAY' | 'MONTH' | 'WEEK'; };
     'CalendarWeek': { kind: 'OBJECT'; name: 'CalendarWeek'; fields: { 'days': { name: 'days'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CalendarDay'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'week': { name: 'week'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'CallGuaranteeInput': { kind: 'INPUT_OBJECT'; name: 'CallGuaranteeInput'; isOneOf: false; inputFields: [{ name: 'debt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; }; defaultValue: null }, { name: 'guaranteeId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'CallGuaranteePayload': { kind: 'OBJECT'; name: 'CallGuaranteePayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -739,6 +770,7 @@ export type introspection_types = {
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'viewerActions': { name: 'viewerActions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ViewerAction'; ofType: null; }; }; }; } }; }; };
     'CampaignBudget': { kind: 'OBJECT'; name: 'CampaignBudget'; fields: { 'assets': { name: 'assets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BudgetLine'; ofType: null; }; }; }; } }; }; };
     'CampaignConnection': { kind: 'OBJECT'; name: 'CampaignConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CampaignEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Campaign'; ofType: null; }; }; }; } };
@@ -756,6 +788,7 @@ export type introspection_types = {
     'CampaignPhase': { name: 'CampaignPhase'; enumValues: 'CANCELLED' | 'CLOSED' | 'FUNDING' | 'PLANNED' | 'SETTLING' | 'UNDERWAY'; };
     'CampaignSales': { kind: 'OBJECT'; name: 'CampaignSales'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isVerified': { name: 'isVerified'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
     'CancelBulkPurchaseInput': { kind: 'INPUT_OBJECT'; name: 'CancelBulkPurchaseInput'; isOneOf: false; inputFields: [{ name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'purchaseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'CancelBulkPurchasePayload': { kind: 'OBJECT'; name: 'CancelBulkPurchasePayload'; fields: { 'bulkPurchase': { name: 'bulkPurchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
@@ -821,7 +854,8 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'CashBookLineEdge': { kind: 'OBJECT'; name: 'CashBookLineEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CashBookLine'; ofType: null; }; } }; }; };
-    'CashBookTotals': { kind: 'OBJECT'; name: 'CashBookTotals'; fields: { 'paid': { name: 'paid'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+    'CashBookTotals': { kind: 'OBJECT'; name: 'CashBookTotals'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'paid': { name: 'paid'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'received': { name: 'received'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'CashCount': { kind: 'OBJECT'; name: 'CashCount'; fields: { 'counted': { name: 'counted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'countedAt': { name: 'countedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -830,7 +864,7 @@ export type introspection_types = {
       'evidence': { name: 'evidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
       'inBooks': { name: 'inBooks'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'note': { name: 'note'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
-    'CashMovement': { kind: 'OBJECT'; name: 'CashMovement'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; }; } };
+    'CashMovement': { kind: 'OBJECT'; name: 'CashMovement'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyPlace'; ofType: null; }; } };
       'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'balance': { name: 'balance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'CastBallotInput': { kind: 'INPUT_OBJECT'; name: 'CastBallotInput'; isOneOf: false; inputFields: [{ name: 'choice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'VoteChoice'; ofType: null; }; }; defaultValue: null }, { name: 'enterpriseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'itemId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
@@ -840,6 +874,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'Category': { kind: 'OBJECT'; name: 'Category'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isHidden': { name: 'isHidden'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'CellCorrectionInput': { kind: 'INPUT_OBJECT'; name: 'CellCorrectionInput'; isOneOf: false; inputFields: [{ name: 'cell'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'text'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
@@ -913,7 +948,8 @@ export type introspection_types = {
       'text': { name: 'text'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'type': { name: 'type'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ValueType'; ofType: null; }; } };
       'unitPrice': { name: 'unitPrice'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } }; }; };
-    'Checkpoint': { kind: 'OBJECT'; name: 'Checkpoint'; fields: { 'key': { name: 'key'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+    'Checkpoint': { kind: 'OBJECT'; name: 'Checkpoint'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'key': { name: 'key'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'note': { name: 'note'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'onPaper': { name: 'onPaper'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'size': { name: 'size'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
@@ -945,7 +981,8 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'ClosingCheckpoint': { kind: 'OBJECT'; name: 'ClosingCheckpoint'; fields: { 'note': { name: 'note'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+    'ClosingCheckpoint': { kind: 'OBJECT'; name: 'ClosingCheckpoint'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'note': { name: 'note'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'onPaper': { name: 'onPaper'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'Cluster': { kind: 'OBJECT'; name: 'Cluster'; fields: { 'attendance': { name: 'attendance'; type: { kind: 'OBJECT'; name: 'Attendance'; ofType: null; } };
       'bodies': { name: 'bodies'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SeatedBody'; ofType: null; }; }; }; } };
@@ -1023,6 +1060,7 @@ export type introspection_types = {
     'ClusterPlan': { kind: 'OBJECT'; name: 'ClusterPlan'; fields: { 'activities': { name: 'activities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterActivity'; ofType: null; }; }; }; } };
       'adoptedAt': { name: 'adoptedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'endsAt': { name: 'endsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'objectives': { name: 'objectives'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } };
       'startsAt': { name: 'startsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'targets': { name: 'targets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterTarget'; ofType: null; }; }; }; } };
@@ -1033,12 +1071,14 @@ export type introspection_types = {
     'ClusterSeatInput': { kind: 'INPUT_OBJECT'; name: 'ClusterSeatInput'; isOneOf: false; inputFields: [{ name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'stakeholder'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Stakeholder'; ofType: null; }; }; defaultValue: null }]; };
     'ClusterSelection': { kind: 'OBJECT'; name: 'ClusterSelection'; fields: { 'candidates': { name: 'candidates'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Candidate'; ofType: null; }; }; }; } };
       'criteria': { name: 'criteria'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SelectionCriterion'; ofType: null; }; }; }; } };
-      'decision': { name: 'decision'; type: { kind: 'OBJECT'; name: 'SelectionDecision'; ofType: null; } }; }; };
+      'decision': { name: 'decision'; type: { kind: 'OBJECT'; name: 'SelectionDecision'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } }; }; };
     'ClusterStage': { name: 'ClusterStage'; enumValues: 'PERFORMING' | 'PRE_CLUSTER' | 'UNDERPERFORMING'; };
     'ClusterStudy': { kind: 'OBJECT'; name: 'ClusterStudy'; fields: { 'capacities': { name: 'capacities'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'InstitutionCapacity'; ofType: null; }; }; } };
       'demand': { name: 'demand'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BuyerDemand'; ofType: null; }; }; } };
       'evidence': { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; }; } };
       'hindrances': { name: 'hindrances'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'DeclineReason'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'opportunities': { name: 'opportunities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } };
       'strengths': { name: 'strengths'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } };
       'studiedAt': { name: 'studiedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -1066,6 +1106,7 @@ export type introspection_types = {
       'estimatedCost': { name: 'estimatedCost'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'given': { name: 'given'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'WordGiven'; ofType: null; }; } };
       'givenBy': { name: 'givenBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'maximumLandedUnitPrice': { name: 'maximumLandedUnitPrice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'CommitmentStatus'; ofType: null; }; } };
@@ -1112,13 +1153,15 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'Confirmation': { kind: 'OBJECT'; name: 'Confirmation'; fields: { 'landedCost': { name: 'landedCost'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+    'Confirmation': { kind: 'OBJECT'; name: 'Confirmation'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'landedCost': { name: 'landedCost'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'reference': { name: 'reference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
       'unitPrice': { name: 'unitPrice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; }; } }; }; };
     'ConfirmedBy': { name: 'ConfirmedBy'; enumValues: 'APPROVAL' | 'ENTERPRISE' | 'RULE'; };
-    'ConflictOfInterest': { kind: 'OBJECT'; name: 'ConflictOfInterest'; fields: { 'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
+    'ConflictOfInterest': { kind: 'OBJECT'; name: 'ConflictOfInterest'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
     'ConsistencyToken': unknown;
     'Consortium': { kind: 'OBJECT'; name: 'Consortium'; fields: { 'accounts': { name: 'accounts'; type: { kind: 'OBJECT'; name: 'ConsortiumAccounts'; ofType: null; } };
       'books': { name: 'books'; type: { kind: 'OBJECT'; name: 'ConsortiumBooks'; ofType: null; } };
@@ -1153,10 +1196,12 @@ export type introspection_types = {
       'statutesVersion': { name: 'statutesVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'viewerActions': { name: 'viewerActions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ViewerAction'; ofType: null; }; }; }; } }; }; };
-    'ConsortiumAccounts': { kind: 'OBJECT'; name: 'ConsortiumAccounts'; fields: { 'netAssets': { name: 'netAssets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+    'ConsortiumAccounts': { kind: 'OBJECT'; name: 'ConsortiumAccounts'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'netAssets': { name: 'netAssets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'perShare': { name: 'perShare'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'reserves': { name: 'reserves'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'ConsortiumBooks': { kind: 'OBJECT'; name: 'ConsortiumBooks'; fields: { 'assets': { name: 'assets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'liabilities': { name: 'liabilities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
       'netAssets': { name: 'netAssets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'surplus': { name: 'surplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
@@ -1202,6 +1247,7 @@ export type introspection_types = {
     'CorrectedUse': { kind: 'OBJECT'; name: 'CorrectedUse'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'correctedAmount': { name: 'correctedAmount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'CostKind': { name: 'CostKind'; enumValues: 'DUTY' | 'FEE' | 'FREIGHT' | 'GOODS' | 'INSURANCE' | 'OTHER'; };
     'CostRecovery': { kind: 'OBJECT'; name: 'CostRecovery'; fields: { 'breakEvenPerHour': { name: 'breakEvenPerHour'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -1311,6 +1357,7 @@ export type introspection_types = {
       'flexibleMaximum': { name: 'flexibleMaximum'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'given': { name: 'given'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'WordGiven'; ofType: null; }; } };
       'givenBy': { name: 'givenBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'maximumUnitPrice': { name: 'maximumUnitPrice'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'termsVersion': { name: 'termsVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
@@ -1329,7 +1376,8 @@ export type introspection_types = {
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'Displacement': { kind: 'OBJECT'; name: 'Displacement'; fields: { 'alternatives': { name: 'alternatives'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Slot'; ofType: null; }; }; }; } };
       'cause': { name: 'cause'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'DisplacementCause'; ofType: null; }; } };
-      'causeId': { name: 'causeId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } }; }; };
+      'causeId': { name: 'causeId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } }; }; };
     'DisplacementCause': { name: 'DisplacementCause'; enumValues: 'DOWNTIME' | 'LATE_RETURN' | 'MAINTENANCE' | 'RETIREMENT'; };
     'Dispute': { kind: 'OBJECT'; name: 'Dispute'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -1357,6 +1405,7 @@ export type introspection_types = {
     'DisputeReason': { name: 'DisputeReason'; enumValues: 'NOT_AS_AGREED' | 'NOT_AT_FAULT' | 'NOT_OURS' | 'OTHER' | 'WRONG_FIGURE'; };
     'DisputeSide': { name: 'DisputeSide'; enumValues: 'ASSOCIATION' | 'MEMBER'; };
     'DisputeStatement': { kind: 'OBJECT'; name: 'DisputeStatement'; fields: { 'evidence': { name: 'evidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'saidAt': { name: 'saidAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'saidBy': { name: 'saidBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'statement': { name: 'statement'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
@@ -1403,7 +1452,8 @@ export type introspection_types = {
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'joiningFee': { name: 'joiningFee'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'withoutDues': { name: 'withoutDues'; type: { kind: 'ENUM'; name: 'WithoutDues'; ofType: null; } }; }; };
-    'DuesPreview': { kind: 'OBJECT'; name: 'DuesPreview'; fields: { 'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'DuesOfMember'; ofType: null; }; }; }; } };
+    'DuesPreview': { kind: 'OBJECT'; name: 'DuesPreview'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'DuesOfMember'; ofType: null; }; }; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'DuesRate': { kind: 'OBJECT'; name: 'DuesRate'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
@@ -1411,6 +1461,7 @@ export type introspection_types = {
       'size': { name: 'size'; type: { kind: 'ENUM'; name: 'EnterpriseSize'; ofType: null; } }; }; };
     'DuesRateInput': { kind: 'INPUT_OBJECT'; name: 'DuesRateInput'; isOneOf: false; inputFields: [{ name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'clusterId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'kind'; type: { kind: 'ENUM'; name: 'EnterpriseKind'; ofType: null; }; defaultValue: null }, { name: 'size'; type: { kind: 'ENUM'; name: 'EnterpriseSize'; ofType: null; }; defaultValue: null }]; };
     'DuesRun': { kind: 'OBJECT'; name: 'DuesRun'; fields: { 'dueAt': { name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'joinedSinceAt': { name: 'joinedSinceAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'joiningFee': { name: 'joiningFee'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'periodEndsAt': { name: 'periodEndsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -1516,7 +1567,9 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'Enterprise': { kind: 'OBJECT'; name: 'Enterprise'; fields: { 'buyerDetails': { name: 'buyerDetails'; type: { kind: 'OBJECT'; name: 'BillingDetails'; ofType: null; } };
+    'Enterprise': { kind: 'OBJECT'; name: 'Enterprise'; fields: { 'baskets': { name: 'baskets'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Basket'; ofType: null; }; }; } };
+      'bills': { name: 'bills'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; } };
+      'buyerDetails': { name: 'buyerDetails'; type: { kind: 'OBJECT'; name: 'BillingDetails'; ofType: null; } };
       'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
       'duplicates': { name: 'duplicates'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'Node'; ofType: null; }; }; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
@@ -1545,7 +1598,8 @@ export type introspection_types = {
     'EnterpriseKind': { name: 'EnterpriseKind'; enumValues: 'ARTISAN' | 'CONSORTIUM' | 'FAMILY' | 'FIRM'; };
     'EnterpriseOrder': { name: 'EnterpriseOrder'; enumValues: 'NAME' | 'OWED' | 'REGISTERED' | 'RELIABILITY' | 'SAVED' | 'TOOK_PART'; };
     'EnterpriseSize': { name: 'EnterpriseSize'; enumValues: 'MEDIUM' | 'MICRO' | 'SMALL'; };
-    'EntryDoubts': { kind: 'OBJECT'; name: 'EntryDoubts'; fields: { 'missing': { name: 'missing'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+    'EntryDoubts': { kind: 'OBJECT'; name: 'EntryDoubts'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'missing': { name: 'missing'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'repeats': { name: 'repeats'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'replaces': { name: 'replaces'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
     'EraseEntryInput': { kind: 'INPUT_OBJECT'; name: 'EraseEntryInput'; isOneOf: false; inputFields: [{ name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ErasureReason'; ofType: null; }; }; defaultValue: null }]; };
@@ -1562,6 +1616,7 @@ export type introspection_types = {
     'EvidenceInput': { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; isOneOf: false; inputFields: [{ name: 'sha256'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'uri'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'Exchange': { kind: 'OBJECT'; name: 'Exchange'; fields: { 'at': { name: 'at'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'condition': { name: 'condition'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AssetCondition'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isAsBooked': { name: 'isAsBooked'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'note': { name: 'note'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'reading': { name: 'reading'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
@@ -1586,6 +1641,7 @@ export type introspection_types = {
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'ExpenseCategory': { name: 'ExpenseCategory'; enumValues: 'BANK_FEES' | 'DIFFERENCES' | 'EXCHANGE' | 'FEES' | 'INTEREST' | 'MEETINGS' | 'OFFICE' | 'OTHER' | 'RENT' | 'SHORTFALL' | 'STAFF' | 'TRAVEL'; };
     'ExpiredSignInCodes': { kind: 'OBJECT'; name: 'ExpiredSignInCodes'; fields: { 'expiredAt': { name: 'expiredAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'persons': { name: 'persons'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } }; }; };
     'FeeCause': { name: 'FeeCause'; enumValues: 'LATE_RELEASE' | 'NO_SHOW'; };
     'FeedEvent': { kind: 'OBJECT'; name: 'FeedEvent'; fields: { 'data': { name: 'data'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'JSON'; ofType: null; }; } };
@@ -1641,7 +1697,8 @@ export type introspection_types = {
       'findings': { name: 'findings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Finding'; ofType: null; }; }; }; } };
       'innocentExplanation': { name: 'innocentExplanation'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'FindingRule'; ofType: null; }; } }; }; };
-    'FindingNote': { kind: 'OBJECT'; name: 'FindingNote'; fields: { 'text': { name: 'text'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+    'FindingNote': { kind: 'OBJECT'; name: 'FindingNote'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'text': { name: 'text'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'writtenAt': { name: 'writtenAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'writtenBy': { name: 'writtenBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
     'FindingPart': { kind: 'OBJECT'; name: 'FindingPart'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
@@ -1652,6 +1709,7 @@ export type introspection_types = {
     'FindingVariant': { name: 'FindingVariant'; enumValues: 'ABOVE_BASELINES' | 'ABOVE_PRICES_PAID' | 'APPROVALS' | 'CONTACT' | 'DELEGATE' | 'INTERESTED_OFFICER' | 'PAY_TO_ACCOUNT' | 'SEALED_BIDS' | 'WITHOUT_PAPER' | 'WITH_PAPER'; };
     'Findings': { kind: 'OBJECT'; name: 'Findings'; fields: { 'count': { name: 'count'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'groups': { name: 'groups'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FindingGroup'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isAcrossActions': { name: 'isAcrossActions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
     'FirmAnswers': { kind: 'OBJECT'; name: 'FirmAnswers'; fields: { 'exports': { name: 'exports'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'jobs': { name: 'jobs'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
@@ -1661,6 +1719,7 @@ export type introspection_types = {
     'FirmPractice': { name: 'FirmPractice'; enumValues: 'EQUAL_PAY' | 'NO_CHILD_LABOUR' | 'RECYCLING' | 'SAFETY' | 'SAFE_CHEMICALS' | 'SAVING_ENERGY' | 'SAVING_WATER' | 'SOCIAL_INSURANCE' | 'WRITTEN_CONTRACTS'; };
     'FirmReport': { kind: 'OBJECT'; name: 'FirmReport'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'exports': { name: 'exports'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'jobs': { name: 'jobs'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'practices': { name: 'practices'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'FirmPractice'; ofType: null; }; }; }; } };
       'sales': { name: 'sales'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -1670,6 +1729,7 @@ export type introspection_types = {
     'FirmTotals': { kind: 'OBJECT'; name: 'FirmTotals'; fields: { 'answers': { name: 'answers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FirmAnswers'; ofType: null; }; } };
       'exports': { name: 'exports'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'firms': { name: 'firms'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'jobs': { name: 'jobs'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'practices': { name: 'practices'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PracticeCount'; ofType: null; }; }; }; } };
@@ -1685,6 +1745,7 @@ export type introspection_types = {
     'ForecastCheck': { kind: 'OBJECT'; name: 'ForecastCheck'; fields: { 'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'bands': { name: 'bands'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ForecastBand'; ofType: null; }; }; }; } };
       'formulaVersion': { name: 'formulaVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'n': { name: 'n'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'sequence': { name: 'sequence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
@@ -1807,6 +1868,7 @@ export type introspection_types = {
     'HistoryEntryEdge': { kind: 'OBJECT'; name: 'HistoryEntryEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'HistoryEntry'; ofType: null; }; } }; }; };
     'Holding': { kind: 'OBJECT'; name: 'Holding'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ID': unknown;
     'ImportPriceListFileInput': { kind: 'INPUT_OBJECT'; name: 'ImportPriceListFileInput'; isOneOf: false; inputFields: [{ name: 'choices'; type: { kind: 'INPUT_OBJECT'; name: 'ListChoicesInput'; ofType: null; }; defaultValue: null }, { name: 'decimalMark'; type: { kind: 'ENUM'; name: 'PriceListMark'; ofType: null; }; defaultValue: null }, { name: 'file'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'pricePer'; type: { kind: 'ENUM'; name: 'PricePer'; ofType: null; }; defaultValue: null }, { name: 'supplierId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'taxRate'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; defaultValue: null }, { name: 'text'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
@@ -1839,6 +1901,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'Inspection': { kind: 'OBJECT'; name: 'Inspection'; fields: { 'accepted': { name: 'accepted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'rejected': { name: 'rejected'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'rejectionReason': { name: 'rejectionReason'; type: { kind: 'ENUM'; name: 'RejectionReason'; ofType: null; } };
       'remark': { name: 'remark'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
@@ -1861,6 +1924,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'InvitedSupplier': { kind: 'OBJECT'; name: 'InvitedSupplier'; fields: { 'email': { name: 'email'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'link': { name: 'link'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'phone': { name: 'phone'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } }; }; };
@@ -1879,6 +1943,7 @@ export type introspection_types = {
       'voided': { name: 'voided'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
     'InvoiceApprovalGround': { name: 'InvoiceApprovalGround'; enumValues: 'ABOVE_AGREED' | 'ABOVE_CEILING' | 'DISCOUNT_ABOVE_GOODS' | 'OTHER_SUPPLIER' | 'OTHER_TAX_RATE' | 'SAME_RECORDER'; };
     'InvoiceDraft': { kind: 'OBJECT'; name: 'InvoiceDraft'; fields: { 'freight': { name: 'freight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'InvoiceDraftLine'; ofType: null; }; }; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'InvoiceDraftLine': { kind: 'OBJECT'; name: 'InvoiceDraftLine'; fields: { 'article': { name: 'article'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Article'; ofType: null; }; } };
@@ -1895,6 +1960,7 @@ export type introspection_types = {
     'InvoiceLineInput': { kind: 'INPUT_OBJECT'; name: 'InvoiceLineInput'; isOneOf: false; inputFields: [{ name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'description'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'CostKind'; ofType: null; }; }; defaultValue: null }, { name: 'taxRate'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; defaultValue: null }]; };
     'InvoiceLineKind': { name: 'InvoiceLineKind'; enumValues: 'DECISION' | 'DEPOSIT' | 'DUTY' | 'EMPTIES' | 'FEE' | 'FREIGHT' | 'GOODS' | 'INSURANCE' | 'OTHER' | 'RELIEF' | 'SUPPLIER_TAX'; };
     'InvoicePaymentAccount': { kind: 'OBJECT'; name: 'InvoicePaymentAccount'; fields: { 'holder': { name: 'holder'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'number': { name: 'number'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'provider': { name: 'provider'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'InvoicedArticle': { kind: 'OBJECT'; name: 'InvoicedArticle'; fields: { 'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
@@ -2067,7 +2133,8 @@ export type introspection_types = {
       'sharedAsset': { name: 'sharedAsset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'LedgerAccount': { kind: 'OBJECT'; name: 'LedgerAccount'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
-      'balance': { name: 'balance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+      'balance': { name: 'balance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } }; }; };
     'LeftOutBasketInput': { kind: 'INPUT_OBJECT'; name: 'LeftOutBasketInput'; isOneOf: false; inputFields: [{ name: 'enterpriseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'ListAnswer': { kind: 'OBJECT'; name: 'ListAnswer'; fields: { 'answer': { name: 'answer'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'question': { name: 'question'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
@@ -2097,6 +2164,7 @@ export type introspection_types = {
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'LogCheck': { kind: 'OBJECT'; name: 'LogCheck'; fields: { 'checked': { name: 'checked'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'faultAt': { name: 'faultAt'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'size': { name: 'size'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'startedAt': { name: 'startedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'LogEntry': { kind: 'OBJECT'; name: 'LogEntry'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -2147,6 +2215,7 @@ export type introspection_types = {
     'MaintenancePlan': { kind: 'OBJECT'; name: 'MaintenancePlan'; fields: { 'due': { name: 'due'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'everyDays': { name: 'everyDays'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'everyUnits': { name: 'everyUnits'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lastDoneAt': { name: 'lastDoneAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'lastReading': { name: 'lastReading'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };
     'MaintenanceStatus': { name: 'MaintenanceStatus'; enumValues: 'CANCELLED' | 'COMPLETED' | 'SCHEDULED'; };
@@ -2174,6 +2243,7 @@ export type introspection_types = {
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } }; }; };
     'MandateScope': { name: 'MandateScope'; enumValues: 'BOOK' | 'COMMIT' | 'PLEDGE' | 'VOTE'; };
     'MarkApplication': { kind: 'OBJECT'; name: 'MarkApplication'; fields: { 'criteriaVersion': { name: 'criteriaVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isChecked': { name: 'isChecked'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'products': { name: 'products'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } }; }; };
     'MarkAudit': { kind: 'OBJECT'; name: 'MarkAudit'; fields: { 'auditedAt': { name: 'auditedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -2193,6 +2263,7 @@ export type introspection_types = {
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'MarkCriteria': { kind: 'OBJECT'; name: 'MarkCriteria'; fields: { 'decidedAt': { name: 'decidedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'evidence': { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'requirements': { name: 'requirements'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'version': { name: 'version'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'years': { name: 'years'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
@@ -2201,6 +2272,7 @@ export type introspection_types = {
       'audits': { name: 'audits'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MarkAudit'; ofType: null; }; }; } };
       'code': { name: 'code'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'licences': { name: 'licences'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MarkLicence'; ofType: null; }; }; }; } };
       'standing': { name: 'standing'; type: { kind: 'ENUM'; name: 'MarkStanding'; ofType: null; } }; }; };
     'MarkHolderConnection': { kind: 'OBJECT'; name: 'MarkHolderConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MarkHolderEdge'; ofType: null; }; }; }; } };
@@ -2219,6 +2291,7 @@ export type introspection_types = {
     'Me': { kind: 'OBJECT'; name: 'Me'; fields: { 'associations': { name: 'associations'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Association'; ofType: null; }; }; }; } };
       'electedEnterprises': { name: 'electedEnterprises'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
       'enterprises': { name: 'enterprises'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'roles': { name: 'roles'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Role'; ofType: null; }; }; }; } };
       'toDo': { name: 'toDo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ToDo'; ofType: null; }; }; }; } }; }; };
@@ -2242,6 +2315,7 @@ export type introspection_types = {
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Meeting'; ofType: null; }; } }; }; };
     'MemberImport': { kind: 'OBJECT'; name: 'MemberImport'; fields: { 'done': { name: 'done'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'entered': { name: 'entered'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MemberImportStatus'; ofType: null; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'updated': { name: 'updated'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
@@ -2295,6 +2369,7 @@ export type introspection_types = {
     'MemberPriceInput': { kind: 'INPUT_OBJECT'; name: 'MemberPriceInput'; isOneOf: false; inputFields: [{ name: 'enterpriseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'unitPrice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'UnitPriceInput'; ofType: null; }; }; defaultValue: null }]; };
     'MemberRecord': { kind: 'OBJECT'; name: 'MemberRecord'; fields: { 'byKind': { name: 'byKind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CommitmentsOfKind'; ofType: null; }; }; }; } };
       'entries': { name: 'entries'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordEntry'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'kept': { name: 'kept'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
       'keptInARow': { name: 'keptInARow'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'notKept': { name: 'notKept'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordEntry'; ofType: null; }; }; }; } };
@@ -2306,12 +2381,14 @@ export type introspection_types = {
       'saving': { name: 'saving'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'Membership': { name: 'Membership'; enumValues: 'FORMER' | 'MEMBER' | 'NONE'; };
     'MessageChoice': { kind: 'OBJECT'; name: 'MessageChoice'; fields: { 'hour': { name: 'hour'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'language': { name: 'language'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'offered': { name: 'offered'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Contact'; ofType: null; }; }; }; } };
       'refused': { name: 'refused'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Contact'; ofType: null; }; }; }; } };
       'stopped': { name: 'stopped'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Contact'; ofType: null; }; }; }; } }; }; };
     'MessageObstacle': { name: 'MessageObstacle'; enumValues: 'NOT_DELIVERED' | 'NO_ADDRESS' | 'NO_GATEWAY' | 'NO_MAIL_SERVER' | 'NO_SERVICE' | 'REFUSED' | 'STOPPED' | 'UNCONFIRMED'; };
-    'MessagesToPerson': { kind: 'OBJECT'; name: 'MessagesToPerson'; fields: { 'isReached': { name: 'isReached'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+    'MessagesToPerson': { kind: 'OBJECT'; name: 'MessagesToPerson'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'isReached': { name: 'isReached'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'obstacle': { name: 'obstacle'; type: { kind: 'ENUM'; name: 'MessageObstacle'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'subjects': { name: 'subjects'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'Node'; ofType: null; }; }; }; } };
@@ -2330,7 +2407,6 @@ export type introspection_types = {
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MeterReading'; ofType: null; }; } }; }; };
     'Money': { kind: 'OBJECT'; name: 'Money'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'currency': { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
-    'MoneyAccount': { name: 'MoneyAccount'; enumValues: 'BANK' | 'CASH' | 'MOBILE'; };
     'MoneyInput': { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; isOneOf: false; inputFields: [{ name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }, { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'MoneyPlace': { name: 'MoneyPlace'; enumValues: 'BANK' | 'CASH' | 'MOBILE'; };
     'MonthFigures': { kind: 'OBJECT'; name: 'MonthFigures'; fields: { 'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -2345,6 +2421,7 @@ export type introspection_types = {
       'closesAt': { name: 'closesAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'office': { name: 'office'; type: { kind: 'ENUM'; name: 'Office'; ofType: null; } };
       'part': { name: 'part'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
@@ -2624,6 +2701,7 @@ export type introspection_types = {
       'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
       'deliveryAddress': { name: 'deliveryAddress'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'deliveryAt': { name: 'deliveryAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'number': { name: 'number'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'pickUp': { name: 'pickUp'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'refusal': { name: 'refusal'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } }; }; };
@@ -2659,10 +2737,12 @@ export type introspection_types = {
     'OfferChargeInput': { kind: 'INPUT_OBJECT'; name: 'OfferChargeInput'; isOneOf: false; inputFields: [{ name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'CostKind'; ofType: null; }; }; defaultValue: null }]; };
     'OfferComparison': { kind: 'OBJECT'; name: 'OfferComparison'; fields: { 'alone': { name: 'alone'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'aloneUnitPrice': { name: 'aloneUnitPrice'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'offers': { name: 'offers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ComparedOffer'; ofType: null; }; }; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };
     'Office': { name: 'Office'; enumValues: 'BOARD' | 'CHAIR' | 'MANAGER' | 'TREASURER'; };
-    'Officer': { kind: 'OBJECT'; name: 'Officer'; fields: { 'office': { name: 'office'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Office'; ofType: null; }; } };
+    'Officer': { kind: 'OBJECT'; name: 'Officer'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'office': { name: 'office'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Office'; ofType: null; }; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
     'OfficerInput': { kind: 'INPUT_OBJECT'; name: 'OfficerInput'; isOneOf: false; inputFields: [{ name: 'person'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'PersonInput'; ofType: null; }; }; defaultValue: null }, { name: 'role'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Role'; ofType: null; }; }; defaultValue: null }]; };
     'OnConflict': { name: 'OnConflict'; enumValues: 'REFUSE' | 'SKIP'; };
@@ -2729,6 +2809,7 @@ export type introspection_types = {
     'OpeningLineKind': { name: 'OpeningLineKind'; enumValues: 'BANK' | 'CAPITAL' | 'CASH' | 'LOAN' | 'MOBILE' | 'PAYABLE' | 'RECEIVABLE'; };
     'OrderPrice': { kind: 'OBJECT'; name: 'OrderPrice'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'holdsBack': { name: 'holdsBack'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'unitPrice': { name: 'unitPrice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; }; } }; }; };
     'OrderRound': { kind: 'OBJECT'; name: 'OrderRound'; fields: { 'agreement': { name: 'agreement'; type: { kind: 'OBJECT'; name: 'SupplyAgreement'; ofType: null; } };
       'articles': { name: 'articles'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ArticleConnection'; ofType: null; }; } };
@@ -2809,7 +2890,8 @@ export type introspection_types = {
       'wanted': { name: 'wanted'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } }; }; };
     'Outsiders': { name: 'Outsiders'; enumValues: 'BUYERS' | 'INVESTORS' | 'PUBLIC_BODIES' | 'SUPPLIERS'; };
     'OverpaidAdvance': { name: 'OverpaidAdvance'; enumValues: 'KEPT' | 'OWED'; };
-    'Owed': { kind: 'OBJECT'; name: 'Owed'; fields: { 'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+    'Owed': { kind: 'OBJECT'; name: 'Owed'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'overdue': { name: 'overdue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'OwnAccount': { name: 'OwnAccount'; enumValues: 'BANK' | 'CASH' | 'EQUITY' | 'LOAN' | 'LOSS' | 'MOBILE' | 'RESERVE' | 'TAX'; };
     'OwnerInput': { kind: 'INPUT_OBJECT'; name: 'OwnerInput'; isOneOf: false; inputFields: [{ name: 'enterpriseId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'OwnerKind'; ofType: null; }; }; defaultValue: null }, { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
@@ -2852,6 +2934,7 @@ export type introspection_types = {
     'PaymentAccount': { kind: 'OBJECT'; name: 'PaymentAccount'; fields: { 'before': { name: 'before'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'confirmedAt': { name: 'confirmedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'holder': { name: 'holder'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'number': { name: 'number'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'provider': { name: 'provider'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'PaymentDirection': { name: 'PaymentDirection'; enumValues: 'IN' | 'OUT'; };
@@ -2875,6 +2958,7 @@ export type introspection_types = {
     'PaymentMethod': { name: 'PaymentMethod'; enumValues: 'BANK' | 'CASH' | 'MOBILE'; };
     'PaymentNotice': { kind: 'OBJECT'; name: 'PaymentNotice'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'evidence': { name: 'evidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'paidAt': { name: 'paidAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'pauseEndsAt': { name: 'pauseEndsAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -2887,16 +2971,19 @@ export type introspection_types = {
     'PaymentRecord': { kind: 'OBJECT'; name: 'PaymentRecord'; fields: { 'association': { name: 'association'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'consortium': { name: 'consortium'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'figures': { name: 'figures'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PaymentFigures'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'member': { name: 'member'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'memberNumber': { name: 'memberNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'memberships': { name: 'memberships'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedMembership'; ofType: null; }; }; }; } };
       'registrationNumber': { name: 'registrationNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'sequence': { name: 'sequence'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
-    'PaymentRecordFile': { kind: 'OBJECT'; name: 'PaymentRecordFile'; fields: { 'text': { name: 'text'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
+    'PaymentRecordFile': { kind: 'OBJECT'; name: 'PaymentRecordFile'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'text': { name: 'text'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'PaymentTime': { name: 'PaymentTime'; enumValues: 'BEFORE_LOADING' | 'IN_30_DAYS' | 'IN_60_DAYS' | 'ON_DELIVERY'; };
     'PeriodResults': { kind: 'OBJECT'; name: 'PeriodResults'; fields: { 'declined': { name: 'declined'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'DeclineCount'; ofType: null; }; }; }; } };
       'funnel': { name: 'funnel'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Funnel'; ofType: null; }; } };
       'hardShare': { name: 'hardShare'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'inactive': { name: 'inactive'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'InactiveMember'; ofType: null; }; }; }; } };
       'kept': { name: 'kept'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
       'keptByKind': { name: 'keptByKind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CommitmentsOfKind'; ofType: null; }; }; }; } };
@@ -2949,7 +3036,8 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'PledgeStatus': { name: 'PledgeStatus'; enumValues: 'CALLED' | 'NOT_CALLED' | 'PLEDGED' | 'RECEIVED' | 'RETURNED' | 'WITHDRAWN'; };
-    'Plot': { kind: 'OBJECT'; name: 'Plot'; fields: { 'latitude': { name: 'latitude'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+    'Plot': { kind: 'OBJECT'; name: 'Plot'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'latitude': { name: 'latitude'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'longitude': { name: 'longitude'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'plot': { name: 'plot'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'PracticeCount': { kind: 'OBJECT'; name: 'PracticeCount'; fields: { 'firms': { name: 'firms'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
@@ -2962,6 +3050,7 @@ export type introspection_types = {
       'signInSheets': { name: 'signInSheets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SignInSheet'; ofType: null; }; }; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'Prepayment': { kind: 'OBJECT'; name: 'Prepayment'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'settled': { name: 'settled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
     'PrepaymentQuote': { kind: 'OBJECT'; name: 'PrepaymentQuote'; fields: { 'allowance': { name: 'allowance'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -2970,7 +3059,8 @@ export type introspection_types = {
       'share': { name: 'share'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'waivedForGoodRecord': { name: 'waivedForGoodRecord'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } }; }; };
     'PrepaymentTermsInput': { kind: 'INPUT_OBJECT'; name: 'PrepaymentTermsInput'; isOneOf: false; inputFields: [{ name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; }; defaultValue: null }, { name: 'share'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }, { name: 'waivedForGoodRecord'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }]; };
-    'PreviousPurchase': { kind: 'OBJECT'; name: 'PreviousPurchase'; fields: { 'purchase': { name: 'purchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
+    'PreviousPurchase': { kind: 'OBJECT'; name: 'PreviousPurchase'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'purchase': { name: 'purchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } }; }; };
     'PriceList': { kind: 'OBJECT'; name: 'PriceList'; fields: { 'article': { name: 'article'; type: { kind: 'OBJECT'; name: 'Article'; ofType: null; } };
       'articleCount': { name: 'articleCount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
@@ -2988,13 +3078,15 @@ export type introspection_types = {
       'changed': { name: 'changed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'cheaper': { name: 'cheaper'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'dearer': { name: 'dearer'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lastOrderAfter': { name: 'lastOrderAfter'; type: { kind: 'OBJECT'; name: 'PriceListCost'; ofType: null; } };
       'lastOrderBefore': { name: 'lastOrderBefore'; type: { kind: 'OBJECT'; name: 'PriceListCost'; ofType: null; } };
       'priceList': { name: 'priceList'; type: { kind: 'OBJECT'; name: 'PriceList'; ofType: null; } };
       'removed': { name: 'removed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'round': { name: 'round'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } }; }; };
     'PriceListColumns': { kind: 'OBJECT'; name: 'PriceListColumns'; fields: { 'columns': { name: 'columns'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ListColumn'; ofType: null; }; }; }; } };
-      'hidden': { name: 'hidden'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'HiddenRows'; ofType: null; }; }; }; } }; }; };
+      'hidden': { name: 'hidden'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'HiddenRows'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } }; }; };
     'PriceListConnection': { kind: 'OBJECT'; name: 'PriceListConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PriceListEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PriceList'; ofType: null; }; }; }; } };
       'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
@@ -3016,6 +3108,7 @@ export type introspection_types = {
     'ProceedsShare': { kind: 'OBJECT'; name: 'ProceedsShare'; fields: { 'alone': { name: 'alone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'costs': { name: 'costs'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'due': { name: 'due'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'proceeds': { name: 'proceeds'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };
     'ProgramKey': { kind: 'OBJECT'; name: 'ProgramKey'; fields: { 'approvedBy': { name: 'approvedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
@@ -3029,6 +3122,7 @@ export type introspection_types = {
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'KeyStatus'; ofType: null; }; } }; }; };
     'ProgrammeStrategy': { kind: 'OBJECT'; name: 'ProgrammeStrategy'; fields: { 'clusters': { name: 'clusters'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; }; }; }; } };
       'endsAt': { name: 'endsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'targets': { name: 'targets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ProgrammeTargetResult'; ofType: null; }; }; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'ProgrammeTargetInput': { kind: 'INPUT_OBJECT'; name: 'ProgrammeTargetInput'; isOneOf: false; inputFields: [{ name: 'indicator'; type: { kind: 'ENUM'; name: 'ClusterIndicator'; ofType: null; }; defaultValue: null }, { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }]; };
@@ -3097,7 +3191,8 @@ export type introspection_types = {
     'ProposalStatus': { name: 'ProposalStatus'; enumValues: 'ACCEPTED' | 'LAPSED' | 'OPEN' | 'REJECTED'; };
     'ProposalTerm': { kind: 'OBJECT'; name: 'ProposalTerm'; fields: { 'field': { name: 'field'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
-    'ProposalsFromPaper': { kind: 'OBJECT'; name: 'ProposalsFromPaper'; fields: { 'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+    'ProposalsFromPaper': { kind: 'OBJECT'; name: 'ProposalsFromPaper'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ProposeCampaignBudgetInput': { kind: 'INPUT_OBJECT'; name: 'ProposeCampaignBudgetInput'; isOneOf: false; inputFields: [{ name: 'assetIds'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; }; }; defaultValue: null }, { name: 'campaignId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'BudgetLineInput'; ofType: null; }; }; }; }; defaultValue: null }]; };
     'ProposeCampaignBudgetPayload': { kind: 'OBJECT'; name: 'ProposeCampaignBudgetPayload'; fields: { 'campaign': { name: 'campaign'; type: { kind: 'OBJECT'; name: 'Campaign'; ofType: null; } };
@@ -3170,6 +3265,7 @@ export type introspection_types = {
       'supplyAgreement': { name: 'supplyAgreement'; type: { kind: 'OBJECT'; name: 'SupplyAgreement'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'Proxy': { kind: 'OBJECT'; name: 'Proxy'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'proxy': { name: 'proxy'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } }; }; };
     'PublishFirmTotalsInput': { kind: 'INPUT_OBJECT'; name: 'PublishFirmTotalsInput'; isOneOf: false; inputFields: [{ name: 'clusterId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'year'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; defaultValue: null }]; };
     'PublishFirmTotalsPayload': { kind: 'OBJECT'; name: 'PublishFirmTotalsPayload'; fields: { 'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
@@ -3204,6 +3300,7 @@ export type introspection_types = {
       'startsAt': { name: 'startsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'suppliersPaid': { name: 'suppliersPaid'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } }; }; };
     'QuarterTotals': { kind: 'OBJECT'; name: 'QuarterTotals'; fields: { 'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -3329,6 +3426,7 @@ export type introspection_types = {
       'awarded': { name: 'awarded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'basis': { name: 'basis'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'QuoteBasis'; ofType: null; }; } };
       'highest': { name: 'highest'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LandedPrice'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'offerId': { name: 'offerId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'oneUnitMore': { name: 'oneUnitMore'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LandedPrice'; ofType: null; }; } };
       'prepayment': { name: 'prepayment'; type: { kind: 'OBJECT'; name: 'PrepaymentQuote'; ofType: null; } };
@@ -3619,6 +3717,7 @@ export type introspection_types = {
     'RejectBearer': { name: 'RejectBearer'; enumValues: 'DELIVERERS' | 'GRADE'; };
     'RejectionReason': { name: 'RejectionReason'; enumValues: 'DAMAGED' | 'OTHER' | 'QUALITY' | 'SHORT_WEIGHT' | 'WRONG_SPECIFICATION'; };
     'Relation': { kind: 'OBJECT'; name: 'Relation'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'outsiders': { name: 'outsiders'; type: { kind: 'ENUM'; name: 'Outsiders'; ofType: null; } };
       'related': { name: 'related'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } }; }; };
     'ReleaseBookingInput': { kind: 'INPUT_OBJECT'; name: 'ReleaseBookingInput'; isOneOf: false; inputFields: [{ name: 'andFollowing'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }, { name: 'bookingId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
@@ -3690,6 +3789,7 @@ export type introspection_types = {
     'Replay': { kind: 'OBJECT'; name: 'Replay'; fields: { 'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'changes': { name: 'changes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedField'; ofType: null; }; }; }; } };
       'cut': { name: 'cut'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CutList'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lastEntry': { name: 'lastEntry'; type: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; } };
       'next': { name: 'next'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'previous': { name: 'previous'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
@@ -3786,6 +3886,7 @@ export type introspection_types = {
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'ReturnExchange': { kind: 'OBJECT'; name: 'ReturnExchange'; fields: { 'at': { name: 'at'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'condition': { name: 'condition'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AssetCondition'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isAsBooked': { name: 'isAsBooked'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'lateMinutes': { name: 'lateMinutes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'note': { name: 'note'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -3796,6 +3897,7 @@ export type introspection_types = {
       'usedMinutes': { name: 'usedMinutes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ReturnedEmpties': { kind: 'OBJECT'; name: 'ReturnedEmpties'; fields: { 'article': { name: 'article'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Article'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } }; }; };
     'ReverseBatchInput': { kind: 'INPUT_OBJECT'; name: 'ReverseBatchInput'; isOneOf: false; inputFields: [{ name: 'batchId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'partyId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'ReverseBatchPayload': { kind: 'OBJECT'; name: 'ReverseBatchPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -3825,6 +3927,7 @@ export type introspection_types = {
       'awaits': { name: 'awaits'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'clusters': { name: 'clusters'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; }; }; }; } };
       'end': { name: 'end'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'role': { name: 'role'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Role'; ofType: null; }; } }; }; };
     'RoundBilling': { kind: 'OBJECT'; name: 'RoundBilling'; fields: { 'agreed': { name: 'agreed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -3835,6 +3938,7 @@ export type introspection_types = {
       'fee': { name: 'fee'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'freight': { name: 'freight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'goods': { name: 'goods'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'invoiced': { name: 'invoiced'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'isBilled': { name: 'isBilled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'other': { name: 'other'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -3862,6 +3966,7 @@ export type introspection_types = {
       'deposits': { name: 'deposits'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'freight': { name: 'freight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'goods': { name: 'goods'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'OrderedArticle'; ofType: null; }; }; }; } };
       'refusal': { name: 'refusal'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } };
       'savingOnGoods': { name: 'savingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -3869,6 +3974,7 @@ export type introspection_types = {
       'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'RoundStep': { kind: 'OBJECT'; name: 'RoundStep'; fields: { 'command': { name: 'command'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isCorrection': { name: 'isCorrection'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } }; }; };
     'RulePack': { kind: 'OBJECT'; name: 'RulePack'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -3878,6 +3984,7 @@ export type introspection_types = {
       'votes': { name: 'votes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'RunCancellation': { name: 'RunCancellation'; enumValues: 'BELOW_MINIMUM' | 'COORDINATOR' | 'DOWNTIME' | 'MAINTENANCE' | 'RETIREMENT'; };
     'RunPart': { kind: 'OBJECT'; name: 'RunPart'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'share': { name: 'share'; type: { kind: 'OBJECT'; name: 'RunShare'; ofType: null; } }; }; };
     'RunShare': { kind: 'OBJECT'; name: 'RunShare'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -3889,6 +3996,7 @@ export type introspection_types = {
     'SaleContract': { kind: 'OBJECT'; name: 'SaleContract'; fields: { 'buyer': { name: 'buyer'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
       'deliveryDueAt': { name: 'deliveryDueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'exchange': { name: 'exchange'; type: { kind: 'OBJECT'; name: 'ExchangeRate'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'prices': { name: 'prices'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'GradePrice'; ofType: null; }; }; }; } }; }; };
     'SaleCost': { kind: 'OBJECT'; name: 'SaleCost'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'borneBy': { name: 'borneBy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'SaleCostBearer'; ofType: null; }; } };
@@ -3915,17 +4023,20 @@ export type introspection_types = {
     'SaleLotResult': { kind: 'OBJECT'; name: 'SaleLotResult'; fields: { 'accepted': { name: 'accepted'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'deduction': { name: 'deduction'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
-      'exchange': { name: 'exchange'; type: { kind: 'OBJECT'; name: 'ExchangeRate'; ofType: null; } }; }; };
+      'exchange': { name: 'exchange'; type: { kind: 'OBJECT'; name: 'ExchangeRate'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } }; }; };
     'SaleOffer': { kind: 'OBJECT'; name: 'SaleOffer'; fields: { 'buyer': { name: 'buyer'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
       'deliveryDueAt': { name: 'deliveryDueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'evidence': { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; }; } };
       'exchange': { name: 'exchange'; type: { kind: 'OBJECT'; name: 'ExchangeRate'; ofType: null; } };
       'expiresAt': { name: 'expiresAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'prices': { name: 'prices'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'GradePrice'; ofType: null; }; }; }; } };
       'value': { name: 'value'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } }; }; };
     'SalePart': { kind: 'OBJECT'; name: 'SalePart'; fields: { 'credited': { name: 'credited'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'deliveries': { name: 'deliveries'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SaleDelivery'; ofType: null; }; }; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isExcused': { name: 'isExcused'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'promised': { name: 'promised'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PromisedGrade'; ofType: null; }; }; }; } };
       'share': { name: 'share'; type: { kind: 'OBJECT'; name: 'ProceedsShare'; ofType: null; } }; }; };
@@ -3940,12 +4051,14 @@ export type introspection_types = {
       'costs': { name: 'costs'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'due': { name: 'due'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'proceeds': { name: 'proceeds'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };
     'SaleTerms': { kind: 'OBJECT'; name: 'SaleTerms'; fields: { 'advance': { name: 'advance'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'advancesFrom': { name: 'advancesFrom'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AdvanceSource'; ofType: null; }; } };
       'countedWeight': { name: 'countedWeight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'CountedWeight'; ofType: null; }; } };
       'grades': { name: 'grades'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'overpaid': { name: 'overpaid'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'OverpaidAdvance'; ofType: null; }; } };
       'priceAlone': { name: 'priceAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'rejectsBorneBy': { name: 'rejectsBorneBy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'RejectBearer'; ofType: null; }; } };
@@ -3969,7 +4082,8 @@ export type introspection_types = {
       'jointCost': { name: 'jointCost'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'parts': { name: 'parts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingPart'; ofType: null; }; }; }; } };
       'saving': { name: 'saving'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
-    'SavingTrace': { kind: 'OBJECT'; name: 'SavingTrace'; fields: { 'sources': { name: 'sources'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingSource'; ofType: null; }; }; }; } };
+    'SavingTrace': { kind: 'OBJECT'; name: 'SavingTrace'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'sources': { name: 'sources'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingSource'; ofType: null; }; }; }; } };
       'totals': { name: 'totals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingTotal'; ofType: null; }; }; }; } };
       'within': { name: 'within'; type: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; } }; }; };
     'Savings': { kind: 'OBJECT'; name: 'Savings'; fields: { 'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -4004,6 +4118,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'SeatedBody': { kind: 'OBJECT'; name: 'SeatedBody'; fields: { 'body': { name: 'body'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ClusterBody'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'seats': { name: 'seats'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterSeat'; ofType: null; }; }; }; } }; }; };
     'SelectClustersInput': { kind: 'INPUT_OBJECT'; name: 'SelectClustersInput'; isOneOf: false; inputFields: [{ name: 'clusterIds'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; }; defaultValue: "[]" }, { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
     'SelectClustersPayload': { kind: 'OBJECT'; name: 'SelectClustersPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -4111,10 +4226,12 @@ export type introspection_types = {
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'Sex': { name: 'Sex'; enumValues: 'FEMALE' | 'MALE'; };
     'ShareCapital': { kind: 'OBJECT'; name: 'ShareCapital'; fields: { 'capPercent': { name: 'capPercent'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'issued': { name: 'issued'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ShareCapitalInput': { kind: 'INPUT_OBJECT'; name: 'ShareCapitalInput'; isOneOf: false; inputFields: [{ name: 'capPercent'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; defaultValue: null }, { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; defaultValue: null }]; };
     'ShareHolding': { kind: 'OBJECT'; name: 'ShareHolding'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ShareSaleProceedsInput': { kind: 'INPUT_OBJECT'; name: 'ShareSaleProceedsInput'; isOneOf: false; inputFields: [{ name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'saleId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
     'ShareSaleProceedsPayload': { kind: 'OBJECT'; name: 'ShareSaleProceedsPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
@@ -4190,10 +4307,12 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'SignInCode': { kind: 'OBJECT'; name: 'SignInCode'; fields: { 'half': { name: 'half'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isSent': { name: 'isSent'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isUsed': { name: 'isUsed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
-    'SignInProgress': { kind: 'OBJECT'; name: 'SignInProgress'; fields: { 'persons': { name: 'persons'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } }; }; };
+    'SignInProgress': { kind: 'OBJECT'; name: 'SignInProgress'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'persons': { name: 'persons'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } }; }; };
     'SignInSheet': { kind: 'OBJECT'; name: 'SignInSheet'; fields: { 'codes': { name: 'codes'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SignInCode'; ofType: null; }; }; } };
       'expiresAt': { name: 'expiresAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'handedOutBy': { name: 'handedOutBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
@@ -4215,6 +4334,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'Signature': { kind: 'OBJECT'; name: 'Signature'; fields: { 'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'seller': { name: 'seller'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'shares': { name: 'shares'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'SkippedOccurrence': { kind: 'OBJECT'; name: 'SkippedOccurrence'; fields: { 'code': { name: 'code'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'UserErrorCode'; ofType: null; }; } };
@@ -4286,10 +4406,12 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'SupplierEdge': { kind: 'OBJECT'; name: 'SupplierEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; }; } }; }; };
-    'SupplierInterest': { kind: 'OBJECT'; name: 'SupplierInterest'; fields: { 'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
+    'SupplierInterest': { kind: 'OBJECT'; name: 'SupplierInterest'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'SupplierOrder': { name: 'SupplierOrder'; enumValues: 'NAME'; };
     'SupplierRecord': { kind: 'OBJECT'; name: 'SupplierRecord'; fields: { 'accepted': { name: 'accepted'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'onTime': { name: 'onTime'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'orders': { name: 'orders'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'priceHeld': { name: 'priceHeld'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } }; }; };
@@ -4312,6 +4434,7 @@ export type introspection_types = {
     'SupplyAgreementEdge': { kind: 'OBJECT'; name: 'SupplyAgreementEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SupplyAgreement'; ofType: null; }; } }; }; };
     'SupplyCeiling': { kind: 'OBJECT'; name: 'SupplyCeiling'; fields: { 'ceiling': { name: 'ceiling'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'ordered': { name: 'ordered'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'SupplyTerms': { kind: 'OBJECT'; name: 'SupplyTerms'; fields: { 'ceiling': { name: 'ceiling'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'expiresAt': { name: 'expiresAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -4330,6 +4453,7 @@ export type introspection_types = {
       'approvedBy': { name: 'approvedBy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } };
       'basis': { name: 'basis'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BaselineBasis'; ofType: null; }; } };
       'evidence': { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'priceList': { name: 'priceList'; type: { kind: 'OBJECT'; name: 'PriceList'; ofType: null; } };
       'pricesAloneAt': { name: 'pricesAloneAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'pricesAloneEvidence': { name: 'pricesAloneEvidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
@@ -4344,6 +4468,7 @@ export type introspection_types = {
     'SupplyVersionStatus': { name: 'SupplyVersionStatus'; enumValues: 'CURRENT' | 'LAPSED' | 'PROPOSED' | 'REJECTED' | 'REPLACED'; };
     'SurplusPart': { kind: 'OBJECT'; name: 'SurplusPart'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'interest': { name: 'interest'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'weight': { name: 'weight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'SurplusRule': { name: 'SurplusRule'; enumValues: 'TO_ASSOCIATION'; };
@@ -4386,6 +4511,7 @@ export type introspection_types = {
       'confirmationDays': { name: 'confirmationDays'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'deliveryTolerance': { name: 'deliveryTolerance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'demandClosesAt': { name: 'demandClosesAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'minimumMembers': { name: 'minimumMembers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'minimumQuantity': { name: 'minimumQuantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'packSize': { name: 'packSize'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
@@ -4404,6 +4530,7 @@ export type introspection_types = {
     'Ties': { kind: 'OBJECT'; name: 'Ties'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TiedAction'; ofType: null; }; }; }; } };
       'density': { name: 'density'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'enterprises': { name: 'enterprises'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'linked': { name: 'linked'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'partners': { name: 'partners'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ClusterPartner'; ofType: null; }; }; }; } };
@@ -4477,6 +4604,7 @@ export type introspection_types = {
       'charge': { name: 'charge'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'comparisons': { name: 'comparisons'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UsageComparison'; ofType: null; }; }; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'minimumApplied': { name: 'minimumApplied'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'rate': { name: 'rate'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
@@ -4544,12 +4672,14 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'Volume': { kind: 'OBJECT'; name: 'Volume'; fields: { 'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+    'Volume': { kind: 'OBJECT'; name: 'Volume'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } }; }; };
     'VoteChoice': { name: 'VoteChoice'; enumValues: 'ABSTAIN' | 'AGAINST' | 'FOR'; };
     'VoteOutcome': { name: 'VoteOutcome'; enumValues: 'MOOT' | 'NO_QUORUM' | 'OUTVOTED' | 'PASSED' | 'REJECTED' | 'TIED'; };
     'VoteResult': { kind: 'OBJECT'; name: 'VoteResult'; fields: { 'abstained': { name: 'abstained'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'electorate': { name: 'electorate'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'majority': { name: 'majority'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RuleThatCounted'; ofType: null; }; } };
       'outcome': { name: 'outcome'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'VoteOutcome'; ofType: null; }; } };
       'present': { name: 'present'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
@@ -4557,10 +4687,12 @@ export type introspection_types = {
       'votesAgainst': { name: 'votesAgainst'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'votesFor': { name: 'votesFor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'VoteStanding': { kind: 'OBJECT'; name: 'VoteStanding'; fields: { 'electorate': { name: 'electorate'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'majority': { name: 'majority'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RuleThatCounted'; ofType: null; }; } };
       'present': { name: 'present'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'quorum': { name: 'quorum'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RuleThatCounted'; ofType: null; }; } }; }; };
     'WaitlistPlace': { kind: 'OBJECT'; name: 'WaitlistPlace'; fields: { 'booking': { name: 'booking'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Booking'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'place': { name: 'place'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'Weekday': { name: 'Weekday'; enumValues: 'FR' | 'MO' | 'SA' | 'SU' | 'TH' | 'TU' | 'WE'; };
     'WithdrawAwardInput': { kind: 'INPUT_OBJECT'; name: 'WithdrawAwardInput'; isOneOf: false; inputFields: [{ name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'purchaseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };

@@ -1,23 +1,27 @@
 // Decorators for the properties of a class of arguments.
 import { applyDecorators } from '@nestjs/common';
-import { Field, ID, Int } from '@nestjs/graphql';
+import { Field, ID, Int, type FieldOptions } from '@nestjs/graphql';
 import { IsInt, IsOptional, Matches, Max, MaxLength, Min } from 'class-validator';
 import { toOutputType, type FieldType } from '../graphql/types/output';
 
 /** An argument that clients have to give. An `ID` is checked; for other checks, add class-validator's decorators. */
-export const Arg = (type: FieldType, description: string): PropertyDecorator => declareArg(type, description, false);
+export const Arg = (type: FieldType, description: string): PropertyDecorator => declareArg(type, { description });
 
 /** An argument that may be null or absent. */
 export const OptionalArg = (type: FieldType, description: string): PropertyDecorator =>
-  applyDecorators(declareArg(type, description, true), IsOptional());
+  applyDecorators(declareArg(type, { description, nullable: true }), IsOptional());
 
-function declareArg(type: FieldType, description: string, nullable: boolean): PropertyDecorator {
+/** An optional argument whose job another has taken over. */
+export const DeprecatedArg = (type: FieldType, description: string, deprecationReason: string): PropertyDecorator =>
+  applyDecorators(declareArg(type, { description, nullable: true, deprecationReason }), IsOptional());
+
+function declareArg(type: FieldType, options: FieldOptions): PropertyDecorator {
   // Scalars and enums are the same in input and output.
   const apiType = toOutputType(type);
   const checks =
     type === ID ? [Matches(/^[A-Za-z0-9_-]{1,80}$/, { message: 'must be an id as this API gave it' })] : [];
   return applyDecorators(
-    Field(() => apiType, { description, nullable }),
+    Field(() => apiType, options),
     ...checks,
   );
 }

@@ -29,6 +29,8 @@ export interface Signature<Args> {
   readonly input?: Type;
   /** The cost, if it is more than reading a few documents; 100 is about one millisecond of one core. */
   readonly cost?: number;
+  /** For a plain list that is costly to answer whole: the default and the largest value of its argument `first`. */
+  readonly pageSize?: number;
   /** Set if the value is sealed. Clients get its plain text. */
   readonly sealed?: true | undefined;
   readonly guard?: Type<CanActivate>;
@@ -57,7 +59,7 @@ export function createResolver(
   field: Signature<object> & { readonly inject?: readonly Provided[] },
   resolve: Resolve,
 ): Type {
-  const { args: Args, cost, sealed, guard, inject = [] } = field;
+  const { args: Args, cost, sealed, pageSize, guard, inject = [] } = field;
   const parentType = typeof parent === 'string' ? undefined : (toOutputType(parent) as Type);
 
   @(parentType ? nest.Resolver(() => parentType) : nest.Resolver())
@@ -72,7 +74,7 @@ export function createResolver(
 
     /** The class and its method have the field's name, so that stack traces show it. */
     @fieldDecorator(parent, name, field)
-    @nest.Extensions({ cost, sealed })
+    @nest.Extensions({ cost, sealed, pageSize })
     [name](document: object, args: object, context: RequestContext): unknown {
       if (Args) checkArguments(Args, args);
       return this.#resolve(document, args, context);

@@ -1,4 +1,4 @@
-import { firstPage, type Page, type PageRequest } from '@jointly/read-models';
+import { firstPage, wholeList, type Page, type PageRequest } from '@jointly/read-models';
 import { connection, decodeCursor, encodeCursor, type Connection } from '../graphql/types/connection';
 import { badInput } from '../http/fault';
 import type { PageArgs } from '../fields/general.args';
@@ -22,6 +22,16 @@ export function pageRequest(args: PageArgs): PageRequest {
   const page = { first: args.first, ...(args.backward && { backward: true }) };
   return args.after ? { ...page, after: readCursor(args)[0] } : page;
 }
+
+/** The arguments that `pagedLists` gives every plain list. */
+export interface ListPage {
+  readonly first?: number | null;
+  readonly skip?: number | null;
+}
+
+/** The entries that a plain list has to read, so that the page that was asked for can be cut from them. */
+export const upToPage = ({ first, skip }: ListPage): PageRequest =>
+  first ? { first: Math.max(1, first + (skip ?? 0)) } : wholeList;
 
 /** One page out of the same page of several lists, which have the same order. */
 export function mergePages<Entry>(

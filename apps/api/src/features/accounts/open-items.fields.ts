@@ -1,9 +1,19 @@
 // What is still owed: in a whole book, or by single enterprises.
 import { described, money, moneySchema } from '@jointly/kernel';
-import { accounts, directory, itemShape, defineDocument, enterpriseShape } from '@jointly/read-models';
-import { mapAsync, sortBy } from 'es-toolkit';
+import {
+  accounts,
+  associationShape,
+  directory,
+  itemShape,
+  defineDocument,
+  enterpriseShape,
+  wholeList,
+} from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { flatMapAsync, sortBy } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
+import { association } from '../parties/association.fields';
 import { BookStateArgs, toStoredBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
 import { itemAt, type Item } from './item.queries';
@@ -26,20 +36,40 @@ export const openItems = defineField('Query', 'openItems', {
   },
 });
 
-const maxItemsPerEnterprise = 100;
+/** What these enterprises owe in all books, the earliest due date first. */
+export async function loadBills(parties: readonly string[], models: ReadModels): Promise<Item[]> {
+  const only = { open: true, inFavourOf: 'ASSOCIATION' } as const;
+  const owed = await flatMapAsync(parties, async (party) => [
+    ...(await models.accounts.items(wholeList, { party, ...only })).entries,
+  ]);
+  return sortBy(owed, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
+}
 
 export const myObligations = defineField('Query', 'myObligations', {
-  description: 'What the viewer’s enterprises owe, the earliest due date first, 100 of each enterprise at most.',
+  description: 'What the viewer’s enterprises owe, the earliest due date first.',
+  deprecationReason: 'Use `Enterprise.bills`, as in `me { enterprises { bills { id } } }`.',
   type: [itemShape],
   waitsFor: [accounts, directory],
-  async answer(viewer, _args, models): Promise<Item[]> {
-    const own = await viewer.ownEnterprises(models.directory);
-    const pages = await mapAsync(own, (party) =>
-      models.accounts.items({ first: maxItemsPerEnterprise }, { party, open: true }),
-    );
-    const owed = pages.flatMap(({ entries }) => entries).filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
-    return sortBy(owed, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
-  },
+  answer: async (viewer, _args, models) => loadBills(await viewer.ownEnterprises(models.directory), models),
+});
+
+export const bills = defineField(enterpriseShape, 'bills', {
+  description:
+    'What it has to pay, to the association and to consortia, the earliest due date first. Only for coordinators, treasurers and its delegates.',
+  type: [itemShape],
+  nullable: true,
+  cost: 100,
+  waitsFor: [accounts],
+  answer: async (viewer, { id }, models) => ((await viewer.sees(id)) ? loadBills([id], models) : null),
+});
+
+export const payTo = defineField(itemShape, 'payTo', {
+  description:
+    'For what is owed to the association: the account to pay to, with `paymentReference`. Null for a consortium’s bill, and while members pay in cash.',
+  type: associationShape.properties.paymentAccount,
+  nullable: true,
+  resolve: async ({ paymentReference, bookId }: Item, { ask }) =>
+    paymentReference && !bookId ? (await ask(association, {})).paymentAccount : null,
 });
 
 const owedShape = defineDocument('Owed', 'What a member owes to the association’s own book.', {

@@ -1,17 +1,18 @@
+import { wholeList } from '@jointly/read-models';
 import type { FindTasks } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
-import { myObligations } from './open-items.fields';
+import { loadBills } from './open-items.fields';
 
 /** What the viewer's enterprises owe and do not dispute. */
-export const findBillsToPay: FindTasks = async ({ viewer, models }) =>
-  (await myObligations.answer(viewer, {}, models))
+export const findBillsToPay: FindTasks = async ({ own, models }) =>
+  (await loadBills(own, models))
     .filter(({ disputeId }) => disputeId === null)
     .map(({ id: subjectId, dueAt, partyId: enterpriseId }) => ({ command: null, dueAt, subjectId, enterpriseId }));
 
 /** The payments that members have reported. Nobody checks that of an enterprise for which they act. */
 export const findPaymentsToCheck = inKeptBooks(async (book, { own, models }) => {
   const filter = { book, open: true, isReportedPaid: true } as const;
-  return (await models.accounts.items({ first: 500 }, filter)).entries
+  return (await models.accounts.items(wholeList, filter)).entries
     .filter(({ partyId }) => !own.some((id) => id === partyId))
     .map(({ id, paymentNotice }) => ({ command: 'enterPayments', dueAt: paymentNotice!.pauseEndsAt, subjectId: id }));
 });

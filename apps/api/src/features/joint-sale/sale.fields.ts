@@ -18,6 +18,7 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
+import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
@@ -75,6 +76,11 @@ export const saleParts = defineField(jointSaleShape, 'parts', {
     return connectionOf(pageAmong(await models.jointSales.memberParts(id, own), args));
   },
 });
+
+export const salePartId = defineCacheId<SalePartDocument>(salePartShape, 'part', (one) => [
+  one.saleId,
+  one.enterpriseId,
+]);
 
 @ArgsType()
 class SalePartArgs {

@@ -69,6 +69,7 @@ export const basketStatusSchema = enumSchema('BasketStatus', 'A member’s answe
 export type BasketStatus = keyof (typeof basketStatusSchema)['words'];
 
 export const basketShape = defineDocument('Basket', 'A member’s part in an order round.', {
+  roundId: described(idSchema, 'The round in which the member orders, with its deadline and its articles.'),
   enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
   status: basketStatusSchema,
   number: nullable(Type.Integer(), 'Its number in the round. Null for members, and if it never had lines.'),

@@ -1,13 +1,15 @@
 // Baskets, as far as the viewer may see them.
 import { basketLinesSchema, basketRefusal, type Basket, type BasketLine } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
+import { compact, mapAsync, sortBy } from 'es-toolkit';
 import { inputRefusals, type EnterpriseId } from '@jointly/kernel';
-import { directory, orderRounds, orderRoundShape } from '@jointly/read-models';
+import { directory, enterpriseShape, orderRounds, orderRoundShape, wholeList } from '@jointly/read-models';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { domainData } from '../../core/graphql/types/input';
 import { userError } from '../../core/graphql/types/mutation-payload';
 import type { IdArgs, PageArgs } from '../../core/fields/general.args';
+import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
@@ -32,6 +34,7 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
     const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
     const ahead = seesAccount ? await paidAhead(enterpriseId, content.limitWithTax) : nothingAhead;
     return {
+      roundId: round.roundId,
       enterpriseId,
       status: basketStatus(basket),
       ...content,
@@ -65,6 +68,28 @@ export const basket = defineField(orderRoundShape, 'basket', {
     const loaded = await loadRound(args.id, models);
     const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer, models);
     return member ? (await shownBaskets(loaded, [member], viewer, models))[0]! : null;
+  },
+});
+
+export const basketId = defineCacheId<Static<typeof basketShape>>(basketShape, 'basket', (one) => [
+  one.roundId,
+  one.enterpriseId,
+]);
+
+export const openBaskets = defineField(enterpriseShape, 'baskets', {
+  description:
+    'Its basket in each round that is open, also if it has not answered, the earliest deadline first. Only for coordinators, treasurers and its delegates.',
+  type: [basketShape],
+  nullable: true,
+  cost: 500,
+  waitsFor,
+  async answer(viewer, { id: enterpriseId }, models) {
+    if (!(await viewer.sees(enterpriseId))) return null;
+    const [enterprise] = await models.directory.enterprisesById([enterpriseId]);
+    if (enterprise?.membership !== 'MEMBER') return [];
+    const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
+    const basketIn = async ({ id }: IdArgs) => basket.answer(await viewer.within(id), { id, enterpriseId }, models);
+    return compact(await mapAsync(sortBy(entries, ['closesAt']), basketIn));
   },
 });
 

@@ -1,8 +1,10 @@
 // Finds rounds, and their articles.
 import { mapAsync } from 'es-toolkit';
+import { articleSchema, type Article } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { directory, orderRounds, orderRoundShape, type OrderRoundDocument } from '@jointly/read-models';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
@@ -43,3 +45,6 @@ export const roundSections = defineField(orderRoundShape, 'sections', {
   waitsFor: [],
   answer: async (_viewer, { id }, models) => countSections((await loadRound(id, models)).articles),
 });
+
+/** A price list never changes, so articles with equal fields share their id. */
+export const articleId = defineCacheId<Article>(articleSchema, 'article', (one) => [one.code, JSON.stringify(one)]);

@@ -11,6 +11,7 @@ import {
   markHolderShape,
   qualityMarks,
   qualityMarkShape,
+  type MarkHolderDocument,
   type QualityMarkDocument,
 } from '@jointly/read-models';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
@@ -20,6 +21,7 @@ import type { CommandTarget } from '../joint-actions/kind';
 import { ViewerActionsArgs, viewerActionShape } from '../joint-actions/viewer-actions.fields';
 import { searchLimit } from '../joint-actions/tasks';
 import { PageArgs } from '../../core/fields/general.args';
+import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
@@ -78,3 +80,8 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
     return matchingPage(list, page, ({ licences, audits }) => licences.length > 0 || audits !== null);
   },
 });
+
+export const markHolderId = defineCacheId<MarkHolderDocument>(markHolderShape, 'holder', (one) => [
+  one.markId,
+  one.enterpriseId,
+]);

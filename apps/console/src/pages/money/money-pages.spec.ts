@@ -104,19 +104,9 @@ describe('The page for a member’s money', () => {
   const firm = { id: 'enterprise_1', name: 'Mill' };
   const etb = (amount: string) => ({ amount, currency: 'ETB' });
 
-  it('shows only the chosen firm’s bills, not those of another firm with the same delegate', async () => {
-    const bill = (id: string, amount: string) => ({
-      ...{ id, party: { id }, open: etb(amount), dispute: null, book: { id: 'consortium_1' } },
-      ...{ dueAt: '2026-03-09T00:00:00Z', standing: 'DUE' },
-    });
-    const answer = () => ({ myObligations: [bill('enterprise_2', '77.00'), bill(firm.id, '55.00')] });
-    const html = await shown(visitBy([], answer, { firm }), 'money');
-    expect([html.includes('55.00'), html.includes('77.00')]).toEqual([true, false]);
-  });
-
   it('keeps what is owed to a consortium out of the sum above the association’s account', async () => {
     const bill = (amount: string, book: object | null) => ({ id: amount, party: firm, open: etb(amount), book });
-    const answer = () => ({ myObligations: [bill('500.00', { id: 'consortium_1' }), bill('55.00', null)] });
+    const answer = () => ({ enterprise: { bills: [bill('500.00', { id: 'consortium_1' }), bill('55.00', null)] } });
     const [ofAssociation, rest] = (await shown(visitBy([], answer, { firm }), 'money')).split('Where to pay');
     expect(new Set(ofAssociation!.match(/\d+\.00/g))).toEqual(new Set(['55.00']));
     expect(rest).toMatch(/You owe your consortium[^]*500\.00/);

@@ -11,7 +11,7 @@ import { limitKeptDocuments } from '../limits/kept-documents';
 import { documentFields, type DocumentReader } from './document-fields';
 import { SchemaDriver } from './driver';
 import { leanFields } from './lean-fields';
-import { queryInPayloads } from './query-in-payloads';
+import { completeSchema } from './complete-schema';
 import { noSubscription } from '../limits/no-subscription';
 import { formatErrors, keepPayload, located } from './format-errors';
 import { recordedMutations, type MutationRequest } from './recorded-mutations';
@@ -41,7 +41,7 @@ interface Compiler {
 export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): MercuriusDriverConfig & Compiler => ({
   driver: SchemaDriver,
   transformSchema: (schema) =>
-    translatedRefusals(documentFields(recordedMutations(leanFields(queryInPayloads(schema))), reading)),
+    completeSchema(translatedRefusals(documentFields(recordedMutations(leanFields(schema)), reading))),
   path: graphqlPath,
   graphiql: false,
   jit: limits.usesBeforeCompiling,

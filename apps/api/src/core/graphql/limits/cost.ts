@@ -73,10 +73,10 @@ class CostCounter {
     const known = isObjectType(type) || isInterfaceType(type) ? type.getFields()[field.name.value] : undefined;
     const own = (known?.extensions['cost'] as number | undefined) ?? 1;
     if (!field.selectionSet) return own;
+    // A page of a plain list costs as much as the whole list.
+    const size = known?.args.some(({ name }) => name === 'skip') ? 1 : pageSize(field);
     return (
-      own +
-      costOfSorting(field) +
-      pageSize(field) * this.costOfSelection(field.selectionSet, known && getNamedType(known.type))
+      own + costOfSorting(field) + size * this.costOfSelection(field.selectionSet, known && getNamedType(known.type))
     );
   }
 

@@ -1,6 +1,6 @@
 // A member's own page: what it has to pay, where, and what happened on its account.
 import { partition } from 'es-toolkit';
-import { graphql, type ResultRow } from '../../../api/graphql';
+import { graphql, type ResultField, type ResultRow } from '../../../api/graphql';
 import { Card, EmptyState, Figure, LinkButton, Notice, Table, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
 import type { PageContent } from '../../../frame';
@@ -29,43 +29,42 @@ const document = graphql(
           title
         }
       }
-      myObligations {
-        id
-        party {
+      enterprise(id: $firm) {
+        bills {
           id
-        }
-        dueAt
-        standing
-        dispute {
-          id
-        }
-        open {
-          amount
-          currency
-        }
-        kind
-        paymentReference
-        paymentNotice {
-          ...NoticeFields
-        }
-        purpose
-        invoiceNumber
-        memberInvoice {
-          id
-        }
-        booking {
-          start
-          end
-        }
-        action {
-          id
-          title
-          ... on SharedAsset {
-            timeZone
+          dueAt
+          standing
+          dispute {
+            id
           }
-        }
-        book {
-          id
+          open {
+            amount
+            currency
+          }
+          kind
+          paymentReference
+          paymentNotice {
+            ...NoticeFields
+          }
+          purpose
+          invoiceNumber
+          memberInvoice {
+            id
+          }
+          booking {
+            start
+            end
+          }
+          action {
+            id
+            title
+            ... on SharedAsset {
+              timeZone
+            }
+          }
+          book {
+            id
+          }
         }
       }
       latest: memberStatement(partyId: $firm, first: 1, byDate: true, latestFirst: true) {
@@ -127,15 +126,14 @@ const document = graphql(
   [cashierFields, noticeFields],
 );
 
-type Bill = ResultRow<typeof document, 'myObligations'>;
+type Bill = NonNullable<ResultField<typeof document, 'enterprise'>['bills']>[number];
 type Entry = ResultRow<typeof document, 'memberStatement'>;
 
 export async function account(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { t, linkAs, address } = visit;
   const asked = { firm: firm.id, first: 25, after: address.searchParams.get('after') || null };
-  const { association, consortia, myObligations, latest, memberStatement } = await visit.query(document, asked);
-  // The API answers with the bills of all firms for which the person acts.
-  const bills = myObligations?.filter(({ party }) => party?.id === firm.id) ?? [];
+  const { association, consortia, enterprise, latest, memberStatement } = await visit.query(document, asked);
+  const bills = enterprise?.bills ?? [];
   // A bill with a book is from a consortium, which has a bank account of its own.
   const [billsOfAssociation, billsOfConsortia] = partition(bills, ({ book }) => !book);
   // The API lists the latest entry first, and `withJoinedSteps` needs the earliest first.

@@ -61,7 +61,7 @@ describe('The purpose of a bill', () => {
       },
     };
     const html = await shown(
-      visitBy([], () => ({ myObligations: bills }), { firm, who }),
+      visitBy([], () => ({ enterprise: { bills } }), { firm, who }),
       'money',
     );
     expect(html.match(/(100\.00, )?Seed, Invoice \d+/g)).toEqual([

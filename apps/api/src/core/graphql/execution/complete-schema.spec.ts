@@ -1,0 +1,74 @@
+import { buildSchema, graphql } from 'graphql';
+import { completeSchema } from './complete-schema';
+
+const plain = buildSchema(`
+  type Terms { price: Int }
+  type Notice { reportedAt: String }
+  type Share { person: String units: Int }
+  type Line { text: String }
+  type Thing { id: ID! terms(draft: Boolean): Terms proposed: Terms notice: Notice shares: [Share!]! lines: [Line!] }
+  type Me { name: String }
+  type Query { things: [Thing!] latest: [Thing!] me: Me }`);
+plain.getQueryType()!.getFields()['latest']!.extensions = { pageSize: 2 };
+const schema = completeSchema(plain);
+
+const thing = (id: string, changes = {}) => ({
+  ...{ id, terms: { price: 1 }, proposed: { price: 1 }, notice: { reportedAt: 'Monday' }, lines: null },
+  ...{ shares: [{ person: 'Ama' }, { person: 'Ben' }, { person: null }, { person: null }], ...changes },
+});
+
+async function ask(source: string, things: readonly object[], subject = 'ama') {
+  const rootValue = { things, latest: things, me: {} };
+  return graphql({ schema, source, rootValue, contextValue: { holder: { subject } } });
+}
+
+async function idsIn(...asked: Parameters<typeof ask>): Promise<string[]> {
+  const { data, errors } = await ask(...asked);
+  expect(errors).toBeUndefined();
+  return [...JSON.stringify(data).matchAll(/"id":"(\w+)"/g)].map(([, id]) => id!);
+}
+
+describe('A plain list', () => {
+  const things = ['a', 'b', 'c'].map((id) => thing(id));
+
+  it.each([
+    ['things', 'abc'],
+    ['things(first: null, skip: null)', 'abc'],
+    ['things(first: 2)', 'ab'],
+    ['things(first: 2, skip: 2)', 'c'],
+    ['things(skip: 9)', ''],
+    ['latest', 'ab'],
+    ['latest(first: null)', 'ab'],
+    ['latest(skip: 2)', 'c'],
+  ])('answers %s with "%s"', async (field, ids) => {
+    expect((await idsIn(`{ ${field} { id lines(first: 1) { text } } }`, things)).join('')).toBe(ids);
+  });
+
+  it.each([
+    ['things(first: 0)', 'first must be 1 or more.'],
+    ['latest(first: 3)', 'first must be 1 to 2.'],
+    ['things(skip: -1)', 'skip must be 0 or more.'],
+  ])('refuses %s', async (field, message) => {
+    expect((await ask(`{ ${field} { id } }`, things)).errors).toMatchObject([{ message }]);
+  });
+});
+
+describe('The id of a part', () => {
+  it('differs by owner, field, arguments and key, also where keys are hidden', async () => {
+    const parts = 'terms { id } draft: terms(draft: true) { id } proposed { id } notice { id } shares { id }';
+    expect(new Set(await idsIn(`{ things { ${parts} } }`, [thing('a'), thing('b')])).size).toBe(16);
+  });
+
+  it('stays when the part changes, moves in its list or is on another page', async () => {
+    const [terms, , ben] = await idsIn('{ things { terms { id } shares { id } } }', [thing('a')]);
+    const changed = thing('a', { terms: { price: 2 }, shares: [{ person: 'Ben', units: 5 }] });
+    expect(await idsIn('{ things { terms(draft: null) { id } shares { id } } }', [changed])).toEqual([terms, ben]);
+    expect(await idsIn('{ things { shares(first: 1, skip: 1) { id } } }', [thing('a')])).toEqual([ben]);
+  });
+
+  it('is new for a later notice, and for another viewer at the root', async () => {
+    const query = '{ me { id } things { notice { id } } }';
+    const later = await idsIn(query, [thing('a', { notice: { reportedAt: 'Friday' } })], 'ben');
+    expect(new Set([...(await idsIn(query, [thing('a')])), ...later]).size).toBe(4);
+  });
+});

@@ -1,0 +1,58 @@
+// Lets clients page every plain list that can grow. Connections have their own arguments.
+import {
+  getNamedType,
+  getNullableType,
+  GraphQLInt,
+  isInterfaceType,
+  isLeafType,
+  isListType,
+  isObjectType,
+  type GraphQLArgument,
+  type GraphQLSchema,
+} from 'graphql';
+import { badInput } from '../../http/fault';
+import type { ListPage } from '../../lists/paging';
+import { changeResult, type Field } from './change-result';
+
+/** Lists in these types can't be asked for again, or are pages already. */
+const withoutPages = /^__|^Subscription$|(Payload|Connection)$/;
+
+/** Lists of these types have a few entries, however large an association is. */
+const bounded = /^(Savings|Tier|ViewerAction)$/;
+
+const canGrow = ({ type, args }: Field): boolean =>
+  isListType(getNullableType(type)) &&
+  !isLeafType(getNamedType(type)) &&
+  !bounded.test(getNamedType(type).name) &&
+  !args.some(({ name }) => name === 'first');
+
+const countArg = (name: string, description: string, defaultValue?: number) =>
+  ({ name, description, type: GraphQLInt, defaultValue }) as GraphQLArgument;
+
+/** Adds the arguments `first` and `skip`. Without them, a list is whole, or has as many entries as its `pageSize`. */
+export function pagedLists(schema: GraphQLSchema): GraphQLSchema {
+  for (const type of Object.values(schema.getTypeMap()))
+    if ((isObjectType(type) || isInterfaceType(type)) && !withoutPages.test(type.name))
+      Object.values<Field>(type.getFields()).filter(canGrow).forEach(addPaging);
+  return schema;
+}
+
+function addPaging(field: Field): void {
+  const { pageSize } = field.extensions as { readonly pageSize?: number };
+  field.args = [
+    ...field.args,
+    countArg(
+      'first',
+      `The most entries${pageSize ? `, up to ${pageSize}` : ''}. A shorter page is the last.`,
+      pageSize,
+    ),
+    countArg('skip', 'The number of entries to leave out at the start.'),
+  ];
+  changeResult<readonly unknown[]>(field, (all, page: ListPage) => {
+    const [first, skip] = [page.first ?? pageSize ?? Infinity, page.skip ?? 0];
+    if (skip < 0) throw badInput('skip must be 0 or more.', { field: 'skip' });
+    if (first < 1 || first > (pageSize ?? first))
+      throw badInput(`first must be 1 ${pageSize ? `to ${pageSize}` : 'or more'}.`, { field: 'first' });
+    return all.slice(skip, skip + first);
+  });
+}

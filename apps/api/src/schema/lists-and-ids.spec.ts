@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSchema, getNamedType, getNullableType, isLeafType, isListType, isObjectType } from 'graphql';
+import { uniq } from 'es-toolkit';
+
+const schema = buildSchema(readFileSync(join(__dirname, '../../../../schema.graphql'), 'utf8'));
+const fields = Object.values(schema.getTypeMap())
+  .filter(isObjectType)
+  .filter(({ name }) => !name.startsWith('__'))
+  .flatMap((owner) =>
+    Object.values(owner.getFields()).map((field) => ({ owner, field, type: getNamedType(field.type) })),
+  );
+
+const words = (byReason: Readonly<Record<string, string>>): string[] =>
+  Object.values(byReason)
+    .flatMap((names) => names.split(' '))
+    .sort();
+
+it('Every list of things can be paged, except those that are named as bounded', () => {
+  const unpaged = fields
+    .filter(({ field, type }) => isListType(getNullableType(field.type)) && !isLeafType(type))
+    // A payload has what one mutation did, a connection is a page, and a subscription can't be asked for its next page.
+    .filter(({ owner }) => !/(Payload|Connection)$|^Subscription$/.test(owner.name))
+    .filter(({ field }) => !['first', 'skip'].every((name) => field.args.some((arg) => arg.name === name)));
+  expect(uniq(unpaged.map(({ type }) => type.name)).sort()).toEqual(
+    words({
+      'One for each basis of comparison': 'Savings',
+      'The steps of one price': 'Tier',
+      'One for each mutation': 'ViewerAction',
+      '`freeSlots` has `first`, and continues at a later `start`': 'Slot',
+    }),
+  );
+});
+
+it('Everything that a thing, a page or a payload holds has an id, except what is named as a value', () => {
+  const isThing = ({ description }: { description?: string | null | undefined }) =>
+    !description?.startsWith('For caches');
+  const withoutId = fields
+    .filter(({ owner }) => {
+      const id = owner.getFields()['id'];
+      return id ? isThing(id) : /(Payload|Connection)$/.test(owner.name);
+    })
+    .filter(({ type }) => isObjectType(type) && !type.getFields()['id'] && !/Connection$|Edge$/.test(type.name));
+  expect(uniq(withoutId.map(({ type }) => type.name)).sort()).toEqual(
+    words({
+      'Plain values': 'Evidence ExchangeRate ForeignCurrency Money Quantity Slot Tier UnitPrice',
+      'Parts of an answer': 'HiddenRows ListedMembers PageInfo PriceListRemark Query UserError',
+      'Lines of a document that never changes':
+        'ArticleChange ArticleSection BatchLine EditedRow FreeLine InvoiceLine MemberInvoiceLine MemberInvoiceTax OfferCharge PutAside SkippedOccurrence SupplyTerms',
+      'Records that are only added to': 'CashBookLine GatePrices JournalEntry LogEntry ReadingCorrection StatementLine',
+      'Lists that are replaced as a whole': 'BidderAnswer LawRule StatutesRule',
+      'Figures that are computed':
+        'ActionResult AgedDebt ClusterMonth DeclineCount MemberParticipation Participation Readiness Reliability Savings TargetResult',
+      'Views of things that have ids':
+        'ApprovalWarning CalendarDay CalendarEntry FindingPart ProposalChange ProposalTerm ToDo ViewerAction',
+    }),
+  );
+});
