@@ -29,6 +29,8 @@ export interface FieldProps {
   readonly required?: boolean | undefined;
   /** They make it a list to choose from. With the type `radio`, all are in view. */
   readonly options?: Options;
+  /** The text of a first option that chooses nothing. */
+  readonly blank?: string | undefined;
   readonly type?: 'decimal' | 'text' | 'textarea' | 'radio' | 'date' | 'datetime-local' | 'file' | 'tel' | undefined;
   readonly size?: number;
   readonly max?: string;
@@ -94,11 +96,16 @@ export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
 
 type ControlProps = Omit<FieldProps, 'label'> & { readonly id?: string };
 
-function Control({ name, type, options, value, placeholder, ...attributes }: ControlProps) {
+function Control({ name, type, options, blank, value, placeholder, ...attributes }: ControlProps) {
   const { format } = useVisit();
   if (options)
     return (
       <select name={name} {...attributes}>
+        {blank !== undefined && (
+          <option value="" selected={value === ''}>
+            {blank}
+          </option>
+        )}
         {listOptions(format, options).map(([key, text]) => (
           <option value={key} selected={key === value}>
             {text}

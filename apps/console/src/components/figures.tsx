@@ -1,4 +1,5 @@
 // Single figures, with their labels and units.
+import { isPlainObject } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import type { Money } from '../texts/formatter';
 import { useVisit } from '../visit';
@@ -15,11 +16,11 @@ interface FigureProps {
 /** A large figure. */
 export function Figure({ value, unit }: FigureProps) {
   const { format } = useVisit();
-  const isMoney = typeof value === 'object';
+
   return (
     <p class="figure">
-      <b>{isMoney ? format.exact(value) : typeof value === 'number' ? format.number(value) : value}</b>{' '}
-      <span>{unit ?? (isMoney && value.currency)}</span>
+      <b>{isMoney(value) ? format.exact(value) : typeof value === 'number' ? format.number(value) : value}</b>{' '}
+      <span>{unit ?? (isMoney(value) && value.currency)}</span>
     </p>
   );
 }
@@ -56,20 +57,25 @@ export const Stats = ({ isLarge, children }: WithChildren & { readonly isLarge?:
   <div class={isLarge ? 'stats' : 'card strip'}>{children}</div>
 );
 
-type Fact = readonly [label: ComponentChildren, value: ComponentChildren];
+type Fact = readonly [label: ComponentChildren, value: ComponentChildren | Money];
 
-/** Labels with their values, and optionally a total. A fact without a value is left out. */
-export const Facts = ({ of, total }: { readonly of: Some<Fact>; readonly total?: Fact | undefined }) => (
-  <dl class="facts">
-    {present([...of, total])
-      .filter(([, value]) => value === 0 || Boolean(value))
-      .map((fact) => (
-        <div class={fact === total ? 'total' : undefined}>
-          <dt>{fact[0]}</dt> <dd>{fact[1]}</dd>
-        </div>
-      ))}
-  </dl>
-);
+const isMoney = (value: unknown): value is Money => isPlainObject(value) && 'currency' in value;
+
+/** Labels with their values, and optionally a total. Money shows its currency. A fact without a value is left out. */
+export function Facts({ of, total }: { readonly of: Some<Fact>; readonly total?: Fact | undefined }) {
+  const { format } = useVisit();
+  return (
+    <dl class="facts">
+      {present([...of, total])
+        .filter(([, value]) => value === 0 || Boolean(value))
+        .map((fact) => (
+          <div class={fact === total ? 'total' : undefined}>
+            <dt>{fact[0]}</dt> <dd>{isMoney(fact[1]) ? format.money(fact[1]) : fact[1]}</dd>
+          </div>
+        ))}
+    </dl>
+  );
+}
 
 /** A place in a picture, as a share of its width. */
 export const toPercent = (share: number): string => `${Math.round(Math.min(Math.max(share || 0, 0), 1) * 1000) / 10}%`;

@@ -63,7 +63,7 @@ export async function invite(visit: AuditVisit): Promise<PageContent> {
           done={t('audit.invite.done')}
         >
           {people ? (
-            <Input name="personId" label={t('people.officers.person')} options={{ '': '–', ...people }} required />
+            <Input name="personId" label={t('people.officers.person')} options={people} blank="–" required />
           ) : (
             <>
               <Input name="person.name" size={24} required />

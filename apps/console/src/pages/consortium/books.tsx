@@ -56,7 +56,7 @@ export function Books({ of }: { readonly of: ResultOf<typeof booksFields> }) {
       of={[
         ...rows,
         [t('consortium.books.netAssets'), <b>{format.money(of.netAssets)}</b>],
-        [t('consortium.books.surplus'), format.money(of.surplus)],
+        [t('consortium.books.surplus'), of.surplus],
       ]}
     />
   );

@@ -206,7 +206,8 @@ const fields = {
         <Input
           name="supplierId"
           label={t('sale.fields.creditor')}
-          options={[{ id: '', name: t('sale.fields.owedToUs') }, ...(data.suppliers?.nodes ?? [])]}
+          options={data.suppliers?.nodes ?? []}
+          blank={t('sale.fields.owedToUs')}
         />
         <Input name="evidence" />
       </>

@@ -18,7 +18,7 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
       done={t('people.members.added')}
     >
       <Input name="members.0.name" size={32} required />
-      <Input name="members.0.village" label={t('people.village')} size={20} />
+      <Input name="members.0.village" size={20} />
       <Input
         name="members.0.registrationNumber"
         label={t('people.members.registrationNumber')}
@@ -26,14 +26,8 @@ export async function addMember(visit: MemberVisit): Promise<PageContent> {
         size={20}
       />
       {/* The first member's sector is also that of the first cluster. */}
-      {clusters.length === 0 && <Input name="sector" label={t('people.members.sector')} size={32} required />}
-      {clusters.length > 1 && (
-        <Input
-          name="clusterId"
-          options={{ '': '–', ...Object.fromEntries(clusters.map(({ id, name }) => [id, name])) }}
-          required
-        />
-      )}
+      {clusters.length === 0 && <Input name="sector" size={32} required />}
+      {clusters.length > 1 && <Input name="clusterId" options={clusters} blank="–" required />}
       <DelegateFields />
     </Form>,
   );

@@ -6,6 +6,7 @@ import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { useVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
+import type { Named } from '../../parts/pickers/parties';
 import { withHeader } from '../../parts/page-content';
 
 const entryFields = graphql(`
@@ -67,17 +68,11 @@ const othersDocument = graphql(
 );
 
 type Entry = ResultOf<typeof entryFields>;
-interface Option {
-  readonly id: string;
-  readonly name: string | null;
-}
 
 /** The member's page, to which each form leads back. */
 interface Then {
   readonly then: string;
 }
-
-const nothing: Option = { id: '', name: '–' };
 
 export async function duplicate(visit: MemberVisit): Promise<PageContent | undefined> {
   const { t, linkTo, address } = visit;
@@ -114,7 +109,7 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
 }
 
 /** The two entries often have one name, so each option says more. */
-const toOption = (visit: MemberVisit, entry: Entry): Option => ({
+const toOption = (visit: MemberVisit, entry: Entry): Named => ({
   id: entry.id,
   name: joinWithCommas(
     entry.name,
@@ -124,14 +119,14 @@ const toOption = (visit: MemberVisit, entry: Entry): Option => ({
   ),
 });
 
-const listPeople = (visit: MemberVisit, entries: readonly Entry[]): Option[] =>
+const listPeople = (visit: MemberVisit, entries: readonly Entry[]): Named[] =>
   entries.flatMap((entry) =>
     currentMandates(visit, entry).flatMap(({ person }) =>
       person ? [{ id: person.id, name: joinWithCommas(person.name, person.phone, entry.name) }] : [],
     ),
   );
 
-function SameMember({ own, others, then }: Then & { readonly own: Option; readonly others: readonly Option[] }) {
+function SameMember({ own, others, then }: Then & { readonly own: Named; readonly others: readonly Named[] }) {
   const { t } = useVisit();
   return (
     <Card title={t('people.join.member')} note={t('people.join.memberHelp', { name: own.name ?? '' })}>
@@ -145,14 +140,14 @@ function SameMember({ own, others, then }: Then & { readonly own: Option; readon
           then={then}
           done={t('people.join.done')}
         >
-          <Input name="originalId" options={[nothing, ...others]} required />
+          <Input name="originalId" options={others} blank="–" required />
         </Form>
       )}
     </Card>
   );
 }
 
-function SamePerson({ own, all, then }: Then & { readonly own: readonly Option[]; readonly all: readonly Option[] }) {
+function SamePerson({ own, all, then }: Then & { readonly own: readonly Named[]; readonly all: readonly Named[] }) {
   const { t } = useVisit();
   return (
     <Card title={t('people.join.person')} note={t('people.join.personHelp')}>
@@ -164,14 +159,14 @@ function SamePerson({ own, all, then }: Then & { readonly own: readonly Option[]
         done={t('people.join.done')}
         look="plain"
       >
-        <Input name="duplicateId" options={[nothing, ...own]} required />
-        <Input name="originalId" label={t('people.join.personStays')} options={[nothing, ...all]} required />
+        <Input name="duplicateId" options={own} blank="–" required />
+        <Input name="originalId" label={t('people.join.personStays')} options={all} blank="–" required />
       </Form>
     </Card>
   );
 }
 
-function Joined({ entries, then }: Then & { readonly entries: readonly Option[] }) {
+function Joined({ entries, then }: Then & { readonly entries: readonly Named[] }) {
   const { t, format } = useVisit();
   const separate = (duplicateId: string) => (
     <Form
@@ -183,11 +178,11 @@ function Joined({ entries, then }: Then & { readonly entries: readonly Option[] 
       look="plain"
     />
   );
-  const names = new Map(entries.map(({ id, name }) => [id, format.name(name)]));
+
   return (
     <Card title={t('people.join.joined')} note={t('people.join.separateHelp')}>
       <Stack>
-        <Facts of={[...names].map(([id, name]) => [name, separate(id)])} />
+        <Facts of={Object.entries(format.namesById(entries)).map(([id, name]) => [name, separate(id)])} />
       </Stack>
     </Card>
   );

@@ -3,12 +3,18 @@ import { Card, FoldedForm, Form, Input, Notice } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
 import { currentMandates } from '../../parts/members/current-mandates';
+import type { Named } from '../../parts/pickers/parties';
 import type { Enterprise } from './firm.query';
 import { OfficerAsDelegate } from './officer-as-delegate';
 
+/** A role or a mandate. */
+interface Holder {
+  readonly person: Named | null;
+}
+
 interface FirmProps {
   readonly enterprise: Enterprise;
-  readonly officers: Parameters<typeof OfficerAsDelegate>[0]['officers'];
+  readonly officers: readonly Holder[];
 }
 
 export function EditFirm({ enterprise, officers }: FirmProps) {
@@ -16,14 +22,13 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
   const { t } = visit;
   const { id, name, village, membership } = enterprise;
   const delegateIds = currentMandates(visit, enterprise).map(({ person }) => person?.id);
-  const formerContacts = enterprise.mandates.flatMap(({ person }) =>
-    person && !delegateIds.includes(person.id) ? [person] : [],
-  );
+  const withoutDelegates = (all: readonly Holder[]) =>
+    all.flatMap(({ person }) => (person && !delegateIds.includes(person.id) ? person : []));
   return (
     <Card title={t('people.members.manage')}>
       <FoldedForm title={t('common.editDetails')} mutation="correctEntry" values={{ id }} submit={t('common.save')}>
         <Input name="name" label={t('people.members.newName')} hint={t('people.members.newNameHelp')} size={32} />
-        <Input name="village" label={t('people.village')} value={village ?? ''} size={20} />
+        <Input name="village" value={village ?? ''} size={20} />
       </FoldedForm>
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
       <FoldedForm
@@ -34,7 +39,7 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
       >
         <DelegateFields />
       </FoldedForm>
-      <OfficerAsDelegate enterpriseId={id} officers={officers} delegateIds={delegateIds} />
+      <OfficerAsDelegate enterpriseId={id} officers={withoutDelegates(officers)} />
       {membership === 'MEMBER' ? (
         <FoldedForm
           title={t('people.members.endMembership')}
@@ -49,7 +54,7 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
         <Form mutation="admitMember" values={{ enterpriseId: id }} submit={t('people.members.readmit')} look="plain" />
       )}
       <a href={`${visit.linkTo('members', 'duplicate')}?member=${id}`}>{t('people.join.title')}</a>
-      <Erase of={[...(membership === 'MEMBER' ? [] : [enterprise]), ...formerContacts]} />
+      <Erase of={[...(membership === 'MEMBER' ? [] : [enterprise]), ...withoutDelegates(enterprise.mandates)]} />
     </Card>
   );
 }
@@ -57,14 +62,14 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
 const erasureReasons = ['NO_LONGER_NEEDED', 'CONSENT_WITHDRAWN', 'OBJECTION', 'LEGAL_OBLIGATION', 'UNLAWFUL'] as const;
 
 /** Erases the personal data of a former member or contact person. */
-function Erase({ of }: { readonly of: readonly { readonly id: string; readonly name: string | null }[] }) {
+function Erase({ of }: { readonly of: readonly Named[] }) {
   const { t } = useVisit();
-  const names = of.flatMap(({ id, name }) => (name ? [[id, name] as const] : []));
-  if (names.length === 0) return null;
+  const named = of.filter(({ name }) => name);
+  if (named.length === 0) return null;
   return (
     <FoldedForm title={t('people.erase.title')} mutation="eraseEntry" submit={t('people.erase.submit')} look="danger">
       <Notice tone="bad">{t('people.erase.warning')}</Notice>
-      <Input name="id" label={t('common.name')} options={{ '': '–', ...Object.fromEntries(names) }} required />
+      <Input name="id" label={t('common.name')} options={named} blank="–" required />
       <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
     </FoldedForm>
   );

@@ -1,4 +1,5 @@
 // A member: its figures, its record, its contact persons and its plots.
+import { compact } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
 import {
   Badge,
@@ -74,7 +75,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           ))}
           <Plots enterprise={enterprise} />
           {isCoordinator(visit) && !enterprise.original && (
-            <EditFirm enterprise={enterprise} officers={(association?.roles ?? []).map(({ person }) => person)} />
+            <EditFirm enterprise={enterprise} officers={association?.roles ?? []} />
           )}
         </Stack>
       </Columns>
@@ -133,7 +134,7 @@ function Contact({
     >
       <Facts
         of={[
-          ...phones.map((phone) => (phone ? ([t('people.phone'), <Phone number={phone} />] as const) : false)),
+          ...compact(phones).map((phone) => [t('people.phone'), <Phone number={phone} />] as const),
           person?.email && [t('people.email'), <a href={`mailto:${person.email}`}>{person.email}</a>],
         ]}
       />
@@ -169,8 +170,8 @@ function Plots({ enterprise: { id: enterpriseId, plots } }: Parts) {
           submit={t('people.plots.submit')}
         >
           <Input name="plot" label={t('people.plots.code')} size={8} />
-          <Input name="latitude" label={t('people.plots.latitude')} size={12} required />
-          <Input name="longitude" label={t('people.plots.longitude')} size={12} required />
+          <Input name="latitude" size={12} required />
+          <Input name="longitude" size={12} required />
         </FoldedForm>
       )}
     </Card>

@@ -1,4 +1,5 @@
 // One network: its members and its leader. A coordinator enters both from signed papers.
+import { compact } from 'es-toolkit';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Checkbox, EmptyState, FieldGroup, FoldedForm, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
@@ -6,6 +7,7 @@ import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { loadNetworks, hasLeader, describeLeadership, type Network } from './networks';
+import { allScopes } from './officer-as-delegate';
 import { withHeader } from '../../parts/page-content';
 
 const document = graphql(`
@@ -99,7 +101,7 @@ function Changes({ of, members, branches }: ChangesProps) {
     ...members.flatMap((one) => currentMandates(visit, one).map(({ person }) => person)),
     ...branches.map(({ leader }) => leader),
   ];
-  const names = Object.fromEntries(people.flatMap((one) => (one?.name ? [[one.id, one.name]] : [])));
+  const named = compact(people).filter(({ name }) => name);
   return (
     <Card>
       <FoldedForm
@@ -109,9 +111,9 @@ function Changes({ of, members, branches }: ChangesProps) {
         submit={t('people.networks.electSubmit')}
         isOpen={!hasLeader(visit, of)}
       >
-        <Input name="personId" label={t('change.field.leader_personId')} options={{ '': '–', ...names }} required />
+        <Input name="personId" label={t('change.field.leader_personId')} options={named} blank="–" required />
         <FieldGroup label={t('people.networks.scopes')}>
-          {(['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const).map((scope) => (
+          {allScopes.map((scope) => (
             <Checkbox name="scopes" value={scope} checked={scope === 'COMMIT'}>
               {t(`code.${scope}`)}
             </Checkbox>

@@ -77,12 +77,7 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
         <Card title={t('people.networks.new')}>
           <Form mutation="formNetwork" submit={t('people.networks.add')}>
             <Input name="name" size={32} />
-            {all.length > 0 && (
-              <Input
-                name="parentId"
-                options={{ '': '–', ...Object.fromEntries(all.map(({ id, name }) => [id, name])) }}
-              />
-            )}
+            {all.length > 0 && <Input name="parentId" options={all} blank="–" />}
           </Form>
         </Card>
       )}

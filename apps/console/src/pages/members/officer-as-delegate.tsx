@@ -1,21 +1,21 @@
 import { FoldedForm, Input } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
 import { useVisit } from '../../visit';
 
 /** What a mandate allows if it is not limited. */
-const allScopes = ['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'];
+export const allScopes = ['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const;
 
 interface OfficerAsDelegateProps {
   readonly enterpriseId: string;
-  readonly officers: readonly ({ readonly id: string; readonly name: string | null } | null)[];
-  /** The ids of the member's present delegates. */
-  readonly delegateIds: readonly (string | undefined)[];
+  /** Those who are not its delegates yet. */
+  readonly officers: readonly Named[];
 }
 
 /** Makes an officer a member's delegate, so that the officer needs only one sign-in for both. */
-export function OfficerAsDelegate({ enterpriseId, officers, delegateIds }: OfficerAsDelegateProps) {
+export function OfficerAsDelegate({ enterpriseId, officers }: OfficerAsDelegateProps) {
   const { t } = useVisit();
-  const others = officers.flatMap((one) => (one && !delegateIds.includes(one.id) ? [one] : []));
-  if (others.length === 0) return null;
+
+  if (officers.length === 0) return null;
   return (
     <FoldedForm
       title={t('people.members.officerAsDelegate')}
@@ -23,7 +23,7 @@ export function OfficerAsDelegate({ enterpriseId, officers, delegateIds }: Offic
       mutation="appointDelegate"
       values={{ enterpriseId }}
     >
-      <Input name="personId" label={t('people.officers.officer')} options={others} />
+      <Input name="personId" label={t('people.officers.officer')} options={officers} />
       {allScopes.map((scope) => (
         <input type="hidden" name="scopes" value={scope} />
       ))}

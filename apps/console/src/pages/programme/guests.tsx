@@ -68,7 +68,8 @@ export function GuestFields({ known, training }: Props) {
         <Input
           name="trainerId"
           label={t('programme.training.trainer')}
-          options={{ '': '–', ...names }}
+          options={names}
+          blank="–"
           value={training?.trainer?.id ?? ''}
         />
       )}

@@ -46,13 +46,15 @@ function Measuring({ row, target, people }: MeasuringProps) {
       <Input
         name={`targets.${row}.reporterId`}
         label={t('programme.plan.reporter')}
-        options={{ '': '–', ...reporters }}
+        options={reporters}
+        blank="–"
         value={target?.reporter?.id ?? ''}
       />
       <Input
         name={`targets.${row}.every`}
         label={t('programme.plan.every')}
-        options={{ '': '–', ...intervals }}
+        options={intervals}
+        blank="–"
         value={target?.every ?? ''}
       />
     </>

@@ -142,7 +142,8 @@ function TrainingForm({ clusterId, cluster, training, members, children }: Train
       <Input
         name="activity"
         label={t('programme.training.activity')}
-        options={{ '': '–', ...format.namesById(activities) }}
+        options={activities}
+        blank="–"
         value={training?.activity ?? ''}
       />
       <CheckboxList

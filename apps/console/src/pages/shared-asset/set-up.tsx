@@ -131,10 +131,7 @@ function Ownership({ of }: { readonly of: ResultField<typeof ownershipDocument, 
               t('equipment.owner'),
               owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`),
             ],
-            acquisition && [
-              t('equipment.bought', { day: format.shortDay(acquisition.acquiredAt) }),
-              format.money(acquisition.price),
-            ],
+            acquisition && [t('equipment.bought', { day: format.shortDay(acquisition.acquiredAt) }), acquisition.price],
             acquisition?.granted && [
               t('equipment.paidByGrants', acquisition.granted),
               format.exact(acquisition.granted),

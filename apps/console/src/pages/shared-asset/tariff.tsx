@@ -93,7 +93,7 @@ export function Prices({ asset }: AssetProps) {
         of={[
           [t('equipment.prices.member'), memberRateInWords(visit, asset) ?? t('equipment.prices.free')],
           tariff && asset.rules.nonMembers && [t('equipment.prices.nonMember'), rate(tariff.nonMember, tariff.basis)],
-          ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name] && format.money(tariff[name])] as const),
+          ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name] && tariff[name]] as const),
           ...coming.map(
             ({ startsAt, member, basis }) =>
               [t('equipment.priceFrom', { day: format.shortDay(startsAt) }), rate(member, basis)] as const,

@@ -8,11 +8,5 @@ export function CreditorField({ suppliers = [] }: { readonly suppliers: Supplier
   const { t } = useVisit();
   const active = suppliers.filter(({ status }) => status === 'ACTIVE');
   if (active.length === 0) return null;
-  return (
-    <Input
-      name="supplierId"
-      label={t('common.owedTo')}
-      options={[{ id: '', name: t('funding.noSupplier') }, ...active]}
-    />
-  );
+  return <Input name="supplierId" label={t('common.owedTo')} options={active} blank={t('funding.noSupplier')} />;
 }

@@ -42,7 +42,7 @@ export function FundingSteps({ action, members, needsMoney, target }: FundingSte
     closeFunding: null,
     pledge: (
       <>
-        <Input name="enterpriseId" options={[{ id: '', name: '' }, ...members]} required />
+        <Input name="enterpriseId" options={members} blank="" required />
         {amount}
         <Input name="evidence" label={t('funding.signedPledge')} required />
       </>

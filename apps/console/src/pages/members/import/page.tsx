@@ -83,7 +83,7 @@ async function preview(visit: MemberVisit) {
         <Notice tone="wait">{t('people.import.unanswered', { count: count('UNCLEAR') })}</Notice>
       )}
       {count('LEFT') > 0 && <Notice>{t('people.import.leftHelp')}</Notice>}
-      {clusters?.totalCount === 0 && <Input name="sector" label={t('people.members.sector')} required />}
+      {clusters?.totalCount === 0 && <Input name="sector" required />}
       <Input name="evidence" label={t('people.import.paper')} hint={t('people.import.paperHelp')} />
     </ListPreview>
   );

@@ -1,7 +1,8 @@
 // `/members/import/progress`: how far the import of a long list is, and what became of it.
 import { graphql, type ResultField } from '../../../api/graphql';
-import { Card, LinkButton, Meter, Notice, PageHeader, Row } from '../../../components';
+import { Card, LinkButton, Meter, Notice, Row } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { withHeader } from '../../../parts/page-content';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 
 const document = graphql(`
@@ -34,17 +35,14 @@ export const codesForAll = ({ linkTo }: MemberVisit): string => `${linkTo('peopl
 
 export function importProgress(visit: MemberVisit, of: Import | null): PageContent {
   const { t, linkTo } = visit;
-  const title = t('people.import.title');
-  const body = (
-    <>
-      <PageHeader back={[linkTo('members'), t('common.members')]} title={title} />
-      <Card title={of && t('people.import.progress.count', { done: of.done, total: of.total })}>
-        {of && <Meter value={of.done} of={of.total} isThick />}
-        <Outcome of={of} />
-      </Card>
-    </>
+  const page = withHeader(
+    { back: [linkTo('members'), t('common.members')], title: t('people.import.title'), isNarrow: true },
+    <Card title={of && t('people.import.progress.count', { done: of.done, total: of.total })}>
+      {of && <Meter value={of.done} of={of.total} isThick />}
+      <Outcome of={of} />
+    </Card>,
   );
-  return { title, body, isNarrow: true, ...(of?.status === 'RUNNING' && { reloadAfter: 2 }) };
+  return of?.status === 'RUNNING' ? { ...page, reloadAfter: 2 } : page;
 }
 
 function Outcome({ of }: { readonly of: Import | null }) {

@@ -47,7 +47,7 @@ function Totals(figures: Figures) {
   const { t, format } = useVisit();
   const { currency, daysLate, reliability, formulaVersion: version } = figures;
   const amountOf = (name: 'billed' | 'highestBalance' | 'owed' | `arrears${'To30' | 'To60' | 'To90' | 'Over90'}`) =>
-    [t(`record.totals.${name}`), format.money({ amount: figures[name], currency })] as const;
+    [t(`record.totals.${name}`), { amount: figures[name], currency }] as const;
   return (
     <Columns>
       <Facts

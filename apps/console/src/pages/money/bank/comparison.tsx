@@ -33,12 +33,12 @@ export function Comparison({ book, of, values, typed, problem }: ComparisonProps
         </Notice>
         <Facts
           of={[
-            [t('money.compare.bookBalance', { day }), format.money(of.bookBalance)],
+            [t('money.compare.bookBalance', { day }), of.bookBalance],
             [t('money.compare.plusRows'), unlessZero(of.onlyInListTotal)],
             [t('money.compare.lessLines'), unlessZero(of.onlyInBookTotal)],
             [t('money.compare.earlier', { day: format.day(format.noonOf(of.firstDay)) }), unlessZero(of.earlier)],
           ]}
-          total={of.listBalance ? [t('money.compare.listBalance'), format.money(of.listBalance)] : undefined}
+          total={[t('money.compare.listBalance'), of.listBalance]}
         />
         <form method="post" encType="multipart/form-data" class="stack">
           <Hidden values={values} />
@@ -61,9 +61,11 @@ function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const rows = [
-    ...of.onlyInList.map(({ isWaiting, ...row }) => {
-      return { ...row, why: t(isWaiting ? 'money.compare.notCounted' : 'money.compare.notInBook'), href: undefined };
-    }),
+    ...of.onlyInList.map(({ isWaiting, ...row }) => ({
+      ...row,
+      why: t(isWaiting ? 'money.compare.notCounted' : 'money.compare.notInBook'),
+      href: undefined,
+    })),
     ...of.onlyInBook.map(({ item, ...line }) => {
       const href = item ? linkTo('money', 'items', item.id) : undefined;
       return { ...line, text: item && getItemWords(visit, book, item).name, why: t('money.compare.notInList'), href };

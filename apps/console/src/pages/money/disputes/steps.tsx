@@ -19,7 +19,7 @@ export function DisputeForm({ firm, lineId }: { readonly firm: Firm; readonly li
           label={t('common.reason')}
           options={t.labels('dispute.reasons', ['WRONG_FIGURE', 'NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER'])}
         />
-        <Input name="statement" type="textarea" label={t('dispute.statementLabel')} />
+        <Input name="statement" type="textarea" />
         <Input name="evidence" />
       </Form>
     </Card>
@@ -50,7 +50,7 @@ export function Steps({ dispute }: { readonly dispute: Dispute }) {
         if (step === 'addDisputeStatement')
           return (
             <>
-              <Input name="statement" type="textarea" label={t('dispute.statementLabel')} />
+              <Input name="statement" type="textarea" />
               <Input name="evidence" />
             </>
           );

@@ -144,7 +144,7 @@ function itemColumns({ t, format }: MemberVisit, currency: string): TableColumns
 }
 
 function BalanceSheet({ lines, currency }: { readonly lines: readonly Line[]; readonly currency: string }) {
-  const { t, format } = useVisit();
+  const { t } = useVisit();
   const sumOf = (...kinds: readonly Line['kind'][]) =>
     lines.reduce((sum, { kind, amount }) => (kinds.includes(kind) ? plus(sum, amount) : sum), '0');
   const kinds = ([...money, 'RECEIVABLE', 'PAYABLE', ...funds] as const).filter((kind) => Number(sumOf(kind)) > 0);
@@ -153,8 +153,8 @@ function BalanceSheet({ lines, currency }: { readonly lines: readonly Line[]; re
   const reserve = kinds.map(signed).reduce(plus, '0');
   return (
     <Facts
-      of={kinds.map((kind) => [t(`code.kind.${kind}`), format.money({ amount: signed(kind), currency })])}
-      total={[t('opening.toReserve'), format.money({ amount: reserve, currency })]}
+      of={kinds.map((kind) => [t(`code.kind.${kind}`), { amount: signed(kind), currency }])}
+      total={[t('opening.toReserve'), { amount: reserve, currency }]}
     />
   );
 }

@@ -46,8 +46,8 @@ function DetailsForm({ title, details, form }: DetailsProps) {
         then={address.pathname + address.search}
         done={t('invoices.details.done')}
       >
-        <Input name="legalName" label={t('invoices.details.name')} value={details.name} />
-        <Input name="address" type="textarea" label={t('invoices.details.address')} value={details.address} />
+        <Input name="legalName" value={details.name} />
+        <Input name="address" type="textarea" value={details.address} />
         <Input name="taxNumber" label={t('invoices.taxNumber')} value={details.taxNumber} />
       </Form>
     </Card>

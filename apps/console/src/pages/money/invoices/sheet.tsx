@@ -121,8 +121,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
     invoice;
   const { paymentAccount: account, paymentReference, replacesNumber, replacedByNumber } = invoice;
   const taxLines = taxes.map(
-    ({ rate, net, tax }) =>
-      [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), format.money(tax)] as const,
+    ({ rate, net, tax }) => [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), tax] as const,
   );
   return (
     <PrintSheet
@@ -143,7 +142,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
         ]}
       />
       <Lines invoice={invoice} />
-      <Facts of={taxLines} total={[t('round.sum.total'), format.money(total)]} />
+      <Facts of={taxLines} total={[t('round.sum.total'), total]} />
       {paymentReference && !replacedByNumber && (
         <Facts
           of={[

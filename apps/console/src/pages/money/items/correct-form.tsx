@@ -51,7 +51,7 @@ export function CorrectForm({ book, item, of }: ItemProps & { readonly of: Resul
         required
       />
       {of.through && <TillField name={`${at}through`} value={of.through} />}
-      <Input name={`${at}reference`} label={t('money.reference')} value={item.reference} required={!account} />
+      <Input name={`${at}reference`} value={item.reference} required={!account} />
       {account && (
         <>
           <Input

@@ -26,13 +26,11 @@ const labels = {
   EXCHANGE_DIFFERENCE: { PARTY: 'change.field.exchangeLoss', ASSOCIATION: 'change.field.exchangeGain' },
 } as const;
 
-export function factsOfDifference({ t, format }: MemberVisit, { foreignAmount, difference }: WithDifference) {
-  const facts: (readonly [string, string])[] = [];
-  if (foreignAmount) facts.push([t('change.field.foreignAmount'), format.money(foreignAmount)]);
-  // Nothing is left of a difference whose payment was reversed.
-  if (difference && !isZero(difference.amount)) {
-    const { kind, inFavourOf, amount } = difference;
-    facts.push([t(labels[kind as keyof typeof labels][inFavourOf]), format.money(amount)]);
-  }
-  return facts;
-}
+export const factsOfDifference = ({ t }: MemberVisit, { foreignAmount, difference }: WithDifference) =>
+  [
+    [t('change.field.foreignAmount'), foreignAmount],
+    // Nothing is left of a difference whose payment was reversed.
+    difference &&
+      !isZero(difference.amount) &&
+      ([t(labels[difference.kind as keyof typeof labels][difference.inFavourOf]), difference.amount] as const),
+  ] as const;

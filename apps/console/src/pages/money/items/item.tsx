@@ -113,10 +113,10 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
             [t('money.reason'), item.reason !== item.reference && item.reason],
             [t('money.item.enteredBy'), personOf(node.enteredBy)],
             [t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy'), personOf(node.decidedBy)],
-            [t('common.amount'), format.money(item.amount)],
+            [t('common.amount'), item.amount],
             ...factsOfDifference(visit, node),
           ]}
-          total={isOpen ? [t('money.columns.open'), format.money(item.open)] : undefined}
+          total={[t('money.columns.open'), isOpen && item.open]}
         />
       </Card>
       {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}

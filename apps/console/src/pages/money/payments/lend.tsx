@@ -28,12 +28,7 @@ export async function lend(visit: MemberVisit, book: Book) {
           'payments.0.advanceFor.id': book.id,
         }}
       >
-        <Input
-          name="payments.0.party.id"
-          label={t('common.member')}
-          options={[{ id: '', name: '' }, ...members]}
-          required
-        />
+        <Input name="payments.0.party.id" label={t('common.member')} options={members} blank="" required />
         <PaymentFields currency={book.currency} />
         <Input name="payments.0.instalments" inputMode="numeric" size={4} value="1" />
         <Input name="payments.0.dueAt" day="end" label={t('money.lastInstalment')} required />

@@ -37,18 +37,14 @@ export const ownEntry =
           cancel={book.linkTo()}
           done={t('money.forms.entry.done')}
         >
-          <Input name="account" label={t('money.category')} options={{ '': '', ...options }} value={prefix} required />
+          <Input name="account" label={t('money.category')} options={options} blank="" value={prefix} required />
           <Input name="amount" currency={book.currency} size={14} />
           <Input name="reason" label={t(isCount ? 'money.reason' : 'money.own.purpose')} />
           <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
           <TillField name="through" label={t('money.transfer.account')} value={isCount ? 'CASH' : 'BANK'} />
           <CheckboxWithFields name="isUnpaid" label={t('money.own.unpaid')}>
             <Input name="dueAt" day="end" label={t('money.own.dueAt')} hint={t('money.own.unpaidHelp')} />
-            <Input
-              name="supplierId"
-              label={t('money.own.party')}
-              options={[{ id: '', name: '' }, ...(await loadActiveSuppliers(visit))]}
-            />
+            <Input name="supplierId" label={t('money.own.party')} options={await loadActiveSuppliers(visit)} blank="" />
           </CheckboxWithFields>
           <Checkbox name="isRefund">{t('money.own.refund')}</Checkbox>
           <Input name="evidence" label={t('money.own.receipt')} />

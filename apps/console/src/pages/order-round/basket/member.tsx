@@ -50,7 +50,7 @@ function SameAsLastTime({ round }: Props) {
     >
       <Facts
         of={last.lines.map((line) => [line.article.name, wanted(line)])}
-        total={[t('round.basket.youPayAtMost'), format.money(last.limitWithTax)]}
+        total={[t('round.basket.youPayAtMost'), last.limitWithTax]}
       />
       <Row>
         <Form {...basketForm(visit, round, Object.fromEntries(fields))} submit={t('round.last.submit')} />

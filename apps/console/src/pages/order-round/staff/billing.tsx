@@ -27,7 +27,7 @@ export function BillingCard({ round }: StaffProps) {
     >
       <Facts
         of={describeSums(visit, billing, ['goods', 'freight', 'other', 'fee', 'tax'])}
-        total={[t('round.sum.total'), format.money(billing.total)]}
+        total={[t('round.sum.total'), billing.total]}
       />
       {borne !== 0 && (
         <Notice>

@@ -5,9 +5,9 @@ import { readRoundUp, type OrderLine, type StaffProps } from './query';
 
 export function OrderSums({ order }: { readonly order: NonNullable<StaffProps['round']['order']> }) {
   const visit = useVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   const parts = describeSums(visit, order, ['goods', 'deposits', 'freight', 'tax']);
-  return <Facts of={parts} total={[t('round.sum.total'), format.money(order.total)]} />;
+  return <Facts of={parts} total={[t('round.sum.total'), order.total]} />;
 }
 
 /** An article that fills no case, with what the rest of a full one costs. The choice is kept in the address. */
