@@ -12,7 +12,7 @@ export type Value = string | number | Money | Quantity | { readonly at: string }
 export interface Column<Row> {
   readonly label: string;
   /** What is sorted, searched, added up and downloaded. It is also shown, unless there is a `cell`. */
-  readonly value?: (row: Row) => Value;
+  readonly value?: ((row: Row) => Value) | undefined;
   readonly cell?: (row: Row) => ComponentChildren;
   /** With it, the value or the cell is shown as a `Badge`. */
   readonly tone?: (row: Row) => Tone | undefined;
@@ -29,8 +29,26 @@ export interface Column<Row> {
   readonly place?: 'key' | 'full' | 'brief' | 'wide-only' | 'end' | 'sign';
 }
 
+/** The names of the fields of a row that have this type. */
+type FieldOf<Row, Type> = keyof Row &
+  string &
+  keyof { [Name in keyof Row as Row[Name] extends Type ? Name : never]: never };
+
+/** A column as a page writes it. Its `value` can be the name of a field of the row. */
+interface WrittenColumn<Row> extends Omit<Column<Row>, 'value'> {
+  readonly value?: FieldOf<Row, Value> | Column<Row>['value'];
+  /** In place of `value`: the field with a moment, which is shown as its day. */
+  readonly day?: FieldOf<Row, string | null | undefined>;
+}
+
 /** By their names in the address. The first one names the row. */
-export type TableColumns<Row> = Readonly<Record<string, Column<Row> | false | undefined>>;
+export type TableColumns<Row> = Readonly<Record<string, WrittenColumn<Row> | false | undefined>>;
+
+/** The function that gives a column's value for a row. */
+export function getReader<Row>({ value, day }: WrittenColumn<Row>): Column<Row>['value'] {
+  if (day) return (row) => (row[day] ? { at: row[day] as string } : null);
+  return typeof value === 'string' ? (row) => row[value] as Value : value;
+}
 
 /** The values of a download's columns, by their names. */
 export type FileCells<Row> = Readonly<Record<string, (row: Row) => Value>>;

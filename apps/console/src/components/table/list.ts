@@ -4,7 +4,7 @@ import type { DownloadName } from '../../download-columns';
 import type { Visit } from '../../visit';
 import type { MutationFormProps } from '../form';
 import type { CardProps } from '../layout';
-import { findCommonCurrency, getFigure, type Column, type FileCells, type TableColumns } from './columns';
+import { findCommonCurrency, getFigure, getReader, type Column, type FileCells, type TableColumns } from './columns';
 import { searchRows, rowsPerPage, sortRows, TableState } from './state';
 import type { Connection } from '../../api/all';
 
@@ -105,15 +105,17 @@ function buildColumns<Row>(
 ): ShownColumn<Row>[] {
   return Object.entries(columns).flatMap(([name, column]) => {
     if (!column) return [];
-    const values = all.map((row) => column.value?.(row));
+    const value = getReader(column);
+    const values = all.map((row) => value?.(row));
     const currency = findCommonCurrency(values);
     return {
       ...column,
       name,
+      value,
       currency,
       heading: currency ? `${column.label} (${currency})` : column.label,
-      isFigure: values.some((value) => getFigure(value) !== undefined),
-      isSortable: sortable?.includes(name) ?? Boolean(hasSearch && column.value && !('nodes' in rows)),
+      isFigure: values.some((one) => getFigure(one) !== undefined),
+      isSortable: sortable?.includes(name) ?? Boolean(hasSearch && value && !('nodes' in rows)),
     };
   });
 }

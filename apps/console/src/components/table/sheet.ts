@@ -12,7 +12,7 @@ import type { List, TableProps } from './list';
 export function prepareSheet<Row>(download: DownloadName, props: TableProps<Row>, list: List<Row>, visit: MemberVisit) {
   const { columns, fileCells, fileUnit: unit = '' } = props;
   const declared = downloadColumns[download].map((name) => {
-    const value = fileCells?.[name] ?? (columns[name] || undefined)?.value;
+    const value = fileCells?.[name] ?? list.columns.find((column) => column.name === name)?.value;
     if (!value && (columns[name] || !(name in columns))) throw new Error(`The download ${download} lacks ${name}.`);
     return { name, value };
   });

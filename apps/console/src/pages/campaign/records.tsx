@@ -16,7 +16,7 @@ export function Costs({ campaign }: { readonly campaign: Campaign }) {
       rows={costs.toReversed()}
       hasSearch={costs.length > 10}
       columns={{
-        line: { label: visit.t('campaign.line'), value: (cost) => cost.line, note: (cost) => cost.supplier?.name },
+        line: { label: visit.t('campaign.line'), value: 'line', note: (cost) => cost.supplier?.name },
         ...costColumns(visit, id, maySend(campaign, 'recordCampaignCost') && 'voidCampaignCost'),
       }}
     />
@@ -40,7 +40,7 @@ export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: C
           cell: ({ isVerified }) => t(isVerified ? 'campaign.verified' : 'campaign.notVerified'),
           tone: ({ isVerified }) => (isVerified ? 'good' : 'wait'),
         },
-        amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
+        amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
       }}
     />
   );

@@ -179,7 +179,7 @@ function Shares({ of: { capTable } }: Parts) {
       empty={false}
       columns={{
         member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
-        shares: { label: t('common.shares'), value: (one) => one.shares, total: true, place: 'key' },
+        shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
       }}
     />
   );

@@ -84,15 +84,15 @@ function Deliveries({ sale: { part } }: Parts) {
       columns={{
         day: {
           label: t('sale.fields.deliveredOn'),
-          value: ({ weighedAt }) => ({ at: weighedAt }),
+          day: 'weighedAt',
           note: ({ grade }) => grade,
         },
         advance: part.deliveries.some(({ advance }) => isAboveZero(advance)) && {
           label: t('sale.advance'),
-          value: ({ advance }) => advance,
+          value: 'advance',
           place: 'brief',
         },
-        quantity: { label: t('common.quantity'), value: ({ quantity }) => quantity, place: 'key' },
+        quantity: { label: t('common.quantity'), value: 'quantity', place: 'key' },
       }}
     />
   ) : null;

@@ -73,7 +73,7 @@ export function Offers({ sale }: OfSale) {
         ...Object.fromEntries(grades),
         value: rows.some(({ value }) => value) && {
           label: t('sale.offerValue'),
-          value: ({ value }) => value,
+          value: 'value',
           place: 'full',
         },
       }}

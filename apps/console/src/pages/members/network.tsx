@@ -55,7 +55,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
         columns={{
           name: {
             label: t('common.name'),
-            value: (one) => format.name(one),
+            value: format.name,
             href: (one) => linkTo('members', one.id),
           },
         }}
@@ -70,7 +70,7 @@ export async function network(visit: MemberVisit, id: string): Promise<PageConte
           title={t('people.networks.addMembers')}
           rows={others}
           hasSearch
-          columns={{ name: { label: t('common.name'), value: (one) => format.name(one) } }}
+          columns={{ name: { label: t('common.name'), value: format.name } }}
           select={{ name: 'each..*.', value: (one) => `enterpriseId=${one.id}` }}
           form={{ mutation: 'joinNetwork', values: { networkId: id } }}
           buttons={

@@ -60,7 +60,7 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
         columns={{
           name: {
             label: t('common.name'),
-            value: (one) => one.name,
+            value: 'name',
             href: (one) => linkTo('members', one.id),
             note: ({ parent }) => parent && t('people.networks.parent', { name: parent.name }),
           },
@@ -69,7 +69,7 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
             value: (one) => describeLeadership(visit, one),
             place: 'full',
           },
-          members: { label: t('common.members'), value: (one) => one.members, place: 'key' },
+          members: { label: t('common.members'), value: 'members', place: 'key' },
         }}
         empty={<EmptyState icon="people" title={t('people.networks.empty')} />}
       />

@@ -65,7 +65,7 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
         columns={{
           name: {
             label: t('common.name'),
-            value: (one) => format.name(one),
+            value: format.name,
             href: (one) => (keepsBooks(visit) ? linkTo('print', 'statement', one.id) : undefined),
             note: ({ institution }) => institution && t(`programme.bodies.stakeholders.${institution}`),
           },

@@ -1,4 +1,5 @@
 // What the pages of one book share: whose it is, the header and the tabs.
+import type { Key } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
 import { hasLimitedPermit } from '../../components/shell/sections';
@@ -34,7 +35,9 @@ export type Book = Awaited<ReturnType<typeof loadBook>>;
 
 /** @throws Withheld if the viewer may not see the book */
 export async function loadBook(visit: MemberVisit, consortium: string | undefined) {
+  const { t } = visit;
   const id = consortium ?? 'association';
+  const linkTo = (...path: string[]) => visit.linkTo('money', ...(consortium ? [consortium] : []), ...path);
   const { owner, proposals, categories } = await visit.query(document, {
     book: id,
     isConsortium: Boolean(consortium),
@@ -49,7 +52,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     currency: visit.who.association?.currency ?? '',
     categories: categories ?? [],
     nameCategory: (account: string) =>
-      categoryName(visit.t, account, categories?.find((one) => one.account === account)?.name),
+      categoryName(t, account, categories?.find((one) => one.account === account)?.name),
     /** A consortium's book is kept by its elected officers. The association's help while it has no two, and at its end. */
     mayRecord:
       keepers.includes(visit.who.me?.person?.id) ||
@@ -57,7 +60,12 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     /** Until a consortium has an officer, only the payments of its founders are recorded. */
     isFounding: Boolean(consortium) && keepers.length === 0,
     toApproveCount: proposals?.filter(({ kind }) => kind === 'PAYMENT').length ?? 0,
-    linkTo: (...path: string[]) => visit.linkTo('money', ...(consortium ? [consortium] : []), ...path),
+    linkTo,
+    /** A link to one of its pages, with its text. */
+    link: (page: string, text: Key) => <a href={linkTo(page)}>{t(text)}</a>,
+    /** For a page's header: the way back to the book, or to one of its tabs. */
+    back: [linkTo(), t('money.title')] as const,
+    backTo: (tab: Tab) => [linkTo(...paths[tab]), t(`money.tabs.${tab}`)] as const,
     /** The printed account of one party, or those of all members. */
     linkToStatement: (partyId?: string) =>
       withQuery(partyId ? visit.linkTo('print', 'statement', partyId) : visit.linkTo('print', 'statements', 'all'), {
@@ -111,22 +119,22 @@ function Actions({ book }: InBook) {
   return (
     <>
       <Menu label={t('common.more')}>
-        <a href={book.linkTo('bank')}>{t('money.importStatement')}</a>
-        {!consortium && <a href={book.linkTo('entry')}>{t('money.forms.entry.title')}</a>}
-        <a href={book.linkTo('transfer')}>{t('money.forms.transfer.title')}</a>
-        <a href={book.linkTo('charge')}>{t('charges.title')}</a>
-        {consortium && <a href={book.linkTo('dues')}>{t('money.tabs.dues')}</a>}
-        {consortium && <a href={book.linkTo('lend')}>{t('money.lendTitle')}</a>}
+        {book.link('bank', 'money.importStatement')}
+        {!consortium && book.link('entry', 'money.forms.entry.title')}
+        {book.link('transfer', 'money.forms.transfer.title')}
+        {book.link('charge', 'charges.title')}
+        {consortium && book.link('dues', 'money.tabs.dues')}
+        {consortium && book.link('lend', 'money.lendTitle')}
         <hr />
-        <a href={book.linkTo('payments')}>{t('money.tabs.payments')}</a>
-        <a href={book.linkTo('ageing')}>{t('money.ageing.title')}</a>
+        {book.link('payments', 'money.tabs.payments')}
+        {book.link('ageing', 'money.ageing.title')}
         <a href={book.linkToStatement()}>{t('print.allStatements')}</a>
         <a href={withQuery(linkTo('invoices'), { book: consortium })}>{t('money.memberInvoices')}</a>
         <a href={linkTo('disputes')}>{t('dispute.list.title')}</a>
         {!consortium && <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>}
-        {!consortium && <a href={book.linkTo('details')}>{t('money.paymentAccount.details')}</a>}
-        <a href={book.linkTo('categories')}>{t('money.categories.title')}</a>
-        <a href={book.linkTo('opening')}>{t('opening.page')}</a>
+        {!consortium && book.link('details', 'money.paymentAccount.details')}
+        {book.link('categories', 'money.categories.title')}
+        {book.link('opening', 'opening.page')}
       </Menu>
       <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look="primary" icon="add">
         {t(consortium ? 'money.forms.entry.title' : 'money.cash.title')}

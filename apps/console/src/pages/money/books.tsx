@@ -12,7 +12,7 @@ import { cash } from './payments/cash';
 import { cashFile } from './payments/cash-file';
 import { cashBook } from './cash-book/cash-book';
 import { lend } from './payments/lend';
-import { toPay, toReceive } from './open-items/open-items';
+import { openItems } from './open-items/open-items';
 import { openItemsFile } from './open-items/file';
 import { ownEntry } from './payments/own-entries';
 import { paymentDetails } from './payments/payment-account';
@@ -36,12 +36,10 @@ const lists: BookPages = {
   cashbook: cashBook,
   payments,
   ageing,
-  receive: toReceive,
-  pay: toPay,
+  receive: (visit, book) => openItems(visit, book, 'receivables'),
+  pay: (visit, book) => openItems(visit, book, 'payables'),
   dues,
   opening,
-};
-const years: BookPages = {
   statement: statementPage,
   'annual-statement': printedStatement,
   'close-year': closeYear,
@@ -61,7 +59,6 @@ const forms: BookPages = {
   charge: chargeMembers,
   'charge-dues': chargeDues,
 };
-const ofConsortium: BookPages = { lend };
 const ofAssociation: BookPages = {
   cash: (visit, book) => (isDownload(visit) ? cashFile : cash)(visit, book),
   details: paymentDetails,
@@ -70,11 +67,10 @@ const ofAssociation: BookPages = {
 /** A page of the association's books, or of a consortium's. */
 export async function books(visit: MemberVisit, consortium?: string, part = ''): Promise<PageContent | undefined> {
   const book = await loadBook(visit, consortium);
-  const pages = {
+  const pages: BookPages = {
     ...lists,
-    ...years,
     // Saved links to a consortium's forms stay open to all who read its book.
-    ...((book.mayRecord || consortium) && { ...forms, ...(consortium ? ofConsortium : ofAssociation) }),
+    ...((book.mayRecord || consortium) && { ...forms, ...(consortium ? { lend } : ofAssociation) }),
   };
   return Object.hasOwn(pages, part) ? pages[part]!(visit, book) : undefined;
 }

@@ -4,7 +4,7 @@ import { Card, Checkbox, FoldedForm, Form, Input } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 import type { Book } from './book';
-import { bookFormPage } from './form-page';
+import { withHeader } from '../../parts/page-content';
 
 /** Dues and payments book the others by themselves. */
 const listChosenByHand = (book: Book) =>
@@ -50,10 +50,8 @@ export function categories(visit: MemberVisit, book: Book) {
           </FoldedForm>
         ),
     );
-  return bookFormPage(
-    visit,
-    book,
-    { title: t('money.categories.title'), note: t('money.categories.help') },
+  return withHeader(
+    { back: book.back, title: t('money.categories.title'), note: t('money.categories.help'), isNarrow: true },
     <>
       <Card>
         <Form

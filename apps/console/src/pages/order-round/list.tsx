@@ -54,7 +54,7 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
       columns={{
         title: {
           label: t('round.round'),
-          value: (one) => one.title,
+          value: 'title',
           href: (one) => linkTo('rounds', one.id),
           note: (one) => joinWithDots(one.title !== one.reference && one.reference, format.name(one.supplier)),
         },
@@ -64,8 +64,8 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
           cell: (one) => <PhaseBadge phase={one.phase} />,
           place: 'key',
         },
-        closesAt: { label: t('round.deadline'), value: (one) => ({ at: one.closesAt }), place: 'brief' },
-        total: seesTotals && { label: t('round.sum.total'), value: (one) => one.orderTotal, place: 'brief' },
+        closesAt: { label: t('round.deadline'), day: 'closesAt', place: 'brief' },
+        total: seesTotals && { label: t('round.sum.total'), value: 'orderTotal', place: 'brief' },
       }}
       empty={
         <EmptyState icon="basket" title={t('round.list.empty')}>

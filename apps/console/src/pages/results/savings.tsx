@@ -86,7 +86,7 @@ export function ByAction({ id, unpaid, of }: SavingsProps & { readonly id: strin
           value: ({ action }) => action?.title,
           href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
         },
-        members: { label: t('common.members'), value: ({ members }) => members },
+        members: { label: t('common.members'), value: 'members' },
         ...amountColumns(visit, of),
         open: {
           label: t('results.unpaid'),

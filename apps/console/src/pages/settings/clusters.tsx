@@ -15,9 +15,9 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
         name={title}
         rows={await loadClusters(visit)}
         columns={{
-          name: { label: t('common.name'), value: (one) => one.name, href: (one) => linkTo('clusters', one.id) },
-          sector: { label: t('people.clusters.sector'), value: (one) => one.sector },
-          territory: { label: t('people.clusters.territory'), value: (one) => one.territory },
+          name: { label: t('common.name'), value: 'name', href: (one) => linkTo('clusters', one.id) },
+          sector: { label: t('people.clusters.sector'), value: 'sector' },
+          territory: { label: t('people.clusters.territory'), value: 'territory' },
         }}
         empty={<EmptyState icon="flag" title={t('people.clusters.empty')} />}
       />

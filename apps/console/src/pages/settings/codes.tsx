@@ -95,7 +95,7 @@ function Halves({ sheet }: { readonly sheet: Sheet }) {
         rows={all}
         pageSize={Infinity}
         columns={{
-          name: { label: t('common.name'), value: (one) => one.name, note: (one) => one.about },
+          name: { label: t('common.name'), value: 'name', note: (one) => one.about },
           send: {
             label: t('people.codes.send'),
             place: 'end',

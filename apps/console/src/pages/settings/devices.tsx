@@ -37,8 +37,8 @@ export const devices: Page = async (visit) => {
             value: (one) => (one.kind === 'APP' ? (one.appName ?? t('devices.app')) : describeSoftware(visit, one)),
             note: (one) => (one.kind === 'APP' ? describeSoftware(visit, one) : undefined),
           },
-          since: { label: t('devices.since'), value: (one) => ({ at: one.startedAt }), place: 'wide-only' },
-          used: { label: t('common.lastUsed'), value: (one) => ({ at: one.lastUsedAt }), place: 'brief' },
+          since: { label: t('devices.since'), day: 'startedAt', place: 'wide-only' },
+          used: { label: t('common.lastUsed'), day: 'lastUsedAt', place: 'brief' },
           end: {
             label: t('frame.signOut'),
             place: 'end',

@@ -176,7 +176,7 @@ function Appoint({ data, former }: Parts) {
   const roleFields = (
     <>
       <Input name="role" label={t('people.officers.role')} options={t.labels('code.role', grantedRoles)} />
-      <Input name="predecessorId" label={t('people.officers.predecessor')} options={{ '': '–', ...holders }} />
+      <Input name="predecessorId" label={t('people.officers.predecessor')} options={holders} blank="–" />
     </>
   );
   return (

@@ -59,7 +59,7 @@ export function Prepare({ data, sheets }: PrepareProps) {
           columns={{
             name: {
               label: t('common.name'),
-              value: (one) => one.name,
+              value: 'name',
               note: (one) => joinWithCommas(one.as, signedIn.has(one.id) && t('people.codes.hasSignedIn')),
             },
           }}

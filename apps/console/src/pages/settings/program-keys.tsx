@@ -92,7 +92,7 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
       columns={{
         name: {
           label: t('keys.program'),
-          value: ({ name }) => name,
+          value: 'name',
           note: (key) => joinWithCommas(...key.scopes.map((scope) => t(`code.scopes.${scope}`))),
         },
         status: {
@@ -106,7 +106,7 @@ function Keys({ keys }: { readonly keys: readonly Key[] }) {
           label: t('common.lastUsed'),
           value: ({ lastUsedAt }) => (lastUsedAt ? { at: lastUsedAt } : t('keys.neverUsed')),
         },
-        end: { label: t('keys.lastDay'), value: ({ endsAt }) => endsAt, cell: ({ endsAt }) => format.lastDay(endsAt) },
+        end: { label: t('keys.lastDay'), value: 'endsAt', cell: ({ endsAt }) => format.lastDay(endsAt) },
         actions: keepsBooks(visit) && {
           label: t('keys.revoke'),
           place: 'end',

@@ -64,7 +64,7 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
         },
         cost: rows.some((one) => one.expectedCharge) && {
           label: t('funding.cost'),
-          value: (one) => one.expectedCharge,
+          value: 'expectedCharge',
         },
         actions: {
           label: t('equipment.booking.actions'),

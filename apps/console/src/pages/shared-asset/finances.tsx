@@ -91,8 +91,8 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
       <Columns hasAside>
         <Stack>
           <Card title={t('equipment.figures.statement')} note={t('equipment.figures.period')}>
-            <Facts of={lines(incomes)} total={[t('equipment.figures.income'), format.money(sums.income)]} />
-            <Facts of={lines(costs)} total={[t('equipment.figures.cost'), format.money(sums.cost)]} />
+            <Facts of={lines(incomes)} total={[t('equipment.figures.income'), sums.income]} />
+            <Facts of={lines(costs)} total={[t('equipment.figures.cost'), sums.cost]} />
           </Card>
           <Costs asset={asset} rows={rows} />
         </Stack>
@@ -138,7 +138,7 @@ function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] })
           value: (one) => t(`equipment.costs.${one.category}`),
           note: (one) => one.supplier?.name,
         },
-        day: { label: t('common.date'), value: (one) => ({ at: one.incurredAt }) },
+        day: { label: t('common.date'), day: 'incurredAt' },
         ...costColumns(visit, asset.id, maySend(asset, 'recordAssetCost') && 'voidAssetCost'),
       }}
     />

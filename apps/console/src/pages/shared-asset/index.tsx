@@ -63,7 +63,7 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
         </EmptyState>
       }
       columns={{
-        name: { label: t('common.name'), value: (one) => one.title, href: (one) => linkTo('equipment', one.id) },
+        name: { label: t('common.name'), value: 'title', href: (one) => linkTo('equipment', one.id) },
         price: { label: t('equipment.prices.member'), value: (one) => memberRateInWords(visit, one), place: 'full' },
         status: {
           label: t('funding.status'),

@@ -85,7 +85,7 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
       columns={{
         title: {
           label: t('common.name'),
-          value: (run) => run.title,
+          value: 'title',
           note: (run) => `${format.shortDay(run.start)}, ${format.span(run)}`,
         },
         status: {
@@ -95,9 +95,9 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
           place: 'key',
         },
         own: firm && { label: firm.name, value: (run) => ownPart(run)?.quantity },
-        joined: !firm && { label: t('equipment.runs.joined'), value: (run) => run.joined },
-        capacity: { label: t('equipment.runs.capacity'), value: (run) => run.capacity },
-        cost: { label: t('equipment.runs.estimate'), value: (run) => run.estimatedCost },
+        joined: !firm && { label: t('equipment.runs.joined'), value: 'joined' },
+        capacity: { label: t('equipment.runs.capacity'), value: 'capacity' },
+        cost: { label: t('equipment.runs.estimate'), value: 'estimatedCost' },
         actions: {
           label: t('equipment.booking.actions'),
           cell: (run) => (

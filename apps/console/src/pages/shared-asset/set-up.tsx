@@ -148,7 +148,7 @@ function Ownership({ of }: { readonly of: ResultField<typeof ownershipDocument, 
           rows={shares}
           columns={{
             holder: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
-            shares: { label: t('common.shares'), value: (one) => one.shares, place: 'key' },
+            shares: { label: t('common.shares'), value: 'shares', place: 'key' },
           }}
         />
       )}

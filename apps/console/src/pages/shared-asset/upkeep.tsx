@@ -120,7 +120,7 @@ async function readings(visit: MemberVisit, asset: Asset) {
       columns={{
         day: {
           label: t('common.date'),
-          value: ({ at }) => ({ at }),
+          day: 'at',
           cell: ({ at }) => format.shortDay(at),
           note: ({ at }) => format.time(at),
         },

@@ -64,8 +64,8 @@ export async function decidedRequests(visit: MemberVisit) {
           note: (one) => joinWithCommas(titleAbout(one), (one.person ?? one.enterprise ?? one.supplier)?.name),
         },
         by: { label: t('tasks.requestedBy'), value: (one) => format.name(one.proposedBy) },
-        at: { label: t('tasks.requestedOn'), value: (one) => ({ at: one.proposedAt }) },
-        amount: { label: t('change.field.amount'), value: (one) => one.amount },
+        at: { label: t('tasks.requestedOn'), day: 'proposedAt' },
+        amount: { label: t('change.field.amount'), value: 'amount' },
         status: {
           label: t('change.field.outcome'),
           cell: ({ status }) => t(`tasks.statuses.${status}`),

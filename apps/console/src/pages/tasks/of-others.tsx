@@ -54,7 +54,7 @@ export function OthersTasks({ all, title }: { readonly all: readonly Row[]; read
       columns={{
         task: {
           label: t('tasks.task'),
-          value: (one) => one.title,
+          value: 'title',
           href: (one) => one.href,
           note: (one) => joinWithCommas(one.as, one.association),
         },

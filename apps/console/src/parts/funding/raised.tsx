@@ -73,14 +73,14 @@ export function Contributors({ action }: { readonly action: Funded }) {
       download="contributors"
       empty={maySend(action, 'recordGrant') && <EmptyState icon="people" title={t('funding.noPledges')} />}
       columns={{
-        name: { label: t('funding.contributor'), value: (one) => format.name(one) },
+        name: { label: t('funding.contributor'), value: format.name },
         status: {
           label: t('funding.status'),
           value: (one) => t(`funding.statuses.${one.status}`),
           tone: (one) => statusTones[one.status],
         },
-        pledged: { label: t('funding.statuses.PLEDGED'), value: (one) => one.pledged, total: true, place: 'key' },
-        share: rows.some(({ share }) => share) && { label: t('funding.share'), value: (one) => one.share, total: true },
+        pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total: true, place: 'key' },
+        share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total: true },
       }}
     />
   );

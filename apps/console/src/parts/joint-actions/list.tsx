@@ -80,13 +80,13 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
         columns={{
           title: {
             label: t('common.title'),
-            value: (one) => one.title,
+            value: 'title',
             href: (one) => linkTo(kind, one.id),
             note: ({ dueAt }) => dueAt && dueAt > format.now && t('common.daysLeft', { days: format.daysLeft(dueAt) }),
           },
           supplier: all.some(({ supplier }) => supplier) && {
             label: t('common.supplier'),
-            value: (one) => one.supplier,
+            value: 'supplier',
           },
           opened: hasDays && {
             label: t('jointActions.opened'),
@@ -94,7 +94,7 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
           },
           stage: {
             label: t('print.columns.stage'),
-            value: (one) => one.stage,
+            value: 'stage',
             tone: (one) => (one.isOver ? undefined : 'good'),
             place: 'key',
           },

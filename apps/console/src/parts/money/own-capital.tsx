@@ -50,7 +50,7 @@ export async function ownCapital({ t, format, query }: MemberVisit, firm: Firm, 
               : t('consortium.own.paid'),
         },
         day: { label: t('common.date'), value: ({ datedAt }) => format.dayAndYear(datedAt) },
-        amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
+        amount: { label: t('common.amount'), value: 'amount', place: 'key' },
       }}
     />
   );

@@ -43,7 +43,7 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
         columns={{
           name: {
             label: t('common.member'),
-            value: ({ name }) => name,
+            value: 'name',
             note: signedFor,
           },
           quantity: {

@@ -125,7 +125,7 @@ function AnswerTable(props: TableProps) {
           {...(isLong(purchase) && { hasSearch: true, title: t('common.members'), note: t('table.saveEachPage') })}
           buttons={<button class="primary">{t('purchase.onPaper.preview')}</button>}
           columns={{
-            name: { label: t('common.member'), value: ({ name }) => name, note: ({ known }) => known },
+            name: { label: t('common.member'), value: 'name', note: ({ known }) => known },
             quantity: {
               label: quantity,
               cell: (row) => <Quantity {...props} row={row} label={quantity} />,

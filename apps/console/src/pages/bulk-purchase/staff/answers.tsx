@@ -116,13 +116,13 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         },
         quantity: {
           label: t(isShared ? 'purchase.handOut.share' : 'common.quantity'),
-          value: (row) => row.quantity,
+          value: 'quantity',
           total: true,
           place: 'brief',
         },
         due: rows.some(({ due }) => due) && {
           label: t('purchase.toPay'),
-          value: ({ due }) => due,
+          value: 'due',
           total: true,
           place: 'brief',
         },

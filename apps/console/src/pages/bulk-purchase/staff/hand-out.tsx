@@ -87,8 +87,8 @@ function Taken({ purchase }: OfPurchase) {
         rows={shown}
         pageSize={Infinity}
         columns={{
-          name: { label: t('common.member'), value: ({ name }) => name },
-          share: { label: t('purchase.handOut.share'), value: ({ share }) => share, total: true, place: 'key' },
+          name: { label: t('common.member'), value: 'name' },
+          share: { label: t('purchase.handOut.share'), value: 'share', total: true, place: 'key' },
           taken: {
             label: t('purchase.handOut.taken', { unit }),
             place: 'full',

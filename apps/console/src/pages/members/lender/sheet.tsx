@@ -34,7 +34,7 @@ function Bills({ bills, currency }: Figures) {
           value: (bill) => bill.payments.map(paid).join('; '),
           place: 'full',
         },
-        late: { label: t('record.lender.daysPastDue'), value: (bill) => bill.daysPastDue },
+        late: { label: t('record.lender.daysPastDue'), value: 'daysPastDue' },
         unpaid: { label: t('record.lender.unpaid'), value: ({ unpaid: amount }) => ({ amount, currency }) },
         amount: { label: t('common.amount'), value: ({ amount }) => ({ amount, currency }), place: 'key' },
       }}

@@ -15,7 +15,7 @@ import { cashierFields, PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
 import { ReportPayments } from './report-payment';
 import { withHeader } from '../../../parts/page-content';
-import { isAboveZero, isZero } from '../../../parts/money/amounts';
+import { isAboveZero, isZero, withoutSign } from '../../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -208,7 +208,7 @@ function Bills({ firm, bills }: { firm: Firm; bills: readonly Bill[] }) {
             note: (bill) => <DueBadge of={bill} />,
             href: ({ memberInvoice }) => (memberInvoice ? linkAs(firm.id, 'invoices', memberInvoice.id) : undefined),
           },
-          open: { label: t('money.columns.open'), value: ({ open }) => open, place: 'key' },
+          open: { label: t('money.columns.open'), value: 'open', place: 'key' },
           report: { label: t('money.reportProblem'), cell: report, place: 'end' },
         }}
       />
@@ -222,8 +222,7 @@ function NothingToPay({ balance }: { balance: Money | undefined }) {
   return (
     <Card isFlush>
       <EmptyState icon="check" title={t('money.empty.payables')}>
-        {balance?.amount.startsWith('-') &&
-          t('money.myCredit', { amount: format.money({ ...balance, amount: balance.amount.slice(1) }) })}
+        {balance?.amount.startsWith('-') && t('money.myCredit', { amount: format.money(withoutSign(balance)) })}
       </EmptyState>
     </Card>
   );
@@ -248,8 +247,8 @@ function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
         ),
       href: pageOf,
     },
-    amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
-    balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
+    amount: { label: t('common.amount'), value: 'amount', place: 'key' },
+    balance: { label: t('print.columns.balance'), value: 'balance', place: 'brief' },
     report: {
       label: t('money.reportProblem'),
       cell: ({ item }) =>

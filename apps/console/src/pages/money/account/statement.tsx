@@ -1,4 +1,4 @@
-import { PageHeader, PrintSheet, Table, DownloadMenu, type TableColumns } from '../../../components';
+import { PrintSheet, Table, DownloadMenu, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
@@ -7,6 +7,7 @@ import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom } from '../items/entry-name';
 import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
+import { printPage } from '../../../parts/page-content';
 import { Seal } from '../../../parts/print/seal';
 import { readBookId, loadIssuer, loadStatement, type Issuer, type Row, type Statement } from './statement.query';
 import { withoutSign, isAboveZero, isZero } from '../../../parts/money/amounts';
@@ -17,16 +18,14 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
   const page = isDownload(visit) ? undefined : { after: address.searchParams.get('after') || null };
   const [found, issuer] = await Promise.all([loadStatement(visit, id, page), loadIssuer(visit)]);
   if (!found) return undefined;
-  const body = (
+  const printed = printPage(
+    { back: backToBook(visit), title: found.name, actions: <DownloadMenu /> },
     <>
-      <div class="no-print">
-        <PageHeader back={backToBook(visit)} title={found.name} actions={<DownloadMenu />} />
-      </div>
       <PeriodForm />
       <StatementSheet of={found} issuer={issuer} />
-    </>
+    </>,
   );
-  return { title: t('print.statementTitle'), body };
+  return { ...printed, title: t('print.statementTitle') };
 }
 
 export function backToBook(visit: MemberVisit) {
@@ -80,29 +79,29 @@ const describePurpose = (visit: MemberVisit, { item, action = null }: Row) => bi
 
 function buildColumns(visit: MemberVisit): TableColumns<Row> {
   const { t, format, linkTo } = visit;
-  const noteOf = ({ item, at, datedAt, ...row }: Row) =>
+  const noteOf = ({ item = null, action = null, at, datedAt, belongsAt }: Row) =>
     joinWithCommas(
-      describePurpose(visit, { ...row, datedAt, item: item ?? null }),
+      billFor(visit, { ...item, action }),
       item?.paymentReference &&
         item.standing !== 'SETTLED' &&
         t('print.reference', { reference: item.paymentReference }),
-      row.belongsAt && t('year.belongsTo', { day: format.dayAndYear(row.belongsAt) }),
-      countedFrom(visit, item ?? null),
+      belongsAt && t('year.belongsTo', { day: format.dayAndYear(belongsAt) }),
+      countedFrom(visit, item),
       at && format.field(at) !== format.field(datedAt) && t('print.recordedOn', { day: format.shortDay(at) }),
     );
   // Nothing is left of a payment that was reversed, and it has no receipt.
   const receiptOf = ({ item }: Row) =>
     item?.paidAt && !isZero(item.amount) ? linkTo('print', 'receipt', item.id) : undefined;
   return {
-    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }) },
+    date: { label: t('common.date'), day: 'datedAt' },
     what: {
       label: t('common.details'),
-      value: ({ what }) => what,
+      value: 'what',
       note: noteOf,
       href: (row) => (row.item?.memberInvoice ? linkTo('invoices', row.item.memberInvoice.id) : receiptOf(row)),
       place: 'full',
     },
-    amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
-    balance: { label: t('print.columns.balance'), value: ({ balance }) => balance, place: 'brief' },
+    amount: { label: t('common.amount'), value: 'amount', place: 'key' },
+    balance: { label: t('print.columns.balance'), value: 'balance', place: 'brief' },
   };
 }

@@ -17,7 +17,7 @@ export async function bank(visit: MemberVisit, book: Book): Promise<PageContent>
   const { currency } = who.association!;
   const known = { currency, decimals: currencyDigits(currency) };
   const list = await loadList(visit, bankList, known, { book: book.consortium });
-  const header = { back: [book.linkTo(), t('money.title')] as const, title: t('money.bank.title') };
+  const header = { back: book.back, title: t('money.bank.title') };
   if (typeof list !== 'object')
     return withHeader(
       { ...header, isNarrow: true },

@@ -79,14 +79,14 @@ function Explanation({ book, of }: Pick<ComparisonProps, 'book' | 'of'>) {
       rows={rows}
       pageSize={Infinity}
       columns={{
-        text: { label: t('common.details'), value: ({ text }) => text, href: ({ href }) => href },
+        text: { label: t('common.details'), value: 'text', href: ({ href }) => href },
         date: {
           label: t('common.date'),
           value: ({ day }) => ({ at: visit.format.noonOf(day) }),
           place: 'brief',
         },
-        why: { label: t('common.status'), value: ({ why }) => why, place: 'brief' },
-        amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
+        why: { label: t('common.status'), value: 'why', place: 'brief' },
+        amount: { label: t('common.amount'), value: 'amount', place: 'key' },
       }}
     />
   );

@@ -26,7 +26,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
       <BookHeader book={book} tab="cashBook" />
       {book.mayRecord && !book.consortium && !who.association?.paymentAccount && (
         <Notice>
-          {t('money.paymentAccount.missing')} <a href={book.linkTo('details')}>{t('money.paymentAccount.add')}</a>
+          {t('money.paymentAccount.missing')} {book.link('details', 'money.paymentAccount.add')}
         </Notice>
       )}
       <OnHand balances={data.onHand} />

@@ -43,7 +43,7 @@ export function cashBookColumns(visit: MemberVisit, book: Book, accounts: readon
     },
     date: {
       label: t('common.date'),
-      value: ({ datedAt }) => datedAt && { at: datedAt },
+      day: 'datedAt',
       cell: ({ datedAt }) => datedAt && visit.format.shortDay(datedAt).replaceAll(' ', '\u00a0'),
       place: 'brief',
     },

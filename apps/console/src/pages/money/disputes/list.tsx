@@ -88,13 +88,13 @@ export async function disputes(visit: MemberVisit): Promise<PageContent> {
       columns={{
         action: {
           label: t('change.field.action'),
-          value: (one) => one.title,
+          value: 'title',
           href: (one) => linkTo('disputes', one.id),
         },
         member: { label: t('change.field.enterpriseId'), value: (one) => one.enterprise?.name },
-        opened: { label: t('change.field.incurredAt'), value: (one) => ({ at: one.openedAt }) },
+        opened: { label: t('change.field.incurredAt'), day: 'openedAt' },
         reason: { label: t('change.field.reason'), value: (one) => t(`dispute.reasons.${one.reason}`) },
-        amount: { label: t('change.field.amount'), value: (one) => one.amount },
+        amount: { label: t('change.field.amount'), value: 'amount' },
         status: {
           label: t('common.status'),
           value: ({ status }) => t(`dispute.list.statuses.${status}`),

@@ -82,15 +82,14 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
   const { t, format } = visit;
   const { node: batch } = await visit.query(document, { id });
   if (batch?.__typename !== 'Batch') return undefined;
-  const props = { batch, book: await loadBook(visit, batch.book?.id) };
+  const book = await loadBook(visit, batch.book?.id);
+  const props = { batch, book };
   const { dues, status, proposal, reason } = batch;
   const toDecide = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ? [proposal] : [];
-  const takeBack = props.book.mayRecord && toDecide.length === 0 && <TakeBack {...props} leaverId={leaverId} />;
+  const takeBack = book.mayRecord && toDecide.length === 0 && <TakeBack {...props} leaverId={leaverId} />;
   return withHeader(
     {
-      back: dues
-        ? [props.book.linkTo('dues'), t('money.tabs.dues')]
-        : [props.book.linkTo('opening'), t('opening.page')],
+      back: dues ? book.backTo('dues') : [book.linkTo('opening'), t('opening.page')],
       title: dues?.title ?? t('opening.title'),
       note: joinWithCommas(
         dues ? describePeriod(visit, dues) : format.dayAndYear(batch.datedAt),
@@ -145,12 +144,8 @@ function Totals({ batch: { dues, total, open } }: Props) {
 
 const isOpen = ({ item }: Line): boolean => isAboveZero(item?.open);
 
-const describeLine = ({ t, format }: MemberVisit, { party, kind }: Line): string =>
-  party ? format.name(party) : t(`code.kind.${kind}`);
-
 function Lines({ batch: { lines, status, dues } }: Props) {
-  const visit = useMemberVisit();
-  const { t, linkTo } = visit;
+  const { t, format, linkTo } = useMemberVisit();
   const statusOf = (line: Line) => {
     if (line.isReversed) return <Badge>{t('batch.status.REVERSED')}</Badge>;
     if (isOpen(line)) return <DueBadge of={line.item!} />;
@@ -169,14 +164,14 @@ function Lines({ batch: { lines, status, dues } }: Props) {
       columns={{
         name: {
           label: t('common.details'),
-          value: (line) => describeLine(visit, line),
+          value: ({ party, kind }) => (party ? format.name(party) : t(`code.kind.${kind}`)),
           // On a phone the type has no column. All lines of a charge or a credit have the same.
           note: ({ party, kind, document }) =>
             joinWithCommas(party && (!dues || kind === 'JOINING_FEE') && t(`code.kind.${kind}`), document),
           href: ({ item }) => item && linkTo('money', 'items', item.id),
         },
         kind: { label: t('common.type'), value: ({ kind }) => t(`code.kind.${kind}`), place: 'wide-only' },
-        amount: { label: t('common.amount'), value: ({ amount }) => amount, place: 'key' },
+        amount: { label: t('common.amount'), value: 'amount', place: 'key' },
         open: isApproved && {
           label: t('money.columns.open'),
           value: (line) => (isOpen(line) ? line.item!.open : null),
@@ -193,8 +188,7 @@ function TakeBack({
   batch: { id, status, proposal, lines },
   leaverId,
 }: Props & { readonly leaverId: string | undefined }) {
-  const visit = useMemberVisit();
-  const { t } = visit;
+  const { t, format } = useVisit();
   if (proposal)
     return (
       <Card>
@@ -204,13 +198,9 @@ function TakeBack({
       </Card>
     );
   if (status !== 'APPROVED') return null;
-  const parties = lines.flatMap((line) =>
-    line.party && !line.isReversed ? [[line.party.id, describeLine(visit, line)] as const] : [],
-  );
-  const options = {
-    '': t('batch.everything'),
-    ...Object.fromEntries(parties.toSorted(([, a], [, b]) => a.localeCompare(b))),
-  };
+  const parties = lines
+    .flatMap(({ party, isReversed }) => (party && !isReversed ? party : []))
+    .toSorted((a, b) => format.name(a).localeCompare(format.name(b)));
   return (
     <Card>
       <FoldedForm
@@ -223,7 +213,13 @@ function TakeBack({
         done={t('batch.takenBack')}
       >
         <p>{t('batch.takeBackHelp')}</p>
-        <Input name="partyId" label={t('batch.whose')} options={options} value={leaverId} />
+        <Input
+          name="partyId"
+          label={t('batch.whose')}
+          options={parties}
+          blank={t('batch.everything')}
+          value={leaverId}
+        />
         <Input name="reason" value={leaverId && t('batch.leftBefore')} />
       </FoldedForm>
     </Card>

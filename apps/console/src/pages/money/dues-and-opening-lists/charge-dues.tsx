@@ -70,7 +70,7 @@ export async function chargeDues(visit: MemberVisit, book: Book): Promise<PageCo
   );
   return withHeader(
     {
-      back: [book.linkTo('dues'), t('money.tabs.dues')],
+      back: book.backTo('dues'),
       title: t('dues.charge'),
       note: t('dues.help'),
       isNarrow: !preview,
@@ -101,7 +101,7 @@ function Summary({ book, preview: { total, members }, values }: SummaryProps) {
   if (count === 0)
     return (
       <Notice tone="wait">
-        {t('dues.nobody')} <a href={book.linkTo('charge')}>{t('charges.title')}</a>
+        {t('dues.nobody')} {book.link('charge', 'charges.title')}
       </Notice>
     );
   return (
@@ -133,10 +133,10 @@ function Members({ members }: { readonly members: Preview['members'] }) {
           value: ({ enterprise }) => format.name(enterprise),
           note: ({ withoutDues }) => withoutDues && t(`dues.without.${withoutDues}`),
         },
-        dues: { label: t('money.entryKinds.DUES'), value: ({ dues }) => dues, total: true, place: 'key' },
+        dues: { label: t('money.entryKinds.DUES'), value: 'dues', total: true, place: 'key' },
         fee: hasFees && {
           label: t('money.entryKinds.JOINING_FEE'),
-          value: ({ joiningFee }) => joiningFee,
+          value: 'joiningFee',
           total: true,
           place: 'brief',
         },

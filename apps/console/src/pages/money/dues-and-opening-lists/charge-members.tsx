@@ -1,10 +1,10 @@
 // Charges or credits chosen members one amount, beside their dues.
-import { Card, Checkbox, CheckboxList, Form, Input } from '../../../components';
+import { Checkbox, CheckboxList, Form, Input } from '../../../components';
 import { formerMembersByName, membersByName } from '../../../parts/pickers/members-by-name';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';
-import { bookFormPage } from '../form-page';
+import { formPage } from '../../../parts/page-content';
 import { RunFields, textsAfter } from './dues-terms';
 
 export async function chargeMembers(visit: MemberVisit, book: Book) {
@@ -12,37 +12,33 @@ export async function chargeMembers(visit: MemberVisit, book: Book) {
   const [members, former] = await Promise.all([membersByName(visit), formerMembersByName(visit)]);
   const categories = { 'revenue:dues': book.nameCategory('revenue:dues'), ...listCategories(visit, book) };
   const isWarned = refused?.form.has('isRepeated') || refused?.reasons.some(({ path }) => path === 'isRepeated');
-  return bookFormPage(
-    visit,
-    book,
-    { title: t('charges.title'), note: t('charges.help') },
-    <Card>
-      <Form
-        mutation="proposeCharges"
-        submit={t('common.sendForApproval')}
-        values={{ book: book.consortium }}
-        then={`${linkTo('money', 'batches')}/{id}`}
-        done={t('money.forms.entry.done')}
-      >
-        {isWarned && <Checkbox name="isRepeated">{t('charges.repeat')}</Checkbox>}
-        <Input
-          name="isCredit"
-          label={t('common.type')}
-          type="radio"
-          options={{ false: t('charges.charge'), true: t('charges.credit') }}
-          required
-        />
-        <RunFields texts={{ ...textsAfter(visit, undefined), 'run.title': '' }} />
-        <Input name="amount" label={t('dues.amount', { currency: book.currency })} currency={book.currency} size={14} />
-        <Input name="account" label={t('money.category')} options={categories} />
-        {!book.consortium && (
-          <Checkbox name="all.memberIds" value={JSON.stringify(members.map(({ id }) => id))}>
-            {t('charges.all', { count: members.length })}
-          </Checkbox>
-        )}
-        <CheckboxList name="memberIds" label={t('common.members')} options={members} />
-        {former.length > 0 && <CheckboxList name="memberIds" label={t('charges.former')} options={former} />}
-      </Form>
-    </Card>,
+  return formPage(
+    { back: book.back, title: t('charges.title'), note: t('charges.help') },
+    <Form
+      mutation="proposeCharges"
+      submit={t('common.sendForApproval')}
+      values={{ book: book.consortium }}
+      then={`${linkTo('money', 'batches')}/{id}`}
+      done={t('money.forms.entry.done')}
+    >
+      {isWarned && <Checkbox name="isRepeated">{t('charges.repeat')}</Checkbox>}
+      <Input
+        name="isCredit"
+        label={t('common.type')}
+        type="radio"
+        options={{ false: t('charges.charge'), true: t('charges.credit') }}
+        required
+      />
+      <RunFields texts={{ ...textsAfter(visit, undefined), 'run.title': '' }} />
+      <Input name="amount" label={t('dues.amount', { currency: book.currency })} currency={book.currency} size={14} />
+      <Input name="account" label={t('money.category')} options={categories} />
+      {!book.consortium && (
+        <Checkbox name="all.memberIds" value={JSON.stringify(members.map(({ id }) => id))}>
+          {t('charges.all', { count: members.length })}
+        </Checkbox>
+      )}
+      <CheckboxList name="memberIds" label={t('common.members')} options={members} />
+      {former.length > 0 && <CheckboxList name="memberIds" label={t('charges.former')} options={former} />}
+    </Form>,
   );
 }

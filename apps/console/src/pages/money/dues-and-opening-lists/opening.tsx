@@ -28,7 +28,7 @@ export async function opening(visit: MemberVisit, book: Book): Promise<PageConte
   const isPreview = typeof content === 'object';
   return withHeader(
     {
-      back: [book.linkTo(), t('money.title')],
+      back: book.back,
       title: t('opening.page'),
       note: t('opening.help'),
       isNarrow: !isPreview,
@@ -52,7 +52,7 @@ async function startView(visit: MemberVisit, book: Book, typed: Typed, fault: st
               value: ({ datedAt }) => format.dayAndYear(datedAt),
               href: ({ id }) => linkTo('money', 'batches', id),
             },
-            total: { label: t('opening.toReserve'), value: ({ total }) => total, place: 'key' },
+            total: { label: t('opening.toReserve'), value: 'total', place: 'key' },
             status: { label: t('common.status'), cell: (list) => <BatchBadge of={list} />, place: 'end' },
           }}
         />

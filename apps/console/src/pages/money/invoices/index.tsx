@@ -120,13 +120,13 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
           place: 'full',
         },
         action: { label: t('invoices.for'), value: (one) => one.action?.title, place: 'brief' },
-        issued: { label: t('invoices.issued'), value: (one) => ({ at: one.issuedAt }), place: 'brief' },
+        issued: { label: t('invoices.issued'), day: 'issuedAt', place: 'brief' },
         due: {
           label: t('invoices.due'),
           value: (one) => (one.kind === 'INVOICE' ? { at: lastMomentBefore(one.dueAt) } : null),
           place: 'brief',
         },
-        total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
+        total: { label: t('round.sum.total'), value: 'total', place: 'key' },
       }}
       empty={
         <EmptyState icon="paper" title={t('invoices.empty')}>

@@ -109,7 +109,7 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
           value: ({ taxRate }) => taxRate && format.percent(taxRate),
           place: 'brief',
         },
-        amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
+        amount: { label: t('common.amount'), value: 'amount', place: 'key' },
       }}
     />
   );

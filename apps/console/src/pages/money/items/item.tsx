@@ -76,10 +76,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const waiting = waitingFor(item, await loadWaiting(visit, book.id, item.party?.id ?? book.id));
   const { name, kind, details } = getItemWords(visit, book, item);
   const [flaw, isOpen] = [findFlaw(item), isAboveZero(item.open)];
-  const list = item.inFavourOf === 'PARTY' ? (['pay', 'payables'] as const) : (['receive', 'receivables'] as const);
-  const back = isOpen
-    ? ([book.linkTo(list[0]), t(`money.tabs.${list[1]}`)] as const)
-    : ([book.linkTo(), t('money.title')] as const);
+  const back = isOpen ? book.backTo(item.inFavourOf === 'PARTY' ? 'payables' : 'receivables') : book.back;
   const personOf = (person: typeof node.enteredBy) => person && format.name(person);
   const nameOf = (account: string | null) =>
     account &&

@@ -134,10 +134,10 @@ const partiesDocument = graphql(`
 export type Item = ResultOf<typeof itemFields> & { readonly note?: string };
 export type Selection = Omit<VariablesOf<typeof document>, 'book' | 'first' | 'after' | 'partyId'>;
 
-/** Why a list is not what was asked for. */
-type Limit = 'money.tooLongToSort' | 'money.tooManyNames';
-
-/** The items that the address asks for: a page, all for a download, or all of the parties that a search finds. */
+/**
+ * The items that the address asks for: a page, all for a download, or all of the parties that a search finds. `limit`
+ * says why the list is not what was asked for.
+ */
 export async function loadItems(visit: MemberVisit, book: Book, selection: Selection) {
   const search = visit.address.searchParams.get('q')?.trim();
   const { rows, limit } = await (search
@@ -145,7 +145,7 @@ export async function loadItems(visit: MemberVisit, book: Book, selection: Selec
     : loadItemPage(visit, book, selection));
   // In a consortium's book, an item without a party can also be owed by the association.
   const nodes: readonly Item[] = book.consortium ? rows.nodes : await withCostNotes(visit, rows.nodes);
-  return { rows: { ...rows, nodes }, limit: limit satisfies Limit | undefined };
+  return { rows: { ...rows, nodes }, limit };
 }
 
 /** The API sorts a few thousand items. A longer list, and every download, is in the order of recording. */

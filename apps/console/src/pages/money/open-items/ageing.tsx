@@ -56,10 +56,8 @@ type Debt = ResultRow<typeof document, 'debtsByAge'>;
 
 const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] as const;
 
-export const sides = {
-  receivables: { path: 'receive', inFavourOf: 'ASSOCIATION' },
-  payables: { path: 'pay', inFavourOf: 'PARTY' },
-} as const;
+/** In whose favour the items of each side are. */
+export const sides = { receivables: 'ASSOCIATION', payables: 'PARTY' } as const;
 export type Side = keyof typeof sides;
 
 /** @param until the day, such as "2026-12-31"; absent for today */
@@ -73,16 +71,16 @@ export async function ageing(visit: MemberVisit, book: Book): Promise<PageConten
     address.searchParams.set('until', format.field(format.now));
   const { end } = readPeriod(visit);
   const side = address.searchParams.get('show') === 'payables' ? 'payables' : 'receivables';
-  const { path, inFavourOf } = sides[side];
+
   const rows = await loadAll(async (after) => {
-    const { debtsByAge } = await query(document, { book: book.consortium ?? null, end, side: inFavourOf, after });
+    const { debtsByAge } = await query(document, { book: book.consortium ?? null, end, side: sides[side], after });
     if (!debtsByAge) throw new Withheld();
     return debtsByAge;
   });
   const title = t('money.ageing.title');
   return withHeader(
     {
-      back: [book.linkTo(path), t(`money.tabs.${side}`)],
+      back: book.backTo(side),
       title,
       note: t(`money.ageing.${side}`, { day: format.dayAndYear(end ? lastMomentBefore(end) : format.now) }),
       actions: <LinkButton href={book.linkToStatement()}>{t('print.allStatements')}</LinkButton>,
@@ -120,6 +118,6 @@ function buildColumns({ t, format }: MemberVisit, book: Book): TableColumns<Debt
       href: ({ party }) => party && book.linkToStatement(party.id),
     },
     ...Object.fromEntries(byAge),
-    total: { label: t('table.total'), value: ({ total }) => total, total: true, place: 'key' },
+    total: { label: t('table.total'), value: 'total', total: true, place: 'key' },
   };
 }

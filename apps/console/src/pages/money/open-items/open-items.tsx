@@ -42,10 +42,7 @@ const orders: Readonly<Record<string, Selection['orderBy']>> = { name: 'PARTY', 
 type Apart = 'reserved' | 'advance' | 'later' | undefined;
 type Row = Item & { readonly apart: Apart; readonly state: Apart | 'waiting' | 'reported' | 'refund' };
 
-export const toReceive = (visit: MemberVisit, book: Book) => openItems(visit, book, 'receivables');
-export const toPay = (visit: MemberVisit, book: Book) => openItems(visit, book, 'payables');
-
-async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
+export async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<PageContent> {
   const { t, format, address } = visit;
   const { rows, limit, isWhole, summary } = await loadRows(visit, book, side);
   const apart = isWhole && !isDownload(visit) ? rows.nodes.filter((row) => row.apart) : [];
@@ -89,14 +86,15 @@ async function openItems(visit: MemberVisit, book: Book, side: Side): Promise<Pa
 }
 
 async function loadRows(visit: MemberVisit, book: Book, side: Side) {
-  const [show, sort] = ['show', 'sort'].map((name) => visit.address.searchParams.get(name) ?? '') as [string, string];
+  const { searchParams } = visit.address;
+  const sort = searchParams.get('sort') ?? '';
   const column = sort.replace(/^-/, '');
   const orderBy = Object.hasOwn(orders, column) ? orders[column] : undefined;
   const [{ rows, limit }, waiting, { bookSummary: summary }] = await Promise.all([
     loadItems(visit, book, {
       open: true,
-      inFavourOf: sides[side].inFavourOf,
-      overdue: show === 'overdue',
+      inFavourOf: sides[side],
+      overdue: searchParams.get('show') === 'overdue',
       orderBy: orderBy ?? 'DUE',
       descending: Boolean(orderBy) && sort !== column,
     }),
@@ -115,7 +113,7 @@ async function loadRows(visit: MemberVisit, book: Book, side: Side) {
     return { ...item, apart, state: apart ?? (isCredit(item) ? 'refund' : undefined) };
   };
   // Whether this page has all rows, so that totals can be shown.
-  const isWhole = !rows.pageInfo.hasNextPage && !visit.address.searchParams.has('after');
+  const isWhole = !rows.pageInfo.hasNextPage && !searchParams.has('after');
   // One page of many keeps the API's order, which holds across pages.
   const nodes = isDownload(visit) || (isWhole && !orderBy) ? byUrgency(visit, rows.nodes) : rows.nodes;
   return { rows: { ...rows, nodes: nodes.map(toRow) }, limit, isWhole, summary };
@@ -156,9 +154,9 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
         ),
       place: 'brief',
     },
-    billed: { label: t('money.columns.billed'), value: ({ amount }) => amount, place: 'wide-only' },
+    billed: { label: t('money.columns.billed'), value: 'amount', place: 'wide-only' },
     paid: { label: t('money.columns.settled'), value: computePaid, place: 'wide-only' },
-    open: { label: t('money.columns.open'), value: ({ open }) => open, total, place: 'key' },
+    open: { label: t('money.columns.open'), value: 'open', total, place: 'key' },
     action: book.mayRecord && {
       label: t('money.submitPayment'),
       cell: (row) =>

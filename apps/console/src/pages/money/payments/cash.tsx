@@ -5,7 +5,7 @@ import { Card, Field, Form, Input } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { bookFormPage } from '../form-page';
+import { withHeader } from '../../../parts/page-content';
 import { owedAfterWaiting } from './owed';
 import { PaymentFields } from './pay';
 import { loadWaiting } from '../items/waiting';
@@ -70,10 +70,8 @@ export async function cash(visit: MemberVisit, book: Book) {
     bank: (words) => <a href={book.linkTo('bank')}>{words}</a>,
     pay: (words) => <a href={book.linkTo('pay')}>{words}</a>,
   });
-  return bookFormPage(
-    visit,
-    book,
-    { title: t('money.cash.title'), note: t('money.cash.help') },
+  return withHeader(
+    { back: book.back, title: t('money.cash.title'), note: t('money.cash.help'), isNarrow: true },
     <Card footer={<small>{elsewhere}</small>}>
       {(hasMore || search) && (
         <form class="inline" role="search">
@@ -97,7 +95,8 @@ export async function cash(visit: MemberVisit, book: Book) {
         <Input
           name="payments.0.party.id"
           label={t('common.member')}
-          options={options.length === 1 ? options : [{ id: '', name: '' }, ...options]}
+          options={options}
+          blank={options.length === 1 ? undefined : ''}
           required
         />
         <PaymentFields

@@ -237,10 +237,10 @@ function Reject({ payments }: { readonly payments: readonly Payment[] }) {
   const options = payments.map((one) => {
     const amount = one.amount && format.exact(one.amount);
     const day = format.shortDay(one.paidAt ?? one.proposedAt);
-    return [
-      one.id,
-      joinWithCommas(getPartyName(visit, one), describeKind(visit, one), amount, day, one.reference),
-    ] as const;
+    return {
+      id: one.id,
+      name: joinWithCommas(getPartyName(visit, one), describeKind(visit, one), amount, day, one.reference),
+    };
   });
   return (
     <Card>
@@ -248,7 +248,8 @@ function Reject({ payments }: { readonly payments: readonly Payment[] }) {
         <Input
           name="decisions.0.proposalId"
           label={t('money.confirm.entry')}
-          options={Object.fromEntries(payments.length === 1 ? options : [['', ''], ...options])}
+          options={options}
+          blank={payments.length === 1 ? undefined : ''}
           required
         />
       </RejectForm>

@@ -1,38 +1,34 @@
-import { Card, Form, Input } from '../../../components';
+import { Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import type { Book } from '../book';
-import { bookFormPage } from '../form-page';
+import { formPage } from '../../../parts/page-content';
 import { PaymentFields } from './pay';
 
 /** A consortium lends one of its members a part of a loan that it took itself. */
 export async function lend(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const members = await membersByName(visit);
-  return bookFormPage(
-    visit,
-    book,
-    { title: t('money.lendTitle'), note: t('money.lendHelp') },
-    <Card>
-      <Form
-        mutation="enterPayments"
-        submit={t('money.lendSubmit')}
-        then={book.linkTo()}
-        cancel={book.linkTo()}
-        done={t('money.lendDone')}
-        values={{
-          'payments.0.party.kind': 'MEMBER',
-          'payments.0.book': book.id,
-          'payments.0.direction': 'OUT',
-          'payments.0.advanceFor.kind': 'consortium',
-          'payments.0.advanceFor.id': book.id,
-        }}
-      >
-        <Input name="payments.0.party.id" label={t('common.member')} options={members} blank="" required />
-        <PaymentFields currency={book.currency} />
-        <Input name="payments.0.instalments" inputMode="numeric" size={4} value="1" />
-        <Input name="payments.0.dueAt" day="end" label={t('money.lastInstalment')} required />
-      </Form>
-    </Card>,
+  return formPage(
+    { back: book.back, title: t('money.lendTitle'), note: t('money.lendHelp') },
+    <Form
+      mutation="enterPayments"
+      submit={t('money.lendSubmit')}
+      then={book.linkTo()}
+      cancel={book.linkTo()}
+      done={t('money.lendDone')}
+      values={{
+        'payments.0.party.kind': 'MEMBER',
+        'payments.0.book': book.id,
+        'payments.0.direction': 'OUT',
+        'payments.0.advanceFor.kind': 'consortium',
+        'payments.0.advanceFor.id': book.id,
+      }}
+    >
+      <Input name="payments.0.party.id" label={t('common.member')} options={members} blank="" required />
+      <PaymentFields currency={book.currency} />
+      <Input name="payments.0.instalments" inputMode="numeric" size={4} value="1" />
+      <Input name="payments.0.dueAt" day="end" label={t('money.lastInstalment')} required />
+    </Form>,
   );
 }

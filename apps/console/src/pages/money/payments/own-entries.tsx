@@ -6,7 +6,7 @@ import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { listCategories } from '../categories';
-import { bookFormPage } from '../form-page';
+import { withHeader } from '../../../parts/page-content';
 import { TillField } from '../till';
 
 // The form proposes the bank, but money is missing or found where it is counted.
@@ -24,11 +24,9 @@ export const ownEntry =
     const title = t(`money.forms.${kind}.title`);
     const options = listCategories(visit, book, prefix);
     const isCount = prefix?.includes(':');
-    return bookFormPage(
-      visit,
-      book,
-      { title, note: t('money.forms.entry.help') },
-      <Card footer={<a href={book.linkTo('categories')}>{t('money.categories.change')}</a>}>
+    return withHeader(
+      { back: book.back, title, note: t('money.forms.entry.help'), isNarrow: true },
+      <Card footer={book.link('categories', 'money.categories.change')}>
         <Form
           mutation="enterIncomeOrExpense"
           submit={title}

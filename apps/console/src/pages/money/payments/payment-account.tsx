@@ -5,7 +5,7 @@ import type { MemberVisit } from '../../../visit';
 import { Changes } from '../../../parts/approvals/changes';
 import { ProposalsToDecide, proposalFields } from '../../../parts/approvals/decisions';
 import type { Book } from '../book';
-import { bookFormPage } from '../form-page';
+import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(
   `
@@ -33,10 +33,8 @@ export async function paymentDetails(visit: MemberVisit, book: Book) {
   const isForViewer = proposed?.waitsFor.some(({ id }) => id === who.me?.person?.id);
   const approvers = proposed?.waitsFor.map(format.name) ?? [];
   const action = t(account ? 'money.paymentAccount.change' : 'money.paymentAccount.add');
-  return bookFormPage(
-    visit,
-    book,
-    { title: t('money.paymentAccount.details'), note: t('money.paymentAccount.help') },
+  return withHeader(
+    { back: book.back, title: t('money.paymentAccount.details'), note: t('money.paymentAccount.help'), isNarrow: true },
     <>
       {proposed && isForViewer && <ProposalsToDecide all={[proposed]} />}
       {proposed && !isForViewer && (

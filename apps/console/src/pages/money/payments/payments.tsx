@@ -36,7 +36,7 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
   const nodes = limit ? rows.nodes : rows.nodes.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
   const title = t('money.tabs.payments');
   return withHeader(
-    { back: [book.linkTo(), t('money.title')], title, note: t('money.paymentsHelp') },
+    { back: book.back, title, note: t('money.paymentsHelp') },
     <>
       {limit && <Notice>{t(limit)}</Notice>}
       <Table
@@ -99,10 +99,10 @@ function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): Tab
       note: detailsOf,
       href: ({ id }) => linkTo('money', 'items', id),
     },
-    date: { label: t('common.date'), value: ({ datedAt }) => ({ at: datedAt }), place: 'brief' },
+    date: { label: t('common.date'), day: 'datedAt', place: 'brief' },
     amount: {
       label: t('common.amount'),
-      value: ({ amount }) => amount,
+      value: 'amount',
       cell: (item) => showAmount(visit, item, all),
       place: 'key',
     },

@@ -1,8 +1,8 @@
 // Money that was moved between the book's own accounts.
-import { Card, Form, Input } from '../../../components';
+import { Form, Input } from '../../../components';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
-import { bookFormPage } from '../form-page';
+import { formPage } from '../../../parts/page-content';
 import { AccountingDate } from './pay';
 import { tills } from '../till';
 
@@ -11,25 +11,21 @@ export function transfer(visit: MemberVisit, book: Book) {
   const { currency } = book;
   const title = t('money.forms.transfer.title');
   const accounts = { ...t.labels('money.till', tills), ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const) };
-  return bookFormPage(
-    visit,
-    book,
-    { title, note: t('money.forms.transfer.help') },
-    <Card>
-      <Form
-        mutation="enterTransfer"
-        submit={title}
-        values={{ book: book.consortium }}
-        then={book.linkTo()}
-        cancel={book.linkTo()}
-        done={t('money.forms.transfer.done')}
-      >
-        <Input name="amount" currency={currency} size={14} />
-        <Input name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
-        <Input name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
-        <Input name="reason" />
-        <AccountingDate />
-      </Form>
-    </Card>,
+  return formPage(
+    { back: book.back, title, note: t('money.forms.transfer.help') },
+    <Form
+      mutation="enterTransfer"
+      submit={title}
+      values={{ book: book.consortium }}
+      then={book.linkTo()}
+      cancel={book.linkTo()}
+      done={t('money.forms.transfer.done')}
+    >
+      <Input name="amount" currency={currency} size={14} />
+      <Input name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
+      <Input name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
+      <Input name="reason" />
+      <AccountingDate />
+    </Form>,
   );
 }

@@ -151,7 +151,7 @@ function CountForm({ book, year, figures, title }: InBook & { year: Year; figure
             mobile: format.money(balanceOf('mobile')),
           })}
         </Checkbox>
-        <a href={book.linkTo('bank')}>{t('money.importStatement')}</a>
+        {book.link('bank', 'money.importStatement')}
         <Input
           name="cashCounted"
           label={t('year.close.counted', { currency })}

@@ -1,7 +1,7 @@
 // The figures of a statement, as the page and the paper show them.
 import { lastMomentBefore, shift } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
-import type { Line, Part, Statement } from './statement.query';
+import { buildParts, type Line, type Part, type Statement } from './statement.query';
 import { nameOfYear } from './years';
 import { isZero } from '../../../parts/money/amounts';
 
@@ -19,8 +19,6 @@ export const balanceDay = ({ format }: Visit, { year }: Statement): string =>
 interface PartProps {
   readonly part: Part;
   readonly statement: Statement;
-  /** Below the total, such as the surplus. */
-  readonly result?: Line;
 }
 
 const hasPreviousAmount = (rows: readonly Pick<Line, 'previous'>[]): boolean =>
@@ -30,9 +28,9 @@ const hasPreviousAmount = (rows: readonly Pick<Line, 'previous'>[]): boolean =>
  * One part of a statement as a table. The year before has a column unless the book was empty then. If it only has the
  * opening balances, its income and expenses are unknown, and not zero.
  */
-export function PartTable({ part, statement, result }: PartProps) {
+function PartTable({ part, statement }: PartProps) {
   const visit = useVisit();
-  const { title, lines, total } = part;
+  const { title, lines, total, result } = part;
   const { income, expenses, assets, liabilities, funds, membersSaved } = statement;
   const wasKept = hasPreviousAmount([...income.rows, ...expenses.rows, ...membersSaved]);
   const hasPrevious = wasKept || hasPreviousAmount([...assets.rows, ...liabilities.rows, ...funds.rows]);
@@ -59,6 +57,16 @@ export function PartTable({ part, statement, result }: PartProps) {
       <tbody>{lines.map(row)}</tbody>
       <tfoot>{[total, result].map((line) => line && row(line))}</tfoot>
     </table>
+  );
+}
+
+type Parts = ReturnType<typeof buildParts>;
+
+/** The tables of these parts. What members saved is left out if there is nothing. */
+export function PartTables({ of, parts }: { readonly of: Statement; readonly parts: readonly (keyof Parts)[] }) {
+  const all = buildParts(useVisit(), of);
+  return parts.map(
+    (name) => (name !== 'saved' || of.membersSaved.length > 0) && <PartTable part={all[name]} statement={of} />,
   );
 }
 

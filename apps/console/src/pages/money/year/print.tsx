@@ -6,7 +6,7 @@ import type { PageContent } from '../../../frame';
 import type { MemberVisit } from '../../../visit';
 import { Seal, sealFields } from '../../../parts/print/seal';
 import type { Book } from '../book';
-import { balanceDay, CashCount, PartTable, stateInWords, yearNames } from './figures';
+import { balanceDay, CashCount, PartTables, stateInWords, yearNames } from './figures';
 import { buildParts, loadStatement, type Part, type Statement } from './statement.query';
 import { linkToYear, nameOfYear, loadYears } from './years';
 import { printPage } from '../../../parts/page-content';
@@ -41,7 +41,7 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
   const { checkpoint } = await (closing
     ? visit.query(closedDocument, { book: book.id, yearEndsAt: year.endsAt, number: closing.number })
     : visit.query(draftDocument));
-  const { income, expenses, result, assets, liabilities, saved } = buildParts(visit, statement);
+
   const title = t(year.status === 'CLOSED' || closing ? 'year.printTitle' : 'year.draftTitle', {
     year: nameOfYear(visit, year),
   });
@@ -64,12 +64,9 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
     >
       <p>{stateInWords(visit, statement, year.status === 'CLOSED')}</p>
       <h3>{t('year.incomeAndExpenses')}</h3>
-      <PartTable part={income} statement={statement} />
-      <PartTable part={expenses} statement={statement} result={result} />
+      <PartTables of={statement} parts={['income', 'expenses']} />
       <h3>{t('year.balanceOn', { day: visit.format.dayAndYear(balanceDay(visit, statement)) })}</h3>
-      <PartTable part={assets} statement={statement} />
-      <PartTable part={liabilities} statement={statement} />
-      {saved.lines.length > 0 && <PartTable part={saved} statement={statement} />}
+      <PartTables of={statement} parts={['assets', 'liabilities', 'saved']} />
       <CashCount statement={statement} />
       <p>
         {t('year.passedOn')} {lateEntryCount > 0 && t('year.lateEntries', { count: lateEntryCount })}

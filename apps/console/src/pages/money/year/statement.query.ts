@@ -144,6 +144,8 @@ export interface Part extends Pick<Line, 'isOfYear'> {
   readonly title: string;
   readonly lines: readonly Line[];
   readonly total?: Line;
+  /** Below the total, such as the surplus. */
+  readonly result?: Line;
 }
 
 type Section = 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds';
@@ -181,8 +183,7 @@ export function buildParts({ t }: Visit, statement: Statement) {
   }));
   return {
     income: part('income'),
-    expenses: part('expenses'),
-    result,
+    expenses: { ...part('expenses'), result },
     assets: part('assets', [
       ...withSubtotal('money', linesOf('assets', /^(BANK|CASH|MOBILE)$/)),
       ...withSubtotal('receivables', linesOf('assets', /^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/)),

@@ -12,11 +12,12 @@ import {
   Stats,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { withoutSign } from '../../../parts/money/amounts';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { linkToAgeing } from '../open-items/ageing';
-import { balanceDay, CashCount, PartTable, stateInWords } from './figures';
-import { buildParts, loadStatement, type Statement } from './statement.query';
+import { balanceDay, CashCount, PartTables, stateInWords } from './figures';
+import { loadStatement, type Statement } from './statement.query';
 import { linkToJournal, linkToYear, nameOfYear, loadYears, type Year } from './years';
 
 interface InYear {
@@ -82,25 +83,22 @@ function NextStep({ book, year, all }: InYear & { readonly all: readonly Year[] 
 function Figures({ book, statement }: { readonly book: Book; readonly statement: Statement }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const { income, expenses, result, assets, liabilities, saved } = buildParts(visit, statement);
-  const { amount } = statement.surplus;
+  const { income, expenses, surplus } = statement;
   const day = balanceDay(visit, statement);
   return (
     <>
       <Stats>
-        <Stat label={income.title} value={statement.income.total} unit="" />
-        <Stat label={expenses.title} value={statement.expenses.total} unit="" />
+        <Stat label={t('year.parts.income')} value={income.total} unit="" />
+        <Stat label={t('year.parts.expenses')} value={expenses.total} unit="" />
         <Stat
-          label={t(amount.startsWith('-') ? 'year.deficit' : 'year.surplus')}
-          value={{ ...statement.surplus, amount: amount.replace('-', '') }}
+          label={t(surplus.amount.startsWith('-') ? 'year.deficit' : 'year.surplus')}
+          value={withoutSign(surplus)}
           unit=""
         />
       </Stats>
       <Columns>
         <Card title={t('year.incomeAndExpenses')}>
-          <PartTable part={income} statement={statement} />
-          <PartTable part={expenses} statement={statement} result={result} />
-          {saved.lines.length > 0 && <PartTable part={saved} statement={statement} />}
+          <PartTables of={statement} parts={['income', 'expenses', 'saved']} />
         </Card>
         <Card
           title={t('year.balanceOn', { day: format.dayAndYear(day) })}
@@ -108,8 +106,7 @@ function Figures({ book, statement }: { readonly book: Book; readonly statement:
             <LinkButton href={linkToAgeing(book, side, format.field(day))}>{t(`year.lists.${side}`)}</LinkButton>
           ))}
         >
-          <PartTable part={assets} statement={statement} />
-          <PartTable part={liabilities} statement={statement} />
+          <PartTables of={statement} parts={['assets', 'liabilities']} />
         </Card>
       </Columns>
     </>

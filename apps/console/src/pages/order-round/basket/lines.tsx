@@ -45,7 +45,7 @@ export function BasketLines({ lines, ...look }: LinesProps) {
             isPositive(unsigned) &&
             t('round.basket.unsigned', { quantity: format.quantity({ value: unsigned!, unit }) }),
         },
-        amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
+        amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
       }}
     />
   );

@@ -77,7 +77,7 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
           href: (one) => linkTo('rounds', one.priceList!.id),
           note: (one) => joinWithDots(format.shortDayAndTime(one.priceList!.importedAt), lacking(one.missingArticles)),
         },
-        goods: { label: t('round.sum.goods'), value: (one) => one.goods, place: 'brief' },
+        goods: { label: t('round.sum.goods'), value: 'goods', place: 'brief' },
         freight: {
           label: t('round.sum.freight'),
           value: (one) => one.freight ?? t('round.compare.noTerms'),
@@ -85,7 +85,7 @@ async function comparison(visit: MemberVisit, ids: string[], roundId: string | n
         },
         total: {
           label: t('round.sum.total'),
-          value: (one) => one.total,
+          value: 'total',
           note: (one) =>
             haveAllFreight &&
             Number(one.total.amount) === lowest && <Badge tone="good">{t('round.compare.lowest')}</Badge>,

@@ -37,8 +37,8 @@ export async function editedRowsTable(visit: MemberVisit, id: string) {
       title={t('change.field.editedRows')}
       rows={rows}
       columns={{
-        row: { label: t('change.field.row'), value: (one) => one.row },
-        inFile: { label: t('change.field.inFile'), value: (one) => one.inFile },
+        row: { label: t('change.field.row'), value: 'row' },
+        inFile: { label: t('change.field.inFile'), value: 'inFile' },
         corrected: { label: t('round.import.imported'), value: (one) => one.corrected ?? t('round.import.leftOut') },
       }}
     />

@@ -81,11 +81,11 @@ export const pricesPage: Page = async (visit) => {
           },
           importedAt: {
             label: t('round.prices.imported'),
-            value: (one) => ({ at: one.importedAt }),
+            day: 'importedAt',
             cell: (one) => format.shortDayAndTime(one.importedAt),
             place: 'brief',
           },
-          articles: { label: t('round.articles'), value: (one) => one.articleCount, place: 'brief' },
+          articles: { label: t('round.articles'), value: 'articleCount', place: 'brief' },
         }}
         empty={
           <EmptyState icon="tag" title={t('round.prices.empty')}>

@@ -70,12 +70,12 @@ export async function articlesTable(visit: MemberVisit, id: string, linkFor?: (c
       columns={{
         name: {
           label: t('round.article'),
-          value: (one) => one.name,
+          value: 'name',
           href: (one) => linkFor?.(one.code),
           note: (one) => one.section,
         },
-        code: { label: t('round.code'), value: (one) => one.code, place: 'brief' },
-        unit: { label: t('round.unit'), value: (one) => one.unit, place: 'brief' },
+        code: { label: t('round.code'), value: 'code', place: 'brief' },
+        unit: { label: t('round.unit'), value: 'unit', place: 'brief' },
         case: { label: t('round.case'), value: (one) => Number(one.caseSize), place: 'brief' },
         tax: { label: t('round.sum.tax'), value: (one) => format.percent(one.taxRate), place: 'brief' },
         alone: {

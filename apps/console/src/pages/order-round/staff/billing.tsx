@@ -110,8 +110,8 @@ function SupplierInvoices({ round }: StaffProps) {
             tone: ({ status }) => tones[status],
             place: 'brief',
           },
-          day: { label: t('common.date'), value: (one) => ({ at: one.invoicedAt }), place: 'brief' },
-          total: { label: t('round.sum.total'), value: (one) => one.total, place: 'key' },
+          day: { label: t('common.date'), day: 'invoicedAt', place: 'brief' },
+          total: { label: t('round.sum.total'), value: 'total', place: 'key' },
           credit: mayRecord && {
             label: t('invoices.kind.CREDIT_NOTE'),
             cell: (one) =>

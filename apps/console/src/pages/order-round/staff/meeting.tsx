@@ -87,7 +87,7 @@ async function articleChooser(visit: MemberVisit, { id }: StaffRound, codes: rea
       rows={rows}
       hasSearch
       columns={{
-        article: { label: t('round.article'), value: (one) => one.name, note: (one) => describePack(visit, one) },
+        article: { label: t('round.article'), value: 'name', note: (one) => describePack(visit, one) },
         price: { label: t('common.price'), value: getListPrice, place: 'key' },
         choose: { label: t('round.meeting.add'), cell: button, place: 'end' },
       }}
@@ -132,7 +132,7 @@ function Grid({ round: { id }, members, articles }: GridProps) {
         then: isLong ? address.pathname + address.search : linkTo('rounds', id),
       }}
       columns={{
-        member: { label: t('common.member'), value: (one) => one.name },
+        member: { label: t('common.member'), value: 'name' },
         ...Object.fromEntries(articles.map((one, place) => [`article${place}`, column(one, place)])),
       }}
       buttons={
@@ -164,7 +164,7 @@ function ListToSign({ round, members, articles }: GridProps) {
         rows={members}
         pageSize={Infinity}
         isBare
-        columns={{ member: { label: t('common.member'), value: (one) => one.name }, ...blanks }}
+        columns={{ member: { label: t('common.member'), value: 'name' }, ...blanks }}
       />
     </PrintSheet>
   );

@@ -62,7 +62,7 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
         cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} />, place: 'brief' },
         received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
         taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
-        amount: { label: t('common.amount'), value: (one) => one.amount, total: true, place: 'key' },
+        amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />

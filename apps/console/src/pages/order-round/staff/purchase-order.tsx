@@ -102,7 +102,7 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
               place: 'brief',
             },
             price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
-            amount: { label: t('common.amount'), value: (one) => one.amount, place: 'key' },
+            amount: { label: t('common.amount'), value: 'amount', place: 'key' },
           }}
         />
         <OrderSums order={order} />

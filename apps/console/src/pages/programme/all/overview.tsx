@@ -137,7 +137,7 @@ export async function overviewPage(visit: MemberVisit): Promise<PageContent | un
         columns={{
           name: {
             label: t('common.cluster'),
-            value: (one) => one.name,
+            value: 'name',
             href: (one) => linkTo('clusters', one.id),
           },
           stage: {

@@ -61,12 +61,12 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
         rows={groupsWithTotals}
         pageSize={Infinity}
         columns={{
-          name: { label: t('totals.association'), value: ({ name }) => name },
-          members: { label: t('common.members'), value: ({ members }) => members, total: true },
-          takingPart: { label: t('totals.takingPart'), value: ({ takingPart }) => takingPart, total: true },
+          name: { label: t('totals.association'), value: 'name' },
+          members: { label: t('common.members'), value: 'members', total: true },
+          takingPart: { label: t('totals.takingPart'), value: 'takingPart', total: true },
           saved: {
             label: t('saving.saved'),
-            value: ({ saved }) => saved,
+            value: 'saved',
             cell: ({ saved }) => (saved ? format.money(saved) : '–'),
             total: Number.isNaN(totalSaved)
               ? '–'
