@@ -81,7 +81,7 @@ export type introspection_types = {
       'settles': { name: 'settles'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'standing': { name: 'standing'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStanding'; ofType: null; }; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStatus'; ofType: null; }; } };
-      'through': { name: 'through'; type: { kind: 'ENUM'; name: 'MoneyPlace'; ofType: null; } };
+      'through': { name: 'through'; type: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; } };
       'toAccount': { name: 'toAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'undoes': { name: 'undoes'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
     'AccountItemConnection': { kind: 'OBJECT'; name: 'AccountItemConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItemEdge'; ofType: null; }; }; }; } };
@@ -436,7 +436,7 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'proxy': { name: 'proxy'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'votes': { name: 'votes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
-    'BankComparison': { kind: 'OBJECT'; name: 'BankComparison'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyPlace'; ofType: null; }; } };
+    'BankComparison': { kind: 'OBJECT'; name: 'BankComparison'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; }; } };
       'bookBalance': { name: 'bookBalance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'difference': { name: 'difference'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'earlier': { name: 'earlier'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -864,7 +864,7 @@ export type introspection_types = {
       'evidence': { name: 'evidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
       'inBooks': { name: 'inBooks'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'note': { name: 'note'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
-    'CashMovement': { kind: 'OBJECT'; name: 'CashMovement'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyPlace'; ofType: null; }; } };
+    'CashMovement': { kind: 'OBJECT'; name: 'CashMovement'; fields: { 'account': { name: 'account'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; }; } };
       'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'balance': { name: 'balance'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'CastBallotInput': { kind: 'INPUT_OBJECT'; name: 'CastBallotInput'; isOneOf: false; inputFields: [{ name: 'choice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'VoteChoice'; ofType: null; }; }; defaultValue: null }, { name: 'enterpriseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'itemId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
@@ -2407,6 +2407,7 @@ export type introspection_types = {
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MeterReading'; ofType: null; }; } }; }; };
     'Money': { kind: 'OBJECT'; name: 'Money'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'currency': { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
+    'MoneyAccount': { name: 'MoneyAccount'; enumValues: 'BANK' | 'CASH' | 'MOBILE'; };
     'MoneyInput': { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; isOneOf: false; inputFields: [{ name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }, { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'MoneyPlace': { name: 'MoneyPlace'; enumValues: 'BANK' | 'CASH' | 'MOBILE'; };
     'MonthFigures': { kind: 'OBJECT'; name: 'MonthFigures'; fields: { 'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };

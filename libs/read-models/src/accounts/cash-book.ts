@@ -11,7 +11,8 @@ import { statementLineShape } from './documents';
 import type { accounts } from './projection';
 import { isWithin, type InBook } from './conditions';
 
-export const moneyAccountSchema = { ...moneyPlaceSchema, title: 'MoneyAccount' };
+// The API has one enum for each list of words, so this one needs a copy to keep its released name.
+export const moneyAccountSchema = { ...moneyPlaceSchema, title: 'MoneyAccount', words: { ...moneyPlaceSchema.words } };
 export type MoneyAccount = Static<typeof moneyAccountSchema>;
 
 const movementShape = defineDocument('CashMovement', 'Money that came into one account or left it.', {
