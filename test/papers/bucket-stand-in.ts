@@ -37,6 +37,8 @@ const noFaults = () => ({
   versioning: 'on' as 'on' | 'suspended' | 'off',
   /** The number of requests that it answers with 503. */
   failures: 0,
+  /** It answers 429 to a write within so many milliseconds of the last one to that object. Cloudflare R2 has 1,000. */
+  pauseBetweenWrites: 0,
   /** The number of connections that it closes before it does what was asked. */
   drops: 0,
   /** It drops the connection of every write whose condition does not hold. MinIO drops some when writes conflict. */
@@ -60,6 +62,7 @@ class Store {
   /** The name of each object that was written. A bucket with versioning keeps a version for each entry. */
   readonly versions: string[] = [];
   readonly faults = noFaults();
+  private readonly writtenAt = new Map<string, number>();
   readonly metadata = new WeakMap<Buffer, OutgoingHttpHeaders>();
 
   async answer(request: IncomingMessage, body: Buffer): Promise<Answer> {
@@ -91,10 +94,13 @@ class Store {
     await faults.beforeWrite?.();
     if (faults.lacksConditions && (headers['if-match'] ?? headers['if-none-match']))
       return error(501, 'NotImplemented');
+    if (performance.now() < (this.writtenAt.get(url) ?? -Infinity) + faults.pauseBetweenWrites)
+      return error(429, 'TooManyRequests');
     if (!this.holds(headers, this.objects.get(url)))
       return faults.dropsConflicts ? 'drop' : error(412, 'PreconditionFailed');
     this.objects.set(url, body);
     this.versions.push(url);
+    this.writtenAt.set(url, performance.now());
     const metadata = Object.entries(headers).filter(([name]) => name.startsWith('x-amz-meta-'));
     this.metadata.set(body, Object.fromEntries(metadata));
     const fault = faults.afterWrites.shift();

@@ -23,7 +23,11 @@ describe('At its start, a server’s check of the S3 store', () => {
     ['ignores If-None-Match', { ignores: ['if-none-match'] }, /ignores If-None-Match/],
     ['ignores If-Match', { ignores: ['if-match'] }, /ignores If-Match/],
     ['refuses every If-Match', { etags: [] }, /refuses If-Match/],
-    ['has no conditional writes', { lacksConditions: true }, /answered PUT with 501 NotImplemented/],
+    [
+      'has no conditional writes',
+      { lacksConditions: true },
+      /lacks conditional writes, If-Match and If-None-Match .*501 NotImplemented/,
+    ],
   ])('refuses a store that %s', async (_, faults, why) => {
     Object.assign(store.faults, faults);
     const refusal: unknown = await files.check().catch((error: unknown) => error);
@@ -53,6 +57,23 @@ describe('At its start, a server’s check of the S3 store', () => {
     await files.change('count', addDot);
     await files.change('count', addDot);
     expect(count()).toBe(2);
+  });
+});
+
+describe('A store that answers 429', () => {
+  it('to more than one write a second passes the check, and loses no change', async () => {
+    store.faults.pauseBetweenWrites = 1_000;
+    await Promise.all([files.check(), ...[1, 2, 3].map(() => files.change('count', addDot))]);
+    expect(count()).toBe(3);
+  });
+
+  it('for too long is reported as getting too many requests', async () => {
+    await files.write('count', Buffer.from('.'));
+    store.faults.pauseBetweenWrites = 3_600_000;
+    const impatient = Bucket.at(store.setting, 2_000);
+    await expect(impatient.change('count', addDot)).rejects.toThrow(/gets too many requests.* Try again/);
+    expect(impatient.health).toMatchObject({ error: expect.stringContaining('answered PUT with 429') });
+    await expect(impatient.check()).rejects.toThrow(/can't be used: it gets too many requests/);
   });
 });
 

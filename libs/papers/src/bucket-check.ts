@@ -14,7 +14,7 @@ export async function checkStore(client: BucketClient): Promise<void> {
     await checkConditions(client, name).finally(() => client.ask('DELETE', name, { expected: [404] }));
     await checkMissing(client, name);
   } catch (fault) {
-    throw fault instanceof BucketUnreachable ? client.refusal('it does not answer') : fault;
+    throw fault instanceof BucketUnreachable ? client.refusal(`it ${fault.state}`) : fault;
   }
 }
 

@@ -5,8 +5,12 @@ import { NamedError } from '@jointly/kernel';
 
 /** The store did not answer, or answered with a fault of its own. */
 export class BucketUnreachable extends TransientFault {
-  constructor(cause: unknown, outcome = 'Nothing was recorded.') {
-    super(`The store of papers does not answer. ${outcome} Try again in a moment.`, { cause });
+  constructor(
+    cause: unknown,
+    readonly state = 'does not answer',
+    outcome = 'Nothing was recorded.',
+  ) {
+    super(`The store of papers ${state}. ${outcome} Try again in a moment.`, { cause });
   }
 }
 
@@ -40,8 +44,7 @@ export const conflicts = [409, 412];
 const mostTries = 5;
 
 /** 501 says that the store lacks a feature, so asking again won't help. */
-const isTransientStatus = (status: number): boolean =>
-  status === dropped || status === 429 || (status >= 500 && status !== 501);
+const isTransientStatus = (status: number): boolean => status === dropped || (status >= 500 && status !== 501);
 
 /** Waits longer after each try, up to a second. The time is random, so that servers don't meet again. */
 export const pauseAfter = (tries: number): Promise<void> => sleep(Math.random() * Math.min(25 * 2 ** tries, 1_000));
@@ -103,20 +106,28 @@ export class BucketClient {
     if (ok || options.expected?.includes(status)) return answer;
     const why = [`it answered ${method} with ${status}`, ...(/(?<=<Code>)\w+/.exec(bytes.toString()) ?? [])].join(' ');
     this.fault = why;
+    if (status === 429) throw new BucketUnreachable(why, 'gets too many requests');
+    // Only conditional writes have headers of their own.
+    if (status === 501 && options.headers)
+      throw this.refusal(`it lacks conditional writes, If-Match and If-None-Match (${why})`);
     throw isTransientStatus(status) ? new BucketUnreachable(why) : this.refusal(why);
   }
 
   private async insist(method: string, name: string, { body, headers = {}, expected = [] }: Options): Promise<Answer> {
     const signal = AbortSignal.timeout(this.patience);
     const init = { method, headers, signal, body: (body ?? null) as Uint8Array<ArrayBuffer> | null };
+    const end = performance.now() + this.patience / 2;
     for (let tries = 1; ; tries++) {
-      const isLast = tries === mostTries;
+      const isLast = tries >= mostTries;
       const answer = await this.send(name, init).catch((error: unknown): Answer => {
         if (isLast || signal.aborted) throw error;
         return { ok: false, status: dropped, headers: new Headers(), bytes: Buffer.alloc(0) };
       });
-      if (isLast || !isTransientStatus(answer.status) || expected.includes(answer.status)) return answer;
-      await pauseAfter(tries);
+      // Cloudflare R2 takes one write a second to an object, and answers others with 429.
+      const pause = 1_000 * ((Number(answer.headers.get('retry-after')) || 1) + Math.random() / 2);
+      if (answer.status === 429 && performance.now() + pause < end) await sleep(pause);
+      else if (isLast || !isTransientStatus(answer.status) || expected.includes(answer.status)) return answer;
+      else await pauseAfter(tries);
     }
   }
 

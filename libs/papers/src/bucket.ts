@@ -76,7 +76,7 @@ export class Bucket implements SharedFiles {
     const found = await this.get(name);
     await this.replace(name, found, change).catch((fault: unknown) => {
       if (!(fault instanceof BucketUnreachable)) throw fault;
-      throw new BucketUnreachable(fault.cause, 'It is not known whether the change was stored.');
+      throw new BucketUnreachable(fault.cause, fault.state, 'It is not known whether the change was stored.');
     });
   }
 
