@@ -1,7 +1,8 @@
 # docker compose --profile embedded up        one server on its embedded log
 # docker compose --profile eventstoredb up    the log on one EventStoreDB node
 # docker compose --profile cluster up         two servers behind a proxy, and the log on three nodes
-# Then http://localhost:4000/graphiql. All three listen there: one profile at a time.
+# Then http://localhost:4000/graphiql. All three listen there: one profile at a time. Each `up` builds the image from
+# this folder, so that an update takes effect.
 #
 # EventStoreDB runs without TLS here, inside a network of its own: for trying out. docs/operations/eventstoredb.md has the rest.
 # KurrentDB is under the Kurrent License v1, not under Jointly's licence. On Arm, such as a Mac with Apple silicon, set
@@ -47,6 +48,7 @@ services:
   jointly:
     <<: *jointly
     build: .
+    pull_policy: build
     profiles: [embedded]
     volumes:
       - data:/data
@@ -54,6 +56,7 @@ services:
   jointly-on-eventstoredb:
     <<: *jointly
     build: .
+    pull_policy: build
     profiles: [eventstoredb]
     environment:
       JOINTLY_EVENT_STORE_URL: esdb://eventstoredb:2113?tls=false
@@ -97,6 +100,7 @@ services:
   jointly-on-cluster:
     <<: *jointly
     build: .
+    pull_policy: build
     profiles: [cluster]
     ports: []
     environment:
@@ -219,6 +223,9 @@ configs:
           proxy_pass http://jointly;
           proxy_set_header Host $$http_host;
           proxy_set_header X-Forwarded-For $$remote_addr;
+          proxy_http_version 1.1;
+          proxy_set_header Upgrade $$http_upgrade;
+          proxy_set_header Connection $$http_connection;
         }
       }
 

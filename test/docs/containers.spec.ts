@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { readSettings, settingsTable } from '../../apps/api/src/core/settings/settings';
 
 // Without types of its own here.
@@ -62,7 +62,8 @@ describe('docker-compose.yml', () => {
       const [first, ...others] = servers
         .map(([, service]) => service)
         .filter(({ profiles }) => profiles![0] === chosen);
-      expect(first!.build).toBe('.');
+      // Without this policy, `docker compose up` keeps the image that was built before an update.
+      expect([first!.build, first!.pull_policy]).toEqual(['.', 'build']);
       for (const { build, pull_policy } of others) expect([build, pull_policy]).toEqual([undefined, 'never']);
     },
   );
@@ -150,6 +151,23 @@ describe('Dockerfile', () => {
       .filter((line) => /^COPY (?!--from)/.test(line))
       .flatMap((line) => line.split(' ').slice(1, -1));
     expect([...copied].sort()).toEqual([...letIn].sort());
+  });
+
+  it('ships every file that the code reads from outside the built folder', () => {
+    const shipped = lines
+      .slice(lines.findLastIndex((line) => line.startsWith('FROM')))
+      .filter((line) => line.startsWith('COPY'))
+      .map((line) => line.split(' ').at(-1)!);
+    const needed = ['apps', 'libs']
+      .flatMap((top) =>
+        readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((one) => join(top, one)),
+      )
+      .filter((file) => /(?<!\.spec|\.fixture)\.tsx?$/.test(file))
+      .flatMap((file) =>
+        [...read(file).matchAll(/__dirname, '([^']+)'/g)].map(([, path]) => join('dist', dirname(file), path!)),
+      );
+    expect(needed).toContainEqual(expect.stringMatching(/^docs/));
+    expect(needed.filter((path) => !shipped.some((folder) => path.startsWith(`${folder}/`)))).toEqual([]);
   });
 
   it('starts what `npm start` starts', () => {

@@ -16,6 +16,7 @@ const makers = {
   'a namespace of processes': () => works('unshare', '--pid', '--fork', 'true'),
   seaweedfs: () => works('weed', 'version'),
   hledger: () => works('hledger', '--version'),
+  nginx: () => works('nginx', '-v') || works('/usr/sbin/nginx', '-v'),
   libfaketime: () => existsSync(fakeTimeLibrary),
 };
 
