@@ -28,6 +28,29 @@ let keys = 0;
 /** The last consistency token of each association, by log. */
 const written = new Map<string, string>();
 
+/** By server: for each mutation, what sends its first accepted request again and says how the answer differs. */
+const repeats = new Map<string, Map<string, (at: SpawnedServer) => Promise<string[]>>>();
+
+/** The ids and the refusals. The things in a payload are shown as they are now. */
+const lastingPartOf = (payload: Json): string =>
+  JSON.stringify(Object.entries(payload ?? {}).filter(([name]) => /Ids?$|^userErrors$/.test(name)));
+
+/**
+ * Gives a function for the end of a story. It repeats one request of each mutation that the server has accepted since.
+ * That function throws if a repeat does not get the first answer.
+ * @param server gives the running one, since a story may restart it
+ */
+export function repeatLater(server: () => SpawnedServer): () => Promise<void> {
+  const { url } = server();
+  repeats.set(url, new Map());
+  return async () => {
+    const differences: string[] = [];
+    for (const repeat of repeats.get(url)!.values()) differences.push(...(await repeat(server())));
+    repeats.delete(url);
+    if (differences.length > 0) throw new Error(differences.join('\n'));
+  };
+}
+
 /** One person who uses the API over HTTP. */
 export class Client {
   /** Of the last mutation. */
@@ -105,6 +128,13 @@ export class Client {
     this.token = payload.consistencyToken ?? this.token;
     if (this.token) written.set(`${this.log} ${this.association}`, this.token);
     if (payload.userErrors.length === 0 || payload['proposals']?.length > 0) this.accepted++;
+    const later = repeats.get(this.url);
+    if (later && !later.has(verb) && payload.userErrors.length === 0)
+      later.set(verb, async (at) => {
+        const again = (await this.on(at).inTurn(query, { input: whole })).body;
+        const isSame = lastingPartOf(again.data?.[verb]) === lastingPartOf(payload);
+        return isSame ? [] : [`A repeat of ${verb} gives ${JSON.stringify(again)}, not ${lastingPartOf(payload)}.`];
+      });
     return payload;
   }
 

@@ -1,4 +1,4 @@
-import { Client, moveClock, proposals, verdict } from '../../harness/client';
+import { Client, moveClock, proposals, verdict, repeatLater } from '../../harness/client';
 import { checkClusterFigures } from './counted-in-cluster';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
@@ -11,6 +11,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
   let purchaseId = '';
   let server = await SpawnedServer.start();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 3);
   await village.by.agent.does('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
   let before = mutationsOf(village);

@@ -1,4 +1,4 @@
-import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
+import { eventually, moveClock, proposals, verdict, type Client, repeatLater } from '../../harness/client';
 import { codesFor, enterWith } from '../../harness/sign-in';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
@@ -7,6 +7,7 @@ import { birr, evidence, found, type Village } from '../../scenes/village';
 test('a campaign', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 3);
   const { coordinator } = village.by;
   const municipality: string = (await coordinator.does('registerSupplier', { name: 'Municipality' }, 'supplierId'))

@@ -1,4 +1,4 @@
-import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
+import { eventually, moveClock, proposals, verdict, type Client, repeatLater } from '../../harness/client';
 import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
@@ -22,6 +22,7 @@ test('a consortium', async () => {
   });
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   let village = await found(server, 'village', 4);
   const { coordinator } = village.by;
   const consortiumId: string = (await coordinator.does('proposeConsortium', proposal(), 'consortiumId'))

@@ -1,4 +1,4 @@
-import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
+import { Client, eventually, moveClock, proposals, verdict, repeatLater } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, found, kg } from '../../scenes/village';
@@ -50,6 +50,7 @@ test('a dispute between a member and its association', async () => {
 
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 2);
   /** The member who disputes, and the bill. */
   const member = village.members[0]!;

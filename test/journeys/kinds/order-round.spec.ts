@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { caughtUp } from '../../harness/caught-up';
-import { proposals, verdict, type Client } from '../../harness/client';
+import { proposals, verdict, type Client, repeatLater } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
 import { agreed, millPrices, opened, proposed } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
+import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, plan, type Village } from '../../scenes/village';
 
 let server: SpawnedServer;
@@ -38,6 +38,7 @@ const amount = (value: string) => ({ amount: value });
 
 // Each test continues where the one before it ended.
 test('an order round over HTTP', async () => {
+  afterTest(repeatLater(() => server));
   await step('imports nothing of a price list with wrong rows, and names each of them', async () => {
     const { coordinator } = village.by;
     const text = `${millPrices}\nS2\tSugar\tpiece\t1\task\t0%\t\nF1\tFlour again\tbag\t4\t90.00\t10%\t`;

@@ -1,4 +1,4 @@
-import { Client, proposals, verdict } from '../../harness/client';
+import { Client, proposals, verdict, repeatLater } from '../../harness/client';
 import { openCocoa } from '../../scenes/cocoa';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
@@ -8,6 +8,7 @@ import { evidence, found, giveRole, opening, plan } from '../../scenes/village';
 test('a cluster’s programme', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 4);
   await village.by.agent.does('adoptClusterPlan', { clusterId: village.clusterId, ...plan });
 

@@ -1,4 +1,4 @@
-import { Client, eventually, moveClock, proposals, verdict } from '../../harness/client';
+import { Client, eventually, moveClock, proposals, verdict, repeatLater } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, type Village } from '../../scenes/village';
@@ -11,6 +11,7 @@ test('a filter press, from its funding to the surplus that it brings', async () 
   let use: object;
   let server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 3);
 
   const asset = async (by: Client, selection: string) =>

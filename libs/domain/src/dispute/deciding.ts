@@ -91,6 +91,7 @@ const isPossibleAmount: DisputeRule<Static<TObject<typeof outcomeFields>>, Matte
 
 export const ProposeDisputeOutcome = disputeCommand({
   type: 'ProposeDisputeOutcome',
+  foundByServer: ['memberId', 'recorded'],
   description:
     'A mediator who has no part in the matter proposes the outcome of a dispute, or a new outcome after a decision. It takes effect once another such person agrees. With neither `amount` nor `excused`, the disputed item stays as it was. It takes two people.',
   fields: {

@@ -119,6 +119,7 @@ const disputeOn = ({ enterpriseId, lineId, line }: Pick<Opening, 'enterpriseId' 
 
 export const OpenDispute = defineCommand<Opening, DisputeState, Lookups, DisputeEvent>({
   type: 'OpenDispute',
+  foundByServer: ['line'],
   description:
     'A member disputes what it owes, is owed, or is said not to have kept, or the association disputes what it owes a member. Until the dispute is decided, for 30 days at most, the disputed item is not overdue. It still counts for reliability, unless it is excused. A member that pays it in the meantime gets back what it paid too much. One person is enough: each side speaks for itself, and two others decide.',
   stream: ({ association, data }) => disputeStream(association, disputeOn(data)),

@@ -34,7 +34,7 @@ export function commandsIn<
 
   interface Options<Fields, Input, Known extends Lookups = Lookups> extends Pick<
     CommandDefinition<Input, State, Known, E>,
-    'type' | 'decide' | 'isStep'
+    'type' | 'decide' | 'isStep' | 'foundByServer'
   > {
     readonly description: CommandDescription;
     readonly fields?: Fields;

@@ -80,6 +80,7 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   readonly rules?: readonly ActionRule<Action, Data, Lookups>[];
   readonly mayBeRecordedLater?: true;
   readonly isStep?: true;
+  readonly foundByServer?: readonly string[];
   /** For commands that are still possible after the joint action has ended, such as bills and payments. */
   readonly allowedWhenClosed?: true;
   readonly decide: (command: Command<Decided>, action: Action, known: Lookups) => Decision<E | PaperEvent>;
@@ -156,6 +157,7 @@ export function commandsOn<
       description,
       mayBeRecordedLater,
       isStep,
+      foundByServer: options.foundByServer,
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),
       lookups: options.lookups ?? (withAssociation as NonNullable<typeof options.lookups>),
       lookupsOf:

@@ -41,7 +41,7 @@ export const shelfStream = streamId('shelf', village, 'main');
 const refusal = refusals({ NOT_THE_KEEPER: 'Ask the keeper.', CLOSED: 'The jar is closed.', FULL: 'The jar is full.' });
 
 const addCoin = defineCommand<
-  { jar: string; value: number; for?: string },
+  { jar: string; value: number; for?: string; weather?: string },
   Jar,
   { shelf: StreamState<Shelf> },
   JarEvent
@@ -53,7 +53,9 @@ const addCoin = defineCommand<
     jar: Type.String({ pattern: '^[a-z]+$' }),
     value: Type.Integer(),
     for: optional(Type.String()),
+    weather: optional(Type.String()),
   }),
+  foundByServer: ['weather'],
   onBehalfOf: ({ data }) => data.for,
   lookups: () => ({ shelf: shelfStream }),
   policies: [

@@ -106,6 +106,11 @@ export interface CommandDefinition<
   readonly input: TObject;
   /** Whether the command may name an earlier time at which it happened. */
   readonly mayBeRecordedLater?: true | undefined;
+  /**
+   * Fields that the server looks up, such as the present members. The mutation's input leaves them out, and a repeat
+   * may have other values in them.
+   */
+  readonly foundByServer?: readonly string[] | undefined;
   /** Set if people send it only as a step of something else, such as deciding on a proposal. It has no mutation. */
   readonly isStep?: true | undefined;
   /** The commands by which a second person decides on this one. The catalogue lists them with it. */

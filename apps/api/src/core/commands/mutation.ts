@@ -20,8 +20,8 @@ export interface MutationOptions extends Pick<RunOptions, 'founds'> {
   readonly creates?: readonly [field: string, id: CreatedId];
   /** The part that the input names, such as a delivery. It does not ask for what follows, such as the purchase. */
   readonly part?: Part;
-  /** Fields of the command that the input leaves out, since `handle` finds their values. */
-  readonly omit?: readonly string[];
+  /** Fields of the command that the input leaves out, since `handle` derives them from it. By default, `foundByServer`. */
+  readonly omit?: readonly string[] | undefined;
   /** Fields that the input has besides the command's, or in another form. */
   readonly add?: TProperties;
   /** For mutations that do more than send their data as one command. */
@@ -43,12 +43,12 @@ export const hasMutation = (command: string): boolean => commandsWithMutation.ha
  * a `RegisterDemandPayload`. Its input, its descriptions and its checks are those of the command.
  */
 export function mutation(
-  command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater'>,
+  command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater' | 'foundByServer'>,
   options: MutationOptions = {},
 ): Type {
   const { returns, creates, founds } = options;
   commandsWithMutation.add(command.type);
-  const schema = changeFields(command.input, options);
+  const schema = changeFields(command.input, { omit: command.foundByServer, ...options });
   const part = options.part && resolvePart(schema, options.part);
   const handleComplete = createHandler(command, schema, options);
   const handleInput = part ? addingIds(part, handleComplete) : handleComplete;

@@ -16,7 +16,6 @@ const disputePart: Part = { field: 'disputeId', follows: ['enterpriseId', 'actio
 export const disputeMutations = [
   mutation(OpenDispute, {
     // `line` is what the log has about the disputed item.
-    omit: ['line'],
     returns,
     creates: ['disputeId', idOfStream],
     handle: async ({ send, ask }, data) => {
@@ -29,7 +28,6 @@ export const disputeMutations = [
   mutation(WithdrawDispute, { returns, part: disputePart }),
   mutation(ProposeDisputeOutcome, {
     // These exclude a mediator who acts for a member, or who recorded something about the item.
-    omit: ['memberId', 'recorded'],
     returns,
     part: disputePart,
     handle: async ({ send, ask }, data) =>

@@ -58,13 +58,10 @@ async function requireKnownParties(ask: Ask, list: object, fieldAt: (place: numb
 /** Another person decides on each of these, with the mutation `decide`. */
 export const batchMutations = [
   mutation(ProposeDues, {
-    // The server finds the members. The command works out what they owe, so that it is the same if it is repeated.
-    omit: ['payers'],
     creates,
     handle: async ({ send, ask }, data) => send(ProposeDues, { ...data, payers: await ask(payersOfDues, data) }),
   }),
   mutation(ProposeCharges, {
-    omit: ['isForAll'],
     creates,
     handle: async ({ send, ask }, data) => {
       const chosen = new Set(data['memberIds'] as string[]);

@@ -46,6 +46,6 @@ const join: MutationHandler = async (work, data) => {
 const returns = [changedEntity(Node)];
 
 export const duplicateMutations = [
-  mutation(JoinEntries, { omit: ['personIds', 'enterpriseIds'], returns, handle: join }),
+  mutation(JoinEntries, { returns, handle: join }),
   mutation(SeparateEntries, { returns }),
 ];

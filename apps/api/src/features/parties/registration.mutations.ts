@@ -181,5 +181,5 @@ export const registrationMutations = [
     handle: (work, { login, ...corrected }) =>
       work.send(CorrectEntry, { ...corrected, ...(login && { identity: hashLogin(work, login as Login) }) }),
   }),
-  mutation(EraseEntry, { omit: ['books'], returns: [changedEntity(Node)], handle: erase }),
+  mutation(EraseEntry, { returns: [changedEntity(Node)], handle: erase }),
 ];

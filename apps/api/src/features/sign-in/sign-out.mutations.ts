@@ -75,8 +75,7 @@ export const signOutMutations = [
   }),
   mutation(ConfirmLostPhone, {
     returns,
-    omit: ['memberId'],
     handle: thenEndTokens(deciding('confirm', ConfirmLostPhone)),
   }),
-  mutation(CancelLostPhone, { returns, omit: ['memberId'], handle: deciding('cancel', CancelLostPhone) }),
+  mutation(CancelLostPhone, { returns, handle: deciding('cancel', CancelLostPhone) }),
 ];

@@ -24,6 +24,7 @@ const fields = {
 
 export const ProposeCharges = batchCommand<typeof fields, CategoryLookups>({
   type: 'ProposeCharges',
+  foundByServer: ['isForAll'],
   description:
     'A treasurer or coordinator charges chosen members an amount, such as a levy, or credits them one. It takes two people. If one of them was charged for the period before, or credited beside a credit, it needs `isRepeated`. `reverseBatch` takes it back.',
   fields,

@@ -81,6 +81,7 @@ export const dateInPeriod = ({ periodStartsAt, periodEndsAt }: Period, now: Inst
 
 export const ProposeDues = batchCommand({
   type: 'ProposeDues',
+  foundByServer: ['payers'],
   description:
     'A treasurer or coordinator proposes the dues for a period, and the joining fee of new members. Members are charged once another person approves. A member that was charged for any part of the period is left out, so the same run can be repeated for members who joined since.',
   fields: { ...duesFields, payers: described(Type.Array(payerSchema), 'The present members, as the API found them.') },

@@ -80,6 +80,7 @@ export const IssuePaymentRecord = defineCommand<
   LenderRecordEvent
 >({
   type: 'IssuePaymentRecord',
+  foundByServer: ['identity', 'identityHash'],
   description:
     'A delegate issues a signed record of the enterprise’s payments, for a lender. It has all bills of 24 months and all that is unpaid; nothing can be left out. One person is enough: it is the member’s own affair.',
   input: issuing,

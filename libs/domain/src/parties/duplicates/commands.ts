@@ -110,6 +110,7 @@ const proposal = objectSchema(joinFields);
 
 export const JoinEntries = joinCommand({
   type: 'JoinEntries',
+  foundByServer: ['personIds', 'enterpriseIds'],
   description:
     'A coordinator joins two entries of one enterprise or person, if the duplicate has no history. Once another officer confirms it, the duplicate leaves all lists, and its confirmed mandates pass to the original. It takes two people.',
   lookups,

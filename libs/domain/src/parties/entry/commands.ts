@@ -205,6 +205,7 @@ const isSettledEverywhere: ErasureRule = ({ data }, { status }, known) => {
  */
 export const EraseEntry = defineCommand<Erasure, Entry, Lookups, EntryEvent>({
   type: 'EraseEntry',
+  foundByServer: ['books'],
   description:
     'A coordinator erases the name and contact details of a person without a role, of an enterprise that is not a member, or of an inactive supplier. This can’t be undone. What they did stays, under their id. One person is enough: the law demands it, and every amount and event stays.',
   stream: partyStream,

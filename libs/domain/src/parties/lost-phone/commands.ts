@@ -69,6 +69,7 @@ const isProposedByAnother: Rule = ({ actor, now, data }, { lostPhone }) => {
 
 export const ConfirmLostPhone = personCommand({
   type: 'ConfirmLostPhone',
+  foundByServer: ['memberId'],
   description:
     'Another officer or a member’s delegate confirms that a person has lost their phone. The person is signed out again, no codes are sent to their contacts, and all members are told. A day later, the two each get one half of a new code.',
   fields: decisionInput.properties,
@@ -97,6 +98,7 @@ const isReported: Rule = ({ data }, { lostPhone }) => (lostPhone?.reportId === d
 
 export const CancelLostPhone = personCommand({
   type: 'CancelLostPhone',
+  foundByServer: ['memberId'],
   description:
     'An officer, a member’s delegate or the person cancels the report of a lost phone, because it is wrong or the person has their number again. Its code is not valid, and codes are sent to their contacts again. One person is enough: it gives nobody a new way to sign in.',
   fields: decisionInput.properties,

@@ -1,0 +1,54 @@
+// A client that gets no answer sends its mutation again with the same key, at once or much later.
+// Many mutations are refused here, since they need a story. The journeys of the kinds repeat those, with `repeatLater`.
+import type { Client } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { afterTest, step } from '../harness/story';
+import { castFor } from '../permissions/cast';
+import { requestsAbout, roles, schema } from '../permissions/requests';
+import { getNamedType, isLeafType, type GraphQLObjectType } from 'graphql';
+
+/** The ids and the refusals in the payload of a mutation. The consistency token may be a later one. */
+function selectionOf(name: string): string {
+  const payload = getNamedType(schema.getMutationType()!.getFields()[name]!.type) as GraphQLObjectType;
+  const ids = Object.values(payload.getFields()).filter(
+    (one) => /Ids?$/.test(one.name) && isLeafType(getNamedType(one.type)),
+  );
+  return `${ids.map((one) => one.name).join(' ')} userErrors { code path }`;
+}
+
+/** After these, the sender's token is refused. */
+const endsSession = /^(signOutEverywhere|endSession)$/;
+
+test('A repeat of each mutation gets the first answer', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const { by, named } = await castFor(server, roles);
+  const done: { name: string; send: () => Promise<unknown>; first: unknown }[] = [];
+  const differences: string[] = [];
+  const compare = async ({ name, send, first }: (typeof done)[number]) => {
+    const [was, is] = [first, await send()].map((one) => JSON.stringify(one));
+    if (was !== is) differences.push(`${name} gave ${was}, and then ${is}`);
+  };
+
+  await step('at once, whether it was carried out or refused', async () => {
+    for (const { name, query, variables } of requestsAbout(named, 'repeated').flat()) {
+      const document = query.replace('userErrors { code path }', selectionOf(name));
+      const senders: Client[] = endsSession.test(name)
+        ? [by['PROGRAMME']!]
+        : [by['COORDINATOR']!, by['TREASURER']!, by['delegate']!, by['AUDITOR']!];
+      for (const client of senders) {
+        const send = async () => (await client.inTurn(document, variables)).body.data?.[name];
+        const first = await send();
+        await compare({ name, send, first });
+        if (first?.userErrors.length === 0) done.push({ name, send, first });
+        if (first?.userErrors[0]?.code !== 'NOT_PERMITTED') break;
+      }
+    }
+    expect(done.length).toBeGreaterThan(50);
+  });
+
+  await step('after all that the others have changed', async () => {
+    for (const one of done) await compare(one);
+  });
+  expect(differences).toEqual([]);
+});
