@@ -63,5 +63,5 @@ it.each([
   ['PK\x03\x04', 'packed'],
 ])('A file that begins with %j is refused as %s', async (text, reason) => {
   const chosen = { log: new File([text], 'log.ndjson'), kept: [], typed: '', papers: [] };
-  await expect(check(chosen, () => {})).rejects.toMatchObject({ reason, file: 'log.ndjson' });
+  await expect(check(chosen, String, () => {})).rejects.toMatchObject({ reason, file: 'log.ndjson' });
 });

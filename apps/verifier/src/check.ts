@@ -1,8 +1,10 @@
 // Verifies an export, as `jointly audit verify` does.
-import { allChecks, papersNamedIn, readExport, Verification, type Kept, type Verdict } from '@jointly/audit';
+import { allChecks, papersNamedIn, readExport, Verification } from '@jointly/audit';
 import { platform } from '@jointly/kernel';
 import { beginningOf, linesOf, sha256Of } from './files';
 import { keptIn, Unusable } from './kept';
+import { reportOnRecord } from './record';
+import { reportOf, type Report, type Result, type Translate } from './report';
 
 /** What the auditor chose and typed. */
 export interface Chosen {
@@ -13,20 +15,21 @@ export interface Chosen {
   readonly papers: readonly File[];
 }
 
-export interface Result {
-  readonly verdict: Verdict;
-  readonly kept: readonly Kept[];
-  readonly hasKey: boolean;
-  /** The number of papers that events name, and of these, of those that were chosen. */
-  readonly papers: { readonly named: number; readonly found: number; readonly unknown: readonly string[] };
-}
-
 /** A checkpoint has 200 bytes. A much longer file is something else. */
 const mostKeptBytes = 100_000;
 
-/** @throws Unusable */
-export async function check(chosen: Chosen, onProgress: (share: number) => void): Promise<Result> {
-  await requireExport(chosen.log);
+/** Checks a log, or a member's payment record. @throws Unusable */
+export async function check(chosen: Chosen, t: Translate, onProgress: (share: number) => void): Promise<Report> {
+  const { log: file } = chosen;
+  const beginning = await beginningOf(file, 4_096);
+  if (/^\s*\{\s*"(figures|identity)"/.test(beginning))
+    return reportOnRecord(await beginningOf(file, file.size), keptIn(await textsOf(chosen)).key, t);
+  if (beginning.startsWith('PK') || beginning.startsWith('\x1f')) throw new Unusable('packed', file.name);
+  if (!/^\s*\{\s*"specversion"/.test(beginning)) throw new Unusable('noExport', file.name);
+  return reportOf(await checkLog(chosen, onProgress), t);
+}
+
+async function checkLog(chosen: Chosen, onProgress: (share: number) => void): Promise<Result> {
   const { key, kept } = keptIn(await textsOf(chosen));
   const verification = new Verification(allChecks(), kept, key);
   const named = new Set<string>();
@@ -38,12 +41,6 @@ export async function check(chosen: Chosen, onProgress: (share: number) => void)
   if (verdict.faultsInAll === 0 && verdict.associations.every(({ association }) => association === platform))
     throw new Unusable('noEvents', chosen.log.name);
   return { verdict, kept, hasKey: key !== undefined, papers: await compare(chosen.papers, named) };
-}
-
-async function requireExport(file: File): Promise<void> {
-  const beginning = await beginningOf(file, 4_096);
-  if (beginning.startsWith('PK') || beginning.startsWith('\x1f')) throw new Unusable('packed', file.name);
-  if (!/^\s*\{\s*"specversion"/.test(beginning)) throw new Unusable('noExport', file.name);
 }
 
 async function textsOf({ kept, typed }: Chosen) {

@@ -21,7 +21,9 @@ const policy =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'";
 
 const ownTexts = (language: string) =>
-  Object.fromEntries(Object.entries(textsOf(language)).filter(([key, text]) => key.startsWith('verifier.') && text));
+  Object.fromEntries(
+    Object.entries(textsOf(language)).filter(([key, text]) => /^(verifier|record)\./.test(key) && text),
+  );
 
 /** In English, until the page's script puts in the reader's language. */
 const text = (name: string, key: Key, attributes = ''): string =>

@@ -19,7 +19,7 @@ export interface Named {
 /** Why the check could not begin. `reason` ends the key of a text. */
 export class Unusable extends Error {
   constructor(
-    readonly reason: 'noExport' | 'packed' | 'noEvents' | 'notKept' | 'twoKeys' | 'otherKey',
+    readonly reason: 'noExport' | 'packed' | 'noEvents' | 'noKey' | 'notKept' | 'twoKeys' | 'otherKey',
     readonly file: string,
   ) {
     super(reason);

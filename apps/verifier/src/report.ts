@@ -1,8 +1,15 @@
 // Puts the result of a check into words: what is wrong, what was checked, and what was not.
-import type { Finding } from '@jointly/audit';
+import type { Finding, Kept, Verdict } from '@jointly/audit';
 import { platform } from '@jointly/kernel';
 import type { Key, Values } from '@jointly/languages';
-import type { Result } from './check';
+
+export interface Result {
+  readonly verdict: Verdict;
+  readonly kept: readonly Kept[];
+  readonly hasKey: boolean;
+  /** The number of papers that events name, and of these, of those that were chosen. */
+  readonly papers: { readonly named: number; readonly found: number; readonly unknown: readonly string[] };
+}
 
 export type Translate = (key: Key, values?: Values) => string;
 

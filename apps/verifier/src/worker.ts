@@ -3,7 +3,7 @@ import { IntlMessageFormat } from 'intl-messageformat';
 import type { Texts } from '@jointly/languages';
 import { check, type Chosen } from './check';
 import { Unusable } from './kept';
-import { reportOf, type Report, type Translate } from './report';
+import type { Report, Translate } from './report';
 
 interface Request extends Chosen {
   readonly language: string;
@@ -18,7 +18,7 @@ declare const self: {
 async function answer({ language, texts, ...chosen }: Request): Promise<Report> {
   const t: Translate = (key, values) => new IntlMessageFormat(texts[key]!, language).format(values) as string;
   try {
-    return reportOf(await check(chosen, (share) => self.postMessage(share)), t);
+    return await check(chosen, t, (share) => self.postMessage(share));
   } catch (error) {
     const says =
       error instanceof Unusable

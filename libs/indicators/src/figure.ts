@@ -1,8 +1,10 @@
 // Common parts of all figures.
 import { Type, type Static, type TSchema } from '@sinclair/typebox';
-import { Decimal, instantSchema, named, nullable, described } from '@jointly/kernel';
+import { Decimal, instantSchema, named, nullable, described, type EnterpriseId } from '@jointly/kernel';
 
 export const count = Type.Integer();
+export const id = Type.String({ title: 'ID' });
+export const enterpriseId = described(Type.Unsafe<EnterpriseId>(id), 'The enterprise, as the register lists it.');
 /** A computed decimal, always with 6 digits. */
 export const decimal = Type.String();
 

@@ -1,11 +1,11 @@
 // Computes all figures from facts.
-import type { Fact, Instant } from '@jointly/kernel';
+import type { Fact } from '@jointly/kernel';
 import { noteMembership, type MembershipState } from './participation/membership';
 import { participation } from './participation/participation';
 import type { ParticipationState } from './participation/involvement';
-import { reliability, type ReliabilityRules, type ReliabilityState } from './reliability/reliability';
+import { reliability, type ReliabilityState } from './reliability/reliability';
 import { savings, type SavingsState } from './savings/savings';
-import { mergeStates, actionKey, type ByParty } from './scope';
+import { mergeStates, type ByParty } from './scope';
 
 /** How a state is folded from facts, and combined from those of several parts. */
 export interface Fold<State> {
@@ -46,26 +46,33 @@ export const folds: { readonly [Name in FoldName]: Fold<IndicatorStates[Name]> }
 };
 
 /**
- * Folds all facts at once, for comparison with the stored states. Each enterprise's part in an action has its own
- * state, so that a fact copies only the state that it changes.
+ * Folds facts in memory. Each enterprise's part in an action has its own state, so that a fact copies only the state
+ * that it changes. They are merged in the order in which a server stores them.
  */
-export function foldFacts<State>({ initial, evolve, merge }: Fold<State>, facts: Iterable<Fact>): State {
-  const parts = new Map<string, State>();
-  for (const fact of facts) {
-    const part = `${actionKey(fact.action)}/${'enterprise' in fact ? fact.enterprise : ''}`;
-    parts.set(part, evolve(parts.get(part) ?? initial, fact));
+export class FoldInParts<State> {
+  private readonly parts = new Map<string, State>();
+
+  constructor(private readonly fold: Fold<State>) {}
+
+  take(fact: Fact): void {
+    if (!('enterprise' in fact)) return;
+    const key = idOfPart(fact);
+    this.parts.set(key, this.fold.evolve(this.parts.get(key) ?? this.fold.initial, fact));
   }
-  return merge([...parts.values()]);
+
+  get state(): State {
+    return this.fold.merge([...this.parts.keys()].sort().map((key) => this.parts.get(key)!));
+  }
 }
 
-type States = Pick<IndicatorStates, 'participation' | 'savings' | 'reliability'>;
+export const idOfPart = ({ enterprise, action: { kind, id, part } }: Fact & { readonly enterprise: string }): string =>
+  [kind, id, enterprise, ...(part === undefined ? [] : [part])].join('/');
 
-/** All figures about what an association's members did, computed at one moment. */
-export const figuresOf = (states: States, asOf: Instant, rules: ReliabilityRules) => ({
-  participation: participation.view(states.participation, asOf),
-  savings: savings.view(states.savings, asOf),
-  reliability: reliability.view(states.reliability, asOf, rules),
-});
+export function foldFacts<State>(fold: Fold<State>, facts: Iterable<Fact>): State {
+  const folded = new FoldInParts(fold);
+  for (const fact of facts) folded.take(fact);
+  return folded.state;
+}
 
 /** The facts that each figure is folded from. */
 export const factsOfFigure = {

@@ -1,6 +1,10 @@
 import { spawnSync } from 'node:child_process';
+import { generateKeyPairSync } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { checkpointKey, formatNoteKey } from '@jointly/audit';
+import { translatorFor } from '@jointly/languages';
+import { check } from '../../../apps/verifier/src/check';
 import { caughtUp } from '../../harness/caught-up';
 import { moveClock, proposals, verdict } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
@@ -129,7 +133,7 @@ test('An association shows its own record, and a member takes its record to a le
       await home.getByRole('link', { name: 'Payment record for a lender' }).click();
       await send(home, 'Issue record', { 'Registration or member number': 'ET-Presser 0' });
       expect(await home.locator('article').innerText()).toMatch(
-        /Payment record of Presser 0[^]*ET-Presser 0[^]*with receipt/,
+        /Payment record of Presser 0[^]*ET-Presser 0[^]*Written off[^]*with receipt[^]*jointly-verifier.html[^]*key: jointly\//,
       );
       expect(await home.locator('article tbody th').allInnerTexts()).toEqual(['9 March 2026', '12 May 2026']);
       const bills = 'bills { amount unpaid daysPastDue payments { amount hasEvidence } }';
@@ -162,6 +166,29 @@ test('An association shows its own record, and a member takes its record to a le
       expect(lenderChecks(file, key)).toBe(0);
       expect(lenderChecks(file.replace('"owed": "150.00"', '"owed": "0.00"'), key)).toBe(2);
       expect(lenderChecks(file.replace('"member": "Presser 0"', '"member": "Presser 9"'), key)).toBe(2);
+    });
+
+    await step('is checked in the offline verifier, which shows its figures and the key on the paper', async () => {
+      const { key } = (await ama.by.ask(query('key'))).paymentRecord;
+      const verify = (text: string, typed = '') =>
+        check({ log: new File([text], 'record.json'), kept: [], typed, papers: [] }, translatorFor('en'), () => {});
+      const { outcome, sections } = await verify(file, key);
+      expect([outcome, sections[1]!.title]).toEqual(['good', 'Payment record of Presser 0']);
+      expect(sections.flatMap(({ lines }) => lines).join('\n')).toMatch(
+        /ET-Presser 0[^]*: 11.7\nBilled: 900.00 ETB[^]*Written off: 0.00 ETB[^]*Owed now: 150.00 ETB[^]*past due 50$/,
+      );
+      expect(await verify(file)).toMatchObject({
+        outcome: 'weak',
+        sections: [{ lines: [expect.stringContaining(key)] }, {}, {}],
+      });
+      const changes = [
+        ['"owed": "150.00"', '"owed": "0.00"'],
+        ['Presser 0', 'Presser 9'],
+        ['index ', 'index 1'],
+      ] as const;
+      for (const [from, to] of changes) expect((await verify(file.replace(from, to), key)).outcome).toBe('bad');
+      const otherKey = formatNoteKey(checkpointKey('other', generateKeyPairSync('ed25519').privateKey));
+      expect((await verify(file, otherKey)).outcome).toBe('bad');
     });
 
     await step('is read by other members only while it is shown to their consortium', async () => {

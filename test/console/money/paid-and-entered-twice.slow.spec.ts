@@ -90,6 +90,9 @@ test('A member reports a payment, and officers merge what was entered twice', as
       await member.getByLabel('Receipt or bank slip').setInputFiles(paper);
       await send(member, 'Tell the treasurer');
       await openTask(treasurer, 'Check a payment that Presser 0 reported');
+      const cameOn = treasurer.getByLabel('Day on which the money came');
+      expect(await cameOn.inputValue()).toBe('');
+      await cameOn.fill('2026-01-05');
       await treasurer.getByRole('button', { name: /^Record .*470/ }).click();
       await open(member, 'money');
       expect(await text(member)).toContain('A second officer has to approve it');

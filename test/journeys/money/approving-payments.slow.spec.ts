@@ -51,9 +51,38 @@ test('A bank’s list', async () => {
     expect(await verifier.ask(`{ node(id: "${id}") { id } }`)).toEqual({ node: null });
   });
 
+  await step('is evidence only of a payment that it has', async () => {
+    const { treasurer, cashier } = village.by;
+    const isEvidence = async (more: object) => (await evidenceFor(cashier, await entered(treasurer, more))) !== null;
+    const lists = {
+      x: false,
+      '02.02.2026;Presser 2;71.00': false,
+      '25.01.2026;Presser 2;70.00': false,
+      '02.02.2026;Presser 2;-70.00\n02.02.2026;Deposit;5.00': false,
+      '02.02.2026;Presser 1;70.00': false,
+      '02.02.2026;Deposit;70.00': true,
+      'Date;Text;Amount\n02/02/2026;Presser 2;70.00\n02/03/2026;Deposit;5.00': true,
+    };
+    for (const [bankList, expected] of Object.entries(lists))
+      expect([bankList, await isEvidence({ bankList })]).toEqual([bankList, expected]);
+    expect(await isEvidence({ bankFile: Buffer.from('x').toString('base64') })).toBe(false);
+    const choices = { cells: [{ cell: 'C2', text: '70.00' }] };
+    expect(await isEvidence({ bankList: 'Date;Text;Amount\n02.02.2026;Presser 2;1.00', choices })).toBe(false);
+  });
+
+  await step('serves one payment with each row', async () => {
+    const { treasurer, cashier } = village.by;
+    const payments = village.members.slice(1).map(({ enterpriseId: id }) => {
+      return { party: { kind: 'MEMBER', id }, direction: 'IN', amount: birr(70), reference: 'Row 1', paidAt: endsAt };
+    });
+    const answer = await treasurer.does('enterPayments', { payments, bankList: '02.02.2026;Deposit;70.00' }, proposals);
+    const papers = await Promise.all(answer.proposals.map(({ id }: { id: string }) => evidenceFor(cashier, id)));
+    expect(papers.map(Boolean).sort()).toEqual([false, true]);
+  });
+
   await step('is no evidence of a corrected row, and the approver sees what was corrected or left out', async () => {
     const { treasurer, cashier } = village.by;
-    const list = { bankList: '09.02.2026;Presser 2;70.00\n09.02.2026;Rent;-9.00', leftOutRows: '2' };
+    const list = { bankList: '02.02.2026;Presser 2;70.00\n02.02.2026;Rent;-9.00', leftOutRows: '2' };
     const party = { kind: 'MEMBER', id: village.members[2]!.enterpriseId };
     const row = { party, direction: 'IN', amount: birr(70), reference: 'Row 1', paidAt: endsAt };
     const payments = [

@@ -186,6 +186,24 @@ const ForeignCurrencyInput: Fields = [
   { name: 'source', type: 'String', isRequired: true },
 ];
 const MoneyPlace = ['BANK', 'CASH', 'MOBILE'];
+const ListAnswerInput: Fields = [
+  { name: 'answer', type: 'String', isRequired: true },
+  { name: 'question', type: 'String', isRequired: true },
+];
+const CellCorrectionInput: Fields = [
+  { name: 'cell', type: 'String', isRequired: true },
+  { name: 'text', type: 'String', isRequired: true },
+];
+const ColumnChoiceInput: Fields = [
+  { name: 'column', type: 'String', isRequired: true },
+  { name: 'meaning', type: 'String', isRequired: true },
+];
+const ListChoicesInput: Fields = [
+  { name: 'answers', type: 'ListAnswerInput', isList: true, fields: ListAnswerInput },
+  { name: 'cells', type: 'CellCorrectionInput', isList: true, fields: CellCorrectionInput },
+  { name: 'columns', type: 'ColumnChoiceInput', isList: true, fields: ColumnChoiceInput },
+  { name: 'leftOut', type: 'String', isList: true },
+];
 const JointActionReferenceInput: Fields = [
   { name: 'id', type: 'ID', isRequired: true },
   { name: 'kind', type: 'ID', isRequired: true },
@@ -241,24 +259,6 @@ const AuditScopeInput: Fields = [
   { name: 'end', type: 'DateTime' },
   { name: 'purpose', type: 'String', isRequired: true },
   { name: 'start', type: 'DateTime' },
-];
-const ListAnswerInput: Fields = [
-  { name: 'answer', type: 'String', isRequired: true },
-  { name: 'question', type: 'String', isRequired: true },
-];
-const CellCorrectionInput: Fields = [
-  { name: 'cell', type: 'String', isRequired: true },
-  { name: 'text', type: 'String', isRequired: true },
-];
-const ColumnChoiceInput: Fields = [
-  { name: 'column', type: 'String', isRequired: true },
-  { name: 'meaning', type: 'String', isRequired: true },
-];
-const ListChoicesInput: Fields = [
-  { name: 'answers', type: 'ListAnswerInput', isList: true, fields: ListAnswerInput },
-  { name: 'cells', type: 'CellCorrectionInput', isList: true, fields: CellCorrectionInput },
-  { name: 'columns', type: 'ColumnChoiceInput', isList: true, fields: ColumnChoiceInput },
-  { name: 'leftOut', type: 'String', isList: true },
 ];
 const PriceListMark = ['COMMA', 'DOT'];
 const PricePer = ['CASE', 'UNIT'];
@@ -907,6 +907,7 @@ export const forms = {
   enterPayments: [
     { name: 'bankFile', type: 'String' },
     { name: 'bankList', type: 'String' },
+    { name: 'choices', type: 'ListChoicesInput', fields: ListChoicesInput },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'leftOutRows', type: 'String' },
     { name: 'payments', type: 'PaymentInput', isRequired: true, isList: true, fields: PaymentInput },

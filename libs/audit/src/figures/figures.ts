@@ -1,15 +1,7 @@
 // Computes the figures of an association again, to compare them with those that a server showed.
 import { createHash } from 'node:crypto';
 import { sortBy } from 'es-toolkit';
-import {
-  figuresOf,
-  folds,
-  participation,
-  reliability,
-  reliabilityRules,
-  savings,
-  type IndicatorStates,
-} from '@jointly/indicators';
+import { FoldInParts, folds, participation, reliability, reliabilityRules, savings } from '@jointly/indicators';
 import type { AccountEvent, AssociationRules } from '@jointly/domain';
 import {
   canonicalJson,
@@ -48,17 +40,13 @@ export const formulaOf = (figure: string): number | undefined =>
 export const digestOf = (figure: unknown): string =>
   createHash('sha256').update(canonicalJson(figure)).digest('base64url');
 
-const initialStates: IndicatorStates = {
-  participation: folds.participation.initial,
-  savings: folds.savings.initial,
-  reliability: folds.reliability.initial,
-  memberships: folds.memberships.initial,
-};
-
 /** Computes an association's figures and books from its events, by the formulas of the server. */
 export class Figures {
-  /** The states of each enterprise's part in each joint action. A server stores them in the same way. */
-  private readonly statesByPart = new Map<string, IndicatorStates>();
+  private readonly folded = {
+    participation: new FoldInParts(folds.participation),
+    savings: new FoldInParts(folds.savings),
+    reliability: new FoldInParts(folds.reliability),
+  };
   /** The balance of each account in minor units, by account and currency. */
   private readonly minorByAccount = new Map<string, number>();
   private readonly years = new ClosedYears();
@@ -66,7 +54,7 @@ export class Figures {
 
   take(event: RecordedEvent, facts: readonly Fact[]): void {
     this.asOf = latest(this.asOf ?? event.recordedAt, event.recordedAt);
-    for (const fact of facts) if ('enterprise' in fact) this.foldFact(fact, fact.enterprise);
+    for (const fact of facts) for (const fold of Object.values(this.folded)) fold.take(fact);
     this.years.take(event);
     const { type, data } = event as RecordedEvent<AccountEvent>;
     // Only the association's own book is among the figures. Items in the books of consortia name their `book`.
@@ -79,29 +67,17 @@ export class Figures {
 
   /** All figures as they are shown, by name. */
   all(rules: AssociationRules) {
-    const parts = sortBy([...this.statesByPart], [([key]) => key]).map(([, part]) => part);
-    const states = {
-      participation: folds.participation.merge(parts.map(({ participation }) => participation)),
-      savings: folds.savings.merge(parts.map(({ savings }) => savings)),
-      reliability: folds.reliability.merge(parts.map(({ reliability }) => reliability)),
-    };
+    const [{ folded }, asOf] = [this, this.asOf!];
     const balances = sortBy([...this.minorByAccount], [([key]) => key]).map(([key, minor]) => {
       const [account, currency] = key.split(' ');
       return { account: account!, balance: money(minor, currency!) };
     });
-    return { ...figuresOf(states, this.asOf!, reliabilityRules(rules)), balances, closedYears: this.years.closed };
-  }
-
-  private foldFact(fact: Fact, enterprise: string): void {
-    const { kind, id, part } = fact.action;
-    const key = [kind, id, enterprise, ...(part === undefined ? [] : [part])].join('/');
-    const { participation, savings, reliability, memberships } = this.statesByPart.get(key) ?? initialStates;
-    this.statesByPart.set(key, {
-      participation: folds.participation.evolve(participation, fact),
-      savings: folds.savings.evolve(savings, fact),
-      reliability: folds.reliability.evolve(reliability, fact),
-      // Only the participation rate needs memberships, and it is not among these figures.
-      memberships,
-    });
+    return {
+      participation: participation.view(folded.participation.state, asOf),
+      savings: savings.view(folded.savings.state, asOf),
+      reliability: reliability.view(folded.reliability.state, asOf, reliabilityRules(rules)),
+      balances,
+      closedYears: this.years.closed,
+    };
   }
 }

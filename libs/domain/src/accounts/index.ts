@@ -19,4 +19,5 @@ export { computePaymentReliability } from './member-record/payment-record';
 export { creditForAction, netDebt } from './state/balances';
 export type { AccountState, OpenAccount } from './state/account';
 export * from './notices/commands';
+export { isLapsedNotice } from './notices/taking-up';
 export * from './years';

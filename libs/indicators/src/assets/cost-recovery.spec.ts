@@ -4,12 +4,13 @@ import { costRecovery, type CostAccount } from './cost-recovery';
 const usd = (minor: number): Money => ({ minor, currency: 'USD' });
 
 const year: CostAccount = {
-  currency: 'USD',
-  usage: { members: usd(3_200_00), others: usd(900_00) },
-  fees: usd(50_00),
-  runs: { charged: usd(0), cost: usd(0) },
-  fixed: usd(1_200_00),
-  variable: usd(600_00),
+  usageIncomeOfMembers: usd(3_200_00),
+  usageIncomeOfOthers: usd(900_00),
+  feeIncome: usd(50_00),
+  runIncome: usd(0),
+  runCosts: usd(0),
+  fixedCosts: usd(1_200_00),
+  variableCosts: usd(600_00),
   depreciation: usd(2_000_00),
   usedHours: new Decimal(400),
   usedUnits: new Decimal(8_000),
@@ -38,10 +39,11 @@ test('costRecovery divides income by cost, and gives the break-even tariff', () 
 test('costRecovery of a borrowed machine counts running costs, and no depreciation', () => {
   const month: CostAccount = {
     ...year,
-    usage: { members: usd(153_90), others: usd(0) },
-    fees: usd(10_00),
-    fixed: usd(60_00),
-    variable: usd(24_00),
+    usageIncomeOfMembers: usd(153_90),
+    usageIncomeOfOthers: usd(0),
+    feeIncome: usd(10_00),
+    fixedCosts: usd(60_00),
+    variableCosts: usd(24_00),
     depreciation: usd(0),
     usedHours: new Decimal(19),
     usedUnits: new Decimal('17.1'),
@@ -53,13 +55,13 @@ test('costRecovery of a borrowed machine counts running costs, and no depreciati
 test('the break-even tariff is fixed plus variable costs, divided by the hours of use', () => {
   const variable = (hours: number) => usd(hours * 1_50);
   for (const hours of [1, 250, 2_000]) {
-    const figure = costRecovery({ ...year, variable: variable(hours), usedHours: new Decimal(hours) });
+    const figure = costRecovery({ ...year, variableCosts: variable(hours), usedHours: new Decimal(hours) });
     expect(figure.breakEvenPerHour).toBe((3_200 / hours + 1.5).toFixed(6));
   }
 });
 
 test('joint runs count as income and as cost, and do not change the break-even tariff', () => {
-  const figure = costRecovery({ ...year, runs: { charged: usd(500_00), cost: usd(500_00) } });
+  const figure = costRecovery({ ...year, runIncome: usd(500_00), runCosts: usd(500_00) });
   expect(figure).toMatchObject({
     runIncome: usd(500_00),
     income: usd(4_650_00),
@@ -70,12 +72,17 @@ test('joint runs count as income and as cost, and do not change the break-even t
 });
 
 test('costRecovery gives a negative result if costs exceed income', () => {
-  const figure = costRecovery({ ...year, usage: { members: usd(100_00), others: usd(0) }, fees: usd(0) });
+  const figure = costRecovery({
+    ...year,
+    usageIncomeOfMembers: usd(100_00),
+    usageIncomeOfOthers: usd(0),
+    feeIncome: usd(0),
+  });
   expect(figure).toMatchObject({ result: usd(-3_700_00), recovery: '0.026316' });
 });
 
 test('recovery is null without costs, and the break-even tariff is null without use', () => {
-  const nothing = { fixed: usd(0), variable: usd(0), depreciation: usd(0) };
+  const nothing = { fixedCosts: usd(0), variableCosts: usd(0), depreciation: usd(0) };
   expect(costRecovery({ ...year, ...nothing }).recovery).toBeNull();
   const unused = costRecovery({ ...year, usedHours: new Decimal(0), usedUnits: null });
   expect(unused).toMatchObject({ breakEvenPerHour: null, breakEvenPerUnit: null });

@@ -7,27 +7,22 @@ import {
   nullable,
   described,
   subtractMoney,
-  sumMoney,
-  type Currency,
   type Decimal,
-  type Money,
 } from '@jointly/kernel';
 import { computed, decimal, quotient } from '../figure';
 
 /** The income and costs of a shared asset over a period. */
-export interface CostAccount {
-  readonly currency: Currency;
-  /** Income from use by the tariff, corrections included, of members and of others. */
-  readonly usage: { readonly members: Money; readonly others: Money };
-  /** Income from no-shows and late releases by the tariff. */
-  readonly fees: Money;
-  /** Joint runs, which pay for themselves: what the participants were charged, and what the runs cost. */
-  readonly runs: { readonly charged: Money; readonly cost: Money };
-  /** Costs that do not depend on use. */
-  readonly fixed: Money;
-  /** Costs that grow with use, as they were spent. */
-  readonly variable: Money;
-  readonly depreciation: Money;
+export interface CostAccount extends Pick<
+  CostRecovery,
+  | 'usageIncomeOfMembers'
+  | 'usageIncomeOfOthers'
+  | 'feeIncome'
+  | 'runIncome'
+  | 'fixedCosts'
+  | 'variableCosts'
+  | 'runCosts'
+  | 'depreciation'
+> {
   /** Hours of use that were charged by the tariff, without joint runs. */
   readonly usedHours: Decimal;
   /** Units on the meter, as billed; null if there is no meter. */
@@ -66,21 +61,13 @@ export type CostRecovery = Readonly<Static<typeof costRecoveryShape>>;
  * variable costs of an hour, and h the hours of use. The participants of joint runs pay for the runs, so the break-even
  * tariff leaves them out.
  */
-export function costRecovery(account: CostAccount): CostRecovery {
-  const { currency, usage, fees, runs, fixed, variable, depreciation, usedHours, usedUnits } = account;
-  const income = sumMoney([usage.members, usage.others, fees, runs.charged], currency);
-  const costOfUse = sumMoney([fixed, variable, depreciation], currency);
-  const cost = addMoney(costOfUse, runs.cost);
+export function costRecovery({ usedHours, usedUnits, ...sums }: CostAccount): CostRecovery {
+  const income = [sums.usageIncomeOfMembers, sums.usageIncomeOfOthers, sums.feeIncome, sums.runIncome].reduce(addMoney);
+  const costOfUse = [sums.fixedCosts, sums.variableCosts, sums.depreciation].reduce(addMoney);
+  const cost = addMoney(costOfUse, sums.runCosts);
   return {
-    usageIncomeOfMembers: usage.members,
-    usageIncomeOfOthers: usage.others,
-    feeIncome: fees,
-    runIncome: runs.charged,
+    ...sums,
     income,
-    fixedCosts: fixed,
-    variableCosts: variable,
-    runCosts: runs.cost,
-    depreciation,
     cost,
     result: subtractMoney(income, cost),
     recovery: quotient(moneyToDecimal(income), moneyToDecimal(cost)),

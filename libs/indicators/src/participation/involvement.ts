@@ -24,56 +24,44 @@ export type ParticipationState = ByParty<Involvement>;
 
 /** Notes what a fact says about the part of an enterprise in a joint action. */
 export function noteInvolvement(state: ParticipationState, fact: Fact): ParticipationState {
+  if (!('enterprise' in fact)) return state;
+  const { action, enterprise } = fact;
+  const key = `${actionKey(action)}/${enterprise}`;
+  const changes = changesBy(fact, state[key]);
+  return changes ? { ...state, [key]: { ...(state[key] ?? { action, enterprise, ...noSteps }), ...changes } } : state;
+}
+
+const noSteps = {
+  response: null,
+  declineReason: null,
+  intended: false,
+  committed: false,
+  withdrawn: false,
+  obligations: {},
+};
+
+/** Undefined if the fact says nothing about taking part. */
+function changesBy(fact: Fact, known: Involvement | undefined): Partial<Involvement> | undefined {
   switch (fact.fact) {
     case 'invited':
-      return updateInvolvement(state, fact, fact.enterprise, {});
+      return {};
     case 'responded':
-      return updateInvolvement(state, fact, fact.enterprise, {
-        response: fact.response,
-        declineReason: fact.response === 'DECLINED' ? (fact.reason ?? '') : null,
-      });
+      return { response: fact.response, declineReason: fact.response === 'DECLINED' ? (fact.reason ?? '') : null };
     case 'intended':
-      return updateInvolvement(state, fact, fact.enterprise, { intended: true });
+      return { intended: true };
     case 'committed':
       // A fact that is not `binding` says that the commitment was withdrawn.
-      return updateInvolvement(state, fact, fact.enterprise, { committed: fact.binding, withdrawn: !fact.binding });
+      return { committed: fact.binding, withdrawn: !fact.binding };
     case 'obligationDue':
     case 'obligationDischarged':
-    case 'obligationSetAside': {
+      return { obligations: noteDuty(known?.obligations ?? {}, fact) };
+    case 'obligationSetAside':
       // A dispute about dues involves nobody in a joint action.
-      if (fact.fact === 'obligationSetAside' && !state[keyOf(fact, fact.enterprise)]) return state;
-      const obligations = getInvolvement(state, fact, fact.enterprise).obligations;
-      return updateInvolvement(state, fact, fact.enterprise, { obligations: noteDuty(obligations, fact) });
-    }
-    case 'baselineLocked':
-    case 'saving':
-    case 'exposure':
-    case 'otherDebt':
-    case 'obligationInvoiced':
-    case 'membership':
-    case 'tie':
-      return state;
+      return known && { obligations: noteDuty(known.obligations, fact) };
+    default:
+      return undefined;
   }
 }
-
-const keyOf = ({ action }: Fact, enterprise: EnterpriseId): string => `${actionKey(action)}/${enterprise}`;
-
-function getInvolvement(state: ParticipationState, fact: Fact, enterprise: EnterpriseId): Involvement {
-  const known = state[keyOf(fact, enterprise)];
-  if (known) return known;
-  const noSteps = { response: null, declineReason: null, intended: false, committed: false, withdrawn: false };
-  return { action: fact.action, enterprise, ...noSteps, obligations: {} };
-}
-
-const updateInvolvement = (
-  state: ParticipationState,
-  fact: Fact,
-  enterprise: EnterpriseId,
-  changes: Partial<Involvement>,
-): ParticipationState => ({
-  ...state,
-  [keyOf(fact, enterprise)]: { ...getInvolvement(state, fact, enterprise), ...changes },
-});
 
 /**
  * The obligations by which an enterprise takes part once it has met them. There are none if it withdrew. A payment is

@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit';
-import { Decimal, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
+import { Decimal, earliest, latest, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 
 /** A membership from `from` until before `until`, which is null while it lasts. */
 interface MembershipSpan {
@@ -32,18 +32,13 @@ export function noteMembership(state: MembershipState, fact: Fact): MembershipSt
 }
 
 /** The enterprises that were members for at least `minimumShare` (a decimal, 0 to 1) of a period. */
-export const eligibleIn = (state: MembershipState, period: Period, minimumShare: string): ReadonlySet<EnterpriseId> =>
-  new Set(
-    (Object.keys(state) as EnterpriseId[]).filter((enterprise) => {
-      const memberTime = sumBy(state[enterprise]!, (span) => overlapMs(span, period));
-      return memberTime > 0 && new Decimal(memberTime).gte(new Decimal(minimumShare).times(durationMs(period)));
-    }),
-  );
+export const eligibleIn = (state: MembershipState, period: Period, minimumShare: string): EnterpriseId[] =>
+  (Object.keys(state) as EnterpriseId[]).filter((enterprise) => {
+    const memberTime = sumBy(state[enterprise]!, (span) => overlapMs(span, period));
+    return memberTime > 0 && new Decimal(memberTime).gte(new Decimal(minimumShare).times(durationMs(period)));
+  });
 
 const durationMs = ({ from, until }: Period): number => Date.parse(until) - Date.parse(from);
 
-function overlapMs(span: MembershipSpan, period: Period): number {
-  const from = span.from > period.from ? span.from : period.from;
-  const until = span.until !== null && span.until < period.until ? span.until : period.until;
-  return Math.max(0, durationMs({ from, until }));
-}
+const overlapMs = (span: MembershipSpan, { from, until }: Period): number =>
+  Math.max(0, durationMs({ from: latest(span.from, from), until: earliest(span.until ?? until, until) }));

@@ -29,7 +29,5 @@ export function participationRate(
   rules: { readonly minimumMembershipShare: string },
 ): Ratio {
   const eligible = eligibleIn(memberships, period, rules.minimumMembershipShare);
-  return ratio(countInBoth(participants, eligible), eligible.size);
+  return ratio(eligible.filter((one) => participants.has(one)).length, eligible.length);
 }
-
-const countInBoth = <T>(a: ReadonlySet<T>, b: ReadonlySet<T>): number => [...a].filter((one) => b.has(one)).length;

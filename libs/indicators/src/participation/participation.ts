@@ -1,7 +1,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { sortBy, sumBy } from 'es-toolkit';
 import { groupBy, named, described, type EnterpriseId, type Instant } from '@jointly/kernel';
-import { computed, count, ratio, ratioShape, type FigureOf } from '../figure';
+import { computed, count, enterpriseId, ratio, ratioShape, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
 import { addCounts, type Counts } from './count-timeline';
 import { noteInvolvement, type Involvement, type ParticipationState } from './involvement';
@@ -30,10 +30,7 @@ export const memberParticipationShape = named(
   'MemberParticipation',
   'One enterprise’s part in joint actions: in how many it got how far.',
   Type.Object({
-    enterpriseId: described(
-      Type.Unsafe<EnterpriseId>(Type.String({ title: 'ID' })),
-      'The enterprise, as the register lists it.',
-    ),
+    enterpriseId,
     invited: described(count, 'Invited to so many.'),
     responded: described(count, 'Answered in so many.'),
     committed: described(count, 'Committed in so many.'),
@@ -135,12 +132,12 @@ function funnel(members: readonly MemberParticipation[]): Funnel {
   };
 }
 
-function memberFigure(enterpriseId: EnterpriseId, counts: Counts): MemberParticipation {
+function memberFigure(id: EnterpriseId, counts: Counts): MemberParticipation {
   const { invited = 0, responded = 0, committed = 0, tookPart = 0, fulfilled = 0 } = counts;
   const { due = 0, met = 0, payments = 0, onTime = 0 } = counts;
   const obligations = ratio(met, due);
   return {
-    enterpriseId,
+    enterpriseId: id,
     invited,
     responded,
     committed,

@@ -24,7 +24,7 @@ test.each([
   [0, 3, 4, 0],
   [1, 3, 4, 1],
 ])('the probability of at most %d under Beta(%d, %d) is %d', (x, a, b, p) => {
-  expect(betaCdf(x, a, b)).toBeCloseTo(p, 11);
+  expect(betaCdf(a, b)(x)).toBeCloseTo(p, 11);
 });
 
 const parameter = fc.double({ min: 1, max: 500, noNaN: true });
@@ -37,7 +37,7 @@ test('betaCdf equals the binomial tail for whole parameters', () => {
       const n = a + b - 1;
       let tail = 0;
       for (let k = a; k <= n; k++) tail += choose(n, k) * x ** k * (1 - x) ** (n - k);
-      expect(betaCdf(x, a, b)).toBeCloseTo(tail, 11);
+      expect(betaCdf(a, b)(x)).toBeCloseTo(tail, 11);
     }),
   );
 });
@@ -45,7 +45,7 @@ test('betaCdf equals the binomial tail for whole parameters', () => {
 test('betaQuantile is the inverse of betaCdf', () => {
   fc.assert(
     fc.property(fc.double({ min: 0.01, max: 0.99, noNaN: true }), parameter, parameter, (p, a, b) => {
-      expect(betaCdf(betaQuantile(p, a, b), a, b)).toBeCloseTo(p, 10);
+      expect(betaCdf(a, b)(betaQuantile(p, a, b))).toBeCloseTo(p, 10);
     }),
   );
 });

@@ -1,64 +1,35 @@
+// The Beta distribution in floating point. It is accurate to about 12 digits for parameters up to about ten thousand; 6
+// digits are shown.
+
 /**
- * The cumulative probability and the quantiles of the Beta distribution in floating point. They are accurate to about
- * 12 digits for parameters up to about ten thousand; 6 digits are shown.
+ * The integral of the density from 0 to x, divided by x^a·(1 − x)^b and before it is scaled to a total of 1. All terms of
+ * this hypergeometric series are positive.
  */
-
-// Lanczos approximation of ln Γ with g = 7 and Godfrey's nine coefficients. The first is in `logGamma`.
-const lanczos = [
-  676.5203681218851, -1259.1392167224028, 771.3234287776531, -176.6150291621406, 12.507343278686905,
-  -0.13857109526572012, 9.984369578019572e-6, 1.5056327351493116e-7,
-];
-
-function logGamma(x: number): number {
-  const series = lanczos.reduce((sum, coefficient, n) => sum + coefficient / (x + n), 0.9999999999998099);
-  const t = x + 6.5;
-  return 0.5 * Math.log(2 * Math.PI) + (x - 0.5) * Math.log(t) - t + Math.log(series);
-}
-
-/** I_x(a, b): the probability that a Beta(a, b) variable is at most x. For a, b > 0. */
-export function betaCdf(x: number, a: number, b: number): number {
-  if (x <= 0) return 0;
-  if (x >= 1) return 1;
-  // The fraction converges quickly below the mean. Above it, the mirrored distribution is used.
-  return x > (a + 1) / (a + b + 2) ? 1 - lowerTail(1 - x, b, a) : lowerTail(x, a, b);
-}
-
-function lowerTail(x: number, a: number, b: number): number {
-  const logFront = logGamma(a + b) - logGamma(a) - logGamma(b) + a * Math.log(x) + b * Math.log1p(-x);
-  return Math.exp(logFront) / (a * continuedFraction(x, a, b));
-}
-
-/** The continued fraction of the incomplete beta function (Abramowitz & Stegun 26.5.8), by Lentz's method. */
-function continuedFraction(x: number, a: number, b: number): number {
-  const tiny = 1e-300;
-  let c = 1;
-  let d = 0;
-  let fraction = 1;
-  for (let n = 1; n <= 10_000; n++) {
-    const m = Math.floor(n / 2);
-    const term =
-      n % 2 === 0
-        ? (m * (b - m) * x) / ((a + 2 * m - 1) * (a + 2 * m))
-        : (-(a + m) * (a + b + m) * x) / ((a + 2 * m) * (a + 2 * m + 1));
-    d = 1 / (1 + term * d || tiny);
-    c = 1 + term / c || tiny;
-    fraction *= c * d;
-    if (Math.abs(c * d - 1) < 1e-15) break;
+function series(x: number, a: number, b: number): number {
+  let sum = 0;
+  for (let n = 0, term = 1 / a; sum + term > sum; n++) {
+    sum += term;
+    term *= (x * (a + b + n)) / (a + 1 + n);
   }
-  return fraction;
+  return sum;
 }
 
-/**
- * The value that a Beta(a, b) variable stays below with probability p. It is found by bisection, which is slow but
- * always converges.
- */
+/** The function that gives the probability that a Beta(a, b) variable is at most x. For a, b > 0. */
+export function betaCdf(a: number, b: number): (x: number) => number {
+  // The series converges quickly below this point. Above it, the mirrored distribution is used.
+  const pivot = (a + 1) / (a + b + 2);
+  // Both sides of it add up to 1, which gives the scale without the gamma function.
+  const whole = series(pivot, a, b) + series(1 - pivot, b, a);
+  return (x) => {
+    const scale = Math.exp(a * Math.log(x / pivot) + b * Math.log((1 - x) / (1 - pivot))) / whole;
+    return x < pivot ? scale * series(x, a, b) : 1 - scale * series(1 - x, b, a);
+  };
+}
+
+/** The value that a Beta(a, b) variable stays below with probability p. Bisection always finds it. */
 export function betaQuantile(p: number, a: number, b: number): number {
-  let low = 0;
-  let high = 1;
-  for (let step = 0; step < 60; step++) {
-    const middle = (low + high) / 2;
-    if (betaCdf(middle, a, b) < p) low = middle;
-    else high = middle;
-  }
-  return (low + high) / 2;
+  const cdf = betaCdf(a, b);
+  let below = 0;
+  for (let step = 0.5; step > 1e-15; step /= 2) if (cdf(below + step) < p) below += step;
+  return below;
 }

@@ -1,7 +1,6 @@
 // What the reliability figure knows about obligations.
-import { mapValues } from 'es-toolkit';
+import { mapValues, sumBy } from 'es-toolkit';
 import {
-  Decimal,
   ifSet,
   neutral,
   shareDecimals,
@@ -14,13 +13,11 @@ import {
 } from '@jointly/kernel';
 
 /** How an obligation or a part of it was kept; see the fact `obligationDischarged`. */
-export interface Discharge {
+export interface Discharge extends Omit<
+  Extract<FactBody, { fact: 'obligationDischarged' }>,
+  'fact' | 'obligation' | 'enterprise'
+> {
   readonly factId: string;
-  readonly outcome: string;
-  readonly share: string;
-  readonly observedAt: Instant;
-  readonly paidAt?: Instant;
-  readonly unpaid?: true;
 }
 
 /** What later facts say about an obligation. It stays if the obligation is stated again. */
@@ -109,21 +106,24 @@ export const hasWeight = ({ of, value }: Obligation): boolean => of !== 'OTHER_D
  * paid, or if all of it was excused.
  */
 export function metAt(discharges: readonly Discharge[]): Instant | null {
-  const excused = sumShares(discharges.filter(({ outcome }) => outcome === neutral));
-  const met = discharges.filter(({ outcome }) => outcome !== neutral && !new Decimal(outcome).isZero());
-  if (met.length === 0 || excused.plus(sumShares(met)).plus(roundingAllowance(discharges)).lt(1)) return null;
-  return met.reduce((last, { observedAt }) => (observedAt > last ? observedAt : last), met[0]!.observedAt);
+  const met = discharges.filter(({ outcome }) => Number(outcome) > 0);
+  const isMet = isWhole([...met, ...discharges.filter(({ outcome }) => outcome === neutral)]);
+  return (
+    (isMet &&
+      met
+        .map(({ observedAt }) => observedAt)
+        .sort()
+        .at(-1)) ||
+    null
+  );
 }
 
 /** Whether all of it was excused, so that it counts neither for nor against the enterprise. */
-export function isExcused(discharges: readonly Discharge[], asOf: Instant): boolean {
-  const excused = discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf);
-  return excused.length > 0 && sumShares(excused).plus(roundingAllowance(excused)).gte(1);
-}
+export const isExcused = (discharges: readonly Discharge[], asOf: Instant): boolean =>
+  isWhole(discharges.filter(({ outcome, observedAt }) => outcome === neutral && observedAt <= asOf));
 
-const sumShares = (discharges: readonly Discharge[]): Decimal =>
-  discharges.reduce((sum, { share }) => sum.plus(share), new Decimal(0));
+/** Rounding may have taken half of the last digit from each share. Three thirds still count as a whole. */
+const isWhole = (parts: readonly Discharge[]): boolean =>
+  sumBy(parts, ({ share }) => Math.round(Number(share) * unit) + 0.5) >= unit;
 
-/** The most that rounding may have taken away, so that three thirds still count as a whole. */
-const roundingAllowance = (discharges: readonly Discharge[]): Decimal =>
-  new Decimal(10).pow(-shareDecimals).div(2).times(discharges.length);
+const unit = 10 ** shareDecimals;

@@ -13,7 +13,7 @@ import {
   nullable,
   type Instant,
 } from '@jointly/kernel';
-import { count, ratioShape } from '../figure';
+import { count, id, ratioShape } from '../figure';
 import { hasWeight, isOverdue, type Obligation, type Obligations } from './obligations';
 import { outlookOf, outlookShape } from './outlook';
 import type { ReliabilityRules } from './reliability';
@@ -28,8 +28,6 @@ const kindSchema = enumSchema('CommitmentKind', 'What a member had to do.', {
   CONTRIBUTION: 'Come to a joint run.',
   OTHER_DEBT: 'Pay dues or another debt that is in no figure. It is listed only while it is overdue.',
 });
-
-const id = Type.String({ title: 'ID' });
 
 const entryShape = named(
   'RecordEntry',

@@ -1,7 +1,7 @@
 import { Type } from '@sinclair/typebox';
 import { named, nullable, described, enumSchema, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import { betaQuantile } from './beta';
-import { computed, count, decimal, ratioShape, sixDigits, type FigureOf } from '../figure';
+import { computed, count, decimal, enterpriseId, ratioShape, sixDigits, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
 import { isOverdue, noteObligation, type Obligations } from './obligations';
 import { evidenceOf, expectationOf, observe, prior, type Observed } from './reliability-months';
@@ -41,10 +41,7 @@ export const reliabilityShape = named(
   'Reliability',
   'Starting from 0.85, the share of its obligations that an enterprise met on time. A late payment counts in part. Each month counts once, recent months more, and a large missed payment up to twelve times.',
   Type.Object({
-    enterpriseId: described(
-      Type.Unsafe<EnterpriseId>(Type.String({ title: 'ID' })),
-      'The enterprise, as the register lists it.',
-    ),
+    enterpriseId,
     status: described(reliabilityStatus, 'Whether it is published.'),
     expected: nullable(
       decimal,

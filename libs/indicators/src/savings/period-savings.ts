@@ -13,14 +13,12 @@ import {
   nullable,
 } from '@jointly/kernel';
 import type { Currency, Fact, Instant } from '@jointly/kernel';
-import { count, decimal, quotient } from '../figure';
+import { count, decimal, id, quotient } from '../figure';
 import type { SavingLine } from './saving-line';
 import { savings, type SavingsState } from './savings';
 import { savingClass } from './savings-figures';
 import { savedMinor } from './savings-sums';
 import { actionKey } from '../scope';
-
-const id = Type.String({ title: 'ID' });
 
 const amounts = {
   baselineCost: described(moneySchema, 'What it would have cost alone. For a sale, what it would have earned.'),

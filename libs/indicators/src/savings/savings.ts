@@ -1,3 +1,4 @@
+import { omitBy } from 'es-toolkit';
 import { ifSet, quantityToDecimal, type Fact } from '@jointly/kernel';
 import type { Indicator } from '../indicator';
 import type { SavingLine } from './saving-line';
@@ -23,7 +24,10 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
     const { id: factId, action, enterprise, stage, baseline, basis, quantity, baselineCost, jointCost, subsidy } = fact;
     const line = { factId, action, enterprise, stage, baseline, basis, class: fact.class, quantity };
     const key = `${actionKey(action)}/${enterprise}/${stage}/${basis}`;
-    const others = without(state, (other, otherKey) => otherKey === key || other.factId === fact.supersedes);
+    const others = omitBy(
+      state,
+      (other, otherKey) => otherKey === key || other.factId === fact.supersedes,
+    ) as SavingsState;
     return isTakenBack(fact)
       ? others
       : { ...others, [key]: { ...line, baselineCost, jointCost, ...ifSet({ subsidy }) } };
@@ -38,6 +42,3 @@ export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = 
  */
 const isTakenBack = ({ stage, quantity }: Pick<SavingLine, 'stage' | 'quantity'>): boolean =>
   (stage === 'ESTIMATED' || stage === 'CONTRACTED') && quantityToDecimal(quantity).isZero();
-
-const without = (state: SavingsState, isRemoved: (line: SavingLine, key: string) => boolean): SavingsState =>
-  Object.fromEntries(Object.entries(state).filter(([key, line]) => !isRemoved(line, key)));

@@ -9,6 +9,7 @@ const statusSchema = enumSchema('PaymentNoticeStatus', 'What became of a notice 
   CONFIRMED: 'The payment is booked.',
   DISMISSED: 'An officer did not find the payment.',
   WITHDRAWN: 'The member took it back.',
+  LAPSED: 'It has no receipt, and no entry answered it within 14 days. The member can report again.',
 });
 
 export const paymentNoticeShape = defineDocument(

@@ -1,5 +1,5 @@
 // The read model of facts, from which all indicators are computed.
-import { folds, reasonOf, type Fold, type IndicatorStates } from '@jointly/indicators';
+import { folds, idOfPart, reasonOf, type Fold, type IndicatorStates } from '@jointly/indicators';
 import { actingCategories, allAggregates, factsIn, orderOutcomeIn, type AssociationEvent } from '@jointly/domain';
 import { latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import {
@@ -89,9 +89,6 @@ export const facts = defineProjection({
 });
 
 type FactOfEnterprise = Extract<Fact, { readonly enterprise: EnterpriseId }>;
-
-const idOfPart = ({ enterprise, action: { kind, id, part } }: FactOfEnterprise): string =>
-  [kind, id, enterprise, ...(part === undefined ? [] : [part])].join('/');
 
 /** Notes what a fact changes in the state of its part in an action. @param asOf the association's time */
 export function notePart<State>(

@@ -8,7 +8,6 @@ import {
   reliabilityOf,
   reliabilityRules,
   savings,
-  type figuresOf,
   type FoldName,
   type IndicatorStates,
   type Participation,
@@ -24,7 +23,7 @@ import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import type { AssociationTime, PartDocument } from './documents';
+import type { PartDocument } from './documents';
 import { figuresFrom, PastFigures, type FiguresAt, type LogTime, type RecordedFact } from './past';
 import type { facts } from './projection';
 import { readTotals } from './stored-totals';
@@ -52,9 +51,11 @@ export class NothingRecorded extends NamedError {
 /** What is read at once when an answer needs very much. */
 const pageSize = 500;
 
+type TimeAndRules = LogTime & { readonly rules: AssociationRules };
+
 type StateWithTime<Name extends FoldName> = {
   readonly state: IndicatorStates[Name];
-  readonly time: AssociationTime;
+  readonly time: TimeAndRules;
 };
 
 /** Queries on figures and on the facts behind them. @throws NothingRecorded for an association without events */
@@ -80,7 +81,7 @@ export class IndicatorQueries {
     const members = among
       ? Object.fromEntries(among.flatMap((one) => (memberships[one] ? [[one, memberships[one]]] : [])))
       : memberships;
-    return dated(time, participationRate(participants, members, period, this.requireRules(time).participation));
+    return dated(time, participationRate(participants, members, period, time.rules.participation));
   }
 
   /** The joint actions in which one of these enterprises had an obligation, or has a commitment that still binds. */
@@ -127,15 +128,15 @@ export class IndicatorQueries {
 
   async reliability(enterprise: EnterpriseId): Promise<Dated<Reliability>> {
     const { state, time } = await this.currentState({ enterprise }, 'reliability');
-    const rules = reliabilityRules(this.requireRules(time));
+    const rules = reliabilityRules(time.rules);
     return dated(time, reliabilityOf(state, enterprise, time.asOf, rules));
   }
 
   /** All figures of all members, to compare them with the log. */
-  async all(): Promise<Dated<ReturnType<typeof figuresOf>>> {
+  async all() {
     const { state, time } = await this.currentState({}, 'reliability');
     const { participation, savings } = await this.figuresOfAllMembers();
-    const rules = reliabilityRules(this.requireRules(time));
+    const rules = reliabilityRules(time.rules);
     return dated(time, {
       participation,
       savings,
@@ -190,11 +191,6 @@ export class IndicatorQueries {
     return found && (JSON.parse(found.body) as Extract<Fact, { fact: 'obligationDue' }>);
   }
 
-  private requireRules({ rules }: AssociationTime): AssociationRules {
-    if (!rules) throw new NothingRecorded(this.reader.association);
-    return rules;
-  }
-
   private selectFacts({ enterprise, action, start }: Scope) {
     const query = this.reader.from('facts', { enterprise, actionId: action });
     return start === undefined ? query : query.where('asOf', '>=', start);
@@ -229,10 +225,10 @@ export class IndicatorQueries {
   }
 
   /** The time and rules at the association's last event. */
-  async time(): Promise<AssociationTime> {
+  async time(): Promise<TimeAndRules> {
     const time = await this.reader.get('times');
-    if (!time) throw new NothingRecorded(this.reader.association);
-    return time;
+    if (!time?.rules) throw new NothingRecorded(this.reader.association);
+    return time as TimeAndRules;
   }
 
   /** How each enterprise takes part in each joint action, page by page. */

@@ -17,7 +17,7 @@ import type { EnterpriseId, Instant } from '@jointly/kernel';
 import type { Reader } from '../reader';
 import type { LogTime } from './past';
 import type { facts } from './projection';
-import { IndicatorQueries, NothingRecorded } from './queries';
+import { IndicatorQueries } from './queries';
 
 /** @throws NothingRecorded for an association without events */
 export class RecordQueries {
@@ -72,7 +72,6 @@ export class RecordQueries {
 
   private async currentTimeAndRules() {
     const { rules, ...time } = await this.indicators.time();
-    if (!rules) throw new NothingRecorded(this.reader.association);
     return { ...time, rules: reliabilityRules(rules) };
   }
 }

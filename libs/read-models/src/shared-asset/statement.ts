@@ -99,20 +99,18 @@ function sumLedger(
       sumBy(rows, ({ minor }) => minor),
       currency,
     );
-  const rowsOfKind = (...kinds: LedgerRow['kind'][]): LedgerRow[] => ledger.filter(({ kind }) => kinds.includes(kind));
+  const rowsOfKind = (kind: LedgerRow['kind']): LedgerRow[] => ledger.filter((row) => row.kind === kind);
   const usage = rowsOfKind('USE');
   const units = usage.reduce((total, row) => total.plus(row.units ?? 0), new Decimal(0));
   return {
-    currency,
     // `member` is 1 for income from members and 0 for income from others.
-    usage: {
-      members: sum(usage.filter(({ member }) => member === 1)),
-      others: sum(usage.filter(({ member }) => member === 0)),
-    },
-    fees: sum(rowsOfKind('FEE')),
-    runs: { charged: sum(rowsOfKind('RUN_INCOME')), cost: sum(rowsOfKind('RUN_COST')) },
-    fixed: sum(rowsOfKind('FIXED_COST')),
-    variable: sum(rowsOfKind('VARIABLE_COST')),
+    usageIncomeOfMembers: sum(usage.filter(({ member }) => member === 1)),
+    usageIncomeOfOthers: sum(usage.filter(({ member }) => member === 0)),
+    feeIncome: sum(rowsOfKind('FEE')),
+    runIncome: sum(rowsOfKind('RUN_INCOME')),
+    runCosts: sum(rowsOfKind('RUN_COST')),
+    fixedCosts: sum(rowsOfKind('FIXED_COST')),
+    variableCosts: sum(rowsOfKind('VARIABLE_COST')),
     usedUnits: meterUnit === undefined ? null : units,
   };
 }

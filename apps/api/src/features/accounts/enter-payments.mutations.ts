@@ -34,9 +34,11 @@ import { carryOutEach } from '../../core/commands/each';
 import { allOrNothing, type Answer, type MutationHandler } from '../../core/commands/handler';
 import { domainData } from '../../core/graphql/types/input';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
+import { listChoicesSchema } from '../../core/fields/list-choices';
 import type { FieldRequest } from '../../core/fields/resolver';
 import { EvidenceFiles } from '../papers/evidence-files.service';
 import { evidenceAccess } from '../papers/evidence.fields';
+import { areListed, type ListedPayment } from './listed-payments.queries';
 import { otherBook, type Paid } from './other-book.queries';
 import { partyOfBill } from './party-of-bill.queries';
 
@@ -100,8 +102,8 @@ const enterRow: MutationHandler = (work, { incomeCategory, expenseCategory, tran
 };
 
 /** One payment of the input, as far as this mutation reads it. */
-interface PaymentInput {
-  readonly party: { readonly id: string };
+interface PaymentInput extends ListedPayment {
+  readonly book?: string | null;
   readonly evidence?: Evidence | null;
   readonly correctedFrom?: string | null;
 }
@@ -112,6 +114,7 @@ interface Input {
   readonly evidence?: Evidence | null;
   readonly bankList?: string | null;
   readonly bankFile?: string | null;
+  readonly choices?: object | null;
   readonly leftOutRows?: string | null;
 }
 
@@ -126,9 +129,10 @@ const input = Type.Object({
   ),
   bankList: optional(
     Type.String({ minLength: 1 }),
-    'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored and takes its place, except for a payment with `correctedFrom`.',
+    'The text of the bank’s list that the payments are from, as `bankRows` read it. Without `evidence`, it is stored as the evidence of each payment for which it has a row: with that day, amount and direction, and no other member’s name. A payment with `correctedFrom` has none.',
   ),
   bankFile: optional(Type.String({ minLength: 1 }), 'In place of `bankList`: the bank’s file, as Base64.'),
+  choices: optional(listChoicesSchema, 'The choices with which `bankRows` read the list. Corrected cells are ignored.'),
   leftOutRows: EnterPayment.input.properties['leftOutRows']!,
 });
 
@@ -139,11 +143,18 @@ export const enterPayments = defineMutation(
     inject: [EvidenceFiles],
     async resolve({ idempotencyKey, payments, leftOutRows, ...ofAll }: Input, request, papers): Promise<Answer> {
       const evidence = await storeCommonEvidence(ofAll, request, papers);
-      // The bank's list does not prove a row that somebody corrected.
-      const isProved = (one: PaymentInput) => !one.evidence && Boolean(ofAll.evidence ?? !one.correctedFrom);
-      const items = payments.map((one) => ({
+      const { bankFile: file = null, bankList = null, choices } = ofAll;
+      const bankRows = {
+        file,
+        text: file ? null : bankList,
+        book: payments[0]!.book ?? null,
+        choices: { ...choices, cells: [] },
+      };
+      // Undefined for the photo of a sheet, which serves all payments.
+      const listed = evidence && !ofAll.evidence ? await request.ask(areListed, { ...bankRows, payments }) : undefined;
+      const items = payments.map((one, at) => ({
         ...one,
-        ...(evidence && isProved(one) && { evidence }),
+        ...(evidence && !one.evidence && (!listed || (listed[at] && !one.correctedFrom)) && { evidence }),
         // Each payment names them, since any one can be refused, or be hidden from the person who approves the others.
         ...(leftOutRows && { leftOutRows }),
       }));

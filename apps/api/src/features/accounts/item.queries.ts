@@ -1,5 +1,5 @@
 // Account items as the API shows them.
-import { isPrepayment, isWithin, makePaymentReference } from '@jointly/domain';
+import { isLapsedNotice, isPrepayment, isWithin, makePaymentReference } from '@jointly/domain';
 import type { CommandId, Instant } from '@jointly/kernel';
 import {
   accounts,
@@ -27,6 +27,8 @@ export const itemAt =
   (item: ItemDocument): Item => ({
     ...item,
     ...openInForeignCurrency(item),
+    ...(item.paymentNotice?.status === 'OPEN' &&
+      isLapsedNotice(item.paymentNotice, now) && { paymentNotice: { ...item.paymentNotice, status: 'LAPSED' } }),
     standing: standingAt(item, now),
     paymentReference: item.inFavourOf === 'ASSOCIATION' ? makePaymentReference(item.id) : null,
     isPrepayment: isPrepayment(item.id),

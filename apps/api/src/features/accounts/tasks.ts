@@ -1,3 +1,4 @@
+import { isLapsedNotice } from '@jointly/domain';
 import { wholeList } from '@jointly/read-models';
 import type { FindTasks } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
@@ -13,6 +14,9 @@ export const findBillsToPay: FindTasks = async ({ own, models }) =>
 export const findPaymentsToCheck = inKeptBooks(async (book, { own, models }) => {
   const filter = { book, open: true, isReportedPaid: true } as const;
   return (await models.accounts.items(wholeList, filter)).entries
-    .filter(({ partyId }) => !own.some((id) => id === partyId))
+    .filter(
+      ({ partyId, paymentNotice }) =>
+        !own.some((id) => id === partyId) && !isLapsedNotice(paymentNotice!, models.clock.now()),
+    )
     .map(({ id, paymentNotice }) => ({ command: 'enterPayments', dueAt: paymentNotice!.pauseEndsAt, subjectId: id }));
 });

@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { EventProver, signCheckpoint } from '@jointly/audit';
+import { checkpointKey, EventProver, formatNoteKey, signCheckpoint } from '@jointly/audit';
 import {
   consortiumStream,
   idSchema,
@@ -48,6 +48,8 @@ async function loadLatestRecord(viewer: Viewer, enterpriseId: string, models: Re
   return text ? { ...state, identity: JSON.parse(text) as Identity } : undefined;
 }
 
+const keyOfLog = ({ log, signingKey }: ReadModels) => formatNoteKey(checkpointKey(log.identity.logId, signingKey));
+
 const forWhom =
   'For its delegates, people who keep the books, and the consortium that it is shown to. Null for others, and if there is none.';
 
@@ -76,6 +78,7 @@ const recordShape = defineDocument('PaymentRecord', 'A member’s record of paym
     Type.Integer(),
     'The number of the record’s event in the association’s log. Null until this server has the event.',
   ),
+  key: described(Type.String(), 'The public key of the log, with which a lender checks the file.'),
   consortiumId: nullable(idSchema, 'The consortium whose members may read it. Null for none.'),
 });
 
@@ -91,7 +94,13 @@ export const paymentRecord = defineField('Query', 'paymentRecord', {
     if (!record) return null;
     const { identity, issued, shownTo } = record;
     const sequence = models.log.sequenceOf(issued);
-    return { ...identity, figures: issued.data.figures, sequence, consortiumId: shownTo ?? null };
+    return {
+      ...identity,
+      figures: issued.data.figures,
+      sequence,
+      key: keyOfLog(models),
+      consortiumId: shownTo ?? null,
+    };
   },
 });
 
@@ -109,7 +118,10 @@ async function proveRecord(issued: IssuedRecord, { log, signingKey }: ReadModels
 }
 
 const fileShape = defineDocument('PaymentRecordFile', 'A record for a lender, with its proof.', {
-  text: described(Type.String(), 'The file, as JSON. docs/check-proof.mjs checks it with the public key of the log.'),
+  text: described(
+    Type.String(),
+    'The file, as JSON. The offline verifier or docs/check-proof.mjs checks it with the public key of the log.',
+  ),
 });
 
 export const paymentRecordFile = defineField('Query', 'paymentRecordFile', {
@@ -125,6 +137,8 @@ export const paymentRecordFile = defineField('Query', 'paymentRecordFile', {
     const { identity, issued } = record;
     // The keys are in the order in which they were hashed.
     const signed = JSON.parse(canonicalJson({ identity, figures: issued.data.figures })) as object;
-    return { text: JSON.stringify({ ...signed, proof: await proveRecord(issued, models) }, null, 2) };
+    return {
+      text: JSON.stringify({ ...signed, key: keyOfLog(models), proof: await proveRecord(issued, models) }, null, 2),
+    };
   },
 });

@@ -70,7 +70,7 @@ export function Achievements({ of }: Props) {
       </Stat>
       {kept.n > 0 && (
         <Stat
-          label={t('home.reliability')}
+          label={t('results.trust.kept')}
           href={`${linkTo('results')}#trust`}
           value={kept.k}
           unit={t('home.commitmentsKept', { all: kept.n })}

@@ -88,8 +88,8 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
       <OwnTasks all={[...toDos, ...toCollect(visit, props)]} />
       <Owed {...props} waiting={waiting} />
       <Saved {...props} />
-      {record && record.entries.length > 0 && (
-        <RecordCard of={record} isOwn>
+      {record && (record.entries.length > 0 || Boolean(record.participation?.invited)) && (
+        <RecordCard of={record}>
           <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
         </RecordCard>
       )}

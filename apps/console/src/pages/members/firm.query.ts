@@ -50,10 +50,6 @@ export const firmDocument = graphql(`
           currency
         }
       }
-      participation {
-        invited
-        tookPart
-      }
       savings {
         basis
         class

@@ -60,7 +60,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           <a href={linkTo('members', enterprise.original.id)}>{t('people.join.isDuplicate')}</a>
         </Notice>
       )}
-      <Figures enterprise={enterprise} kept={record?.kept} />
+      <Figures enterprise={enterprise} />
       <Columns hasAside={Boolean(record)}>
         {record && (
           <Stack>
@@ -84,16 +84,13 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
 }
 
 /** Figures that the viewer may not see are left out. */
-function Figures({
-  enterprise,
-  kept,
-}: Parts & { readonly kept: { readonly k: number; readonly n: number } | undefined }) {
+function Figures({ enterprise }: Parts) {
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const [owed, part] = [unlessWithheld(() => enterprise.owed), unlessWithheld(() => enterprise.participation)];
+  const owed = unlessWithheld(() => enterprise.owed);
   const savings = unlessWithheld(() => enterprise.savings);
   const { total, rest } = splitSavings(visit, savings);
-  if (!owed && !part) return null;
+  if (!owed && !savings) return null;
   const overdue =
     owed && isAboveZero(owed.overdue) && t('people.members.overdue', { amount: format.exact(owed.overdue) });
   return (
@@ -103,16 +100,6 @@ function Figures({
         <Stat label={t('saving.saved')} value={total ?? '–'} isSaved>
           <SavingsByBasis all={savings} />
         </Stat>
-      )}
-      {part && (
-        <Stat
-          label={t('people.members.tookPart')}
-          value={part.tookPart}
-          unit={t('people.members.ofActions', { all: part.invited })}
-        />
-      )}
-      {kept && kept.n > 0 && (
-        <Stat label={t('people.members.record')} value={kept.k} unit={t('home.commitmentsKept', { all: kept.n })} />
       )}
     </Stats>
   );

@@ -193,7 +193,7 @@ const figureColumns = (visit: MemberVisit, { t, format } = visit): Columns => ({
     cell: ({ participation: part }) =>
       part?.invited ? (
         <>
-          {t('home.countOf', { count: part.tookPart, all: part.invited })}
+          {t('results.share', { k: part.tookPart, n: part.invited })}
           <Meter value={part.tookPart} of={part.invited} />
         </>
       ) : (
@@ -201,11 +201,11 @@ const figureColumns = (visit: MemberVisit, { t, format } = visit): Columns => ({
       ),
   },
   record: {
-    label: t('people.members.record'),
+    label: t('results.trust.kept'),
     cell: ({ record }) =>
       record ? (
         <>
-          {t('people.members.kept', { count: record.kept.k, all: record.kept.n })}
+          {record.kept.n > 0 ? t('results.share', record.kept) : '–'}
           <Ticks kept={listTicks(record.entries)} />
         </>
       ) : (

@@ -27,7 +27,6 @@ const document = graphql(
           actions
           takingPart
           saved
-          kept
           linked
         }
         ties {
@@ -47,7 +46,7 @@ const parts = {
   governance: ['meetings', 'attendance', 'withoutAgent', 'members', 'plans'],
   together: ['actions', 'takingPart'],
   performance: ['saved', 'trained'],
-  trust: ['kept', 'linked'],
+  trust: ['linked'],
 } as const;
 
 type Cluster = ResultField<typeof document, 'cluster'>;
@@ -57,7 +56,7 @@ function Months({ months }: { readonly months: NonNullable<Cluster['months']> })
   // The API gives a month by the first moment after it.
   const labels = months.map(({ asOf }) => format.month(lastMomentBefore(asOf)));
   const chart = (figure: (typeof parts)[keyof typeof parts][number]) => {
-    // The share of obligations that were kept is null if there were none. 0 % would mean that all were broken.
+    // Attendance is null if nobody counted. 0 % would mean that nobody came.
     const values = months.map((month) => (month[figure] === null ? null : Math.round(Number(month[figure]))));
     const [label, last = null] = [t(`programme.cycle.figures.${figure}`), values.at(-1)];
     return (

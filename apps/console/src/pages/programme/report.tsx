@@ -128,7 +128,7 @@ export async function report(visit: MemberVisit, chosen: Chosen): Promise<PageCo
           clusterId={id}
           plan={plan}
           actions={results.flatMap(({ action, members, saved }) => {
-            const result = `${t('programme.training.counts.members')}: ${format.number(members)}, ${t('saving.saved')}: ${format.money(saved)}`;
+            const result = `${t('programme.report.reached')}: ${format.number(members)}, ${t('saving.saved')}: ${format.money(saved)}`;
             return action ? [{ ...action, result }] : [];
           })}
           trainings={trainings}

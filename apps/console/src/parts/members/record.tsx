@@ -15,19 +15,16 @@ const document = graphql(`
         overdue
         goodRecord
       }
+      participation {
+        invited
+        tookPart
+      }
       record {
         kept {
           k
           n
         }
         keptInARow
-        byKind {
-          kind
-          kept {
-            k
-            n
-          }
-        }
         entries {
           result
         }
@@ -73,34 +70,31 @@ const document = graphql(`
 /** A member's record with its reliability. Undefined if the viewer may not see it. */
 export async function loadRecord(visit: MemberVisit, id: string, { hasTrend }: { readonly hasTrend: boolean }) {
   const data = await visit.query(document, { id, hasTrend, ...lastTwelveMonths(visit) });
-  const [record, reliability] =
-    unlessWithheld(() => [data.enterprise?.record, data.enterprise?.reliability] as const) ?? [];
-  return record && reliability
-    ? { ...record, reliability, months: unlessWithheld(() => data.months) ?? [] }
-    : undefined;
+  const figures = unlessWithheld(() => data.enterprise && { ...data.enterprise });
+  if (!figures?.record || !figures.reliability) return undefined;
+  const { record, reliability, participation } = figures;
+  return { ...record, reliability, participation, months: unlessWithheld(() => data.months) ?? [] };
 }
 
 type MemberRecord = NonNullable<Awaited<ReturnType<typeof loadRecord>>>;
 
 interface RecordProps extends WithChildren {
   readonly of: MemberRecord;
-  /** The member looks at its own. */
-  readonly isOwn?: boolean;
 }
 
 /**
  * A member's record as a card, with a table of the commitments that it did not keep. The children are the card's
  * footer.
  */
-export function RecordCard({ of, isOwn, children }: RecordProps) {
+export function RecordCard({ of, children }: RecordProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { kept, byKind, entries, notKept, reliability } = of;
+  const { kept, participation: part, entries, notKept, reliability } = of;
   return (
     <>
       <Card
         id="record"
-        title={t(isOwn ? 'memberRecord.ownTitle' : 'memberRecord.title', kept)}
+        title={t('memberRecord.title', kept)}
         note={t('memberRecord.about')}
         action={<RecordBadge of={reliability} />}
         footer={children}
@@ -108,9 +102,7 @@ export function RecordCard({ of, isOwn, children }: RecordProps) {
         {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
         <Facts
           of={[
-            ...byKind.map(
-              ({ kind, kept: share }) => [t(`memberRecord.kinds.${kind}`), t('results.share', share)] as const,
-            ),
+            part && [t('people.members.tookPart'), t('people.members.ofActions', part)],
             reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
           ]}
         />

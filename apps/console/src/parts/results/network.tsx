@@ -63,6 +63,7 @@ export function Network({ of, children }: NetworkProps) {
   const active = members.filter(({ count }) => count > 0);
   const mostActive = orderBy(active, ['count'], ['desc']);
   const unlinked = members.filter(({ count }) => count === 0);
+  const listed = (some: typeof members) => some.map(({ link }, place) => [place > 0 && ', ', link]);
   const partners = of.partners.map(({ role, supplier, actions: partnerActions }) => ({
     name: format.name(supplier),
     role: t(`programme.partners.${role}`),
@@ -82,14 +83,14 @@ export function Network({ of, children }: NetworkProps) {
         {mostActive.length > 0 && (
           <Stack isTight>
             <h3>{t('results.mostActive')}</h3>
-            <Facts of={mostActive.slice(0, 5).map(({ link, count }) => [link, t('results.actions', { count })])} />
+            <p>{listed(mostActive.slice(0, 5))}</p>
           </Stack>
         )}
         {unlinked.length > 0 && (
           <Stack isTight>
             <h3>{t('results.notLinked', { count: unlinked.length })}</h3>
             <p>
-              {unlinked.slice(0, mostListed).map(({ link }, place) => [place > 0 && ', ', link])}
+              {listed(unlinked.slice(0, mostListed))}
               {unlinked.length > mostListed && ` ${t('results.andMore', { count: unlinked.length - mostListed })}`}
             </p>
           </Stack>

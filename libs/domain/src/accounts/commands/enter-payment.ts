@@ -135,8 +135,7 @@ export const EnterPayment = accountCommand({
       ...ifSet({ meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
       ...ifSet({ settledAmount }),
-      // A correction is not late if the wrong entry was in time.
-      ...fieldsFromNotices(data, state, findItem(state, data.replaces)?.postedAt ?? now),
+      ...fieldsFromNotices(data, state, now),
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),
     };

@@ -16,7 +16,7 @@ import type { AccountEvent } from '../events';
 import { findItem, type AccountState } from '../state/account';
 import { paymentMethodSchema } from './events';
 import { refusal } from './refusals';
-import { openNotice } from './taking-up';
+import { isLapsedNotice, openNotice } from './taking-up';
 
 /** The first notice of a bill pauses its reminders for so many days. */
 const daysOfPause = 14;
@@ -48,10 +48,11 @@ const isOpenBill: Rule = ({ data }, account) => {
   return bill && bill.minor > 0 && bill.open > 0 ? undefined : noSuch('open bill', 'itemId');
 };
 
-const noNoticeWaits: Rule = ({ data }, account) => {
+const noNoticeWaits: Rule = ({ data, now }, account) => {
   const { notices, entered } = requireExisting(account);
   const isEntered = entered.has(notices?.get(data.itemId)?.takenUpBy ?? '');
-  return isEntered || openNotice(account, data.itemId) ? refusal('PAYMENT_REPORTED') : undefined;
+  const open = openNotice(account, data.itemId);
+  return isEntered || (open && !isLapsedNotice(open, now)) ? refusal('PAYMENT_REPORTED') : undefined;
 };
 
 const hasOpenNotice = ({ data }: { readonly data: OnItem }, account: AccountState) =>
@@ -66,7 +67,10 @@ export const ReportPayment = delegateCommand({
     paidAt: described(instantSchema, 'When the money was sent or handed over. It can’t be in the future.'),
     through: paymentMethodSchema,
     reference: optional(nameSchema, 'What helps to find the payment, such as a transaction code. Stored encrypted.'),
-    evidence: optional(evidenceSchema, 'A photo of the receipt or bank slip.'),
+    evidence: optional(
+      evidenceSchema,
+      'A photo of the receipt or bank slip. Without it, the notice lapses after 14 days.',
+    ),
   },
   rules: [isOpenBill, noNoticeWaits, isValidAmount, isPaidAlready],
   decide: ({ data, now }, account) => {

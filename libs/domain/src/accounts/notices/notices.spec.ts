@@ -1,5 +1,5 @@
 import { days, later, money, type PersonId } from '@jointly/kernel';
-import { bills, delegateOf, memberId, PurchaseStory, receipt, treasurer } from '../../testing';
+import { bills, delegateOf, idIn, memberId, PurchaseStory, receipt, treasurer } from '../../testing';
 import { DismissPaymentNotice, ReportPayment, WithdrawPaymentNotice } from './commands';
 
 const member = memberId(1);
@@ -13,9 +13,9 @@ function owing() {
   bills(story, member, 100_00, 0, 'bill');
   bills(story, member, 40_00, 5, 'other');
   const paidAt = story.world.now;
-  const reports = (minor = 100_00, itemId = 'bill', actor: PersonId = delegate) => {
+  const reports = (minor = 100_00, itemId = 'bill', actor: PersonId = delegate, hasReceipt = true) => {
     const paid = { amount: money(minor, 'ETB'), paidAt, through: 'MOBILE' as const, reference: 'QX17' };
-    return story.tries(ReportPayment, { party, itemId, ...paid, evidence: receipt }, actor);
+    return story.tries(ReportPayment, { party, itemId, ...paid, ...(hasReceipt && { evidence: receipt }) }, actor);
   };
   const entry = (...entered: [number, object?]) => story.enter(member, entered[0], { paidAt, ...entered[1] });
   return { story, paidAt, reports, entry };
@@ -74,6 +74,33 @@ describe('A member’s notice that it has paid', () => {
     expect(story.tries(WithdrawPaymentNotice, bill, delegate).refusal?.code).toBe('NOT_FOUND');
     story.reject(first);
     expect(story.confirm(entry(100_00)).events[0]!.data).not.toHaveProperty('countsFrom');
+  });
+
+  it.each([
+    [14, false],
+    [15, true],
+    [48, true],
+  ])(
+    'without a receipt has lapsed after %d days: %s. It then dates nothing, and can be given again',
+    (dayCount, hasLapsed) => {
+      const { story, reports, entry } = owing();
+      reports(100_00, 'bill', delegate, false);
+      story.wait(dayCount);
+      const entered = entry(100_00);
+      expect(entered.events.at(-1)!.data['countsFrom']).toBe(hasLapsed ? later(story.world.now, days(-7)) : undefined);
+      story.reject(entered);
+      expect(reports().refusal?.code).toBe(hasLapsed ? undefined : 'PAYMENT_REPORTED');
+    },
+  );
+
+  it.each([
+    [1_00, true],
+    [1_000_00, false],
+  ])('is like an entry of %d that is corrected to 10000 later. The correction is late: %s', (minor, isLate) => {
+    const { story, entry } = owing();
+    const replaces = idIn(story.pay(member, minor), 'itemId');
+    story.wait(20);
+    expect('countsFrom' in entry(100_00, { replaces }).events[0]!.data).toBe(isLate);
   });
 
   it('does not backdate a payment that is higher than the reported amount', () => {

@@ -1,9 +1,15 @@
 // Which notices an officer's entry of a payment answers.
 import { uniq } from 'es-toolkit';
-import { sumMinor, type Instant } from '@jointly/kernel';
+import { days, later, sumMinor, type Instant } from '@jointly/kernel';
 import type { PaymentInput } from '../commands/entries';
 import { countsFromField } from '../rules/counts-from';
-import type { AccountState, Notice } from '../state/account';
+import { findItem, type AccountState, type Notice } from '../state/account';
+
+/** A notice without a receipt is believed for 14 days. Otherwise a member could report first and pay whenever it likes. */
+export const isLapsedNotice = (
+  notice: { readonly reportedAt: Instant; readonly evidence?: unknown },
+  now: Instant,
+): boolean => !notice.evidence && later(notice.reportedAt, days(14)) < now;
 
 /** The notice of a bill that waits for an officer. An entry takes it up, unless that entry is rejected. */
 export function openNotice(account: AccountState, billId: string): Notice | undefined {
@@ -29,11 +35,21 @@ function noticesAnsweredBy(payment: PaymentInput, account: AccountState): Notice
 /** One payment names so many bills at most. */
 const mostBills = 50;
 
-/** The fields of an entry that depend on notices. A notice dates a payment only if it reported that much. */
-export function fieldsFromNotices(payment: PaymentInput, account: AccountState, now: Instant) {
+/**
+ * The fields of an entry that depend on what was known of the payment before: from notices that have not lapsed, or from
+ * the wrong entry that it replaces. Either dates a payment only if it was about that much.
+ */
+export function fieldsFromNotices(
+  payment: PaymentInput & { readonly replaces?: string },
+  account: AccountState,
+  now: Instant,
+) {
   const notices = noticesAnsweredBy(payment, account);
-  const times = notices.map(({ reportedAt }) => reportedAt).sort();
-  const knownAt = sumMinor(notices) >= payment.amount.minor ? times.at(-1)! : now;
+  const believed = notices.filter((notice) => !isLapsedNotice(notice, now));
+  const { minor = 0, postedAt = now } = findItem(account, payment.replaces) ?? {};
+  const enteredAt = -minor >= payment.amount.minor ? postedAt : now;
+  const times = believed.map(({ reportedAt }) => reportedAt).sort();
+  const knownAt = sumMinor(believed) >= payment.amount.minor ? times.at(-1)! : enteredAt;
   return {
     ...countsFromField(payment, knownAt),
     ...(notices.length > 0 && { takesUp: notices.map(({ billId }) => billId) }),

@@ -36,6 +36,8 @@ export interface Notice {
   readonly billId: string;
   readonly minor: number;
   readonly reportedAt: Instant;
+  /** Set if it came with a receipt. */
+  readonly evidence?: true;
   /** The latest entry of a payment that answered it. */
   readonly takenUpBy?: string;
   /** Set once it is withdrawn or dismissed. */

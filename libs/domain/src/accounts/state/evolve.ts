@@ -71,7 +71,12 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   }),
   PaymentReported: ({ notices = OrderedMap<string, Notice>(), ...account }, { data, recordedAt: reportedAt }) => ({
     ...account,
-    notices: notices.set(data.itemId, { billId: data.itemId, minor: data.amount.minor, reportedAt }),
+    notices: notices.set(data.itemId, {
+      billId: data.itemId,
+      minor: data.amount.minor,
+      reportedAt,
+      ...(data.evidence && { evidence: true }),
+    }),
   }),
   PaymentNoticeWithdrawn: (account, { data }) => withChangedNotices(account, [data.itemId], { hasEnded: true }),
   PaymentNoticeDismissed: (account, { data }) => withChangedNotices(account, [data.itemId], { hasEnded: true }),

@@ -14,6 +14,7 @@ export const recordDocument = graphql(`
       registrationNumber
       memberNumber
       sequence
+      key
       memberships {
         startsAt
         endsAt
@@ -29,13 +30,14 @@ export const recordDocument = graphql(`
         billed
         highestBalance
         owed
+        writtenOff
+        paidByOthers
         arrearsTo30
         arrearsTo60
         arrearsTo90
         arrearsOver90
         daysLate
         reliability
-        formulaVersion
         bills {
           dueAt
           amount

@@ -1,5 +1,7 @@
 // A member's record for a lender, as it is printed.
 import { Columns, Facts, PrintSheet, Table } from '../../../components';
+import { verifierPath } from '../../../look/assets';
+import { reliabilityInWords } from '../../../parts/members/record-in-brief';
 import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit } from '../../../visit';
@@ -44,21 +46,27 @@ function Bills({ bills, currency }: Figures) {
 }
 
 function Totals(figures: Figures) {
-  const { t, format } = useVisit();
-  const { currency, daysLate, reliability, formulaVersion: version } = figures;
-  const amountOf = (name: 'billed' | 'highestBalance' | 'owed' | `arrears${'To30' | 'To60' | 'To90' | 'Over90'}`) =>
-    [t(`record.totals.${name}`), { amount: figures[name], currency }] as const;
+  const visit = useVisit();
+  const { t, format } = visit;
+  const { currency, daysLate, reliability } = figures;
+  const amountOf = (
+    name:
+      | 'billed'
+      | 'highestBalance'
+      | 'writtenOff'
+      | 'paidByOthers'
+      | 'owed'
+      | `arrears${'To30' | 'To60' | 'To90' | 'Over90'}`,
+  ) => [t(`record.totals.${name}`), figures[name] && { amount: figures[name], currency }] as const;
   return (
     <Columns>
       <Facts
         of={[
-          ...(['billed', 'highestBalance'] as const).map(amountOf),
+          ...(['billed', 'highestBalance', 'writtenOff', 'paidByOthers'] as const).map(amountOf),
           [t('record.lender.daysLate'), format.number(Number(daysLate))],
           [
-            t('record.lender.reliability', { version }),
-            reliability
-              ? format.number(reliability, { maximumFractionDigits: 2, roundingMode: 'floor' })
-              : t('record.lender.tooFew'),
+            t('record.lender.reliability'),
+            reliability ? reliabilityInWords(visit, reliability) : t('record.lender.tooFew'),
           ],
         ]}
       />
@@ -71,7 +79,7 @@ function Totals(figures: Figures) {
 }
 
 export function LenderSheet({ record }: { readonly record: PaymentRecord }) {
-  const { t, format } = useVisit();
+  const { t, format, address } = useVisit();
   const { association, member, registrationNumber, memberNumber, memberships, figures, sequence } = record;
   const period = (start: string, end: string) => `${format.dayAndYear(start)} – ${format.dayAndYear(end)}`;
   const spans = memberships.map(({ startsAt, endsAt }) =>
@@ -84,7 +92,8 @@ export function LenderSheet({ record }: { readonly record: PaymentRecord }) {
       details={period(figures.startsAt, figures.issuedAt)}
       footer={
         <small>
-          {t('record.lender.howToCheck')} {sequence && t('print.entryNumber', { entry: format.number(sequence) })}
+          {t('record.lender.howToCheck', { address: address.origin + verifierPath })} <code>{record.key}</code>{' '}
+          {sequence && t('print.entryNumber', { entry: format.number(sequence) })}
         </small>
       }
     >
@@ -95,6 +104,7 @@ export function LenderSheet({ record }: { readonly record: PaymentRecord }) {
         ]}
       />
       <Totals {...figures} />
+      <small>{t('record.lender.explained')}</small>
       <Bills {...figures} />
     </PrintSheet>
   );

@@ -30,12 +30,11 @@ function OfBill(bill: Bill) {
   const { id: itemId, name, paymentNotice: notice } = bill;
   if (!notice || notice.status === 'CONFIRMED' || notice.status === 'WITHDRAWN') return <ReportForm {...bill} />;
   const values = { bill: name, amount: format.exact(notice.amount), reason: notice.reason ?? '' };
+  const hasFailed = notice.status === 'DISMISSED' || notice.status === 'LAPSED';
   return (
     <>
-      <Notice tone={notice.status === 'DISMISSED' ? 'bad' : 'wait'}>
-        {t(`money.notice.status.${notice.status}`, values)}
-      </Notice>
-      {notice.status === 'DISMISSED' && <ReportForm {...bill} />}
+      <Notice tone={hasFailed ? 'bad' : 'wait'}>{t(`money.notice.status.${notice.status}`, values)}</Notice>
+      {hasFailed && <ReportForm {...bill} />}
       {notice.status === 'OPEN' && (
         <Form
           mutation="withdrawPaymentNotice"

@@ -7,7 +7,7 @@ import { checkBefore } from '../../../forms/checks';
 import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
 import { ListPreview, takenRows } from '../../../parts/lists/list-preview';
-import type { LoadedList } from '../../../parts/lists/load-list';
+import { choicesAsInput, type LoadedList } from '../../../parts/lists/load-list';
 import { less, plus } from '../../../parts/money/amounts';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit } from '../../../visit';
@@ -72,6 +72,7 @@ export function Payments({ book, balance, list, parties }: Props) {
       mutation="enterPayments"
       then={book.linkTo()}
       values={{
+        ...choicesAsInput(list),
         closingBalance: balance,
         parties: JSON.stringify(parties),
         leftOutRows: leftOut.join(', ').replace(/(?<=^.{990}).+/, '…'),

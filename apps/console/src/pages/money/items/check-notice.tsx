@@ -41,13 +41,15 @@ export function CheckNotice(props: NoticeProps) {
   );
 }
 
-/** The member's receipt becomes the evidence of the entry, so that the second officer sees it too. */
+/**
+ * The day is never filled in, since only the officer's own records show when the money came. The member's receipt becomes
+ * the evidence of the entry, so that the second officer sees it too.
+ */
 function RecordAsReported({ book, item, then, notice }: NoticeProps) {
   const { t, format } = useVisit();
-  const { amount, paidAt, through, reference, evidence } = notice;
+  const { amount, through, reference, evidence } = notice;
   const payment = {
     obligationId: item.id,
-    paidAt,
     through,
     reference: reference ?? noReference,
     'amount.amount': format.typed(amount.amount),
@@ -57,10 +59,18 @@ function RecordAsReported({ book, item, then, notice }: NoticeProps) {
   return (
     <Form
       mutation="enterPayments"
-      values={toPaymentValues(book, item.party, 'IN', payment)}
+      values={{ ...toPaymentValues(book, item.party, 'IN', payment), isReported: 'true' }}
       submit={t('money.notice.check.record', { amount: format.exact(amount) })}
       then={then}
       done={t('money.paymentRecorded')}
-    />
+    >
+      <Input
+        name="payments.0.paidAt"
+        day="start"
+        label={t('money.notice.check.cameOn')}
+        hint={t('money.notice.check.cameOnHelp')}
+        required
+      />
+    </Form>
   );
 }

@@ -34,8 +34,15 @@ const document = graphql(`
 export async function askAboutDate(form: FormData, { format, query }: MemberVisit): Promise<Question[]> {
   const read = (name: string) => readText(form, `payments.0.${name}`);
   const hasFile = form.getAll('payments.0.evidence').some((file) => (file as File).size > 0);
-  // A correction counts from when the wrong entry did.
-  if (read('party.kind') !== 'MEMBER' || read('direction') !== 'IN' || hasFile || read('replaces')) return [];
+  // A correction counts from when the wrong entry did, and a reported payment from its notice.
+  if (
+    read('party.kind') !== 'MEMBER' ||
+    read('direction') !== 'IN' ||
+    hasFile ||
+    read('replaces') ||
+    form.has('isReported')
+  )
+    return [];
   const countsFrom = shift(format.now, -timeToEnter);
   const paidAt = format.moment(read('paidAt.start'), 'start');
   // The API says what is wrong with an unclear day. The form has no time of day, so a part of a day is not worth a question.
