@@ -1,3 +1,4 @@
+import { sortBy } from 'es-toolkit';
 import { eventually, moveClock, proposals, verdict } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
 import { afterTest, step } from '../harness/story';
@@ -149,6 +150,63 @@ test('a client pages, sorts and filters lists', async () => {
       const { body } = await by.send(query);
       expect([body.data, JSON.stringify(body)]).toEqual([{ results: null }, expect.stringContaining('FORBIDDEN')]);
     }
+  });
+
+  await step('gets a member’s bills from its enterprise, and none of a competitor', async () => {
+    const [one, other] = village.members as [(typeof village.members)[0], (typeof village.members)[0]];
+    const { me, myObligations, enterprise } = await one.by.ask(`{
+      me { enterprises { bills { id open { amount } payTo { number } } } } myObligations { id }
+      enterprise(id: "${other.enterpriseId}") { bills { id } baskets { id } }
+    }`);
+    expect(me.enterprises).toEqual([{ bills: [{ ...myObligations[0], open: { amount: '100.00' }, payTo: null }] }]);
+    expect(enterprise).toEqual({ bills: null, baskets: null });
+  });
+
+  await step('gets the same from each successor as from the deprecated field', async () => {
+    const partyId = `partyId: "${village.members[0]!.enterpriseId}", first: 9`;
+    const time = '"2099-01-01T00:00:00Z"';
+    for (const [before, now] of [
+      [`openItems(asOf: ${time}) { id }`, `accountItems(first: 9, asOf: ${time}, orderBy: DUE) { nodes { id } }`],
+      [
+        `openItems(periodEndsAt: ${time}) { id }`,
+        `accountItems(first: 9, openAt: ${time}, orderBy: DUE) { nodes { id } }`,
+      ],
+      ['allProposals(first: 99, statuses: [ACCEPTED]) { nodes { id } }', 'proposals(statuses: [ACCEPTED]) { id }'],
+      ['allProposals(first: 99, mine: true) { nodes { id } }', 'proposals(mine: true) { id }'],
+      [
+        `memberStatement(${partyId}, byDate: true, latestFirst: true) { nodes { at } }`,
+        `memberStatement(${partyId}, orderBy: DATE, descending: true) { nodes { at } }`,
+      ],
+    ]) {
+      const { a, b } = await coordinator.ask(`{ a: ${before} b: ${now} }`);
+      // Items with the same due date may come in another order.
+      const [then, found] = [a, b].map((list) =>
+        now!.includes('DUE')
+          ? sortBy<object>(list.nodes ?? list, [(one) => JSON.stringify(one)])
+          : (list.nodes ?? list),
+      );
+      expect([now, found]).toEqual([now, then]);
+      expect(found).not.toEqual([]);
+    }
+    const { body } = await treasurer.send(`{ accountItems(first: 9, asOf: ${time}, open: false) { nodes { id } } }`);
+    expect(body.errors[0].message).toBe('Give either asOf or openAt, and no other filter than book.');
+  });
+
+  await step('pages a plain list', async () => {
+    const list = (args: string) => `proposals(statuses: [ACCEPTED], ${args}) { id }`;
+    const { all, second } = await coordinator.ask(`{ all: ${list('first: 9')} second: ${list('first: 2, skip: 2')} }`);
+    expect([all.length > 4, second]).toEqual([true, all.slice(2, 4)]);
+  });
+
+  await step('is told which cursor is wrong, whatever the order', async () => {
+    for (const order of ['', 'orderBy: RECORDED, descending: true', 'orderBy: DUE'])
+      for (const [size, cursor] of [
+        ['first', 'after'],
+        ['last', 'before'],
+      ]) {
+        const { body } = await treasurer.send(`{ accountItems(${size}: 1, ${cursor}: "x" ${order}) { totalCount } }`);
+        expect(body.errors[0].message).toBe(`${cursor} must be a cursor of this list.`);
+      }
   });
 
   await step('gets an error if it gives neither first nor last', async () => {

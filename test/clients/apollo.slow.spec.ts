@@ -14,6 +14,11 @@ type Screen = 'Home' | 'Purchase' | 'Week';
 const queryOf = (screen: Screen) =>
   screens.find((one): one is OperationDefinitionNode => 'name' in one && one.name?.value === screen)!;
 
+interface Round {
+  readonly basket: { id: string; lines: [{ article: { id: string } }] };
+  readonly articles: { nodes: { id: string }[] };
+}
+
 let keys = 0;
 
 describe('An Apollo client with a normalised cache, whose mutations refetch the screen,', () => {
@@ -85,13 +90,9 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
         orderRound(id: "${roundId}") { id basket { id lines { article { id name } } } articles(first: 9) { nodes { id } } }
       }`),
     });
-    const { basket, articles } = (data as { orderRound: Record<string, any> }).orderRound;
+    const { basket, articles } = (data as { orderRound: Round }).orderRound;
     expect(basket.id).toBe(baskets.find(({ status }) => status === 'FILLED')!.id);
-    expect(articles.nodes.map(({ id }: { id: string }) => id === basket.lines[0].article.id)).toEqual([
-      false,
-      false,
-      true,
-    ]);
+    expect(articles.nodes.map(({ id }) => id === basket.lines[0].article.id)).toEqual([false, false, true]);
     expect(client.readQuery({ query: gql(print(queryOf('Home'))) })).toEqual(shown);
   });
 

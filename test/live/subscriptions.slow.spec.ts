@@ -131,6 +131,7 @@ it.each([
   ['subscription {', 'GRAPHQL_PARSE_FAILED'],
   [purchase, 'GRAPHQL_VALIDATION_FAILED'],
   ['subscription { jointActionChanged(id: "purchase_none") { id } }', 'NOT_FOUND'],
+  ['subscription { jointActionChanged(id: "purchase_no such") { id } }', 'NOT_FOUND'],
   ['subscription { jointActionChanged(id: "cluster_one") { id } }', 'NOT_FOUND'],
   ['subscription { enterpriseChanged(id: "no id") { id } }', 'BAD_USER_INPUT'],
   [

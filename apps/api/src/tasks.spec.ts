@@ -136,7 +136,7 @@ it('An old campaign has its task behind any number of finished ones, and a voide
   ]);
 });
 
-it('The task to record the payments of a joint action says whether the money goes out', async () => {
+it('The task to record the payments of a joint action is found among all open items, and says whether the money goes out', async () => {
   const story = new Story();
   const item = (actionId: string, inFavourOf: string) => ({
     id: actionId,
@@ -145,8 +145,11 @@ it('The task to record the payments of a joint action says whether the money goe
     kind: 'CHARGE',
     dueAt: story.world.now,
   });
-  const items = (_page: object, { inFavourOf }: { inFavourOf?: string }) =>
-    Promise.resolve({ entries: inFavourOf ? [item(`sale_${inFavourOf}`, inFavourOf)] : [] });
+  // The two that are due come after a thousand bills that are not.
+  const notDue = Array.from({ length: 1_000 }, () => ({ ...item('round_1', 'ASSOCIATION'), dueAt: '2099-01-01' }));
+  const all = [...notDue, item('sale_PARTY', 'PARTY'), item('sale_ASSOCIATION', 'ASSOCIATION')];
+  const items = ({ first }: { first: number }, { open }: { open?: boolean }) =>
+    Promise.resolve({ entries: open ? all.slice(0, first) : [] });
   const { viewer, models } = await viewing(story, treasurer, {
     accounts: { items },
     consortia: { consortia: () => Promise.resolve({ entries: [] }) },

@@ -31,6 +31,9 @@ export type ListedDocumentOf<Shape extends TSchema> = DocumentOf<Shape> & Listed
 export const sealedText = Type.Unsafe<SealedField>(Type.String({ sealed: 'personal' }));
 
 export const evidence = defineDocument('Evidence', 'A document that serves as evidence.', {
-  uri: described(sealedText, 'Where it is stored. Null if that was erased.'),
-  sha256: described(Type.String(), 'The SHA-256 of its bytes, by which any change can be detected.'),
+  uri: described(
+    sealedText,
+    'Where it is stored, such as "https://..." or "file:ledger-12.pdf". Null if that was erased.',
+  ),
+  sha256: described(Type.String(), 'The SHA-256 of its bytes, as 64 hexadecimal digits in lower case.'),
 });

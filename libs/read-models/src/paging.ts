@@ -27,8 +27,8 @@ export const reversed = <Request extends Pick<PageRequest, 'backward'>>(page: Re
   backward: !page.backward,
 });
 
-/** For lists that are read whole, such as the members. None is expected to be this long. */
-export const wholeList: PageRequest = { first: 100_000 };
+/** For lists that are read whole, such as the members. No list can be this long, so none is cut. */
+export const wholeList: PageRequest = { first: 2 ** 40 };
 
 /** The first entries of a list. To know whether more follow, read one more than the page has. */
 export const firstPage = <Entry>(found: readonly Entry[], first: number): Page<Entry> => ({

@@ -25,6 +25,7 @@ it('Every list of things can be paged, except those that are named as bounded', 
   expect(uniq(unpaged.map(({ type }) => type.name)).sort()).toEqual(
     words({
       'One for each basis of comparison': 'Savings',
+      'The figures in one sentence': 'NamedFigure',
       'The steps of one price': 'Tier',
       'One for each mutation': 'ViewerAction',
       '`freeSlots` has `first`, and continues at a later `start`': 'Slot',

@@ -4383,6 +4383,7 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'StatementLineEdge': { kind: 'OBJECT'; name: 'StatementLineEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'StatementLine'; ofType: null; }; } }; }; };
+    'StatementOrder': { name: 'StatementOrder'; enumValues: 'DATE' | 'RECORDED'; };
     'StatutesRule': { kind: 'OBJECT'; name: 'StatutesRule'; fields: { 'clause': { name: 'clause'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'StatutesRuleName'; ofType: null; }; } };
       'subject': { name: 'subject'; type: { kind: 'ENUM'; name: 'DecisionSubject'; ofType: null; } };

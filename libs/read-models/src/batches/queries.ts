@@ -8,7 +8,7 @@ export class BatchQueries {
 
   /** The latest 500 of these kinds in a book, the latest first. Null is the association's own book. */
   inBook(book: string | null, ...kind: BatchDocument['kind'][]): Promise<BatchDocument[]> {
-    return this.reader.find('batches', { book, kind }, sql`ORDER BY since DESC LIMIT 500`);
+    return this.reader.find('batches', { book, kind }, sql`ORDER BY since DESC`);
   }
 
   byIds(ids: readonly string[]): Promise<BatchDocument[]> {

@@ -38,11 +38,11 @@ export class ConsortiumQueries {
   }
 
   /** The meetings that end after this time, the earliest end first. */
-  async meetingsUntil(time: Instant, limit: number): Promise<MeetingDocument[]> {
+  async meetingsUntil(time: Instant): Promise<MeetingDocument[]> {
     // The SQL names only the day, so that its answer can be cached all day. The exact time is applied afterwards.
     const day = time.slice(0, 10);
     const found = await this.reader.find('meetings', {}, sql`AND endsAt > ${day} ORDER BY endsAt`);
-    return found.filter(({ endsAt }) => endsAt > time).slice(0, limit);
+    return found.filter(({ endsAt }) => endsAt > time);
   }
 
   /** The shares of each holder, at a time or now. */

@@ -6,14 +6,14 @@ import type { disputes } from './projection';
 export class DisputeQueries {
   constructor(private readonly reader: Reader<typeof disputes>) {}
 
-  /** The disputes about a joint action, or those that wait for a mediator, the oldest first; at most 500. */
+  /** The disputes about a joint action, or those that wait for a mediator, the oldest first. */
   disputes(only: { readonly action: string } | { readonly status: 'OPENED' }) {
-    return this.reader.find('disputes', only, sql`ORDER BY since LIMIT 500`);
+    return this.reader.find('disputes', only, sql`ORDER BY since`);
   }
 
-  /** The latest 500 disputes about dues and opening items, the latest first. */
+  /** The disputes about dues and opening items, the latest first. */
   ofBatches(): Promise<DisputeDocument[]> {
-    return this.reader.find('disputes', {}, sql`AND action GLOB 'batch_*' ORDER BY since DESC LIMIT 500`);
+    return this.reader.find('disputes', {}, sql`AND action GLOB 'batch_*' ORDER BY since DESC`);
   }
 
   byIds(ids: readonly string[]): Promise<DisputeDocument[]> {

@@ -41,13 +41,17 @@ export class ProposalQueries {
   }
 
   /** Returns the newest first. */
-  list(page: PageRequest, status?: readonly ProposalStatus[]): Promise<Page<ProposalDocument>> {
-    return this.reader.newestFirst('proposals', page, { status });
+  list(
+    page: PageRequest,
+    status?: readonly ProposalStatus[],
+    kind?: readonly ProposalDocument['kind'][],
+  ): Promise<Page<ProposalDocument>> {
+    return this.reader.newestFirst('proposals', page, { status, kind });
   }
 
   /** Returns what was recorded from signed papers about a joint action and rejected by another person, the latest first. */
   rejectedPapers(about: string): Promise<ProposalDocument[]> {
-    const latestWithReason = sql`AND document ->> 'reason' IS NOT NULL ORDER BY since DESC LIMIT 200`;
+    const latestWithReason = sql`AND document ->> 'reason' IS NOT NULL ORDER BY since DESC`;
     return this.reader.find('proposals', { about, status: 'REJECTED' }, latestWithReason);
   }
 

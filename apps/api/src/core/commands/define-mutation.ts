@@ -1,6 +1,6 @@
 import type { Type } from '@nestjs/common';
 import { Type as Schema } from '@sinclair/typebox';
-import type { AnyCommandDefinition, JsonObject } from '@jointly/kernel';
+import { ifSet, type AnyCommandDefinition, type JsonObject } from '@jointly/kernel';
 import { fieldName } from '../graphql/types/field-name';
 import { inputType } from '../graphql/types/input';
 import { envelope, type Envelope } from '../graphql/types/mutation-payload';
@@ -24,6 +24,7 @@ interface MutationField<Input, Services extends readonly Provided[]> {
   /** Its payload, if that has more than the fields of every payload. */
   readonly type?: Type;
   readonly cost?: number;
+  readonly deprecationReason?: string | undefined;
   readonly inject?: Services;
   resolve(input: Input, request: MutationRequest, ...services: Instances<Services>): Promise<Answer>;
 }
@@ -37,11 +38,18 @@ const writingCost = 500;
  */
 export function defineMutation<Input extends Envelope, const Services extends readonly Provided[] = []>(
   { type: name, description, input }: Pick<AnyCommandDefinition, 'type' | 'description' | 'input'>,
-  { type = payloadType({ name }), cost = writingCost, inject, resolve }: MutationField<Input, Services>,
+  {
+    type = payloadType({ name }),
+    cost = writingCost,
+    deprecationReason,
+    inject,
+    resolve,
+  }: MutationField<Input, Services>,
 ): Type {
   const providers: readonly [typeof Mutations, ...Provided[]] = [Mutations, ...(inject ?? [])];
   return defineField('Mutation', fieldName(name), {
     description,
+    ...ifSet({ deprecationReason }),
     input: inputType(`${name}Input`, Schema.Object({ ...envelope.properties, ...input.properties }, { description })),
     type,
     cost,

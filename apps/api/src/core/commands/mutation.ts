@@ -14,6 +14,8 @@ import type { Answer, CreatedId, MutationHandler, RunOptions } from './handler';
 
 /** `founds` is the input field with the id of the association that the mutation founds. */
 export interface MutationOptions extends Pick<RunOptions, 'founds'> {
+  /** What to use instead. */
+  readonly deprecationReason?: string;
   /** The things that clients can ask for in the payload. */
   readonly returns?: readonly PayloadField[];
   /** The payload's field with the id of the created thing, and how that id is derived from the command's. */
@@ -46,7 +48,7 @@ export function mutation(
   command: Pick<AnyCommandDefinition, 'type' | 'description' | 'input' | 'mayBeRecordedLater' | 'foundByServer'>,
   options: MutationOptions = {},
 ): Type {
-  const { returns, creates, founds } = options;
+  const { returns, creates, founds, deprecationReason } = options;
   commandsWithMutation.add(command.type);
   const schema = changeFields(command.input, { omit: command.foundByServer, ...options });
   const part = options.part && resolvePart(schema, options.part);
@@ -57,6 +59,7 @@ export function mutation(
   return defineMutation(
     { ...command, input },
     {
+      deprecationReason,
       type: payloadType({ name: command.type, returns, created: creates?.[0] }),
       async resolve(given: Envelope, { run }): Promise<Answer> {
         const answer = await run(given, domainData(schema, given), handleInput, { created: creates?.[1], founds });

@@ -7,10 +7,9 @@ import type { PageArgs } from '../fields/general.args';
  * A cursor has the event number of an entry and, in a sorted list, its key. Without a key, the number is the key.
  * @throws Fault for an invalid cursor
  */
-export function readCursor({ after, backward }: PageArgs): [since: number, key: string | number | null] {
-  const [since, key = since] = decodeCursor(after!) ?? [];
+export function readCursor(cursor: string, field = 'after'): [since: number, key: string | number | null] {
+  const [since, key = since] = decodeCursor(cursor) ?? [];
   if (typeof since === 'number') return [since, key === '' ? null : key!];
-  const field = backward ? 'before' : 'after';
   throw badInput(`${field} must be a cursor of this list.`, { field });
 }
 
@@ -20,7 +19,7 @@ export function readCursor({ after, backward }: PageArgs): [since: number, key: 
  */
 export function pageRequest(args: PageArgs): PageRequest {
   const page = { first: args.first, ...(args.backward && { backward: true }) };
-  return args.after ? { ...page, after: readCursor(args)[0] } : page;
+  return args.after ? { ...page, after: readCursor(args.after)[0] } : page;
 }
 
 /** The arguments that `pagedLists` gives every plain list. */

@@ -2,6 +2,7 @@
 import type { Connection } from '../graphql/types/connection';
 import { badInput } from '../http/fault';
 import type { PageArgs } from '../fields/general.args';
+import { readCursor } from './paging';
 
 type Page = Connection<unknown>;
 
@@ -20,6 +21,8 @@ export async function relayPage<Args extends PageArgs>(
     return page && last && page.edges.length > last ? keepLast(page, last) : page;
   }
   if (!last) throw badInput('Give first or last, from 1 to 100.', { field: 'first' });
+  // From here on the cursor is called `after`, and an error has to name what the client sent.
+  if (before) readCursor(before, 'before');
   const found = await read({ ...args, first: last, after: before, backward: true } as Args);
   return found && reversed(between(found, before, after));
 }

@@ -51,7 +51,7 @@ export function pageAmong<Entry extends Listed>(
     return { since, value: order.nameOf ? (order.nameOf(key) ?? null) : key };
   };
   const compare = comparePlaces(args, order?.nameOf && new Intl.Collator(order.language, { numeric: true }));
-  const start = args.after ? toPlace(...readCursor(args)) : undefined;
+  const start = args.after ? toPlace(...readCursor(args.after)) : undefined;
   const rest = all
     .map((entry) => ({ entry, place: toPlace(entry.since, order?.keyOf(entry) ?? null) }))
     .filter(({ place }) => !start || compare(place, start) > 0)

@@ -11,13 +11,19 @@ import {
   statementLineShape,
   type StatementLine,
 } from '@jointly/read-models';
-import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { Arg, DeprecatedArg, OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
+import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { BookPageArgs, BookStateArgs, inBook } from './book.args';
 import { requireBookkeeper, withinPermit } from './book-rights';
+
+const StatementOrder = enumType('StatementOrder', 'An order of the lines of an account.', {
+  RECORDED: 'By when they were recorded. With `periodStartsAt` or `periodEndsAt` they are by accounting date anyway.',
+  DATE: 'By accounting date.',
+});
 
 @ArgsType()
 class StatementArgs extends BookPageArgs {
@@ -31,12 +37,18 @@ class StatementArgs extends BookPageArgs {
   end?: Instant | null;
 
   @OptionalArg(
-    Boolean,
-    'True for lines and balances in the order of accounting dates, which `periodStartsAt` and `periodEndsAt` imply. Otherwise they are in the order of recording.',
+    StatementOrder,
+    'The order of lines and balances. Absent for `DATE` within a period, or else `RECORDED`.',
   )
-  byDate?: boolean | null;
+  orderBy?: keyof typeof StatementOrder | null;
 
   @OptionalArg(Boolean, 'True to begin with the latest line. Otherwise the earliest line comes first.')
+  descending?: boolean | null;
+
+  @DeprecatedArg(Boolean, 'True for the order of accounting dates.', 'Use `orderBy: DATE`.')
+  byDate?: boolean | null;
+
+  @DeprecatedArg(Boolean, 'True to begin with the latest line.', 'Use `descending`.')
   latestFirst?: boolean | null;
 }
 
@@ -48,7 +60,8 @@ export const memberStatement = defineField('Query', 'memberStatement', {
   waitsFor: [accounts],
   async answer(viewer, asked, models): Promise<Connection<StatementLine>> {
     const args = await withinPermit(viewer, asked);
-    const request = { ...inBook(args), latestFirst: args.latestFirst === true, byDate: args.byDate === true };
+    const byDate = args.orderBy ? args.orderBy === 'DATE' : args.byDate === true;
+    const request = { ...inBook(args), latestFirst: (args.descending ?? args.latestFirst) === true, byDate };
     return connectionOf(await models.accounts.statement(args.partyId, pageRequest(args), request));
   },
 });

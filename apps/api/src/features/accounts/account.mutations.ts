@@ -52,9 +52,14 @@ const noticeOptions = {
 export const accountMutations = [
   enterPayments,
   mutation(EnterTransfer, { returns, creates }),
-  mutation(EnterIncome, { returns, creates }),
   mutation(EnterIncomeOrExpense, { returns, creates }),
-  mutation(EnterExpense, { returns, creates }),
+  ...[EnterIncome, EnterExpense].map((command) =>
+    mutation(command, {
+      returns,
+      creates,
+      deprecationReason: 'Use `enterIncomeOrExpense`, which takes every category of the book.',
+    }),
+  ),
   mutation(WriteOff, { returns, creates, part: itemPart }),
   mutation(ReverseItem, { returns, creates, part: itemPart }),
   mutation(AddPaymentEvidence, {

@@ -22,10 +22,13 @@ import { DateTime } from '../../core/graphql/types/scalars';
 import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
+import { languageOf, pageAmong, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import { toStoredBook } from './book.args';
 import { withinPermit } from './book-rights';
 import { itemAt, type Item } from './item.queries';
+import { badInput } from '../../core/http/fault';
+import { openItems } from './open-items.fields';
+import type { Viewer } from '../../core/rights/viewer';
 
 const itemOrders = {
   RECORDED: 'By when they were first recorded.',
@@ -70,6 +73,15 @@ class ItemsArgs extends SortedPageArgs {
   @OptionalArg(DateTime, 'Only those with an accounting date before then.')
   periodEndsAt?: Instant | null;
 
+  @OptionalArg(
+    DateTime,
+    'The items of one book that were open at that time, as they were then. Give no other filter than `book`.',
+  )
+  asOf?: Instant | null;
+
+  @OptionalArg(DateTime, 'The same by the entries with an earlier accounting date, whenever they were recorded.')
+  openAt?: Instant | null;
+
   @OptionalArg(ItemOrder, 'The order. Absent for the earliest recorded first.')
   orderBy?: keyof typeof itemOrders | null;
 }
@@ -85,8 +97,11 @@ export const accountItems = defineField('Query', 'accountItems', {
     const args = await withinPermit(viewer, asked, message);
     const { orderBy, descending, partyId } = args;
     const now = models.clock.now();
+    const past = (args.asOf ?? args.openAt) && (await loadPastItems(viewer, asked, models));
     const read = async (page: PageArgs) =>
-      mapPage(await models.accounts.items(pageRequest(page), toFilter(args, now)), itemAt(now));
+      past
+        ? pageAmong(past, page)
+        : mapPage(await models.accounts.items(pageRequest(page), toFilter(args, now)), itemAt(now));
     if (!orderBy) return connectionOf(await read(args));
     // The read model has the items in the order of recording. Sorting those of one party by its name changes nothing.
     if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
@@ -95,6 +110,17 @@ export const accountItems = defineField('Query', 'accountItems', {
     return sortedPage<Item>(all, orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] }, args);
   },
 });
+
+/** @throws Fault FORBIDDEN, BAD_USER_INPUT */
+function loadPastItems(
+  viewer: Viewer,
+  { book = null, asOf = null, openAt = null, ...others }: ItemsArgs,
+  models: ReadModels,
+) {
+  if ((asOf && openAt) || Object.keys(toFilter(others, models.clock.now())).length > 0)
+    throw badInput('Give either asOf or openAt, and no other filter than book.');
+  return openItems.answer(viewer, { book, asOf, periodEndsAt: openAt }, models);
+}
 
 const toFilter = (args: ItemsArgs, now: Instant): ItemFilter => ({
   ...ifSet(pick(args, ['open', 'status', 'inFavourOf', 'actionId'])),

@@ -1,12 +1,10 @@
 // Collects what an association knows about the payments on a bank statement.
 import { makePaymentReference } from '@jointly/domain';
 import { formatMoney, indexBy } from '@jointly/kernel';
-import type { ItemDocument } from '@jointly/read-models';
+import { wholeList, type ItemDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { recurringWords, referencesIn, type BankRow, type Bill, type Known } from '@jointly/bank-statements';
 import { loadDelegateNames } from '../parties/delegates';
-
-const allEntries = { first: 20_000 };
 
 /** Debts of the association to a supplier or a member. Other items in a party's favour are payments and corrections. */
 const owedKinds: readonly ItemDocument['kind'][] = ['INVOICE', 'CREDIT', 'ADVANCED', 'OPENING'];
@@ -20,11 +18,11 @@ export async function readKnownForRows(
 ) {
   const { directory, accounts } = models;
   // `book: null` is the association's own book.
-  const { entries } = await accounts.items(allEntries, { open: true, book: book ?? null });
+  const { entries } = await accounts.items(wholeList, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
   const parties = [
-    ...(await directory.enterprises(allEntries)).entries,
-    ...(await directory.suppliers(allEntries)).entries,
+    ...(await directory.enterprises(wholeList)).entries,
+    ...(await directory.suppliers(wholeList)).entries,
   ];
   const delegates = await loadDelegateNames(models);
   const known: Known = {

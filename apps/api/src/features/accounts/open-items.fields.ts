@@ -10,39 +10,40 @@ import {
   wholeList,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { flatMapAsync, sortBy } from 'es-toolkit';
+import { mapAsync, sortBy } from 'es-toolkit';
 import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
+import { upToPage, type ListPage } from '../../core/lists/paging';
 import { association } from '../parties/association.fields';
 import { BookStateArgs, toStoredBook } from './book.args';
 import { requireBookkeeper } from './book-rights';
 import { itemAt, type Item } from './item.queries';
 
-const maxOpenItems = 500;
-
 /** The items that were open at a time, for people who keep the accounts. @throws Fault FORBIDDEN */
 export const openItems = defineField('Query', 'openItems', {
-  description:
-    'The open items at any date, the earliest due date first, 500 at most. Give `asOf` or `periodEndsAt`, not both.',
+  description: 'The open items at any date, the earliest due date first. Give `asOf` or `periodEndsAt`, not both.',
+  deprecationReason: 'Use `accountItems` with `open: true`, or with `asOf` or `openAt` for an earlier time.',
+  pageSize: 500,
   type: [itemShape],
   args: BookStateArgs,
   waitsFor: [accounts],
-  async answer(viewer, { asOf, periodEndsAt, book }, models): Promise<Item[]> {
+  async answer(viewer, { asOf, periodEndsAt, book, ...page }: BookStateArgs & ListPage, models): Promise<Item[]> {
     await requireBookkeeper(viewer, book);
     if (asOf && periodEndsAt) throw badInput('Give either asOf or periodEndsAt, not both.');
     const at = periodEndsAt ?? asOf ?? models.clock.now();
     const query = periodEndsAt ? 'openBefore' : 'openAt';
-    return (await models.accounts.yearsOfBook(toStoredBook(book))[query](at, maxOpenItems)).map(itemAt(at));
+    return (await models.accounts.yearsOfBook(toStoredBook(book))[query](at, upToPage(page).first)).map(itemAt(at));
   },
 });
 
 /** What these enterprises owe in all books, the earliest due date first. */
 export async function loadBills(parties: readonly string[], models: ReadModels): Promise<Item[]> {
   const only = { open: true, inFavourOf: 'ASSOCIATION' } as const;
-  const owed = await flatMapAsync(parties, async (party) => [
-    ...(await models.accounts.items(wholeList, { party, ...only })).entries,
-  ]);
-  return sortBy(owed, [({ dueAt }) => dueAt ?? '']).map(itemAt(models.clock.now()));
+  const owed = await mapAsync(parties, (party) => models.accounts.items(wholeList, { party, ...only }));
+  return sortBy(
+    owed.flatMap(({ entries }) => entries),
+    [({ dueAt }) => dueAt ?? ''],
+  ).map(itemAt(models.clock.now()));
 }
 
 export const myObligations = defineField('Query', 'myObligations', {

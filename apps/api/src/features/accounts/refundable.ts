@@ -1,7 +1,7 @@
 // Finds the money that the association has to pay back to members.
 import { associationBook, bookOf, type BookingStatus, type BulkPurchasePhase } from '@jointly/domain';
 import type { EnterpriseId } from '@jointly/kernel';
-import type { ItemDocument, ParticipantDocument } from '@jointly/read-models';
+import { wholeList, type ItemDocument, type ParticipantDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { sumBy } from 'es-toolkit';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -27,7 +27,7 @@ export async function refundable(open: readonly ItemDocument[], models: ReadMode
       inFavourOf === 'PARTY' && dueAt === null && !isReserved && partyId.startsWith('enterprise_'),
   );
   if (credits.length === 0) return [];
-  const { entries } = await models.bulkPurchases.actions({ first: searchLimit }, { phases: underway });
+  const { entries } = await models.bulkPurchases.actions(wholeList, { phases: underway });
   const phases = new Map(entries.flatMap(({ id, phase }) => (isOfAssociation(id) ? [[id, phase] as const] : [])));
   return filterAsync(credits, async ({ partyId }) => {
     const enterprise = partyId as EnterpriseId;
@@ -58,7 +58,7 @@ async function paysAheadForRounds(enterprise: EnterpriseId, models: ReadModels) 
 /** Whether the member booked something of the association that is not free. A consortium's bills have a book of their own. */
 async function hasUnbilledBooking(enterprise: EnterpriseId, models: ReadModels) {
   const only = { enterprise, statuses: unbilled };
-  const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
+  const { entries } = await models.bookings.bookings(wholeList, only);
   return entries.some(({ assetId, expectedCharge }) => isOfAssociation(assetId) && expectedCharge?.minor !== 0);
 }
 

@@ -1,12 +1,10 @@
-import { days, later, type Instant } from '@jointly/kernel';
-import type { ItemDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { days, groupBy, later, type Instant } from '@jointly/kernel';
+import { wholeList, type ItemDocument, type ItemFilter } from '@jointly/read-models';
 import { partition, sortBy, uniqBy } from 'es-toolkit';
 import type { ToDo } from '../joint-actions/tasks';
 import { inKeptBooks } from './kept-books';
 import { refundable } from './refundable';
-
-/** The most open items that are looked at. */
-export const firstPage = { first: 500 };
 
 /** A payment is listed from this long before it is due. */
 const leadTime = days(7);
@@ -16,16 +14,8 @@ const leadTime = days(7);
  * actions for which another payment is due, in or out.
  */
 export const findPaymentsToEnter = inKeptBooks(async (book, { own, models }) => {
-  const [toReceive, toPay, entered] = await Promise.all([
-    models.accounts.items(firstPage, { book, open: true, inFavourOf: 'ASSOCIATION' }),
-    models.accounts.items(firstPage, { book, open: true, inFavourOf: 'PARTY' }),
-    models.accounts.items(firstPage, { book, status: 'ENTERED' }),
-  ]);
-
-  const itemsToEnter = [...toReceive.entries, ...toPay.entries].filter(
-    (item) =>
-      !entered.entries.some((entry) => isEntryFor(entry, item)) && !(book && own.some((id) => id === item.partyId)),
-  );
+  const open = await loadUnentered({ book }, models);
+  const itemsToEnter = open.filter(({ partyId }) => !(book && own.some((id) => id === partyId)));
   const [bills, others] = partition(itemsToEnter, isSuppliersBill);
   const refunds = book ? [] : await refundable(others, models);
   // What a consortium owes without a due date, such as a dividend, is due at once.
@@ -36,6 +26,16 @@ export const findPaymentsToEnter = inKeptBooks(async (book, { own, models }) => 
     ...refunds.map(taskFor),
   ];
 });
+
+/** All open items that match, without those for which an entry waits for a second person. */
+export async function loadUnentered(only: ItemFilter, { accounts }: ReadModels): Promise<ItemDocument[]> {
+  const { entries: open } = await accounts.items(wholeList, { ...only, open: true });
+  const { entries: entered } = await accounts.items(wholeList, { status: 'ENTERED' });
+  const byAccount = groupBy(entered, accountOf);
+  return open.filter((item) => !byAccount.get(accountOf(item))?.some((entry) => isEntryFor(entry, item)));
+}
+
+const accountOf = ({ bookId, partyId }: ItemDocument): string => `${bookId} ${partyId}`;
 
 /** Whether an unconfirmed entry pays or reverses the item. A payment that names no item is known by its party and amount. */
 export function isEntryFor(
@@ -58,7 +58,7 @@ const taskFor = ({ id: subjectId, dueAt }: ItemDocument): ToDo => ({ command: 'e
 function dueByAction(items: readonly ItemDocument[], until: Instant): ToDo[] {
   // A cost without a supplier is often paid already, so its payment is asked for at once.
   const due = items.filter(({ actionId, dueAt, kind }) => actionId && dueAt && (dueAt <= until || kind === 'ADVANCED'));
-  return uniqBy(sortBy(due, ['dueAt']), ({ actionId }) => actionId).map((item) => ({
+  return uniqBy(sortBy(due, ['dueAt', 'inFavourOf']), ({ actionId }) => actionId).map((item) => ({
     ...taskFor(item),
     subjectId: item.actionId!,
     bookId: item.bookId,

@@ -6,7 +6,7 @@ import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget, Listed, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
-import { askToAnswer, searchLimit, type FindTasks, type FoundTask, type PossibleTask } from '../joint-actions/tasks';
+import { askToAnswer, type FindTasks, type FoundTask, type PossibleTask } from '../joint-actions/tasks';
 import { partsOfConsortium } from './consortium.fields';
 
 export const consortiumCommands: CommandTarget = {
@@ -18,7 +18,7 @@ export const consortiumCommands: CommandTarget = {
 /** The invitation to a meeting stays until it begins, or until the member has named a proxy. */
 export const findInvitations: FindTasks = async ({ own, models }) => {
   const now = models.clock.now();
-  return (await models.consortia.meetingsUntil(now, searchLimit))
+  return (await models.consortia.meetingsUntil(now))
     .filter(({ startsAt }) => startsAt > now)
     .flatMap(({ id: subjectId, consortiumId, startsAt: dueAt, proxies }) =>
       askToAnswer(own, proxies, {
@@ -32,7 +32,7 @@ export const findInvitations: FindTasks = async ({ own, models }) => {
 
 /** Meetings with an item on which an enterprise has not voted. Votes that tellers count are not cast here. */
 export const findVotesToCast: FindTasks = async ({ own, models }) => {
-  const meetings = await models.consortia.meetingsUntil(models.clock.now(), searchLimit);
+  const meetings = await models.consortia.meetingsUntil(models.clock.now());
   return meetings.flatMap(({ id: subjectId, consortiumId, endsAt: dueAt, byTellers, items }) =>
     (byTellers ? [] : own).flatMap((enterpriseId) => {
       const item = items.find(({ ballots }) =>
@@ -51,7 +51,7 @@ const timeForPapers = days(30);
 /** Meetings that need the tellers' counts or, after all decisions, the signed minutes. */
 export const findMeetingsToRecord: FindTasks = async ({ models }) => {
   const since = later(models.clock.now(), -timeForPapers);
-  const meetings = await models.consortia.meetingsUntil(since, searchLimit);
+  const meetings = await models.consortia.meetingsUntil(since);
   return meetings.flatMap(({ id: subjectId, consortiumId, byTellers, items, minutes }): PossibleTask | [] => {
     // An item has a `standing` while its vote is open, and a `reportId` once the tellers' count is recorded.
     const uncounted = byTellers && items.find(({ standing, reportId }) => standing && !reportId);

@@ -1,8 +1,7 @@
 // Runs of dues and opening lists, for people who keep the book.
-import { money } from '@jointly/kernel';
+import { money, moneySchema } from '@jointly/kernel';
 import { accounts, batches, batchLineShape, batchShape, wholeList, type BatchDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { MoneyObject } from '../../core/graphql/types/money';
 import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
@@ -46,7 +45,7 @@ async function owedByBatch(book: string | null, models: ReadModels) {
 
 export const openOfBatch = defineField(batchShape, 'open', {
   description: 'What members and suppliers still owe of its lines.',
-  type: MoneyObject,
+  type: moneySchema,
   waitsFor: [batches, accounts],
   async answer(viewer, { id }, models) {
     const [batch] = await models.batches.byIds([id]);
@@ -57,14 +56,14 @@ export const openOfBatch = defineField(batchShape, 'open', {
 });
 
 export const duesRuns = defineField('Query', 'duesRuns', {
-  description: 'The runs of dues, other charges and credits in a book, the latest first, 500 at most.',
+  description: 'The runs of dues, other charges and credits in a book, the latest first.',
   type: [batchShape],
   args: BookArgs,
   ...batchesOfKind('DUES', 'CHARGES'),
 });
 
 export const openingLists = defineField('Query', 'openingLists', {
-  description: 'The opening lists of a book, the latest first, 500 at most.',
+  description: 'The opening lists of a book, the latest first.',
   type: [batchShape],
   args: BookArgs,
   ...batchesOfKind('OPENING_LIST'),

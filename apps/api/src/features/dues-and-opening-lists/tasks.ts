@@ -1,6 +1,7 @@
 import { days, later } from '@jointly/kernel';
 import { flatMapAsync } from 'es-toolkit';
 import type { FindTasks } from '../joint-actions/tasks';
+import { wholeList } from '@jointly/read-models';
 
 const timeToCheck = days(14);
 
@@ -11,7 +12,7 @@ const timeToCheck = days(14);
 export const findOpeningsToCheck: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
     const only = { party: enterpriseId, kinds: ['OPENING'] } as const;
-    const { entries } = await models.accounts.items({ first: 100 }, only);
+    const { entries } = await models.accounts.items(wholeList, only);
     const recent = entries.filter(
       ({ recordedAt, amount }) => amount.minor > 0 && later(recordedAt, timeToCheck) > models.clock.now(),
     );

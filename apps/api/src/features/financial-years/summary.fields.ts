@@ -11,7 +11,14 @@ import {
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, earliest, money, moneySchema, type Instant } from '@jointly/kernel';
-import { agedDebts, agedDebtShape, defineDocument, itemSideSchema, type ItemDocument } from '@jointly/read-models';
+import {
+  wholeList,
+  agedDebts,
+  agedDebtShape,
+  defineDocument,
+  itemSideSchema,
+  type ItemDocument,
+} from '@jointly/read-models';
 import { mapValues, sum, sumBy } from 'es-toolkit';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -45,15 +52,12 @@ const summaryShape = defineDocument(
 
 const mostOpen = 20_000;
 
-/** Finding out whether a credit is a refund takes several queries. Credits beyond so many count as advances. */
-const mostRefunds = 500;
-
 /** The open payments that are kept for a joint action or for a member's next bill, and so are not to be paid back. */
 async function findAdvances({ id }: Book, models: ReadModels): Promise<ItemDocument[]> {
   const only = { book: toStoredBook(id), open: true, kinds: ['PAYMENT_IN', 'DEPOSIT'] } as const;
-  const { entries } = await models.accounts.items({ first: mostOpen }, only);
+  const { entries } = await models.accounts.items(wholeList, only);
   if (id !== associationBook) return entries.filter(({ isReserved }) => isReserved);
-  const refunds = new Set(await refundable(entries.slice(0, mostRefunds), models));
+  const refunds = new Set(await refundable(entries, models));
   return entries.filter((item) => item.isReserved || (item.partyId.startsWith('enterprise_') && !refunds.has(item)));
 }
 

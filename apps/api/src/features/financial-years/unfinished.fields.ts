@@ -2,18 +2,22 @@
 import { bookOf, isMoneyAccount } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, type Instant } from '@jointly/kernel';
-import { bulkPurchases, cutsOfYear, orderRounds, unfinishedShape, type UnfinishedWork } from '@jointly/read-models';
+import {
+  wholeList,
+  bulkPurchases,
+  cutsOfYear,
+  orderRounds,
+  unfinishedShape,
+  type UnfinishedWork,
+} from '@jointly/read-models';
 import { sortBy, sum } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { requireBook, waitsFor, yearEndingAt, type Book } from './book-years';
 import { FinancialYearArgs } from './year.args';
 
-/** The most proposals, purchases or rounds that are read. */
-const page = { first: 2000 };
-
 /** The amounts of the invoices that wait for a second person. They may be dated in the year, whenever they came. */
 async function waitingInvoices({ id }: Book, models: ReadModels): Promise<number[]> {
-  const { entries } = await models.proposals.open(page);
+  const { entries } = await models.proposals.open(wholeList);
   return entries
     .filter(({ kind, subjectId, roundId }) => kind === 'INVOICE' && bookOf(roundId ?? subjectId) === id)
     .map(({ amount }) => amount?.minor ?? 0);
@@ -22,8 +26,8 @@ async function waitingInvoices({ id }: Book, models: ReadModels): Promise<number
 /** The purchases and rounds of the year that were ordered, and whose costs are not in the books yet. */
 async function countUnbilled({ id, queries }: Book, endsAt: Instant, models: ReadModels): Promise<number> {
   const phases = ['ORDERED', 'DELIVERING', 'SETTLING'] as const;
-  const purchases = await models.bulkPurchases.actions(page, { phases });
-  const rounds = await models.orderRounds.rounds(page, { phase: ['ORDERED', 'RECEIVED'] });
+  const purchases = await models.bulkPurchases.actions(wholeList, { phases });
+  const rounds = await models.orderRounds.rounds(wholeList, { phase: ['ORDERED', 'RECEIVED'] });
   const ordered = [
     ...purchases.entries.filter(({ openedAt }) => openedAt < endsAt),
     ...rounds.entries.filter(({ orderedAt }) => orderedAt! < endsAt),

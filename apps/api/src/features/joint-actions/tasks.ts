@@ -35,7 +35,7 @@ export interface TaskSearch {
 
 export type FindTasks = (search: TaskSearch) => Promise<FoundTask[]>;
 
-/** The largest number of things of one kind that are searched for tasks, the newest first. */
+/** For lists of which only the start matters, such as the next bookings. What can be due anywhere in a list is read whole. */
 export const searchLimit = 50;
 
 /** A command that is checked in advance may lack a meter reading or a buyer. Its page asks for these. */

@@ -2,7 +2,6 @@
 import { ArgsType, Field, ID } from '@nestjs/graphql';
 import { enterpriseShape } from '@jointly/read-models';
 import { JointAction } from '../../core/graphql/types/interfaces';
-import { checkArguments } from '../../core/fields/check-arguments';
 import { notFound } from '../../core/http/fault';
 import { IdArgs } from '../../core/fields/general.args';
 import { getEntityQuery, typeOfId } from '../../core/entities/entity-registry';
@@ -25,9 +24,8 @@ export const jointActionChanged = defineField('Subscription', 'jointActionChange
   args: ActionIdArgs,
   cost: 20,
   async resolve({ id }, { ask }): Promise<object> {
-    if (!kinds().some(({ type }) => type === typeOfId(id))) throw notFound('joint action');
-    checkArguments(IdArgs, { id });
-    const [found] = await ask(getEntityQuery(JointAction), [id]);
+    const isActionId = /^[\w-]{1,80}$/.test(id) && kinds().some(({ type }) => type === typeOfId(id));
+    const [found] = isActionId ? await ask(getEntityQuery(JointAction), [id]) : [];
     if (!found) throw notFound('joint action');
     return found;
   },

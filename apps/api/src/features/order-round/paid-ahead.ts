@@ -11,8 +11,8 @@ import {
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, type EnterpriseId, type Money } from '@jointly/kernel';
-import { searchLimit } from '../joint-actions/tasks';
 import { loadRound, type LoadedRound } from './reading';
+import { wholeList } from '@jointly/read-models';
 
 export const nothingAhead = { credit: null, waived: null, isPaidAhead: null };
 
@@ -21,7 +21,7 @@ const actionOf = (id: string) => ({ kind: 'orderRound', id });
 /** The unbilled rounds that are paid ahead, and that are ordered already or close before this one. */
 async function loadEarlierRounds({ roundId }: Round, models: ReadModels): Promise<LoadedRound[]> {
   const phase = ['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED'];
-  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { phase });
+  const { entries } = await models.orderRounds.rounds(wholeList, { phase });
   const inTurn = sortBy(entries, [({ orderedAt }) => (orderedAt ? 0 : 1), 'closesAt', 'since']);
   const place = inTurn.findIndex(({ id }) => id === roundId);
   const earlier = inTurn.filter(({ terms }, at) => terms.paidAhead && (place < 0 || at < place));

@@ -3,9 +3,10 @@ import { orderRound, SetBasket, standingPapers } from '@jointly/domain';
 import { flatMapAsync } from 'es-toolkit';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
-import { askToAnswer, searchLimit, type FindTasks } from '../joint-actions/tasks';
+import { askToAnswer, type FindTasks } from '../joint-actions/tasks';
 import { nextStep } from './next-step.fields';
 import { loadRound } from './reading';
+import { wholeList } from '@jointly/read-models';
 
 export const roundCommands: CommandTarget = {
   aggregate: orderRound,
@@ -19,7 +20,7 @@ export const roundCommands: CommandTarget = {
 /** The next steps that are the viewer's. A step is theirs also if they have to correct something before it. */
 export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
   if (!viewer.hasOfficeAnywhere) return [];
-  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { work: 'WAITS' });
+  const { entries } = await models.orderRounds.rounds(wholeList, { work: 'WAITS' });
   return flatMapAsync(entries, async ({ id }) => {
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     if (!command) return [];
@@ -31,7 +32,7 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
 /** Any member may order. Only those of the round's cluster are asked to. */
 export const findBasketsToFill: FindTasks = async ({ own, models }) => {
   if (own.length === 0) return [];
-  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { phase: 'OPEN' });
+  const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
   const enterprises = entries.length > 0 ? await models.directory.enterprisesById(own) : [];
   return flatMapAsync(entries, async ({ id, clusterId, closesAt: dueAt }) => {
     const asked = enterprises.filter((one) => one.clusterId === clusterId).map((one) => one.id);

@@ -1,7 +1,6 @@
 import { bookOf } from '@jointly/domain';
 import { parseStreamId, systemActor, type SealPlace } from '@jointly/kernel';
-import { history, proposals, topicOf } from '@jointly/read-models';
-import { EvidenceObject } from '../../core/graphql/types/evidence';
+import { evidence as evidenceShape, history, proposals, topicOf } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { eventAt } from '../../core/queries/event-at';
 import { defineQuery } from '../../core/queries/query';
@@ -44,7 +43,7 @@ const mayOpen = defineQuery({
   },
 });
 
-export const evidencePath = defineField(EvidenceObject, 'path', {
+export const evidencePath = defineField(evidenceShape, 'path', {
   description:
     'The path to GET it on this server, valid for an hour. Null if it is stored elsewhere, was erased, also shows other members, or belongs to somebody else who cited it first.',
   type: String,

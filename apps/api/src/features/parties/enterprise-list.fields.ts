@@ -1,6 +1,5 @@
 // The list of enterprises, with its orders and filters.
 import { ArgsType, ID } from '@nestjs/graphql';
-import { IsBoolean } from 'class-validator';
 import {
   accounts,
   directory,
@@ -12,7 +11,7 @@ import {
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet } from '@jointly/kernel';
-import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { DeprecatedArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
 import { forbidden } from '../../core/http/fault';
@@ -59,12 +58,11 @@ class EnterprisesArgs extends SortedPageArgs {
   membership?: EnterpriseDocument['membership'] | null;
 
   @SearchArg(
-    'Only those with this in their name, whatever the case and the accents. With `orderBy` or `byName`, coordinators and treasurers also find members by who speaks for them.',
+    'Only those with this in their name, whatever the case and the accents. With `orderBy`, coordinators and treasurers also find members by who speaks for them.',
   )
   search?: string | null;
 
-  @OptionalArg(Boolean, 'The same as `orderBy: NAME`.')
-  @IsBoolean({ message: 'must be true or false' })
+  @DeprecatedArg(Boolean, 'True for the order of names.', 'Use `orderBy: NAME`.')
   byName?: boolean | null;
 }
 

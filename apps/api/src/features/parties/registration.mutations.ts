@@ -17,7 +17,7 @@ import {
   roleSchema,
   textSchema,
 } from '@jointly/domain';
-import { consortia, enterpriseShape, personShape } from '@jointly/read-models';
+import { wholeList, consortia, enterpriseShape, personShape } from '@jointly/read-models';
 import { allOrNothing, type MutationHandler } from '../../core/commands/handler';
 import { idOfStream, mutation } from '../../core/commands/mutation';
 import { Node } from '../../core/graphql/types/interfaces';
@@ -60,7 +60,7 @@ const otherBooks = defineQuery({
   waitsFor: [consortia],
   latest: true,
   answer: async (_viewer, _args: object, models): Promise<string[]> =>
-    (await models.consortia.consortia({ first: 1000 })).entries.map(({ id }) => id),
+    (await models.consortia.consortia(wholeList)).entries.map(({ id }) => id),
 });
 
 /**

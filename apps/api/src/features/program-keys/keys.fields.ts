@@ -16,8 +16,6 @@ import { loadKeys } from '../../core/auth/program-keys';
 import { forbidden } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 
-const mostKeys = 100;
-
 const shape = defineDocument('ProgramKey', 'A key with which a program reads the event feed.', {
   id: described(idSchema, 'Its id, for `revokeProgramKey` and `resumeProgramKey`. It is not the secret.'),
   ...keyFields,
@@ -32,7 +30,8 @@ const shape = defineDocument('ProgramKey', 'A key with which a program reads the
 });
 
 export const programKeys = defineField('Query', 'programKeys', {
-  description: `The keys of programs, ${mostKeys} at most: the newest first, and those that have ended last. For coordinators, treasurers and auditors.`,
+  description:
+    'The keys of programs: the newest first, and those that have ended last. For coordinators, treasurers and auditors.',
   type: [shape],
   cost: 200,
   waitsFor: [],
@@ -41,7 +40,7 @@ export const programKeys = defineField('Query', 'programKeys', {
     if (!permit && !viewer.isCoordinatorOrTreasurer)
       throw forbidden('Only coordinators, treasurers and auditors can see the keys of programs.');
     const keys = sortBy((await loadKeys(models)).toReversed(), [(one) => hasKeyEnded(one.status)]);
-    return mapAsync(keys.slice(0, mostKeys), async ({ programKeyId: id, madeBy: madeById, approval, ...key }) => {
+    return mapAsync(keys, async ({ programKeyId: id, madeBy: madeById, approval, ...key }) => {
       const { lastLookAt } = (await models.load<FeedReaderState>(feedReaderStream(association, id))).state;
       return { ...key, id, madeById, approvedById: approval?.by, lastUsedAt: lastLookAt };
     });

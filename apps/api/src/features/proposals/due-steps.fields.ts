@@ -7,7 +7,7 @@ import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { Viewer } from '../../core/rights/viewer';
 import { mayEnterOn } from '../accounts/kept-books';
-import { firstPage, isEntryFor } from '../accounts/to-enter';
+import { loadUnentered } from '../accounts/to-enter';
 import type { Listed } from '../joint-actions/kind';
 import { readModelsOfKinds, stageOf } from '../joint-actions/kinds';
 import { keepOwnSteps, listDueSteps } from '../joint-actions/next-step';
@@ -30,10 +30,8 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
     const { officers, seesTotals } = await viewer.withRightsIn(id);
     // A member could change its answer until a step becomes due, and so learn what the others have answered.
     const steps = seesTotals || stageOf(action) !== 'GATHERING' ? await listDueSteps(action, models) : [];
-    const { entries: unpaid } = await models.accounts.items(firstPage, { actionId: id, open: true });
-    const { entries: entered } = await models.accounts.items(firstPage, { status: 'ENTERED' });
     // A payment that waits for approval is not asked for again. Money is received before it is paid out.
-    const toEnter = unpaid.filter((item) => !entered.some((entry) => isEntryFor(entry, item)));
+    const toEnter = await loadUnentered({ actionId: id }, models);
     const toReceive = toEnter.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
     const open = (toReceive.length > 0 ? toReceive : toEnter).slice(0, maxItems);
     const people = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {

@@ -1,18 +1,28 @@
-// The list of open and decided proposals.
+// The list of proposals: those that wait for the viewer, or all that they may see.
 import { ArgsType } from '@nestjs/graphql';
 import { uniq } from 'es-toolkit';
+import { proposalKindSchema } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { ifSet } from '@jointly/kernel';
 import { proposalShape, proposalStatusSchema, type ProposalDocument, type ProposalStatus } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { connectionOf, pageRequest, upToPage, type ListPage } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
+import { filterAsync } from '../../core/queries/filter-async';
+import type { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
-import { maySee, withOwnInvolvement } from './rights';
+import { mayDecide, maySee, withOwnInvolvement } from './rights';
 
 @ArgsType()
-class ProposalsArgs extends PageArgs {
+class ProposalsArgs implements ListPage {
+  first?: number | null;
+
+  @OptionalArg([proposalKindSchema], 'Only those of these kinds. Absent for all.')
+  kinds?: ProposalDocument['kind'][] | null;
+
   @OptionalArg([proposalStatusSchema], 'Only those with one of these statuses.')
   statuses?: ProposalStatus[] | null;
 
@@ -20,24 +30,83 @@ class ProposalsArgs extends PageArgs {
   mine?: boolean | null;
 }
 
+@ArgsType()
+class AllProposalsArgs extends PageArgs {
+  @OptionalArg([proposalStatusSchema], 'Only those with one of these statuses.')
+  statuses?: ProposalStatus[] | null;
+
+  @OptionalArg(Boolean, 'True for the viewer’s own proposals only.')
+  mine?: boolean | null;
+}
+
+/** The most proposals in an answer, and on a page that is read for it. */
+export const maxProposals = 200;
+
+/** An empty filter is none. */
+const oneOf = <Value>(values: readonly Value[] | null | undefined) => (values?.length ? uniq(values) : undefined);
+
+export const proposalList = defineField('Query', 'proposals', {
+  description:
+    'The proposals that wait for the viewer’s decision, the oldest first. Use `decide` to decide on them. With `statuses` or `mine`: all that the viewer proposed or decided, or that are about things that they may read, the newest first.',
+  type: [proposalShape],
+  args: ProposalsArgs,
+  pageSize: maxProposals,
+  cost: 500,
+  waitsFor,
+  async answer(viewer, args, models): Promise<ProposalDocument[]> {
+    const [kinds, statuses] = [oneOf(args.kinds), oneOf(args.statuses)];
+    const isSearch = statuses ?? args.mine;
+    const found: ProposalDocument[] = [];
+    for (let after: number | undefined, hasMore = true; hasMore && found.length < upToPage(args).first;) {
+      const page = { first: maxProposals, ...ifSet({ after }) };
+      const { entries, hasNextPage } = await (isSearch
+        ? models.proposals.list(page, statuses, kinds)
+        : models.proposals.openFor(viewer.person, page, kinds));
+      const kept = isSearch
+        ? withOwnInvolvement(await filterAsync(entries, (one) => isListed(one, args, viewer, models)), viewer, models)
+        : keepDecidable(entries, viewer, models);
+      found.push(...(await kept));
+      [after, hasMore] = [entries.at(-1)?.since, hasNextPage];
+    }
+    return found;
+  },
+});
+
+/**
+ * A list of members leaves thousands of these. Only people with a role, or the enterprise's delegates, decide on them.
+ * `WORD` is what a signed paper says. About an asset or a sale, a delegate may have to stand in for an officer.
+ */
+const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
+
+async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
+  const [own, { hasOfficeAnywhere }] = [await viewer.ownEnterprises(models.directory), viewer];
+  // This is cheap to check, and leaves few proposals of a member for the full rules.
+  const possible = proposals.filter(
+    ({ kind, enterpriseId, assetId, saleId }) =>
+      hasOfficeAnywhere || !kindsFromLists.includes(kind) || own.includes(enterpriseId!) || (assetId ?? saleId),
+  );
+  return filterAsync(await withOwnInvolvement(possible, viewer, models), (one) => mayDecide(viewer, one, models));
+}
+
+async function isListed(one: ProposalDocument, { mine }: ProposalsArgs, viewer: Viewer, models: ReadModels) {
+  if (mine) return one.proposedById === viewer.person;
+  const own = await viewer.ownEnterprises(models.directory);
+  const isInvolved = [one.proposedById, one.decidedBy].includes(viewer.person) || own.includes(one.enterpriseId!);
+  return (isInvolved || viewer.hasOfficeAnywhere) && maySee(viewer, one, models);
+}
+
 export const allProposals = defineField('Query', 'allProposals', {
   description:
     'Open and decided proposals, the newest first. People get those that they proposed or decided, and those about things that they may read.',
+  deprecationReason: 'Use `proposals` with `statuses` or `mine`.',
   type: connectionType(proposalShape),
-  args: ProposalsArgs,
+  args: AllProposalsArgs,
   cost: 1_000,
   waitsFor,
-  async answer(viewer, { statuses, mine, ...args }, models) {
-    const own = await viewer.ownEnterprises(models.directory);
-    const status = statuses?.length ? uniq(statuses) : undefined;
-    const fits = (one: ProposalDocument): boolean | Promise<boolean> => {
-      if (mine) return one.proposedById === viewer.person;
-      // This is cheap to check, and leaves few proposals of a member for the full rules.
-      const isInvolved = [one.proposedById, one.decidedBy].includes(viewer.person) || own.includes(one.enterpriseId!);
-      return (isInvolved || viewer.hasOfficeAnywhere) && maySee(viewer, one, models);
-    };
-    const list = async (page: PageArgs) => connectionOf(await models.proposals.list(pageRequest(page), status));
-    const { nodes, pageInfo } = await matchingPage(list, args, fits);
+  async answer(viewer, args, models) {
+    const list = async (page: PageArgs) =>
+      connectionOf(await models.proposals.list(pageRequest(page), oneOf(args.statuses)));
+    const { nodes, pageInfo } = await matchingPage(list, args, (one) => isListed(one, args, viewer, models));
     return {
       ...connectionOf({ entries: await withOwnInvolvement(nodes, viewer, models), hasNextPage: false }),
       pageInfo,

@@ -1,6 +1,3 @@
-import { ArgsType } from '@nestjs/graphql';
-import { uniq } from 'es-toolkit';
-import { proposalKindSchema } from '@jointly/domain';
 import { indexBy, sealedAt, type CommandId } from '@jointly/kernel';
 import {
   associationShape,
@@ -9,11 +6,11 @@ import {
   history,
   proposals,
   proposalShape,
+  wholeList,
   type ProposalDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { Answer } from '../../core/commands/handler';
-import { OptionalArg } from '../../core/fields/arg-decorators';
 import { MutationPayload } from '../../core/graphql/types/mutation-payload';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { getEntityQuery } from '../../core/entities/entity-registry';
@@ -21,58 +18,9 @@ import { defineField } from '../../core/fields/define-field';
 import { eventAt } from '../../core/queries/event-at';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
-import type { Viewer } from '../../core/rights/viewer';
-import { mayDecide, maySee, seenBy, withOwnInvolvement } from './rights';
+import { maySee, seenBy, withOwnInvolvement } from './rights';
 
 export const waitsFor = [proposals, directory, disputes, history];
-/** The most proposals in an answer, and on a page that is read for it. */
-const maxProposals = 200;
-/** The most pages of proposals that are read for a viewer who can decide on few of them. */
-const maxPages = 10;
-
-@ArgsType()
-class WaitingArgs {
-  @OptionalArg([proposalKindSchema], 'Only those of these kinds. Absent for all.')
-  kinds?: ProposalDocument['kind'][] | null;
-}
-
-export const waitingForViewer = defineField('Query', 'proposals', {
-  description:
-    'The proposals that wait for the viewer’s decision, the oldest first, 200 at most. Use `decide` to decide on them.',
-  type: [proposalShape],
-  args: WaitingArgs,
-  cost: 500,
-  waitsFor,
-  async answer(viewer, { kinds }, models): Promise<ProposalDocument[]> {
-    const only = kinds?.length ? uniq(kinds) : undefined;
-    const found: ProposalDocument[] = [];
-    for (let page = 0, after = 0; page < maxPages && found.length < maxProposals; page++) {
-      const next = { first: maxProposals, after };
-      const { entries, hasNextPage } = await models.proposals.openFor(viewer.person, next, only);
-      const openProposals = await withOwnInvolvement(await withoutImpossible(entries, viewer, models), viewer, models);
-      found.push(...(await filterAsync(openProposals, (proposal) => mayDecide(viewer, proposal, models))));
-      if (!hasNextPage) break;
-      after = entries.at(-1)!.since;
-    }
-    return found.slice(0, maxProposals);
-  },
-});
-
-/**
- * A list of members leaves thousands of these. Only people with a role, or the enterprise's delegates, decide on them.
- * `WORD` is what a signed paper says. About an asset or a sale, a delegate may have to stand in for an officer.
- */
-const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
-
-/** Without the proposals on which the viewer can't decide, as far as that is known without checking their rules. */
-async function withoutImpossible(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  if (viewer.hasOfficeAnywhere) return proposals;
-  const own = await viewer.ownEnterprises(models.directory);
-  return proposals.filter(
-    ({ kind, enterpriseId, assetId, saleId }) =>
-      !kindsFromLists.includes(kind) || own.includes(enterpriseId!) || (assetId ?? saleId),
-  );
-}
 
 /**
  * The proposals with these ids, in the same order. They are read from the latest state of the log, since somebody
@@ -104,23 +52,20 @@ export const actionProposals = defineField(JointAction, 'proposals', {
   cost: 100,
   waitsFor,
   async answer(viewer, { id }, models): Promise<ProposalDocument[]> {
-    const { entries } = await models.proposals.open({ first: maxProposals }, id);
+    const { entries } = await models.proposals.open(wholeList, id);
     return seenBy(viewer, entries, models);
   },
 });
 
-/** The most rejected records from papers in an answer. */
-const maxRejectedPapers = 20;
-
 export const rejectedPapers = defineField(JointAction, 'rejectedPapers', {
   description:
-    'What was recorded here from signed papers and another person rejected, with the reason, the latest first, 20 at most. Only what the viewer may see.',
+    'What was recorded here from signed papers and another person rejected, with the reason, the latest first. Only what the viewer may see.',
   type: [proposalShape],
+  pageSize: 20,
   cost: 100,
   waitsFor,
   async answer(viewer, { id }, models): Promise<ProposalDocument[]> {
-    const found = await models.proposals.rejectedPapers(id);
-    return (await seenBy(viewer, found, models)).slice(0, maxRejectedPapers);
+    return seenBy(viewer, await models.proposals.rejectedPapers(id), models);
   },
 });
 

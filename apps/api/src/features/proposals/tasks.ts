@@ -1,8 +1,9 @@
 import type { FindTasks } from '../joint-actions/tasks';
-import { waitingForViewer } from './proposal.fields';
+import { maxProposals, proposalList } from './proposal-list.fields';
 
+/** Beyond one page of them, the page of tasks says that there are more. */
 export const findProposalsToDecide: FindTasks = async ({ viewer, models }) =>
-  (await waitingForViewer.answer(viewer, {}, models)).map(({ id }) => ({
+  (await proposalList.answer(viewer, { first: maxProposals }, models)).map(({ id }) => ({
     command: 'decide',
     dueAt: null,
     subjectId: id,

@@ -31,7 +31,7 @@ export async function listAssetSteps(
   const isFunded = phase === 'FUNDING' && (await models.fundings.ofAction(id)).at(-1)?.outcome === 'REACHED';
   if (phase !== 'PROPOSED' && !isFunded) return [];
   // A cost that waits for a second person does not have to be entered again.
-  const { entries } = await models.proposals.open({ first: searchLimit }, id);
+  const { entries } = await models.proposals.open(wholeList, id);
   return [entries.every(({ kind }) => kind !== 'INVOICE') && 'recordAcquisition'];
 }
 
@@ -59,7 +59,7 @@ async function findHandOversAndReturns(
 export const findBookingsToConfirm: FindTasks = ({ own, models }) =>
   flatMapAsync(own, async (enterpriseId) => {
     const only = { enterprise: enterpriseId, statuses: ['HELD'] } as const;
-    const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
+    const { entries } = await models.bookings.bookings(wholeList, only);
     return entries.map(({ id, assetId, expiresAt }) => ({
       definition: ConfirmBooking,
       input: { assetId, bookingId: id, enterpriseId },

@@ -18,7 +18,10 @@ const document = graphql(`
         }
       }
     }
-    enterprises(first: 100, membership: MEMBER, byName: true, search: $search) {
+    enterprises(first: 100, membership: MEMBER, orderBy: NAME, search: $search) {
+      pageInfo {
+        hasNextPage
+      }
       nodes {
         mandates {
           end

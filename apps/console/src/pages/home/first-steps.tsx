@@ -21,6 +21,9 @@ const document = graphql(`
       }
     }
     suppliers(first: 100) {
+      pageInfo {
+        hasNextPage
+      }
       nodes {
         status
       }

@@ -37,7 +37,7 @@ const document = graphql(
           }
         }
       }
-      bulkPurchases(first: 20, phases: [DELIVERING, SETTLING]) {
+      bulkPurchases(first: 50, phases: [DELIVERING, SETTLING]) {
         nodes {
           id
           title

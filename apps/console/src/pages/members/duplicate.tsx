@@ -57,7 +57,7 @@ const ownDocument = graphql(
 const othersDocument = graphql(
   `
     query Originals($search: String) {
-      enterprises(first: 20, byName: true, search: $search) {
+      enterprises(first: 20, orderBy: NAME, search: $search) {
         nodes {
           ...EntryFields
         }

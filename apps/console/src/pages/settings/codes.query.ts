@@ -14,7 +14,7 @@ export const codesDocument = graphql(
           }
         }
       }
-      enterprises(first: 100, after: $after, membership: MEMBER, search: $search, byName: true) {
+      enterprises(first: 100, after: $after, membership: MEMBER, search: $search, orderBy: NAME) {
         pageInfo {
           hasNextPage
           endCursor

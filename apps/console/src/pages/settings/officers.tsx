@@ -42,7 +42,10 @@ const document = graphql(`
         }
       }
     }
-    enterprises(first: 100, membership: MEMBER, byName: true, search: $search) {
+    enterprises(first: 100, membership: MEMBER, orderBy: NAME, search: $search) {
+      pageInfo {
+        hasNextPage
+      }
       nodes {
         name
         mandates {

@@ -37,11 +37,8 @@ const document = graphql(`
         }
       }
     }
-    allProposals(first: 100, statuses: [OPEN]) {
-      nodes {
-        id
-        kind
-      }
+    proposals(statuses: [OPEN], kinds: [RULES], first: 1) {
+      id
     }
   }
 `);
@@ -104,8 +101,8 @@ const groups = {
 
 export async function settings(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { association, allProposals } = await visit.query(document);
-  const id = allProposals?.nodes.find(({ kind }) => kind === 'RULES')?.id;
+  const { association, proposals } = await visit.query(document);
+  const id = proposals?.[0]?.id;
   const waiting = id && (await visit.query(waitingDocument, { id })).node;
   const cards = (Object.keys(groups) as (keyof typeof groups)[]).map((group) => {
     const all = groups[group].map((name) => buildRule(visit, name, association!.rules));

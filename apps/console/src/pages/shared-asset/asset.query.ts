@@ -160,7 +160,7 @@ export const assetDocument = graphql(
         custodians {
           id
         }
-        missed: bookings(first: 20, start: $weekAgo, statuses: [NO_SHOW, DISPLACED]) {
+        missed: bookings(first: 50, start: $weekAgo, statuses: [NO_SHOW, DISPLACED]) {
           nodes {
             ...PastFields
           }
@@ -170,7 +170,7 @@ export const assetDocument = graphql(
             ...PastFields
           }
         }
-        released: bookings(first: 20, start: $weekAgo, statuses: [RELEASED]) {
+        released: bookings(first: 50, start: $weekAgo, statuses: [RELEASED]) {
           nodes {
             ...PastFields
           }

@@ -9,32 +9,26 @@ import { proposalTaskFields } from '../../parts/tasks/to-do.query';
 
 const document = graphql(
   `
-    query Decided($first: Int!, $after: String, $mine: Boolean) {
-      allProposals(first: $first, after: $after, mine: $mine, statuses: [ACCEPTED, REJECTED, LAPSED]) {
-        pageInfo {
-          hasNextPage
-          endCursor
+    query Decided($first: Int!, $skip: Int, $mine: Boolean) {
+      proposals(first: $first, skip: $skip, mine: $mine, statuses: [ACCEPTED, REJECTED, LAPSED]) {
+        ...ProposalTaskFields
+        status
+        proposedAt
+        proposedBy {
+          name
         }
-        nodes {
-          ...ProposalTaskFields
-          status
-          proposedAt
-          proposedBy {
-            name
-          }
-          amount {
-            amount
-            currency
-          }
-          person {
-            name
-          }
-          enterprise {
-            name
-          }
-          supplier {
-            name
-          }
+        amount {
+          amount
+          currency
+        }
+        person {
+          name
+        }
+        enterprise {
+          name
+        }
+        supplier {
+          name
         }
       }
     }
@@ -46,11 +40,15 @@ const tones = { ACCEPTED: 'good', REJECTED: 'bad', LAPSED: undefined, OPEN: 'wai
 
 export async function decidedRequests(visit: MemberVisit) {
   const { t, format, linkTo } = visit;
-  const rows = await loadPage(
-    visit,
-    async ({ first, after }, { show }) =>
-      (await visit.query(document, { first, after, mine: show === 'mine' })).allProposals,
-  );
+  const rows = await loadPage(visit, async ({ first, after }, { show }) => {
+    // The cursor is the number of requests before the page. One more is read to see whether a page follows.
+    const skip = Number(/^\d{1,9}$/.exec(after ?? ''));
+    const found = (await visit.query(document, { first: first + 1, skip, mine: show === 'mine' })).proposals ?? [];
+    return {
+      nodes: found.slice(0, first),
+      pageInfo: { hasNextPage: found.length > first, endCursor: `${skip + first}` },
+    };
+  });
   return (
     <Table
       name={t('tasks.done')}

@@ -51,18 +51,16 @@ const othersDocument = graphql(
       stuck {
         ...OthersTaskFields
       }
-      allProposals(first: 50, statuses: [OPEN]) {
-        nodes {
+      proposals(first: 50, statuses: [OPEN]) {
+        id
+        kind
+        noApprover
+        waitsFor {
           id
-          kind
-          noApprover
-          waitsFor {
-            id
-            name
-          }
-          enterprise {
-            name
-          }
+          name
+        }
+        enterprise {
+          name
         }
       }
     }
@@ -112,10 +110,10 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
 
 async function ofOthers(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
-  const { stuck, allProposals } = await visit.query(othersDocument);
+  const { stuck, proposals } = await visit.query(othersDocument);
   // The list has only officers' tasks. These requests wait for nobody, or for a member's contact person.
   const listed = new Set([visit.who.me?.person?.id, ...(stuck ?? []).map(({ subject }) => subject?.id)]);
-  const stuckRequests = (allProposals?.nodes ?? []).filter(
+  const stuckRequests = (proposals ?? []).filter(
     (one) => one.noApprover ?? (one.waitsFor.length > 0 && ![one, ...one.waitsFor].some(({ id }) => listed.has(id))),
   );
   const body = (
@@ -131,6 +129,7 @@ async function ofOthers(visit: MemberVisit): Promise<PageContent> {
             : t('tasks.approvers', { names: joinWithCommas(...waitsFor.slice(0, 5).map(({ name }) => name)) })}
         </Notice>
       ))}
+      {proposals?.length === 50 && <Notice>{t('tasks.onlyNewest')}</Notice>}
       <OthersTasks all={listOthersTasks(visit, stuck)} />
     </>
   );

@@ -2,23 +2,7 @@ import { compact } from 'es-toolkit';
 import { graphql } from '../../api/graphql';
 import type { MemberVisit } from '../../visit';
 import { loadAll } from '../../api/all';
-import { unlessWithheld } from '../../api/withheld';
-import { sortedByName } from './members-by-name';
-
-const membersDocument = graphql(`
-  query MemberChoices($after: String) {
-    enterprises(first: 100, after: $after) {
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-      nodes {
-        id
-        name
-      }
-    }
-  }
-`);
+import { enterprisesByName } from './members-by-name';
 
 const suppliersDocument = graphql(`
   query SupplierChoices($after: String) {
@@ -69,13 +53,8 @@ export interface Named {
   readonly name: string | null;
 }
 
-export async function loadMembers(visit: MemberVisit): Promise<Named[]> {
-  const all = await loadAll(async (after) => {
-    const data = await visit.query(membersDocument, { after });
-    return unlessWithheld(() => data.enterprises);
-  });
-  return sortedByName(visit, all);
-}
+/** Also former members, and enterprises that are none. */
+export const loadMembers = (visit: MemberVisit): Promise<Named[]> => enterprisesByName(visit, { membership: null });
 
 /** Also the suppliers that are no longer active. */
 export const loadSuppliers = ({ query }: MemberVisit) =>
@@ -93,7 +72,10 @@ async function people(visit: MemberVisit): Promise<Named[]> {
     return enterprises;
   });
   const delegates = firms.flatMap(({ mandates }) => mandates.filter((one) => !one.endedAt).map(({ person }) => person));
-  return [officers, delegates].flatMap((all) => sortedByName(visit, compact(all)));
+  const { format } = visit;
+  return [officers, delegates].flatMap((all) =>
+    compact(all).sort((a, b) => format.compare(format.name(a), format.name(b))),
+  );
 }
 
 /** Parties of the association, by the name of the field that takes their id. */

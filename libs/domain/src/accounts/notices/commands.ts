@@ -21,7 +21,7 @@ import { isLapsedNotice, openNotice } from './taking-up';
 /** The first notice of a bill pauses its reminders for so many days. */
 const daysOfPause = 14;
 
-const itemId = described(idSchema, 'The open bill that the notice is about, from `myObligations`.');
+const itemId = described(idSchema, 'The open bill that the notice is about, from `Enterprise.bills`.');
 const ofBill = { party: paidPartySchema, ...bookField, itemId };
 type OfBill = Static<TObject<typeof ofBill>>;
 type Rule<Data = unknown> = Policy<Data & OfBill, AccountState, MemberLookups>;

@@ -18,7 +18,7 @@ import { changeResult, type Field } from './change-result';
 const withoutPages = /^__|^Subscription$|(Payload|Connection)$/;
 
 /** Lists of these types have a few entries, however large an association is. */
-const bounded = /^(Savings|Tier|ViewerAction)$/;
+const bounded = /^(NamedFigure|Savings|Tier|ViewerAction)$/;
 
 const canGrow = ({ type, args }: Field): boolean =>
   isListType(getNullableType(type)) &&

@@ -108,6 +108,6 @@ function pageSize({ arguments: given = [] }: FieldNode): number {
   return Math.max(1, ...sizes);
 }
 
-/** A list that is sorted on request is read whole. */
-const costOfSorting = ({ arguments: given = [] }: FieldNode): number =>
-  given.some(({ name }) => name.value === 'orderBy') ? 1_000 : 0;
+/** A list that is sorted on request is read whole. A statement is not: the database has it in both orders. */
+const costOfSorting = ({ name: field, arguments: given = [] }: FieldNode): number =>
+  field.value !== 'memberStatement' && given.some(({ name }) => name.value === 'orderBy') ? 1_000 : 0;

@@ -1,39 +1,28 @@
 import type { Type } from '@nestjs/common';
 import { Field, Int, ObjectType } from '@nestjs/graphql';
+import { Type as Schema, type Static } from '@sinclair/typebox';
+import { described, nullable } from '@jointly/kernel';
+import { defineDocument } from '@jointly/read-models';
 import { typeName, type EntityShape } from '../../entities/entity-registry';
 import { toOutputType } from './output';
 
-@ObjectType({ description: 'The position of a page in its list.' })
-class PageInfo {
-  @Field(() => Boolean, { description: 'Whether there is more after `endCursor`.' })
-  hasNextPage!: boolean;
-
-  @Field(() => String, {
-    nullable: true,
-    description: 'The value of `after` for the next page. Null on an empty page.',
-  })
-  endCursor!: string | null;
-
-  @Field(() => Boolean, { description: 'Whether there is more before `startCursor`.' })
-  hasPreviousPage!: boolean;
-
-  @Field(() => String, {
-    nullable: true,
-    description: 'The value of `before` for the previous page. Null on an empty page.',
-  })
-  startCursor!: string | null;
-}
+const pageInfoShape = defineDocument('PageInfo', 'The position of a page in its list.', {
+  hasNextPage: described(Schema.Boolean(), 'Whether there is more after `endCursor`.'),
+  endCursor: nullable(Schema.String(), 'The value of `after` for the next page. Null on an empty page.'),
+  hasPreviousPage: described(Schema.Boolean(), 'Whether there is more before `startCursor`.'),
+  startCursor: nullable(Schema.String(), 'The value of `before` for the previous page. Null on an empty page.'),
+});
 
 export interface Connection<Node> {
   readonly edges: readonly { readonly cursor: string; readonly node: Node }[];
   readonly nodes: readonly Node[];
-  readonly pageInfo: PageInfo;
+  readonly pageInfo: Static<typeof pageInfoShape>;
   readonly totalCount?: number | null;
 }
 
 /** The connection type of a node type, by Relay's convention. */
 export function connectionType(shape: EntityShape, name = typeName(shape)): Type {
-  const node = toOutputType(shape);
+  const [node, pageInfo] = [toOutputType(shape), toOutputType(pageInfoShape)];
 
   @ObjectType(`${name}Edge`, { description: `A ${name} in a list.` })
   class Edge {
@@ -52,8 +41,8 @@ export function connectionType(shape: EntityShape, name = typeName(shape)): Type
     @Field(() => [node], { description: 'The page without cursors.' })
     nodes!: object[];
 
-    @Field(() => PageInfo, { description: 'Whether there are pages before and after it, and how to get them.' })
-    pageInfo!: PageInfo;
+    @Field(() => pageInfo, { description: 'Whether there are pages before and after it, and how to get them.' })
+    pageInfo!: object;
 
     @Field(() => Int, { nullable: true, description: 'The number on all pages. Null if counting takes too long.' })
     totalCount!: number | null;

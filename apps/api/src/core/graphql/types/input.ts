@@ -4,19 +4,7 @@ import { Field, InputType } from '@nestjs/graphql';
 import type { TObject, TProperties, TSchema } from '@sinclair/typebox';
 import { unitPrice } from '@jointly/domain';
 import { Decimal, InvalidMoney, parseMoney, type JsonObject, type JsonValue } from '@jointly/kernel';
-import { EvidenceInput } from './evidence';
-import { MoneyInput } from './money';
-import { QuantityInput } from './quantity';
 import { toApiType } from './schema-types';
-import { UnitPriceInput } from './unit-price';
-
-/** API types for schemas with these titles. Inputs that are written by hand use them too. */
-const typesByTitle: Readonly<Record<string, object>> = {
-  Money: MoneyInput,
-  Quantity: QuantityInput,
-  UnitPrice: UnitPriceInput,
-  Evidence: EvidenceInput,
-};
 
 /**
  * The input types of objects inside other inputs. Each is made once, since GraphQL refuses two types with one name. The
@@ -29,7 +17,7 @@ export function inputType(name: string, { properties, required, description = ''
   class Input {}
   InputType(name, { description })(Input);
   for (const [field, schema] of Object.entries(properties)) {
-    const type = toApiType(schema, typesByTitle, (part) => nestedInputType(part, `${name}.${field}`));
+    const type = toApiType(schema, (part) => nestedInputType(part, `${name}.${field}`));
     const defaultValue = schema.default as unknown;
     // Fields with a default are nullable too, since a compiled query ignores the default of a required field.
     const nullable = defaultValue !== undefined || !required?.includes(field);
@@ -75,7 +63,7 @@ const canonical = (decimal: string): string =>
 
 const needlessZero = /^0\d|\..*0$/;
 
-type Written = Pick<MoneyInput, 'amount' | 'currency'>;
+type Written = Record<'amount' | 'currency', string>;
 
 function parseAmount(
   parse: (amount: string, currency: string) => object,

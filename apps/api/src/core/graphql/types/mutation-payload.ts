@@ -1,4 +1,4 @@
-import { Field, InterfaceType, ObjectType } from '@nestjs/graphql';
+import { Field, InterfaceType } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import {
   instantSchema,
@@ -7,16 +7,15 @@ import {
   remedySchema,
   described,
   type Instant,
-  type Money,
-  type Quantity,
+  moneySchema,
+  nullable,
+  quantitySchema,
   type Refusal,
-  type Remedy,
 } from '@jointly/kernel';
-import { toEnum } from './enums';
-import { MoneyObject } from './money';
-import { QuantityObject } from './quantity';
 import { ConsistencyToken } from './scalars';
-import { UserErrorCode } from './user-error-code';
+import { refusalCodeSchema } from '@jointly/domain';
+import { defineDocument } from '@jointly/read-models';
+import { toOutputType } from './output';
 
 /** The input fields that every mutation has beside its command's data. */
 export const envelope = Type.Object({
@@ -35,46 +34,26 @@ export const occurredAtField = {
   ),
 };
 
-@ObjectType({ description: 'A figure in the message of a refusal.' })
-export class NamedFigure {
-  @Field(() => String, { description: 'Its name, such as "limit", "most" or "version".' })
-  name!: string;
+const figureShape = defineDocument('NamedFigure', 'A figure in the message of a refusal.', {
+  name: described(Type.String(), 'Its name, such as "limit", "most" or "version".'),
+  text: described(Type.String(), 'The text in the message, such as "12.50 ETB", "300 kg" or "3".'),
+  money: nullable(moneySchema, 'Set if it is an amount.'),
+  quantity: nullable(quantitySchema, 'Set if it is a quantity.'),
+});
 
-  @Field(() => String, { description: 'The text in the message, such as "12.50 ETB", "300 kg" or "3".' })
-  text!: string;
+export const userErrorShape = defineDocument('UserError', 'Why an action was refused, or would be.', {
+  code: described(refusalCodeSchema, 'The error code, for programs.'),
+  message: described(
+    Type.String(),
+    'What happened and what to do, for people, in the language of the header Accept-Language. Programs should use `code`.',
+  ),
+  path: nullable(Type.String(), 'The input field that it is about, such as "quantity.value" or "lines.1.amount".'),
+  values: described(Type.Array(figureShape), 'The figures in the message, for programs.'),
+  remedy: described(remedySchema, 'What to do.'),
+});
+export type UserError = Static<typeof userErrorShape>;
 
-  @Field(() => MoneyObject, { nullable: true, description: 'Set if it is an amount.' })
-  money!: Money | null;
-
-  @Field(() => QuantityObject, { nullable: true, description: 'Set if it is a quantity.' })
-  quantity!: Quantity | null;
-}
-
-const RemedyEnum = toEnum(remedySchema);
-
-@ObjectType({ description: 'Why an action was refused, or would be.' })
-export class UserError {
-  @Field(() => UserErrorCode, { description: 'The error code, for programs.' })
-  code!: string;
-
-  @Field(() => String, {
-    description:
-      'What happened and what to do, for people, in the language of the header Accept-Language. Programs should use `code`.',
-  })
-  message!: string;
-
-  @Field(() => String, {
-    nullable: true,
-    description: 'The input field that it is about, such as "quantity.value" or "lines.1.amount".',
-  })
-  path!: string | null;
-
-  @Field(() => [NamedFigure], { description: 'The figures in the message, for programs.' })
-  values!: NamedFigure[];
-
-  @Field(() => RemedyEnum, { description: 'What to do.' })
-  remedy!: Remedy;
-}
+const userErrorsType = toOutputType([userErrorShape]);
 
 /** A refusal in the form of the API. @param within the path of the refused part in the input */
 export const userError = ({ code, message, field, values = {}, remedy }: Refusal, within = ''): UserError => ({
@@ -99,10 +78,8 @@ export abstract class MutationPayload {
   })
   consistencyToken!: string | null;
 
-  @Field(() => [UserError], {
+  @Field(() => userErrorsType, {
     description: 'Empty if the action was carried out. Otherwise nothing was done, and this says why.',
   })
   userErrors!: UserError[];
 }
-
-export const userErrorShape = Type.Object({}, { title: 'UserError' });

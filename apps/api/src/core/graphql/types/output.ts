@@ -4,27 +4,11 @@ import { Extensions, Field, ObjectType } from '@nestjs/graphql';
 import { KindGuard, type TObject, type TProperties, type TSchema } from '@sinclair/typebox';
 import { findEntityType } from '../../entities/entity-registry';
 import { Node, type Interface } from './interfaces';
-import { EvidenceObject } from './evidence';
 import { findLink, type Link } from './links';
-import { UserError } from './mutation-payload';
-import { MoneyObject } from './money';
-import { QuantityObject } from './quantity';
 import { toApiType } from './schema-types';
-import { UnitPriceObject } from './unit-price';
-import { UserErrorCode } from './user-error-code';
 
 /** A shape or another schema, or a class, a scalar or an enum of the API. In brackets, a list of them. */
 export type FieldType = object;
-
-/** API types for schemas with these titles. */
-const typesByTitle: Readonly<Record<string, object>> = {
-  Money: MoneyObject,
-  Quantity: QuantityObject,
-  UnitPrice: UnitPriceObject,
-  Evidence: EvidenceObject,
-  UserErrorCode,
-  UserError,
-};
 
 /** Keyed by the shape's `properties`, which are the same object wherever the shape is used. */
 const objectTypes = new Map<TProperties, Type<object>>();
@@ -35,7 +19,7 @@ const incomplete: TObject[] = [];
 /** The type as Nest takes it. */
 export function toOutputType(type: FieldType): object {
   if (Array.isArray(type)) return type.map(toOutputType);
-  return KindGuard.IsSchema(type) ? toApiType(type, typesByTitle, objectType) : type;
+  return KindGuard.IsSchema(type) ? toApiType(type, objectType) : type;
 }
 
 /** The API type for documents of this shape. Each shape has one type. */

@@ -1,56 +1,45 @@
-import { GraphQLError, GraphQLScalarType, Kind } from 'graphql';
-import { instant, type Instant } from '@jointly/kernel';
+import { attempt, identity } from 'es-toolkit';
+import { GraphQLError, GraphQLScalarType } from 'graphql';
+import { instant } from '@jointly/kernel';
 
-const isoInstant = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?(Z|[+-]\d{2}:\d{2})$/;
+interface Reading {
+  /** What the value has to be, for the error. */
+  readonly expected?: string;
+  readonly pattern?: RegExp;
+  /** May throw for a text that matches the pattern. */
+  readonly convert?: (text: string) => string;
+  readonly specifiedByURL?: string;
+}
 
-function parseInstant(value: unknown): Instant {
-  const text = typeof value === 'string' && isoInstant.test(value) ? value : '';
-  try {
-    return instant(text);
-  } catch {
-    throw new GraphQLError('A DateTime is a point in time with its offset, such as "2026-05-01T09:30:00Z".');
+/** A scalar that is passed as text. Without a pattern, the command checks it, and reports it with all other errors. */
+function textScalar(name: string, description: string, reading: Reading = {}) {
+  const example = description.slice(description.indexOf('"'));
+  const { expected = `written as text: ${example}`, pattern = /^/, convert = identity, specifiedByURL } = reading;
+  function parseValue(value: unknown): string {
+    const [, text] = attempt(() => (typeof value === 'string' && pattern.test(value) ? convert(value) : null));
+    if (text === null) throw new GraphQLError(`A ${name} is ${expected}`);
+    return text;
   }
+  return new GraphQLScalarType({ name, description, specifiedByURL, parseValue });
 }
 
 /** Input and output are in UTC with milliseconds. Other offsets are accepted in input and converted. */
-export const DateTime = new GraphQLScalarType<Instant, string>({
-  name: 'DateTime',
-  description: 'A point in time, ISO 8601 with its offset: "2026-05-01T09:30:00Z". Answers are in UTC.',
-  specifiedByURL: 'https://scalars.graphql.org/andimarek/date-time',
-  serialize: (value) => value as string,
-  parseValue: parseInstant,
-  parseLiteral: (node) => parseInstant(node.kind === Kind.STRING ? node.value : undefined),
-});
+export const DateTime = textScalar(
+  'DateTime',
+  'A point in time, ISO 8601 with its offset: "2026-05-01T09:30:00Z". Answers are in UTC.',
+  {
+    expected: 'a point in time with its offset, such as "2026-05-01T09:30:00Z".',
+    pattern: /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?(Z|[+-]\d{2}:\d{2})$/,
+    convert: instant,
+    specifiedByURL: 'https://scalars.graphql.org/andimarek/date-time',
+  },
+);
 
-function parseToken(value: unknown): string {
-  if (typeof value !== 'string' || !/^[A-Za-z0-9_-]{1,512}$/.test(value))
-    throw new GraphQLError('A ConsistencyToken is the text that a mutation answered with, unchanged.');
-  return value;
-}
-
-export const ConsistencyToken = new GraphQLScalarType<string, string>({
-  name: 'ConsistencyToken',
-  description:
-    'A token for what a mutation wrote. Sent in the header Jointly-At-Least, it makes the answer include this. It is valid for the same association only.',
-  serialize: (value) => value as string,
-  parseValue: parseToken,
-  parseLiteral: (node) => parseToken(node.kind === Kind.STRING ? node.value : undefined),
-});
-
-/** A scalar that is passed as text. The command checks the value and reports it together with all other errors. */
-const textScalar = (name: string, description: string) => {
-  const parse = (value: unknown): string => {
-    if (typeof value === 'string') return value;
-    throw new GraphQLError(`A ${name} is written as text: ${description.slice(description.indexOf('"'))}`);
-  };
-  return new GraphQLScalarType<string, string>({
-    name,
-    description,
-    serialize: (value) => value as string,
-    parseValue: parse,
-    parseLiteral: (node) => parse(node.kind === Kind.STRING ? node.value : undefined),
-  });
-};
+/** It is only in answers. Clients send it back in a header. */
+export const ConsistencyToken = textScalar(
+  'ConsistencyToken',
+  'A token for what a mutation wrote. Sent in the header Jointly-At-Least, it makes the answer include this. It is valid for the same association only.',
+);
 
 export const DecimalText = textScalar(
   'Decimal',

@@ -1,10 +1,9 @@
 // Tells shareholders what a meeting decided, or that it was cancelled.
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
-import { searchLimit } from '../../joint-actions/tasks';
 
 export const newsOfMeetings: FindNews = async (member, models) => {
-  const meetings = await models.consortia.meetingsUntil(startOfNews(models), searchLimit);
+  const meetings = await models.consortia.meetingsUntil(startOfNews(models));
   const isMember = ({ enterpriseId }: { readonly enterpriseId: string }) => enterpriseId === member;
   return flatMapAsync(
     meetings,

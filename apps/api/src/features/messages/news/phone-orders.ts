@@ -2,12 +2,12 @@
 import { flatMapAsync } from 'es-toolkit';
 import { isByPhone, limitWithTax, NotePhoneOrderTold, type BasketLine } from '@jointly/domain';
 import { formatMoney } from '@jointly/kernel';
-import { searchLimit } from '../../joint-actions/tasks';
 import { loadRound } from '../../order-round/reading';
 import type { FindNews, FoundNews } from '../../joint-actions/news';
+import { wholeList } from '@jointly/read-models';
 
 export const newsOfPhoneOrders: FindNews = async (enterpriseId, models) => {
-  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, { phase: ['OPEN', 'CLOSED'] });
+  const { entries } = await models.orderRounds.rounds(wholeList, { phase: ['OPEN', 'CLOSED'] });
   return flatMapAsync(entries, async ({ id: roundId, title }): Promise<FoundNews[]> => {
     const { round, articles } = await loadRound(roundId, models);
     const order = round.words.find((word) => word.enterpriseId === enterpriseId && isByPhone(word));

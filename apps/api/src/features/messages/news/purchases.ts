@@ -2,14 +2,13 @@
 import { flatMapAsync } from 'es-toolkit';
 import { Decimal } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import type { ActionDocument, ParticipantDocument } from '@jointly/read-models';
-import { searchLimit } from '../../joint-actions/tasks';
+import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 const phases = ['ORDERED', 'FAILED', 'CANCELLED', 'DELIVERING', 'SETTLING', 'CLOSED'] as const;
 
 export const newsOfPurchases: FindNews = async (member, models) => {
-  const { entries } = await models.bulkPurchases.actions({ first: 2 * searchLimit }, { phases });
+  const { entries } = await models.bulkPurchases.actions(wholeList, { phases });
   const recent = entries.filter(({ phase, phaseSince }) => phase === 'DELIVERING' || isRecent(phaseSince, models));
   return flatMapAsync(recent, async (action): Promise<FoundNews[]> => {
     const { id: subjectId, title, phase } = action;

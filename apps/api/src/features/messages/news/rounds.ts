@@ -4,8 +4,7 @@ import { flatMapAsync, mapAsync, sortBy } from 'es-toolkit';
 import { allottedTo, isWeighed, lightestFor, plannedFor } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, ifSet, indexBy, type EnterpriseId } from '@jointly/kernel';
-import type { OrderRoundDocument } from '@jointly/read-models';
-import { searchLimit } from '../../joint-actions/tasks';
+import { wholeList, type OrderRoundDocument } from '@jointly/read-models';
 import { loadRound } from '../../order-round/reading';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
@@ -21,7 +20,7 @@ async function findRoundsOf(member: EnterpriseId, { orderRounds }: ReadModels): 
 /** What became of a round, or that the member's basket was left out of its order. */
 export const newsOfOrders: FindNews = async (member, models) => {
   const only = { phase: ['ORDERED', 'FAILED', 'CANCELLED'] };
-  const { entries } = await models.orderRounds.rounds({ first: searchLimit }, only);
+  const { entries } = await models.orderRounds.rounds(wholeList, only);
   const recent = entries.filter(({ calledOffAt, orderedAt }) => isRecent(calledOffAt ?? orderedAt, models));
   return flatMapAsync(recent, async ({ id: subjectId, title, phase }): Promise<FoundNews[]> => {
     const [answer] = await models.orderRounds.roundAnswers(subjectId, [member]);

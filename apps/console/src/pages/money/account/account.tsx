@@ -67,7 +67,7 @@ const document = graphql(
           }
         }
       }
-      latest: memberStatement(partyId: $firm, first: 1, byDate: true, latestFirst: true) {
+      latest: memberStatement(partyId: $firm, first: 1, orderBy: DATE, descending: true) {
         nodes {
           balance {
             amount
@@ -75,7 +75,7 @@ const document = graphql(
           }
         }
       }
-      memberStatement(partyId: $firm, first: $first, after: $after, byDate: true, latestFirst: true) {
+      memberStatement(partyId: $firm, first: $first, after: $after, orderBy: DATE, descending: true) {
         pageInfo {
           hasNextPage
           endCursor

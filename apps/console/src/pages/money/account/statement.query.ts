@@ -73,14 +73,14 @@ const startDocument = graphql(
         partyId: $id
         book: $book
         first: 20
-        byDate: true
+        orderBy: DATE
         periodStartsAt: $start
         periodEndsAt: $end
         after: $after
       ) {
         ...StatementPage
       }
-      before: memberStatement(partyId: $id, book: $book, first: 1, latestFirst: true, periodEndsAt: $start)
+      before: memberStatement(partyId: $id, book: $book, first: 1, descending: true, periodEndsAt: $start)
         @include(if: $hasStart) {
         nodes {
           balance {
@@ -101,7 +101,7 @@ const moreDocument = graphql(
         partyId: $id
         book: $book
         first: 80
-        byDate: true
+        orderBy: DATE
         periodStartsAt: $start
         periodEndsAt: $end
         after: $after

@@ -13,7 +13,7 @@ import { isAboveZero } from '../../../parts/money/amounts';
 
 const document = graphql(`
   query Payers($search: String, $membership: Membership!) {
-    enterprises(first: 100, membership: $membership, byName: true, search: $search) {
+    enterprises(first: 100, membership: $membership, orderBy: NAME, search: $search) {
       pageInfo {
         hasNextPage
       }

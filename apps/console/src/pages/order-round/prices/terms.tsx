@@ -40,6 +40,9 @@ const pricesDocument = graphql(`
   query UsualPrices($id: ID!) {
     priceList(id: $id) {
       articles(first: 100) {
+        pageInfo {
+          hasNextPage
+        }
         nodes {
           tiers {
             unitPrice {
