@@ -1,12 +1,16 @@
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { request } from 'node:http';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
+import { WebSocket } from 'ws';
 import { send, signIn } from '../console/driver';
 import { Client, moveClock, proposals, verdict } from '../harness/client';
 import { jointly } from '../harness/command-line';
 import { SpawnedServer } from '../harness/spawned-server';
 import { step } from '../harness/story';
-import { found, giveRole, opening, type Village } from '../scenes/village';
+import { birr, found, giveRole, opening, type Village } from '../scenes/village';
 import { approvedKey, book, feedFields, Follower, sendWith } from './follower';
 import { exchange, refresh } from '../sessions/app';
 import { Listener } from './listener';
@@ -150,6 +154,21 @@ test('Auditors and programs with a key read the event feed', async () => {
       await listener.close();
     });
 
+    await step('gets the names of firms and suppliers only with the scope NAMES, and no person’s', async () => {
+      const names = (token: string, ids?: string[]) =>
+        sendWith(server.url, token, 'query ($ids: [ID!]) { partyNames(ids: $ids) { id name memberNumber } }', { ids });
+      const { secret: without } = await approvedKey(village, ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE']);
+      for (const token of [without, auditor, await server.token('delegate0@village')])
+        expect((await names(token)).data).toEqual({ partyNames: null });
+      const { secret } = await approvedKey(village, ['NAMES']);
+      const { enterpriseId, personId } = village.members[0]!;
+      const firm = { id: enterpriseId, name: 'Presser 0' };
+      const supplier = { id: village.supplierId, name: expect.any(String), memberNumber: null };
+      expect((await names(secret)).data.partyNames).toMatchObject([firm, supplier]);
+      expect((await names(secret, [personId, enterpriseId])).data.partyNames).toMatchObject([firm]);
+      expect(await typesIn(secret)).toEqual(new Set(['AssociationFounded']));
+    });
+
     await step('is refused if it is cut off or names another association', async () => {
       const { secret } = await approvedKey(village, ['MONEY']);
       for (const wrong of [secret.slice(0, -1), secret.replace('village', 'other'), 'jointly_key.'])
@@ -188,6 +207,46 @@ test('Auditors and programs with a key read the event feed', async () => {
       await send(maker, 'Revoke “Ledger <sync>” for good');
       await expect(read(secret)).rejects.toThrow(/was revoked/);
     });
+  });
+
+  await step('What is too large is refused with its limit', async () => {
+    const authorization = `Bearer ${await server.token('operator')}`;
+    for (const [path, type, bytes, limit] of [
+      ['/evidence', 'application/pdf', 11 << 20, '10 MB'],
+      ['/graphql', 'application/json', 300_000, '256 kB'],
+      ['/demo/clock', 'application/json', 300_000, '256 kB'],
+      ['/enter', 'application/x-www-form-urlencoded', 11 << 20, '10 MB'],
+      ['/oauth/token', 'application/x-www-form-urlencoded', 5_000, '4 KB'],
+    ] as const) {
+      // Only the length is sent, since the server closes the connection without reading the body.
+      const headers = { authorization, 'content-type': type, 'content-length': bytes };
+      const sent = request(`${server.url}${path}`, { method: 'POST', headers }).on('error', () => undefined);
+      sent.flushHeaders();
+      const answer = await text((await once(sent, 'response'))[0]);
+      expect(answer).toContain(limit);
+      expect(answer).toContain('PAYLOAD_TOO_LARGE');
+      sent.destroy();
+    }
+    const socket = new WebSocket(`${server.url.replace('http', 'ws')}/graphql`, 'graphql-transport-ws');
+    await once(socket, 'open');
+    socket.send('x'.repeat(40_000));
+    expect(String(await once(socket, 'close'))).toMatch(/^1009,.*32 kB/);
+  });
+
+  await step('A phone whose clock is ahead records the server’s time, and can repeat its request', async () => {
+    const paid = (paidAt: string) => ({
+      idempotencyKey: paidAt,
+      paidAt,
+      amount: birr(5),
+      reason: 'Tea',
+      reference: 'V-1',
+      category: 'OTHER',
+    });
+    const { treasurer } = village.by;
+    expect(await treasurer.isRefused('enterExpense', paid('2026-01-06T08:06:00Z'))).toBe('OCCURRED_IN_THE_FUTURE');
+    for (const _ of [1, 2]) await treasurer.does('enterExpense', paid('2026-01-06T08:04:00Z'));
+    const { recordedAt, data } = (await read(auditor, ['ItemEntered'])).at(-1);
+    expect(data.paidAt).toBe(recordedAt);
   });
 
   await step('An audit finds no fault in a log with program keys and FeedRead events', async () => {

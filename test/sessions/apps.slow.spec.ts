@@ -106,6 +106,21 @@ describe('An app signs a member in', () => {
     expect(await post(server, 'revoke', { token: 'nothing' })).toEqual({ status: 200 });
   });
 
+  it('and finds the endpoints, and learns from a header or a status that its session has ended', async () => {
+    const metadata = await (await fetch(`${server.url}/.well-known/oauth-authorization-server`)).json();
+    expect(metadata).toMatchObject({ issuer: server.url, token_endpoint: `${server.url}/oauth/token` });
+    const { access_token: token } = await signIn(0);
+    const askWith = async (more = {}) => {
+      const headers = { authorization: `Bearer ${token}`, ...more };
+      const answer = await fetch(`${server.url}/graphql?query={me{id}}`, { headers });
+      return [answer.status, answer.headers.get('www-authenticate')];
+    };
+    expect(await askWith({ prefer: 'handling=strict' })).toEqual([200, null]);
+    await fetch(metadata.revocation_endpoint, { method: 'POST', body: new URLSearchParams({ token }) });
+    expect(await askWith()).toEqual([200, 'Bearer error="invalid_token"']);
+    expect(await askWith({ prefer: 'handling=strict' })).toEqual([401, 'Bearer error="invalid_token"']);
+  });
+
   it('but can’t get or read sign-in codes with its access token', async () => {
     const tokens = await signIn(0);
     await ownCode(member(0).by);

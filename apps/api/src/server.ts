@@ -9,13 +9,13 @@ import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fa
 import fastify, { LogController, type FastifyInstance } from 'fastify';
 import type { Logger } from 'pino';
 import type { TokenVerifier } from '@jointly/installation';
-import { maxPaperBytes, paperTypes } from '@jointly/papers';
+import { paperTypes } from '@jointly/papers';
 import { requireBearer, type VerifyKey } from './core/auth/bearer';
 import { graphqlPath } from './core/graphql/execution/options';
 import { takeInTurn } from './core/http/admission';
 import { manageConnections } from './core/http/connections';
 import { logResponses, nestLogger } from './core/http/log';
-import { requireAcceptable, removeNullExtensions } from './core/http/respond';
+import { refuseUnreadableBodies, requireAcceptable, removeNullExtensions } from './core/http/respond';
 import { UpgradingOnlyToWebSocket } from './core/http/upgrades';
 
 /** What the HTTP server needs from the installation. */
@@ -44,7 +44,11 @@ export async function createServer(app: DynamicModule, parts: ServerParts): Prom
   });
   const { origins = [] } = parts;
   if (origins.length > 0)
-    server.enableCors({ origin: [...origins], exposedHeaders: ['retry-after', 'etag'], maxAge: 86_400 });
+    server.enableCors({
+      origin: [...origins],
+      exposedHeaders: ['retry-after', 'etag', 'www-authenticate'],
+      maxAge: 86_400,
+    });
   return server;
 }
 
@@ -72,9 +76,7 @@ function httpServer({ log, bodyLimit, behindProxy = false }: ServerParts): Fasti
   }) as unknown as FastifyInstance;
   // Fastify accepts plain text by default. Without this parser, it answers 415.
   http.removeContentTypeParser('text/plain');
-  http.addContentTypeParser(paperTypes, { parseAs: 'buffer', bodyLimit: maxPaperBytes }, (_request, body, done) =>
-    done(null, body),
-  );
+  http.addContentTypeParser(paperTypes, { parseAs: 'buffer' }, (_request, body, done) => done(null, body));
   // If an answer has not changed since the client's last request, only a short confirmation is sent.
   void http.register(etag, { weak: true });
   // Members are on slow networks. Small answers are not compressed, since that saves nothing.
@@ -83,6 +85,7 @@ function httpServer({ log, bodyLimit, behindProxy = false }: ServerParts): Fasti
 }
 
 function addHooks(http: FastifyInstance, { verifier, verifyKey }: ServerParts): void {
+  refuseUnreadableBodies(http);
   takeInTurn(http);
   requireAcceptable(http, graphqlPath);
   removeNullExtensions(http, graphqlPath);

@@ -146,7 +146,7 @@ const TrainingGuestInput: Fields = [
   { name: 'sex', type: 'Sex', codes: Sex },
   { name: 'yearOfBirth', type: 'String' },
 ];
-const KeyScope = ['GOVERNANCE', 'JOINT_ACTIONS', 'MEMBERS', 'MONEY'];
+const KeyScope = ['GOVERNANCE', 'JOINT_ACTIONS', 'MEMBERS', 'MONEY', 'NAMES'];
 const Verdict = ['AGAINST', 'FOR'];
 const DecisionInput: Fields = [
   { name: 'login', type: 'LoginInput', fields: LoginInput },

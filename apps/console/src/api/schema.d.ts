@@ -2090,7 +2090,7 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'JournalEntryEdge': { kind: 'OBJECT'; name: 'JournalEntryEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'JournalEntry'; ofType: null; }; } }; }; };
-    'KeyScope': { name: 'KeyScope'; enumValues: 'GOVERNANCE' | 'JOINT_ACTIONS' | 'MEMBERS' | 'MONEY'; };
+    'KeyScope': { name: 'KeyScope'; enumValues: 'GOVERNANCE' | 'JOINT_ACTIONS' | 'MEMBERS' | 'MONEY' | 'NAMES'; };
     'KeyStatus': { name: 'KeyStatus'; enumValues: 'ACTIVE' | 'EXPIRED' | 'MAKER_LEFT' | 'PROPOSED' | 'REVOKED' | 'SUSPENDED'; };
     'LandedPrice': { kind: 'OBJECT'; name: 'LandedPrice'; fields: { 'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'unitPrice': { name: 'unitPrice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; }; } }; }; };
@@ -2931,6 +2931,9 @@ export type introspection_types = {
     'Party': { kind: 'INTERFACE'; name: 'Party'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; possibleTypes: 'Enterprise' | 'Supplier'; };
     'PartyInput': { kind: 'INPUT_OBJECT'; name: 'PartyInput'; isOneOf: false; inputFields: [{ name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'PayingParty'; ofType: null; }; }; defaultValue: null }]; };
+    'PartyName': { kind: 'OBJECT'; name: 'PartyName'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'memberNumber': { name: 'memberNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'name': { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'PayingParty': { name: 'PayingParty'; enumValues: 'BOOK' | 'MEMBER' | 'SUPPLIER'; };
     'PaymentAccount': { kind: 'OBJECT'; name: 'PaymentAccount'; fields: { 'before': { name: 'before'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'confirmedAt': { name: 'confirmedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -3384,6 +3387,7 @@ export type introspection_types = {
       'orderRounds': { name: 'orderRounds'; type: { kind: 'OBJECT'; name: 'OrderRoundConnection'; ofType: null; } };
       'participation': { name: 'participation'; type: { kind: 'OBJECT'; name: 'Participation'; ofType: null; } };
       'participationRate': { name: 'participationRate'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
+      'partyNames': { name: 'partyNames'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PartyName'; ofType: null; }; }; } };
       'paymentRecord': { name: 'paymentRecord'; type: { kind: 'OBJECT'; name: 'PaymentRecord'; ofType: null; } };
       'paymentRecordFile': { name: 'paymentRecordFile'; type: { kind: 'OBJECT'; name: 'PaymentRecordFile'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };

@@ -1,5 +1,5 @@
 import {
-  decide,
+  decideByServerClock,
   ifSet,
   type AnyCommandDefinition,
   type Clock,
@@ -64,8 +64,8 @@ export class CommandTask implements Task<Decided> {
     if (!pending.passDeadlines(now)) return decideLater;
     const { occurredAt } = this.command;
     // Without a time of its own, a command happened when it is recorded.
-    const command = { ...this.command, now, occurredAt: occurredAt === this.command.now ? now : occurredAt };
-    const decision = decide(this.definition, command, pending.state, this.known);
+    const sent = { ...this.command, now, occurredAt: occurredAt === this.command.now ? now : occurredAt };
+    const [command, decision] = decideByServerClock(this.definition, sent, pending.state, this.known);
     pending.accept(command, this.input, this.known, decision);
     return { ...answer(pending, decision.refusal), events: pending.events.slice(eventsBefore) };
   }

@@ -1,8 +1,7 @@
 import { RouteConfig } from '@nestjs/platform-fastify';
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { BadToken, type TokenHolder, type TokenVerifier } from '@jointly/installation';
 import { sendFault } from '../http/respond';
-import { Fault } from '../http/fault';
 import { isKeySecret } from './program-keys';
 
 declare module 'fastify' {
@@ -12,14 +11,18 @@ declare module 'fastify' {
   }
   interface FastifyContextConfig {
     needsToken?: boolean;
+    bodyLimit?: number | undefined;
   }
 }
 
 /** @throws BadToken */
 export type VerifyKey = (secret: string) => Promise<TokenHolder>;
 
-/** Marks a controller's route that is only for holders of a bearer token. */
-export const NeedsToken = (): MethodDecorator => RouteConfig({ needsToken: true });
+/**
+ * Marks a controller's route that is only for holders of a bearer token.
+ * @param bodyLimit the most bytes of a body, if that differs from `JOINTLY_BODY_LIMIT`
+ */
+export const NeedsToken = (bodyLimit?: number): MethodDecorator => RouteConfig({ needsToken: true, bodyLimit });
 
 /**
  * Answers 401 to requests without a valid bearer token, at `graphqlPath` and at routes with `@NeedsToken()`. This is a
@@ -46,7 +49,7 @@ export function requireBearer(
     const isKey = verifyKey && url === graphqlPath && isKeySecret(token ?? '');
     admit(isKey ? { verify: verifyKey } : verifier, token, request).then(
       () => done(),
-      (error: unknown) => refuse(request, reply, error),
+      (error: unknown) => sendFault(request, reply, error),
     );
   });
 }
@@ -59,12 +62,6 @@ async function admit(
   if (token === undefined)
     throw new BadToken('This needs a token: send it in the header "Authorization: Bearer <token>".');
   request.holder = await verifier.verify(token);
-}
-
-function refuse(request: FastifyRequest, reply: FastifyReply, error: unknown): void {
-  if (!(error instanceof BadToken)) return sendFault(request, reply, error);
-  void reply.header('www-authenticate', 'Bearer');
-  sendFault(request, reply, new Fault('UNAUTHENTICATED', error.message, 401));
 }
 
 /** The token in the value of an `Authorization` header. */

@@ -1,4 +1,4 @@
-// Finds the key with which a program sends a request. A key is no person: it opens the event feed and nothing else.
+// Finds the key with which a program sends a request. A key is no person: it opens the event feed, perhaps names, and nothing else.
 import { createHash } from 'node:crypto';
 import {
   associationStream,
@@ -26,7 +26,11 @@ export const formatSecret = (association: AssociationId, random: string): string
 export const hashSecret = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
 
 export const keysOnlyRead = (): Fault =>
-  new Fault('FORBIDDEN', 'A program’s key can only read `eventFeed`. Everything else needs a person’s token.', 403);
+  new Fault(
+    'FORBIDDEN',
+    'A program’s key can only read `eventFeed` and `partyNames`. Everything else needs a person’s token.',
+    403,
+  );
 
 export type KeyWithStatus = ProgramKey & { readonly association: AssociationId; readonly status: KeyStatus };
 

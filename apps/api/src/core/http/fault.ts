@@ -51,7 +51,7 @@ export const badInput = (message: string, extensions?: Fault['extensions']): Fau
   new Fault('BAD_USER_INPUT', message, 200, extensions);
 
 /** Converts an error of another library to a fault; undefined if it does not know the error. */
-export type FaultReader = (error: Error) => Fault | undefined;
+type FaultReader = (error: Error) => Fault | undefined;
 
 const seconds = (milliseconds: number): number => Math.max(1, Math.ceil(milliseconds / 1_000));
 
@@ -138,16 +138,23 @@ const fastifyFaults: Readonly<Record<string, [FaultCode, string]>> = {
     'UNSUPPORTED_MEDIA_TYPE',
     'Send the body as application/json, or evidence as a PDF or a photo.',
   ],
-  FST_ERR_CTP_BODY_TOO_LARGE: ['PAYLOAD_TOO_LARGE', 'The request is too large. Send less at once.'],
   FST_ERR_CTP_INVALID_JSON_BODY: ['BAD_REQUEST', 'The body is not JSON.'],
   FST_ERR_CTP_EMPTY_JSON_BODY: ['BAD_REQUEST', 'The body is empty. Send {"query": "..."} as JSON.'],
   MER_ERR_METHOD_NOT_ALLOWED: ['METHOD_NOT_ALLOWED', 'Send mutations by POST, not by GET.'],
   MER_ERR_GQL_PERSISTED_QUERY_NOT_FOUND: ['BAD_REQUEST', 'The body has no query. Send {"query": "..."} as JSON.'],
 };
 
+/** For a body or a file with more than `maxBytes`. */
+export function tooLarge(maxBytes: number): Fault {
+  const size = maxBytes < 2 ** 20 ? `${maxBytes >> 10} kB` : `${maxBytes >> 20} MB`;
+  const message = `This is larger than the limit of ${size}. Send a smaller file, or less at once.`;
+  return new Fault('PAYLOAD_TOO_LARGE', message, 413, { maxBytes });
+}
+
 /** Converts errors with which Fastify and Mercurius refuse a request before our code runs. */
-export const readTransport: FaultReader = (error) => {
+export const readTransport = (error: Error, bodyLimit: number): Fault | undefined => {
   const { code = '', statusCode } = error as Error & { code?: string; statusCode?: number };
+  if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') return tooLarge(bodyLimit);
   const [faultCode, message] = fastifyFaults[code] ?? [];
   if (faultCode) return new Fault(faultCode, message!, statusCode ?? 400);
   if (error instanceof SyntaxError && statusCode === 400) return new Fault('BAD_REQUEST', 'The body is not JSON.', 400);

@@ -31,6 +31,15 @@ export function removeNullExtensions(server: FastifyInstance, path: string): voi
   });
 }
 
+/** Gives a controller's route its limit, and our form of errors: a body is refused before a filter of Nest runs. */
+export function refuseUnreadableBodies(server: FastifyInstance): void {
+  server.addHook('onRoute', (route) => {
+    if (!route.config?.needsToken) return;
+    if (route.config.bodyLimit) route.bodyLimit = route.config.bodyLimit;
+    route.errorHandler = (error, request, reply) => sendFault(request, reply, error);
+  });
+}
+
 export interface ErrorBody {
   readonly message: string;
   readonly locations?: unknown;
@@ -43,7 +52,8 @@ export const unforeseen = new Fault('INTERNAL', 'The server failed. Report the c
 
 /** Converts any error to a fault. An unexpected one is logged with its stack trace and correlation id. */
 export function toFault(error: unknown, request: FastifyRequest): Fault {
-  const fault = error instanceof Error ? (readKnown(error) ?? readTransport(error)) : undefined;
+  const fault =
+    error instanceof Error ? (readKnown(error) ?? readTransport(error, request.routeOptions.bodyLimit)) : undefined;
   if (fault) return fault;
   request.log.error({ err: error, correlationId: request.id }, 'unforeseen fault');
   return unforeseen;
@@ -55,7 +65,8 @@ export const errorBody = ({ code, message, extensions }: Fault, { id }: FastifyR
 });
 
 /** Headers that belong to a fault. */
-export function faultHeaders({ extensions }: Fault, reply: FastifyReply): void {
+export function faultHeaders({ code, extensions }: Fault, reply: FastifyReply): void {
+  if (code === 'UNAUTHENTICATED') void reply.header('www-authenticate', 'Bearer');
   if (typeof extensions.retryAfter === 'number') void reply.header('retry-after', String(extensions.retryAfter));
 }
 

@@ -27,6 +27,8 @@ export interface FeedReader {
   /** The auditor or the key. */
   readonly readerId: string;
   readonly recordedAs: { readonly actor: PersonId; readonly signInBy?: PersonId };
+  /** Those of a key. */
+  readonly scopes?: readonly KeyScope[];
   readonly mayRead: (event: StoredEvent) => boolean;
 }
 
@@ -70,7 +72,8 @@ export class FeedReaders {
   private async program({ holder, association: named }: RequestContext): Promise<FeedReader> {
     const { association, programKeyId: readerId, scopes } = await requireActiveKey(holder, this.models);
     if (named !== undefined && named !== association) throw associationUnknown();
-    return { association, readerId, recordedAs: { actor: systemActor }, mayRead: (event) => isInScopes(scopes, event) };
+    const recordedAs = { actor: systemActor };
+    return { association, readerId, scopes, recordedAs, mayRead: (event) => isInScopes(scopes, event) };
   }
 
   /** An auditor gets the events that an export under their permit shows. */

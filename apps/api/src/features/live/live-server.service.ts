@@ -15,10 +15,9 @@ import { INSTALLATION, LOGGER, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
 import { isPassing } from './answers';
 import { Protocol, type Connection } from './protocol';
-import { closeCodes, Socket } from './socket';
+import { closeCodes, ExplainingWebSocket, maxMessageBytes, Socket } from './socket';
 
 const maxConnections = 10_000;
-const maxMessageBytes = 32 << 10;
 
 /** The milliseconds between two looks at the log, two checks of all tokens, and two pings. */
 const intervals = { beat: 250, tokens: 1_000, ping: 30_000 };
@@ -30,6 +29,7 @@ export class LiveServer implements OnApplicationBootstrap, OnModuleDestroy {
     clientTracking: false,
     maxPayload: maxMessageBytes,
     handleProtocols,
+    WebSocket: ExplainingWebSocket,
   });
   private readonly connections = new Set<Connection>();
   private timers: NodeJS.Timeout[] = [];

@@ -1,6 +1,6 @@
 // One WebSocket, with limits on what waits for it.
 import type { WebSocket as ProtocolSocket } from 'graphql-ws';
-import type { WebSocket } from 'ws';
+import { WebSocket } from 'ws';
 
 /** Clients of graphql-ws connect again after each of these. */
 export const closeCodes = { stopping: 1001, tryLater: 1013, forbidden: 4403 } as const;
@@ -11,6 +11,17 @@ const maxWaitingBytes = 1 << 20;
 const closeTimeoutMs = 10_000;
 
 const tooSlow = 'This client reads too slowly. Connect again.';
+
+export const maxMessageBytes = 32 << 10;
+
+const tooLong = `A message can have ${maxMessageBytes >> 10} kB at most. Send a shorter one.`;
+
+/** `ws` closes a connection by itself after a message that is too long, and gives no reason. */
+export class ExplainingWebSocket extends WebSocket {
+  override close(code?: number, reason?: string | Buffer): void {
+    super.close(code, code === 1009 ? tooLong : reason);
+  }
+}
 
 export class Socket implements ProtocolSocket {
   readonly protocol: string;
@@ -24,7 +35,7 @@ export class Socket implements ProtocolSocket {
     ws.on('pong', () => (this.hasAnswered = true));
     // `ws` answers each ping with a pong, which also fills the buffer of a client that does not read.
     ws.on('ping', () => this.dropIfSlow());
-    // After a malformed or too long message, `ws` closes the connection with a reason by itself.
+    // After a malformed or too long message, `ws` closes the connection by itself.
     ws.on('error', () => undefined);
   }
 

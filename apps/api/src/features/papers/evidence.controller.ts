@@ -1,6 +1,6 @@
 import { Controller, Get, Param, Post, Req, Res, UseFilters } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { workbookEndingOf } from '@jointly/papers';
+import { maxPaperBytes, workbookEndingOf } from '@jointly/papers';
 import { requestContext } from '../../core/graphql/context';
 import { Fault } from '../../core/http/fault';
 import { Queries } from '../../core/queries/queries.service';
@@ -19,7 +19,7 @@ export class EvidenceController {
   ) {}
 
   @Post(evidencePath)
-  @NeedsToken()
+  @NeedsToken(maxPaperBytes)
   async keep(@Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
     const context = requestContext(request, reply);
     const { reader: sender } = await this.queries.ask(context, evidenceAccess, {});

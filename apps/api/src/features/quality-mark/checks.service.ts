@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { licenceAt } from '@jointly/domain';
-import { instant, type Instant } from '@jointly/kernel';
+import { clockTolerance, earliest, instant, later, type Instant } from '@jointly/kernel';
 import type { AllReadModels } from '@jointly/installation';
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
@@ -41,7 +41,7 @@ export class MarkChecks {
 function pastTime(at: unknown, now: Instant): Instant {
   try {
     const time = instant(String(at));
-    if (time <= now) return time;
+    if (time <= later(now, clockTolerance)) return earliest(time, now);
   } catch {
     // An unreadable time gets the same answer as a future one.
   }

@@ -17,7 +17,7 @@ const limits = { bodyLimit: 4_096 };
 
 /** A plugin and not a controller, so that no other route accepts forms. It reads no cookies. */
 export const oauthRoutes =
-  (sessions: AppSessions, sender: CodeSender): FastifyPluginCallback =>
+  (sessions: AppSessions, sender: CodeSender, publicUrl: string | undefined): FastifyPluginCallback =>
   (http, _options, done) => {
     http.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'string' }, (_request, text, parsed) =>
       parsed(null, new URLSearchParams(text.toString())),
@@ -27,6 +27,9 @@ export const oauthRoutes =
       next();
     });
     http.setErrorHandler(sendOAuthError);
+    http.get('/.well-known/oauth-authorization-server', ({ protocol, host }) =>
+      describeServer(publicUrl ?? `${protocol}://${host}`),
+    );
     http.post('/oauth/code', limits, ({ body }, reply) => {
       sendCode(sender, new Parameters(body));
       return reply.code(202).send({});
@@ -38,6 +41,18 @@ export const oauthRoutes =
     );
     done();
   };
+
+/** RFC 8414. There is no authorization endpoint, since people type their code into the app. */
+const describeServer = (issuer: string) => ({
+  issuer,
+  token_endpoint: `${issuer}/oauth/token`,
+  revocation_endpoint: `${issuer}/oauth/revoke`,
+  code_request_endpoint: `${issuer}/oauth/code`,
+  response_types_supported: [],
+  grant_types_supported: ['authorization_code', 'refresh_token'],
+  token_endpoint_auth_methods_supported: ['none'],
+  revocation_endpoint_auth_methods_supported: ['none'],
+});
 
 /** The answer does not tell who is known here. */
 function sendCode(sender: CodeSender, given: Parameters): void {

@@ -2,7 +2,8 @@ import { Inject, Module, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
 import type { Installation } from '@jointly/installation';
-import { INSTALLATION } from '../../core/installation/tokens';
+import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
+import type { Settings } from '../../core/settings/settings';
 import { collectFields } from '../../core/fields/define-field';
 import { MessagePages } from '../messages/message-pages.service';
 import { MessagesModule } from '../messages/messages.module';
@@ -34,6 +35,7 @@ import { WrongCodes } from './wrong-codes.service';
 export class SessionsModule implements OnModuleInit {
   constructor(
     @Inject(INSTALLATION) private readonly installation: Installation,
+    @Inject(SETTINGS) private readonly settings: Settings,
     private readonly host: HttpAdapterHost,
     private readonly apps: AppSessions,
     private readonly messages: MessagePages,
@@ -41,6 +43,8 @@ export class SessionsModule implements OnModuleInit {
 
   onModuleInit(): void {
     const sender = this.installation.models.contacts.length > 0 ? this.messages : undefined;
-    void this.host.httpAdapter.getInstance<FastifyInstance>().register(oauthRoutes(this.apps, sender));
+    void this.host.httpAdapter
+      .getInstance<FastifyInstance>()
+      .register(oauthRoutes(this.apps, sender, this.settings.publicUrl));
   }
 }

@@ -37,7 +37,7 @@ const document = graphql(`
 
 type Key = ResultRow<typeof document, 'programKeys'>;
 
-const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE'] as const;
+const scopes = ['MONEY', 'JOINT_ACTIONS', 'MEMBERS', 'GOVERNANCE', 'NAMES'] as const;
 
 /** The other keys have ended. */
 const tones: Partial<Record<Key['status'], Tone>> = { ACTIVE: 'good', PROPOSED: 'wait', SUSPENDED: 'bad' };

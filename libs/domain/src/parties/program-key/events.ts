@@ -3,18 +3,19 @@ import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, type EventOf } from '@jointly/kernel';
 import { idSchema, instantSchema, keyedHashSchema, nameSchema } from '../../framework/schemas';
 
-export const keyScopeSchema = enumSchema('KeyScope', 'A part of an association’s events that a key can read.', {
+export const keyScopeSchema = enumSchema('KeyScope', 'A part of an association’s records that a key can read.', {
   MONEY: 'Accounts, payments, dues, financial years, raising money and sharing it out.',
   JOINT_ACTIONS: 'Purchases, order rounds, assets, sales, campaigns, quality marks and consortia, with their invoices.',
   MEMBERS: 'Members, people, networks and suppliers.',
   GOVERNANCE: 'Rules, roles, clusters, disputes, audits, and whatever has no other scope.',
+  NAMES: 'The names and member numbers of enterprises and suppliers, in `partyNames`. Nothing about people.',
 });
 export type KeyScope = Static<typeof keyScopeSchema>;
 
 export const keyFields = {
   name: described(nameSchema, 'The program that uses the key, such as "Accounting".'),
   scopes: described(
-    Type.Array(keyScopeSchema, { minItems: 1, maxItems: 4, uniqueItems: true }),
+    Type.Array(keyScopeSchema, { minItems: 1, maxItems: 5, uniqueItems: true }),
     'The events that the key reads, with every member’s figures.',
   ),
   endsAt: described(instantSchema, 'When the key stops working, at most two years after it was made.'),

@@ -41,6 +41,11 @@ export function formatErrors(
   const response = { data, ...(errors.length > 0 && { errors: errors as unknown as GraphQLError[] }) };
   // The reply is that of the page, which may have its status already while one of its queries still runs.
   if ('isPage' in context) return { statusCode: reply.statusCode, response };
+  if (faults.some(({ fault }) => fault.status === 401)) {
+    // The session has ended (RFC 6750). Clients rely on the status 200, so only those that ask get 401 (RFC 7240).
+    void reply.header('www-authenticate', 'Bearer error="invalid_token"');
+    if (reply.request.headers['prefer']?.includes('handling=strict')) return { statusCode: 401, response };
+  }
   return { statusCode: data ? 200 : Math.max(...faults.map(({ fault }) => fault.status)), response };
 }
 

@@ -1,6 +1,6 @@
 // The price of use.
 import type { Static, TObject } from '@sinclair/typebox';
-import { accept, later, newIdOf, optional, type Instant, latest } from '@jointly/kernel';
+import { accept, clockTolerance, later, newIdOf, optional, type Instant, latest } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
 import { instantSchema } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
@@ -23,9 +23,9 @@ type Proposed = Static<TObject<typeof tariff>>;
 
 export const newTariffId = newIdOf('tariff');
 
-/** A use is billed by the tariff that was known at its time, so prices can't change in the past. */
+/** A use is billed by the tariff that was known at its time, so prices can't change in the past. A start just before now means now. */
 const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { data, now }) =>
-  data.startsAt === undefined || data.startsAt >= now ? undefined : refusal('TARIFF_IN_THE_PAST');
+  (data.startsAt ?? now) >= later(now, -clockTolerance) ? undefined : refusal('TARIFF_IN_THE_PAST');
 
 /** Enterprises with bookings must have time to release them free of charge before a higher price applies. */
 function earliestStart(asset: Asset, terms: Proposed, now: Instant): Instant {
@@ -37,7 +37,7 @@ function earliestStart(asset: Asset, terms: Proposed, now: Instant): Instant {
 
 const leavesTimeToRelease: AssetRule<Proposed> = (asset, { data, now }) => {
   const earliest = earliestStart(asset, data, now);
-  return earliest > (data.startsAt ?? now) ? refusal('TARIFF_NEEDS_NOTICE', { earliest }) : undefined;
+  return earliest > latest(now, data.startsAt ?? now) ? refusal('TARIFF_NEEDS_NOTICE', { earliest }) : undefined;
 };
 
 const hasNeededMeter: AssetRule<Pick<TariffTerms, 'basis'>> = ({ meterUnit }, { data }) =>

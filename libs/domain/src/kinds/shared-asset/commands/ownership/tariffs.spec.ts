@@ -32,7 +32,8 @@ describe('the tariff of an asset', () => {
 
   it('can’t begin in the past', () => {
     const story = new AssetStory().at(monday('09:00'));
-    expect(sets(story, { startsAt: later(monday('09:00'), -1) }).refusal?.code).toBe('TARIFF_IN_THE_PAST');
+    expect(sets(story, { startsAt: monday('08:54') }).refusal?.code).toBe('TARIFF_IN_THE_PAST');
+    expect(sets(story, { startsAt: monday('08:55') }).events).toMatchObject([{ data: { startsAt: monday('09:00') } }]);
     expect(sets(story, { startsAt: monday('09:00') }).refusal).toBeUndefined();
   });
 

@@ -1,0 +1,102 @@
+import type { TSchema } from '@sinclair/typebox';
+import {
+  accept,
+  clockTolerance,
+  decideByServerClock,
+  instant,
+  later,
+  type AnyCommandDefinition,
+  type Command,
+} from '@jointly/kernel';
+import { allCommands } from './catalogue';
+
+const now = instant('2026-05-01T10:00:00Z');
+
+/** Stands in for any state, so that each rule can be asked alone. */
+const anything: never = new Proxy(() => undefined, {
+  get: (_, name) => (name === Symbol.toPrimitive ? () => '' : anything),
+  apply: () => anything,
+}) as never;
+
+const timesIn = (schema: TSchema, path: string[] = []): string[][] =>
+  schema['format'] === 'instant'
+    ? [path]
+    : Object.entries<TSchema>(schema['properties'] ?? {}).flatMap(([name, one]) => timesIn(one, [...path, name]));
+
+const holding = (path: readonly string[], time: string) =>
+  path.reduceRight<unknown>((value, name) => ({ [name]: value }), time);
+
+/** What some rules check before they come to the time. */
+const otherFields = { everyDays: 1, terms: { expiresAt: later(now, 1), ceiling: { minor: 1 } } };
+
+/** What the rules of a command make of one time, as far as they are about the future. */
+function send(definition: AnyCommandDefinition, fields: object) {
+  const policies = definition.policies.map((policy): typeof policy => (...given) => {
+    try {
+      const [command, ...rest] = given;
+      const refusal = policy({ ...command, data: { ...otherFields, ...command.data } }, ...rest);
+      return refusal?.code === 'OCCURRED_IN_THE_FUTURE' && refusal.field! in flat(given[0].data) ? refusal : undefined;
+    } catch {
+      // The rule is about a field that this command lacks.
+      return undefined;
+    }
+  });
+  const command = { now, occurredAt: now, data: {}, ...fields } as Command;
+  return decideByServerClock({ ...definition, policies, decide: () => accept() }, command, anything, anything);
+}
+
+const flat = (data: object, prefix = ''): object =>
+  Object.assign(
+    {},
+    ...Object.entries(data).map(([name, value]) =>
+      typeof value === 'object' ? flat(value, `${name}.`) : { [prefix + name]: value },
+    ),
+  );
+
+const pastTimes = allCommands.flatMap((definition) =>
+  timesIn(definition.input)
+    .filter((path) => send(definition, { data: holding(path, later(now, clockTolerance + 1)) })[1].refusal)
+    .map((path) => [`${definition.type}.${path.join('.')}`, definition, path] as const),
+);
+
+describe('A time that can’t be in the future', () => {
+  it('is refused in these fields if it is more than five minutes ahead', () => {
+    expect(pastTimes.map(([name]) => name).sort()).toEqual([
+      'CorrectTraining.heldAt',
+      'CorrectUse.end',
+      'DeclareBaseline.quotedAt',
+      'DeclareHireBaseline.quotedAt',
+      'EnterExpense.paidAt',
+      'EnterIncome.paidAt',
+      'EnterIncomeOrExpense.paidAt',
+      'EnterPayment.paidAt',
+      'EnterTransfer.datedAt',
+      'NoteGatePrices.notedAt',
+      'ProposeOpeningList.datedAt',
+      'ProposeSupplyTerms.pricesAlone.quotedAt',
+      'RecordClusterMinutes.heldAt',
+      'RecordInvoice.invoicedAt',
+      'RecordRoundInvoice.invoicedAt',
+      'RecordSaleDelivery.weighedAt',
+      'RecordTraining.heldAt',
+      'RecordTwinningResult.happenedAt',
+      'ReportClusterFigure.countedAt',
+      'ReportPayment.paidAt',
+      'ReverseItem.datedAt',
+      'SetMaintenancePlan.lastDoneAt',
+      'WriteOff.datedAt',
+    ]);
+  });
+
+  it.each(pastTimes)('becomes the time of recording if %s is five minutes ahead', (_name, definition, path) => {
+    const [command, { refusal }] = send(definition, { data: holding(path, later(now, clockTolerance)) });
+    expect([command.data, refusal]).toEqual([holding(path, now), undefined]);
+  });
+
+  it('becomes the time of recording in occurredAt too, and other times stay as they are', () => {
+    const soon = later(now, clockTolerance);
+    const [command] = send(allCommands[0]!, { occurredAt: soon, data: { dueAt: soon } });
+    expect(command).toMatchObject({ occurredAt: now, data: { dueAt: soon } });
+    expect(send(allCommands[0]!, { occurredAt: later(soon, 1) })[1].refusal?.code).toBe('OCCURRED_IN_THE_FUTURE');
+  });
+});
