@@ -97,8 +97,8 @@ it('A program that downloads /money/cash gets the cash payments, the latest firs
   const { head, rows } = (await downloaded(visit, 'money', 'cash'))!;
   expect(head).toEqual(['Day', 'Member', 'Amount', 'Status']);
   expect(rows.map(([day, name]) => [day, name])).toEqual([
-    ['2026-02-01', 'Press'],
-    ['2026-02-01', 'Mill'],
+    [{ day: '2026-02-01' }, 'Press'],
+    [{ day: '2026-02-01' }, 'Mill'],
   ]);
 });
 

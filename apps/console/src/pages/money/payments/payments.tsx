@@ -42,7 +42,7 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
       <Table
         name={title}
         rows={nodes.length > 0 || address.search ? { ...rows, nodes } : []}
-        fileCells={fileCells(visit, book)}
+        fileCells={paymentCells(visit, book)}
         columns={buildColumns(visit, book, nodes)}
         filters={t.labels('money.show', filterNames)}
         hasSearch
@@ -134,7 +134,7 @@ function showStatus({ t, linkTo }: MemberVisit, item: Item) {
 }
 
 /** Only payments that count are under "Money in" and "Money out", so that these columns can be added up. */
-function fileCells(visit: MemberVisit, book: Book): FileCells<Item> {
+export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
   const { t } = visit;
   const counted = (kinds: readonly string[]) => (item: Item) =>
     isAmong(kinds, item) && !findFlaw(item) ? Number(item.amount.amount) : undefined;
