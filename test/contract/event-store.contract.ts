@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { leafBody, type StoredEvent } from '@jointly/kernel';
 import {
   AppendTooLarge,
@@ -111,25 +112,24 @@ function appending(log: () => OpenLog): void {
 }
 
 function limits(log: () => OpenLog): void {
-  const eventLimit = 256 * 1024;
-
-  test('an event of exactly 256 KiB is taken, one byte more is refused', async () => {
-    const over = log().store.append(appendOfBytes(sesame, eventLimit + 1, leafBody));
-    await expect(over).rejects.toThrow(AppendTooLarge);
-    expect(await log().store.append(appendOfBytes(sesame, eventLimit, leafBody))).toMatchObject({ revision: 0 });
+  test('an append that is longer than EventStoreDB takes is stored, and is read as it was', async () => {
+    const { events } = appendOfBytes(sesame, 2 * 1024 * 1024, leafBody);
+    expect(await log().store.append({ stream: sesame, expected: noStream, events })).toMatchObject({ revision: 0 });
+    expect((await allOf(log().store.readStream(sesame, 0))).map(leafBody)).toEqual(events.map(leafBody));
   });
 
-  test('an append over 900 KiB is refused although each of its events is small enough', async () => {
-    const note = 'x'.repeat(230 * 1024);
-    const events = [0, 1, 2, 3].map((revision) => exampleEvent(sesame, revision, 'first', note));
+  test('an append over 900 KiB is refused if it can’t be compressed to that size', async () => {
+    const events = [0, 1, 2, 3, 4, 5].map((revision) =>
+      exampleEvent(sesame, revision, 'first', randomBytes(170 * 1024).toString('base64')),
+    );
     await expect(log().store.append({ stream: sesame, expected: noStream, events })).rejects.toThrow(AppendTooLarge);
     expect(await log().store.append({ stream: sesame, expected: noStream, events: events.slice(0, 3) })).toMatchObject({
       revision: 2,
     });
   });
 
-  test('the limit counts bytes, not characters', async () => {
-    const events = [exampleEvent(sesame, 0, 'first', 'ቡና'.repeat(45 * 1024))];
+  test('an append over 16 MiB is refused, counted in bytes and not in characters', async () => {
+    const events = [exampleEvent(sesame, 0, 'first', 'ቡ'.repeat(2 ** 24 / 3))];
     await expect(log().store.append({ stream: sesame, expected: noStream, events })).rejects.toThrow(AppendTooLarge);
   });
 }

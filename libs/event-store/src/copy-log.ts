@@ -2,7 +2,7 @@ import { leafBody, NamedError, type AssociationId, type StoredEvent } from '@joi
 import { RevisionConflict } from './errors';
 import { upToHead } from './follow';
 import type { EventFeed, EventStore, Position, SequencedEvent } from './port';
-import { appendLimit } from './record';
+import { appendLimit } from './append-size';
 
 /** The two logs differ: the target is the copy of another log, or somebody wrote to one of them during the copy. */
 export class LogsDiffer extends NamedError {

@@ -29,7 +29,7 @@ export class Overloaded extends TransientFault {
   }
 }
 
-/** An event is larger than 256 KiB, or an append larger than 900 KiB. Every adapter has these limits. */
+/** An append is larger than 16 MiB, or than 900 KiB even when it is compressed. Every adapter has these limits. */
 export class AppendTooLarge extends NamedError {
   constructor(what: string, bytes: number, limit: number) {
     super(`${what} has ${bytes} bytes; the log takes ${limit}.`);

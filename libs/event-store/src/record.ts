@@ -1,3 +1,5 @@
+import { deflateRawSync } from 'node:zlib';
+import { sumBy } from 'es-toolkit';
 import {
   leafBody,
   parseStreamId,
@@ -6,13 +8,9 @@ import {
   type StoredEvent,
   type StreamId,
 } from '@jointly/kernel';
+import { appendLimit, textLimit } from './append-size';
 import { AppendTooLarge, InvalidAppend } from './errors';
 import type { Append } from './port';
-
-/** The most bytes of one event's canonical text, in every adapter. */
-const eventLimit = 256 * 1024;
-/** The most bytes of one append, in every adapter. EventStoreDB accepts 1 MiB by default. */
-export const appendLimit = 900 * 1024;
 
 /** An append with its events as text (`bodies`). Exactly this text is stored and hashed. */
 export interface RecordedAppend {
@@ -35,11 +33,12 @@ export function record({ stream, expected, events }: Append): RecordedAppend {
   for (const event of events) {
     checkPlace(event, stream, association, expected + 1 + bodies.length);
     const body = leafBody(event);
-    bytes += checkSize(`Event ${event.eventId}`, Buffer.byteLength(body), eventLimit);
+    bytes += Buffer.byteLength(body);
     eventIds.push(event.eventId);
     bodies.push(body);
   }
-  checkSize(`The append to ${stream}`, bytes, appendLimit);
+  checkSize(`The append to ${stream}`, bytes, textLimit);
+  if (bytes > appendLimit) checkSize(`The compressed append to ${stream}`, sumBy(bodies, compressedBytes), appendLimit);
   if (new Set(eventIds).size < eventIds.length) throw new InvalidAppend(stream, 'two of its events have one id');
   return { stream, association, expected, eventIds, bodies, bytes };
 }
@@ -51,7 +50,8 @@ function checkPlace(event: StoredEvent, stream: StreamId, association: Associati
     throw new InvalidAppend(stream, `it holds revision ${event.revision} where ${revision} follows`);
 }
 
-function checkSize(what: string, bytes: number, limit: number): number {
+function checkSize(what: string, bytes: number, limit: number): void {
   if (bytes > limit) throw new AppendTooLarge(what, bytes, limit);
-  return bytes;
 }
+
+const compressedBytes = (body: string): number => deflateRawSync(body).length;

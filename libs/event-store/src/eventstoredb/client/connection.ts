@@ -7,8 +7,8 @@ import {
   streamNameFilter,
   type AppendResult,
   type BaseOptions,
+  type EventData,
   type EventStoreDBClient,
-  type JSONEventData,
   type WrongExpectedVersionError,
 } from '@eventstore/db-client';
 import { typeOf } from './client-errors';
@@ -53,10 +53,10 @@ export class Connection {
    * unexpected answer.
    */
   async append({ stream, expected, bodies }: WireAppend): Promise<Appended> {
-    return this.appendEvents(stream, expected, bodies.map(toWire));
+    return this.appendEvents(stream, expected, toWire(bodies));
   }
 
-  appendEvents(stream: string, expected: number, events: JSONEventData[]): Promise<Appended> {
+  appendEvents(stream: string, expected: number, events: EventData[]): Promise<Appended> {
     const expectedRevision = expected < 0 ? ('no_stream' as const) : BigInt(expected);
     const options = { expectedRevision, deadline: this.callTimeout, requiresLeader: true };
     return this.leader.call(({ client, credentials }) => {

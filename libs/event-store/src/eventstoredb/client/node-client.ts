@@ -35,9 +35,6 @@ export interface Member {
   readonly votes: boolean;
 }
 
-const { LEADER, PREREADONLYREPLICA, READONLYLEADERLESS, READONLYREPLICA } = MemberInfo.VNodeState;
-const statesOfReplicas = new Set([PREREADONLYREPLICA, READONLYLEADERLESS, READONLYREPLICA]);
-
 /**
  * Credentials for calls if the URL has none. The client does not send them without TLS, but it treats an append with
  * credentials differently: see `Connection.append`.
@@ -67,10 +64,11 @@ export class NodeClient {
     const info = await this.ask<GossipClient, ClusterInfo>(GossipClient, (gossip, answer) =>
       gossip.read(new Empty(), metadata, { deadline }, answer),
     );
+    const { LEADER, PREREADONLYREPLICA, READONLYLEADERLESS, READONLYREPLICA } = MemberInfo.VNodeState;
     return info.getMembersList().map((member) => ({
       host: `${member.getHttpEndPoint()?.getAddress()}:${member.getHttpEndPoint()?.getPort()}`,
       isLeader: member.getIsAlive() && member.getState() === LEADER,
-      votes: !statesOfReplicas.has(member.getState()),
+      votes: ![PREREADONLYREPLICA, READONLYLEADERLESS, READONLYREPLICA].includes(member.getState()),
     }));
   }
 

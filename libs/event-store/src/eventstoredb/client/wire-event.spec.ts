@@ -31,16 +31,17 @@ const event = (data: JsonObject, more: Partial<StoredEvent> = {}): StoredEvent =
 
 /** As it comes back: the client has made JSON of it, and the server knows stream and revision. */
 function recorded(given: StoredEvent, change: Partial<Recorded> = {}): Recorded {
-  const { id, type, data, metadata } = toWire(leafBody(given));
+  const { id, type, contentType, data, metadata } = toWire([leafBody(given)])[0]!;
+  const isJson = contentType === 'application/json';
   const through = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
   const { stream: streamId } = given;
   const back = {
     id,
     type,
     streamId,
-    isJson: true,
+    isJson,
     created: new Date(0),
-    data: through(data),
+    data: isJson ? through(data) : data,
     metadata: through(metadata),
   };
   return { ...back, revision: BigInt(given.revision), ...change } as Recorded;
@@ -76,13 +77,22 @@ test('fromWire restores an event’s fields, and adds no optional field that was
   expect(fromWire(recorded(given))).toEqual(given);
 });
 
+test('only an append that the server would refuse is compressed, and it comes back as it was', () => {
+  const [long, tooLong] = [event({ note: 'ቡና'.repeat(150_000) }), event({ note: 'ቡና'.repeat(160_000) })];
+  expect([recorded(long).isJson, recorded(tooLong).isJson]).toEqual([true, false]);
+  expect(fromWire(recorded(tooLong))).toEqual(tooLong);
+});
+
 test('toWire stores the correlation and causation ids under EventStoreDB’s own metadata keys', () => {
-  expect(toWire(leafBody(event({}))).metadata).toMatchObject({ $correlationId: 'request-1', $causationId: 'cause-1' });
+  expect(toWire([leafBody(event({}))])[0]!.metadata).toMatchObject({
+    $correlationId: 'request-1',
+    $causationId: 'cause-1',
+  });
 });
 
 test('the id that is sent to the server depends only on the event’s bytes', () => {
   const body = leafBody(event({ note: 'a' }));
-  expect(toWire(body).id).toBe(toWire(body).id);
+  expect(toWire([body])[0]!.id).toBe(wireId(body));
   const salted = event({ note: 'a' });
   const other = { ...salted, metadata: { ...salted.metadata, salt: 'another' } };
   expect(wireId(leafBody(other))).not.toBe(wireId(body));

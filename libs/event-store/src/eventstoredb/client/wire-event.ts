@@ -1,4 +1,5 @@
-import type { JSONEventData, ResolvedEvent } from '@eventstore/db-client';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import type { EventData, ResolvedEvent } from '@eventstore/db-client';
 import { formatVersion, parseStreamId, readLeafBody } from '@jointly/kernel/without-schemas';
 import type {
   AssociationId,
@@ -10,6 +11,7 @@ import type {
   StreamId,
 } from '@jointly/kernel';
 import { v5 as uuidV5 } from 'uuid';
+import { appendLimit, textLimit } from '../../append-size';
 import { ForeignEvent } from '../errors';
 
 /** An event as the client returns it. */
@@ -37,8 +39,31 @@ const namespace = '0d0c4b8e-6a53-5f6e-9b7c-1f3f6f0a2c45';
  */
 export const wireId = (body: string): string => uuidV5(Buffer.from(body), namespace);
 
-/** @param body the canonical text of the event; it contains no BigInt */
-export function toWire(body: string): JSONEventData {
+/**
+ * The events of an append. Their data is compressed only if the server would not take them otherwise.
+ * @param bodies the canonical texts of the events; they contain no BigInt
+ */
+export function toWire(bodies: readonly string[]): EventData[] {
+  const isTooLong = Buffer.byteLength(bodies.join('')) > appendLimit;
+  return bodies.map((body) => (isTooLong ? compressed(asJson(body)) : asJson(body)));
+}
+
+const compressed = (event: EventData): EventData => ({
+  ...event,
+  contentType: 'application/octet-stream',
+  data: deflateRawSync(JSON.stringify(event.data)),
+});
+
+/** Undefined for bytes that are no compressed JSON. */
+function decompressed(data: Uint8Array): unknown {
+  try {
+    return JSON.parse(inflateRawSync(data, { maxOutputLength: textLimit }).toString());
+  } catch {
+    return undefined;
+  }
+}
+
+function asJson(body: string): EventData {
   const { eventId, type, schemaVersion, occurredAt, recordedAt, data, metadata } = readLeafBody(body);
   const { correlationId, causationId, ...rest } = metadata;
   const wire: WireMetadata = {
@@ -68,12 +93,13 @@ export function isOurs(stream: string): boolean {
 }
 
 /** Returns the event exactly as it was appended, so that its hash stays the same. @throws ForeignEvent */
-export function fromWire({ streamId, revision, type, data, metadata, isJson }: Recorded): StoredEvent {
+export function fromWire({ streamId, revision, type, data: stored, metadata, isJson }: Recorded): StoredEvent {
+  const data = isJson ? stored : decompressed(stored);
   const foreign = (why: string): never => {
     throw new ForeignEvent(streamId, revision, why);
   };
   // The client returns unreadable JSON as a string, without an error.
-  if (!isJson || !isObject(data)) return foreign('its data is no JSON object');
+  if (!isObject(data)) return foreign('its data is no JSON object');
   if (!isObject(metadata)) return foreign('its metadata is no JSON object');
   const wire = metadata as unknown as WireMetadata;
   const { $correlationId, $causationId, v, eventId, schemaVersion, occurredAt, recordedAt, ...rest } = wire;

@@ -73,7 +73,7 @@ export const MeetingOpened = defineEvent(
   'A meeting began. It is now fixed who can vote, with how many votes, and by which rules.',
   {
     ...ofMeeting,
-    electorate: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, votes: count }), { maxItems: 1000 }),
+    electorate: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, votes: count })),
   },
 );
 

@@ -122,7 +122,7 @@ export const ConsortiumAbandoned = defineEvent(
   'The consortium was given up, because it was not registered in time or its founders decided so. Nobody owes anything for its shares, and what was paid is credit.',
   {
     consortiumId: idSchema,
-    charges: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, chargeId: idSchema }), { maxItems: 1000 }),
+    charges: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, chargeId: idSchema })),
     book: optional(idSchema, 'The book that has these charges. Absent for the association’s own.'),
   },
 );
