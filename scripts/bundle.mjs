@@ -37,6 +37,20 @@ const withOriginalFolders = (folder) => ({
     }),
 });
 
+/** Parts of packages that are loaded at every start, although Jointly never calls them. */
+const neverCalled = /[\\/](class-validator[\\/].*IsPhoneNumber|tinyglobby[\\/]dist[\\/]index)\.[cm]?js$/;
+
+const withoutNeedlessLoads = {
+  name: 'needless-loads',
+  setup(bundle) {
+    bundle.onLoad({ filter: neverCalled }, () => ({ contents: 'module.exports = {};', loader: 'js' }));
+    // With a `require` of its own, this package would load a second class-validator from 250 files.
+    bundle.onLoad({ filter: /[\\/]mapped-types[\\/].*\.js$/ }, async ({ path }) => ({
+      contents: (await readFile(path, 'utf8')).replace('const require = createRequire(import.meta.url);', ''),
+    }));
+  },
+};
+
 const banner = 'const bundleUrl = require("node:url").pathToFileURL(__filename).href;';
 
 /** Replaces a compiled file by its bundle, unless it is one already. */
@@ -54,7 +68,7 @@ export async function bundle(file) {
     define: { 'import.meta.url': 'bundleUrl' },
     banner: { js: banner },
     external: ['better-sqlite3', '@graphql-yoga/render-graphiql', ...loadedLater, ...unused],
-    plugins: [withOriginalFolders(resolve(dirname(file)))],
+    plugins: [withOriginalFolders(resolve(dirname(file))), withoutNeedlessLoads],
     logLevel: 'warning',
   });
 }

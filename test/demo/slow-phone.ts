@@ -33,7 +33,8 @@ async function measure(browser: Browser, member: Page, name: string): Promise<vo
   const waited = { first: [] as (readonly [number, number])[], again: [] as (readonly [number, number])[] };
   for (let round = 0; round < rounds; round++) {
     const context = await browser.newContext({ viewport: { width: 360, height: 640 } });
-    await context.addCookies(cookies);
+    // A browser that has never fetched the style sheet lacks its cookie.
+    await context.addCookies(cookies.filter(({ name }) => name !== 'style'));
     await context.addInitScript(watch);
     const page = await context.newPage();
     // The phone's browser runs already: its own start is none of the page's time.

@@ -174,7 +174,12 @@
   // opens links to another language, which changes the whole page, and to downloads.
   document.addEventListener('click', (event) => {
     const link = (event.target as Element).closest?.('a');
-    if (!link?.matches('[href^="?"]:not([hreflang], [download])') || event.ctrlKey || event.metaKey || event.shiftKey)
+    if (
+      !link?.matches('[href^="?"]:not([hreflang], [href*="download="])') ||
+      event.ctrlKey ||
+      event.metaKey ||
+      event.shiftKey
+    )
       return;
     event.preventDefault();
     void send(link.href, {}, () => location.assign(link.href));

@@ -7,6 +7,7 @@ import { sentTo } from './sent-to';
 import { Formatter } from './texts/formatter';
 import type { MemberVisit } from './visit';
 import { readerFor } from './forms/reader';
+import { readCookie, withCookie } from './cookies';
 
 const year = 31_536_000;
 
@@ -39,14 +40,13 @@ export async function choosingLanguage(request: Request, server: Server, languag
   address.searchParams.delete('language');
   // A path that begins with two slashes would lead to another site.
   const page = sentTo(`${address.pathname.replace(/^\/+/, '/')}${address.search}`);
-  page.headers.append('set-cookie', `language=${language}; Path=/; Max-Age=${year}; SameSite=Lax`);
-  return page;
+  return withCookie(page, `language=${language}; Path=/; Max-Age=${year}; SameSite=Lax`);
 }
 
 /** Messages follow the language in which the person reads the pages. */
 export async function adoptLanguage({ headers }: Request, server: Server, { t, who }: MemberVisit): Promise<void> {
   // Pages are in English also for browsers that ask for a language without a file. So English has to be chosen.
-  const isWanted = t.language !== 'en' || headers.get('cookie')?.includes('language=');
+  const isWanted = t.language !== 'en' || readCookie(headers, 'language');
   const isKnown = who.myMessages?.language === languageOfMessages(t.language).language;
   // The page is shown also while nothing can be recorded.
   if (isWanted && !isKnown) await recordLanguage(server, t.language).catch(() => undefined);

@@ -2,9 +2,10 @@
 import { hasLimitedPermit } from './components/shell/sections';
 import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
+import { ifSet } from '@jointly/kernel';
 import { Notice, reasonsId } from './components';
 import { Languages, RoleSwitch, Shell } from './components/shell/shell';
-import { assets } from './look/assets';
+import { assets, styleCookie } from './look/assets';
 import { style, styleHash } from './look/style';
 import { isOnlyAuditor, VisitContext, useVisit, type MemberVisit, type Visit } from './visit';
 
@@ -21,6 +22,8 @@ export interface PageContent {
   readonly isForWall?: boolean;
   /** The seconds after which the browser loads the page again. Only for a page in which nothing is typed. */
   readonly reloadAfter?: number | undefined;
+  /** For a refusal: the seconds after which a program may ask again. */
+  readonly retryAfter?: number | undefined;
 }
 
 const isSignedIn = (visit: Visit): visit is MemberVisit => 'who' in visit;
@@ -52,14 +55,16 @@ function Outcome() {
 
 function Page({ title, body, isForWall, isNarrow }: PageContent) {
   const visit = useVisit();
-  const { t, format } = visit;
+  const { t, format, hasStyle } = visit;
   return (
     <html lang={t.language} dir={t.direction} class={isForWall ? 'wall' : undefined}>
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width" />
         <title>{title}</title>
-        <style dangerouslySetInnerHTML={{ __html: style }} />
+        {!hasStyle && <style dangerouslySetInnerHTML={{ __html: style }} />}
+        {/* A browser fetches a sheet for printing without waiting for it, and keeps it for the next page. */}
+        {hasStyle !== undefined && <link rel="stylesheet" href={assets.style} media={hasStyle ? 'all' : 'print'} />}
         <link rel="icon" href={assets.icon} />
         <script src={assets.script} defer />
       </head>
@@ -91,7 +96,7 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
 const policy = [
   "default-src 'none'",
   "script-src 'self'",
-  `style-src ${styleHash}`,
+  `style-src 'self' ${styleHash}`,
   "img-src 'self'",
   "connect-src 'self'",
   "worker-src 'self'",
@@ -117,7 +122,11 @@ export function renderPage(visit: Visit, content: PageContent): Response {
       <Page {...content} />
     </VisitContext.Provider>,
   );
-  const { status = 200, reloadAfter } = content;
-  const refresh = reloadAfter === undefined ? {} : { refresh: `${reloadAfter}` };
-  return new Response(`<!doctype html>${page}`, { status, headers: { ...headers, ...refresh } });
+  const { status = 200, reloadAfter, retryAfter } = content;
+  const own = ifSet({
+    refresh: reloadAfter,
+    'retry-after': retryAfter,
+    'set-cookie': visit.hasStyle === false ? styleCookie : undefined,
+  }) as object;
+  return new Response(`<!doctype html>${page}`, { status, headers: { ...headers, ...own } });
 }

@@ -1,5 +1,5 @@
 import type { Server } from '@jointly/console-contract';
-import { respond } from './respond';
+import { consoleApp, respond } from './respond';
 
 describe('A link that changes the language', () => {
   it.each([
@@ -10,5 +10,32 @@ describe('A link that changes the language', () => {
     const { headers } = await respond(new Request(`http://localhost${address}`), {} as Server);
     expect(headers.get('location')).toBe(location);
     expect(headers.get('set-cookie')).toContain('language=fr');
+  });
+});
+
+describe('A refusal by the work budget', () => {
+  const fault = Object.assign(new Error('Too much.'), { status: 429, extensions: { retryAfter: 7 } });
+  const refuse = () => Promise.reject(fault);
+  const server = { now: '2026-03-01T08:00:00Z', signedIn: true, ask: refuse, enter: refuse, everywhere: refuse };
+  const answerTo = (path: string, init?: RequestInit) =>
+    respond(new Request(`http://localhost${path}`, init), { ...server, invitation: refuse } as unknown as Server);
+
+  it.each(['/village', '/village/money/journal?download=csv', '/my-day'])(
+    'at %s is a page that reloads',
+    async (path) => {
+      const page = await answerTo(path);
+      expect([page.status, page.headers.get('retry-after'), page.headers.get('refresh')]).toEqual([429, '7', '67']);
+      expect(await page.text()).toContain('Please wait a moment');
+    },
+  );
+
+  it.each(['/village/money', '/enter'])('of a form at %s keeps what was typed', async (path) => {
+    const page = await answerTo(path, { method: 'POST', body: new URLSearchParams({ code: 'ABCDE' }) });
+    expect(await page.text()).toMatch(/id="again".*value="ABCDE".*Send again/);
+  });
+
+  it('is a page too if the form was not read yet', async () => {
+    const page = consoleApp.busyPage(new Request('http://localhost/village', { method: 'POST' }), fault);
+    expect(await page.text()).toMatch(/id="again".*reload this page/);
   });
 });

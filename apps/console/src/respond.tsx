@@ -6,7 +6,7 @@ import { asUnavailable } from './api/unavailable';
 import { Withheld } from './api/withheld';
 import { brokenForm, readText } from './forms/form-text';
 import { renderPage, type PageContent } from './frame';
-import { asset } from './look/assets';
+import { asset, assets } from './look/assets';
 import { loadMember } from './member';
 import { pages } from './pages';
 import { signIn, enterByLink } from './pages/sign-in/enter';
@@ -27,6 +27,7 @@ import { countOfTasks } from './parts/tasks/own';
 import { markingSent, readSentSheets } from './sent-sheets';
 import { sentTo } from './sent-to';
 import { findMutation, sendForm } from './forms/send-form';
+import { withKeptValues } from './forms/kept-values';
 import { withAllSelected } from './forms/requests';
 import { sectionsFor } from './components/shell/sections';
 import { readDone, forgettingDone, sayingDone } from './forms/done';
@@ -35,17 +36,16 @@ import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
 import { adoptLanguage, choosingLanguage } from './chosen-language';
 import { waitingPage } from './waiting';
+import { readCookie } from './cookies';
 
 /** @public The API loads this module by its path. */
-export const consoleApp: ConsoleApp = { respond, markPage, messageOf, codeMessage, bidReminder };
+export const consoleApp: ConsoleApp = { respond, busyPage, markPage, messageOf, codeMessage, bidReminder };
 
 /** The response to a request for a page, or for a file that belongs to one. */
 export async function respond(request: Request, server: Server): Promise<Response> {
-  const address = new URL(request.url);
-  const chosenLanguage = findLanguage(address.searchParams.get('language'));
-  const t = translatorFor(chooseLanguage(request.headers));
-  const visit = { address, t, format: new Formatter(t, 'UTC', server.now) };
-  const { name, rest } = routeOf(address.pathname);
+  const visit = visitOf(request, server.now);
+  const chosenLanguage = findLanguage(visit.address.searchParams.get('language'));
+  const { name, rest } = routeOf(visit.address.pathname);
   try {
     if (chosenLanguage) return await choosingLanguage(request, server, chosenLanguage);
     return await handlers[name]({ request, server, visit }, rest);
@@ -53,6 +53,16 @@ export async function respond(request: Request, server: Server): Promise<Respons
     const unavailable = asUnavailable(error);
     return waitingPage({ ...visit, form: await readForm(request), done: readDone(request) }, unavailable);
   }
+}
+
+function busyPage(request: Request, fault: Error): Response {
+  const form = request.method === 'POST' ? new FormData() : undefined;
+  return waitingPage({ ...visitOf(request, new Date().toISOString()), form }, asUnavailable(fault));
+}
+
+function visitOf({ url, headers }: Request, now: string): Visit {
+  const t = translatorFor(chooseLanguage(headers));
+  return { address: new URL(url), t, format: new Formatter(t, 'UTC', now) };
 }
 
 interface Call {
@@ -97,7 +107,7 @@ async function readForm(request: Request): Promise<FormData | undefined> {
   const form = await request.formData().catch(() => {
     throw brokenForm();
   });
-  forms.set(request, withAllSelected(form));
+  forms.set(request, withKeptValues(withAllSelected(form)));
   return forms.get(request);
 }
 
@@ -121,7 +131,15 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   const refused = sent && !secret ? { form: form!, reasons: sent.reasons } : undefined;
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
   const viewer = sent ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
-  const shown = { ...(await withNavigation(viewer, request, server)), form, refused, secret, done: readDone(request) };
+  const shown = {
+    ...(await withNavigation(viewer, request, server)),
+    form,
+    refused,
+    secret,
+    done: readDone(request),
+    hasStyle: readCookie(request.headers, 'style') === assets.style,
+    isAlone: server.isAlone,
+  };
   try {
     return forgettingDone(shown, await pageAt(path, shown, request));
   } catch (error) {

@@ -2,6 +2,7 @@
 // browser remembers it for as long as codes last.
 import { sentTo } from './sent-to';
 import type { MemberVisit } from './visit';
+import { readCookie } from './cookies';
 
 const seconds = 30 * 86_400;
 
@@ -9,13 +10,8 @@ const seconds = 30 * 86_400;
 const getCookieName = ({ who }: MemberVisit): string => `sent-${who.me?.person?.id}`;
 
 /** The ids of the sheets whose codes the viewer has sent. */
-export function readSentSheets({ headers }: Request, visit: MemberVisit): string[] {
-  const cookie = headers
-    .get('cookie')
-    ?.split(/;\s*/)
-    .find((one) => one.startsWith(`${getCookieName(visit)}=`));
-  return cookie?.split('=')[1]!.split('.') ?? [];
-}
+export const readSentSheets = ({ headers }: Request, visit: MemberVisit): string[] =>
+  readCookie(headers, getCookieName(visit))?.split('.') ?? [];
 
 /** The answer to the button "Mark codes as sent". */
 export function markingSent(visit: MemberVisit, form: FormData): Response {

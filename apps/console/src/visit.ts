@@ -34,6 +34,10 @@ export interface Visit {
   /** The texts in the reader's language. */
   readonly t: Translate;
   readonly format: Formatter;
+  /** Whether the browser has the style sheet in its cache. Absent before the sign-in, where pages stay as small as they can. */
+  readonly hasStyle?: boolean;
+  /** See `Server.isAlone`. */
+  readonly isAlone?: boolean;
   readonly refused?: Refused | undefined;
   /** What the form that led to this page did. */
   readonly done?: string | undefined;

@@ -5,19 +5,17 @@ import { keepingDone } from './forms/done';
 import { renderPage } from './frame';
 import { useVisit, type Visit } from './visit';
 
-const reloadSeconds = 5;
-
 /** What was sent to the page. A form that has made a `secret` is done. */
 interface Sent {
   readonly form?: FormData | undefined;
   readonly secret?: string | undefined;
 }
 
-export function waitingPage(visit: Visit & Sent, { isLate, percent }: Unavailable): Response {
+export function waitingPage(visit: Visit & Sent, { isLate, percent, retryAfter, status }: Unavailable): Response {
   const { t, format, form, secret } = visit;
-  const reason = !isLate ? 'unavailable' : percent === undefined ? 'updating' : 'preparing';
+  const reason = retryAfter ? 'busy' : !isLate ? 'unavailable' : percent === undefined ? 'updating' : 'preparing';
   const title = t(`waiting.${reason}.title`);
-  const reloads = isLate && !form;
+  const reloads = reason !== 'unavailable' && !form;
   const isUnfinished = form !== undefined && !secret;
   const body = (
     <>
@@ -47,7 +45,9 @@ export function waitingPage(visit: Visit & Sent, { isLate, percent }: Unavailabl
       </Card>
     </>
   );
-  const content = { title, body, status: 503, isNarrow: true, ...(reloads && { reloadAfter: reloadSeconds }) };
+  // After a refusal it waits a minute more, so that the work budget is then enough for a whole download.
+  const reloadAfter = retryAfter ? retryAfter + 60 : 5;
+  const content = { title, body, status, retryAfter, isNarrow: true, ...(reloads && { reloadAfter }) };
   // "Saved" would be about an earlier form, and could be taken for the answer to this one.
   return form ? renderPage({ ...visit, done: undefined }, content) : keepingDone(visit, renderPage(visit, content));
 }
@@ -58,14 +58,16 @@ export function waitingPage(visit: Visit & Sent, { isLate, percent }: Unavailabl
  */
 function SendAgain({ form }: { readonly form: FormData }) {
   const { t } = useVisit();
-  const hasFiles = [...form.values()].some((value) => typeof value !== 'string' && value.size > 0);
+  const values = [...form.values()];
+  // A form that was refused before it was read has no values.
+  const needsReload = values.length === 0 || values.some((value) => typeof value !== 'string' && value.size > 0);
   return (
     <form id="again" method="post" encType="multipart/form-data" class="form">
       <Notice tone="wait" role="alert">
         {t('waiting.sendAgainSoon')}
       </Notice>
       {[...form].map(([name, value]) => typeof value === 'string' && <input type="hidden" {...{ name, value }} />)}
-      {hasFiles ? (
+      {needsReload ? (
         <p>{t('waiting.reloadToSend')}</p>
       ) : (
         <Row>

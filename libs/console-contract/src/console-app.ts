@@ -88,6 +88,8 @@ export type BidReminderParts = Readonly<Record<'association' | 'title' | 'closes
 export interface ConsoleApp {
   /** The response to a request at one of the `routes`. */
   respond(request: Request, server: Server): Promise<Response>;
+  /** The page for a request that the server refused for now, before `respond` could answer it. */
+  busyPage(request: Request, fault: Error): Response;
   /** The public page about a licence for a quality mark, or about why there is none. */
   markPage(request: Request, found: Licence | NoLicence): Response;
   /** The message about a person's tasks; undefined if there are none. */

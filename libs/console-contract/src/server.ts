@@ -71,6 +71,8 @@ export interface Server {
   /** The time by the installation's clock. */
   readonly now: string;
   readonly signedIn: boolean;
+  /** Whether it is the installation's only server, which gets the browser's next request too. */
+  readonly isAlone: boolean;
   /** The associations in which this browser is signed in, each with its API. Only for the route `myDay`. */
   everywhere(): Promise<readonly { readonly association: string; readonly ask: Server['ask'] }[]>;
   /** Sends a query to the API, with the rights of the person who is signed in. */

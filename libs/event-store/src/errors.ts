@@ -24,7 +24,7 @@ export class EventIdTaken extends NamedError {
 
 /** The queue of appends is full. Nothing was written; try again in a moment. */
 export class Overloaded extends TransientFault {
-  constructor(readonly retryAfterMs: number) {
+  constructor(readonly retryAfterMs = 250) {
     super('More is being written than the disk takes. Nothing was recorded; try again in a moment.');
   }
 }

@@ -91,20 +91,31 @@ test('A bank’s list in the console', async () => {
     expect(await Promise.all(papers)).toEqual([1, 0]);
   });
 
-  await step('is shown 200 rows at a time, and only the page that is shown is entered', async () => {
-    const rows = Array.from({ length: 210 }, (_, row) => `2025-12-23;PAYER ${row};${row + 1}.00`);
+  await step('makes a small page although it is long, and only the page that is shown is entered', async () => {
+    const rows = Array.from({ length: 300 }, (_, row) => `2025-12-23;PAYER ${row} ${'-'.repeat(60)};${row + 1}.00`);
     await bring('list.csv', ['Date;Text;Amount', ...rows].join('\n'));
-    expect(await payments(treasurer).locator('td.num').count()).toBe(200);
+    expect(await payments(treasurer).locator('td.num').count()).toBe(50);
+    expect(await treasurer.locator('input[name=file]').count()).toBe(0);
+    expect((await treasurer.content()).length).toBeLessThan(500_000);
     await treasurer.getByLabel('Another member').first().fill('Presser 1');
     await treasurer.getByRole('button', { name: 'Next' }).click();
-    await treasurer.getByText('201–210 of 210').waitFor();
+    await treasurer.getByText('51–100 of 300').waitFor();
     await treasurer.getByLabel('Another member').first().fill('Presser 1');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
-    await bring('list.csv', ['Date;Text;Amount', rows[0], rows[200]].join('\n'));
+    await bring('list.csv', ['Date;Text;Amount', rows[0], rows[50]].join('\n'));
     expect(await payments(treasurer).locator('tbody tr').allInnerTexts()).toEqual([
       expect.stringMatching(/PAYER 0[^]*Or record as income/),
-      expect.stringMatching(/PAYER 200[^]*Recorded already/),
+      expect.stringMatching(/PAYER 50[^]*Recorded already/),
     ]);
+  });
+
+  await step('comes without the style sheet, which only the first page after the sign-in contains', async () => {
+    const [newcomer] = await signIn(server, village, [village.members[0]!.by]);
+    const [, style] = /<style>(.+)<\/style>/.exec(await newcomer.content())!;
+    const later = await treasurer.content();
+    expect(later).not.toContain('<style>');
+    const [, path] = /href="([^"]+\.css)" media="all"/.exec(later)!;
+    expect(await (await fetch(server.url + path!)).text()).toBe(style);
   });
 
   await step('is refused with 401 before its body is read if nobody is signed in', async () => {

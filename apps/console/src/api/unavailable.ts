@@ -1,7 +1,13 @@
 // Faults of the server that are not about what was asked, so that the same request may work later.
 import type { ApiError } from '@jointly/console-contract';
 
-const codes: readonly unknown[] = ['PROJECTION_BEHIND', 'PROJECTION_FAULTED', 'OVERLOADED', 'UNAVAILABLE'];
+const codes: readonly unknown[] = [
+  'PROJECTION_BEHIND',
+  'PROJECTION_FAULTED',
+  'OVERLOADED',
+  'UNAVAILABLE',
+  'RATE_LIMITED',
+];
 
 /** After such a fault, a form may be saved in whole or in part. */
 export const leavesOutcomeOpen = (code: string): boolean => codes.includes(code) || code === 'INTERNAL';
@@ -13,6 +19,9 @@ export class Unavailable extends Error {
     readonly isLate: boolean,
     /** Set while a read model is being prepared: how much of that is done. */
     readonly percent?: number,
+    /** Set if the server is busy, or the person has used up their work budget: the seconds until that has passed. */
+    readonly retryAfter?: number,
+    readonly status = 503,
   ) {
     super('The server can’t answer now.');
   }
@@ -28,13 +37,14 @@ export function unavailableBy(errors: readonly ApiError[] = []): Unavailable | u
 }
 
 /**
- * Turns the error of a late or faulted read model into `Unavailable`. Reads that bypass GraphQL, such as those of
- * sign-in codes, fail with such errors.
+ * Turns the error of a late or faulted read model into `Unavailable`, and so a refusal of the whole request. Reads that
+ * bypass GraphQL, such as those of sign-in codes, fail with such errors.
  * @throws any other error again
  */
 export function asUnavailable(error: unknown): Unavailable {
   if (error instanceof Unavailable) return error;
-  const { name, percent } = error as Error & { readonly percent?: number };
+  const { name, percent, status, extensions } = error as Error & Pick<Unavailable, 'percent' | 'status'> & ApiError;
+  if (extensions?.['retryAfter']) return new Unavailable(false, undefined, Number(extensions['retryAfter']), status);
   if (name === 'ProjectionBehind' || name === 'ProjectionFaulted')
     return new Unavailable(name === 'ProjectionBehind', percent);
   throw error;

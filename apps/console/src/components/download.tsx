@@ -28,7 +28,7 @@ export function Download({ sheet, isBare }: DownloadProps) {
   );
 }
 
-/** A link for each format. Without `link`, they lead to this page. */
+/** A link for each format. Without `link`, they lead to this page. With the attribute `download`, a browser would hide a refusal. */
 export function DownloadMenu({ link }: { readonly link?: (format: string) => string }) {
   const visit = useVisit();
   return (
@@ -39,9 +39,7 @@ export function DownloadMenu({ link }: { readonly link?: (format: string) => str
       </summary>
       <div class="sheet">
         {Object.entries(formats).map(([format, name]) => (
-          <a href={link?.(format) ?? withParameter(visit, 'download', format)} download>
-            {name}
-          </a>
+          <a href={link?.(format) ?? withParameter(visit, 'download', format)}>{name}</a>
         ))}
       </div>
     </details>

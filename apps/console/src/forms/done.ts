@@ -2,6 +2,7 @@
 import type { Sent } from '@jointly/console-contract';
 import { readText } from './form-text';
 import type { MemberVisit, Visit } from '../visit';
+import { readCookie, withCookie } from '../cookies';
 
 /** Browsers drop cookies of more than 4 KB, and a letter can take nine bytes there. */
 const mostLetters = 400;
@@ -26,18 +27,14 @@ export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: S
 }
 
 export function readDone({ headers }: Request): string | undefined {
-  const [, value] = /(?:^|;\s*)done=([\w-]+)/.exec(headers.get('cookie') ?? '') ?? [];
+  const value = readCookie(headers, 'done');
   return value && Buffer.from(value, 'base64url').toString();
 }
 
 /** Deletes the cookie, so that the sentence is shown only once. */
-export function forgettingDone(visit: MemberVisit, page: Response): Response {
-  if (visit.done) page.headers.append('set-cookie', cookie(visit, '', 0));
-  return page;
-}
+export const forgettingDone = (visit: Visit, page: Response): Response =>
+  visit.done ? withCookie(page, cookie(visit, '', 0)) : page;
 
 /** Sets the cookie again on the waiting page, so that the sentence is still there when the real page can be shown. */
-export function keepingDone(visit: Visit, page: Response): Response {
-  if (visit.done) page.headers.append('set-cookie', cookie(visit, visit.done));
-  return page;
-}
+export const keepingDone = (visit: Visit, page: Response): Response =>
+  visit.done ? withCookie(page, cookie(visit, visit.done)) : page;

@@ -74,7 +74,7 @@ export function toForm(fields: readonly Field[]): FormData {
 }
 
 /** The fields whose names begin with this prefix, without it. */
-const fieldsAfter = (prefix: string, form: FormData): Field[] =>
+export const fieldsAfter = (prefix: string, form: FormData): Field[] =>
   [...form].filter(([name]) => name.startsWith(prefix)).map(([name, value]) => [name.slice(prefix.length), value]);
 
 function unpack(form: FormData): FormData {

@@ -1,12 +1,14 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { style } from './style';
 
 const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><path d="M4 2v20h16V2" fill="none" stroke="#12312b" stroke-width="3"/><path d="M5.500 11h13v9.500h-13z" fill="#f7b733"/></svg>`;
 
 const builtScript = (name: string): string => readFileSync(join(__dirname, '../../browser', `${name}.js`), 'utf8');
 
 const files = {
+  style: [style, 'text/css; charset=utf-8', 'css'],
   icon: [icon, 'image/svg+xml', 'svg'],
   script: [builtScript('script'), 'text/javascript; charset=utf-8', 'js'],
   download: [builtScript('download'), 'text/javascript; charset=utf-8', 'js'],
@@ -23,6 +25,9 @@ export const assets = Object.fromEntries(
     return [name, path];
   }),
 ) as Readonly<Record<keyof typeof files, string>>;
+
+/** A browser with this cookie was told to fetch the present style sheet. */
+export const styleCookie = `style=${assets.style}; Path=/; Max-Age=31536000; HttpOnly; SameSite=Lax`;
 
 /**
  * The service worker keeps its name, since browsers check this address for a new version. Without the header

@@ -1,4 +1,5 @@
 import { findLanguage, languageAskedFor, tagsAskedFor } from '@jointly/languages';
+import { readCookie } from '../cookies';
 
 /** The language as the browser's country writes it, such as "es-MX". */
 export const getLocale = (headers: Headers, language: string): string =>
@@ -11,4 +12,4 @@ export const languageOfBrowser = (headers: Headers): string => languageAskedFor(
 
 /** The language that the person chose, or else that of their browser. */
 export const chooseLanguage = (headers: Headers): string =>
-  findLanguage(/\blanguage=([\w-]+)/.exec(headers.get('cookie') ?? '')?.[1]) ?? languageOfBrowser(headers);
+  findLanguage(readCookie(headers, 'language')) ?? languageOfBrowser(headers);

@@ -50,7 +50,9 @@ const fits: readonly Fit[] = [
 
 /** The entry of each row that has one. An entry stands for one row only, so two equal rows are two payments. */
 export function findPairs<Line extends Movement>(rows: readonly Movement[], lines: readonly Line[], reach = daysApart) {
-  const [described, entries] = [sortBy(rows.map(describe), ['day']), lines.map(describe)];
+  const [entries, amounts] = [lines.map(describe), new Set(lines.map(({ minor }) => minor))];
+  // Each row is looked up 150 times, which takes seconds for a long list. Most have an amount that no entry has.
+  const described = sortBy(rows.filter(({ minor }) => amounts.has(minor)).map(describe), ['day']);
   /** @param rounds for each round, the days from a row to those on which its entry is looked for */
   const pairIn = (rounds: readonly number[][]) => {
     const free = groupBy(entries, ({ dayNumber, minor }) => `${dayNumber} ${minor}`);

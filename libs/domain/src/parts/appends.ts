@@ -21,11 +21,11 @@ export const appendCount = (events: readonly unknown[], size = maxMembersPerAppe
   Math.max(1, Math.ceil(events.length / size));
 
 /**
- * The first items whose events fit in one append, by the same measure, and at least one.
- * @param taken the number of lines that other events of the append have
+ * The first items whose events fit in one append, by the same measure, and at least one. A long event before them fits
+ * too, since a store compresses such an append.
  */
-export function firstThatFit<Item>(items: readonly Item[], countLines: (item: Item) => number, taken = 0): Item[] {
-  let lines = taken;
+export function firstThatFit<Item>(items: readonly Item[], countLines: (item: Item) => number): Item[] {
+  let lines = 0;
   // An event without lines is as large as four lines.
   const firstTooMany = items.findIndex((item) => (lines += countLines(item) + 4) > linesPerAppend);
   return items.slice(0, firstTooMany < 0 ? undefined : Math.max(1, firstTooMany));

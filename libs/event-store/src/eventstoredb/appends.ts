@@ -1,4 +1,5 @@
 import { readLeafBody } from '@jointly/kernel';
+import { queueBytes } from '../append-size';
 import { LogStopped, OutcomeUnknown, Overloaded, RevisionConflict } from '../errors';
 import type { Append, AppendResult, Position } from '../port';
 import { record, type RecordedAppend } from '../record';
@@ -7,13 +8,6 @@ import { CallFailed } from './errors';
 import type { EventStoreDbOptions } from './options';
 import { retryCall, type Patience } from './retry-call';
 import { Repeats } from './repeats';
-
-/**
- * The most bytes of appends that may wait for an answer. Beyond them the log is overloaded, whatever the number of
- * appends.
- */
-const queueBytes = 64 * 1024 * 1024;
-const retryAfterMs = 250;
 
 /** Writes appends, a limited number at a time. Each is repeated until its outcome is known. */
 export class Appends {
@@ -36,8 +30,7 @@ export class Appends {
     if (this.closed) throw new LogStopped('it was closed');
     // Nobody could read the result here, and the command may have been decided on a wrong copy.
     if (this.client.status.state === 'stopped') throw new LogStopped('this server’s copy of it has stopped');
-    if (this.inFlight.size >= this.limits.queueLimit || this.inFlightBytes >= queueBytes)
-      throw new Overloaded(retryAfterMs);
+    if (this.inFlight.size >= this.limits.queueLimit || this.inFlightBytes >= queueBytes) throw new Overloaded();
     const recorded = record(append);
     const result = this.write(recorded, this.repeats.mark());
     this.inFlight.add(result);

@@ -23,15 +23,8 @@ export class Repeats {
     if (position <= mark || this.given.has(position)) return true;
     this.given.add(position);
     if (position > this.newest) this.newest = position;
-    if (this.given.size > mostRemembered) this.forgetOldest();
+    // A set keeps the order of insertion, so its first position is the oldest.
+    if (this.given.size > mostRemembered) this.given.delete(this.given.values().next().value!);
     return false;
-  }
-
-  /** A set keeps the order of insertion, so its first position is the oldest. */
-  private forgetOldest(): void {
-    for (const oldest of this.given) {
-      this.given.delete(oldest);
-      return;
-    }
   }
 }

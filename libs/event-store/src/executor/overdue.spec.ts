@@ -1,5 +1,4 @@
 import { EventRegistry, instant, type Instant, type PersonId, type StoredEvent } from '@jointly/kernel';
-import { AppendTooLarge } from '../errors';
 import { openMemoryEventStore } from '../testing/memory-event-store';
 import type { Append, EventStore } from '../port';
 import { CommandExecutor } from './executor';
@@ -100,15 +99,5 @@ describe('a deadline that passed while no server ran', () => {
     ]);
     expect(answers.map((answer) => answer?.refusal?.code)).toEqual([undefined, undefined, 'NO_SUCH_SACK']);
     once(await events('SackSold'));
-  });
-
-  it('is appended separately if it does not fit into one append with the command', async () => {
-    const { node, events } = await afterAnOutage(['sack0', 'sack1']);
-    const executor = node(({ events: appended }) => {
-      if (appended.length > 2) throw new AppendTooLarge('An append', 3, 2);
-    });
-    expect((await executor.execute(storing('late'))).refusal).toBeUndefined();
-    expect(await events('SackSold')).toHaveLength(2);
-    expect(await events('SackStored')).toHaveLength(3);
   });
 });

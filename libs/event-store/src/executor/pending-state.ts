@@ -51,16 +51,12 @@ type Sealed = Pick<StoredEvent, 'eventId' | 'type' | 'schemaVersion' | 'data'>;
 export class PendingState {
   readonly events: StoredEvent[] = [];
   state: unknown;
-  /** The number of deadlines in the batch. */
-  passed = 0;
   private readonly commands = new Map<CommandId, RememberedCommand>();
 
-  /** @param deadlinesApart whether deadlines are appended separately before any command is decided */
   constructor(
     private readonly base: FoldedStream,
     private readonly aggregate: AnyAggregate,
     private readonly eventParts: EventParts,
-    private readonly deadlinesApart = false,
   ) {
     this.state = base.state;
   }
@@ -95,9 +91,8 @@ export class PendingState {
       }
       if (this.events.length === before || this.stillPending(next))
         throw new Error(`${this.base.stream} does not record that its deadline ${next.name} passed.`);
-      this.passed++;
     }
-    return !(this.deadlinesApart && this.passed > 0);
+    return true;
   }
 
   /**

@@ -95,7 +95,7 @@ export class StreamActor {
   }
 
   /** Decides and appends a batch in three steps. If reading or deciding fails, each task is tried separately. */
-  private async runBatch(batch: Queued[], deadlinesApart = false): Promise<void> {
+  private async runBatch(batch: Queued[]): Promise<void> {
     // 1. Read what is new on this stream, and only then on those that the commands look up. So no event relies on an
     // older state of them than the events before it, which other servers may have written.
     try {
@@ -110,7 +110,7 @@ export class StreamActor {
       return this.runSeparately(batch, error);
     }
     // 2. Decide one command after the other, each on the state that the ones before it leave.
-    const pending = new PendingState(this.folded, this.aggregate, this.eventParts, deadlinesApart);
+    const pending = new PendingState(this.folded, this.aggregate, this.eventParts);
     const answers: unknown[] = [];
     try {
       for (const { task } of batch) {
@@ -132,9 +132,6 @@ export class StreamActor {
       answers.forEach((answer, index) => batch[index]!.settle(answer, appended));
     } catch (error) {
       if (error instanceof RevisionConflict) return this.retry(batch);
-      // The events of the command alone may fit, so the deadlines that were due before it are written first.
-      if (error instanceof AppendTooLarge && batch.length === 1 && pending.passed > 0 && answers.length > 0)
-        return this.runBatch(batch, true);
       if (error instanceof AppendTooLarge || error instanceof EventIdTaken || error instanceof NotReadableYet)
         return this.runSeparately(batch, error);
       // The events may have been written, so the stream is read again before the next decision.

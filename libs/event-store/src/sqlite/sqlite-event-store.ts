@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { AssociationId, ClockKind, StoredEvent, StreamId } from '@jointly/kernel';
 import type { Database } from 'better-sqlite3';
+import { queueBytes } from '../append-size';
 import { EventIdTaken, LogStopped, LogUnreachable, Overloaded, OutcomeUnknown, RevisionConflict } from '../errors';
 import { pauseAfter } from '../transient-fault';
 import type { Append, AppendResult, EventStore, LogIdentity, Position, SequencedEvent, SequenceReader } from '../port';
@@ -13,13 +14,6 @@ import { LogReader } from './log-reader';
 import type { Outcome } from './log-writer';
 import type { FromWriter, ToWriter, WriterStart } from './messages';
 import { requireLocalDisk } from './network-disk';
-
-/**
- * The most bytes of appends that may wait for the disk. Beyond them the log is overloaded, whatever the number of
- * appends.
- */
-const queueBytes = 64 * 1024 * 1024;
-const retryAfterMs = 250;
 
 export interface SqliteLogOptions {
   readonly directory: string;
@@ -73,8 +67,7 @@ class SqliteEventStore implements EventStore, SequenceReader {
   async append(append: Append): Promise<AppendResult> {
     if (this.closed) throw new LogStopped('it was closed');
     if (this.lastStatus.error !== undefined) throw new LogUnreachable(this.lastStatus.error);
-    if (this.waiting.length >= this.options.queueLimit || this.waitingBytes >= queueBytes)
-      throw new Overloaded(retryAfterMs);
+    if (this.waiting.length >= this.options.queueLimit || this.waitingBytes >= queueBytes) throw new Overloaded();
     const recorded = record(append);
     return new Promise((resolve, reject) => {
       this.waiting.push({ append: recorded, resolve, reject });

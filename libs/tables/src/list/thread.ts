@@ -1,6 +1,9 @@
 // Reads a list in a thread of its own, since a large one takes seconds.
+import { hash } from 'node:crypto';
 import { join } from 'node:path';
+import { serialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
+import { LRUCache } from 'lru-cache';
 import { UnreadableTable, type UnreadableReason } from '../unreadable';
 import type { ListKind } from './kind';
 import type { ListToRead, Reading } from './reading';
@@ -20,19 +23,25 @@ export interface Task {
 /** Ends with the last task that was begun. Tasks are done one after another, so that they use one core only. */
 let lastTask: Promise<unknown> = Promise.resolve();
 
+/** One preview asks for the same reading several times, and again for each page of its rows. */
+const readings = new LRUCache<string, Promise<unknown>>({ max: 2, ttl: 120_000, ttlAutopurge: true });
+
 /** @throws UnreadableTable */
 export function readListInThread<Meaning extends string, Value, Known, Summary>(
   kind: ListKind<Meaning, Value, Known, Summary>,
   list: ListToRead<Known>,
 ): Promise<Reading<Value, Summary>> {
   if (typeof list.content === 'string' && list.content.length < shortText) return readList(kind, list);
-  const reading = lastTask.then(() => runThread<Reading<Value, Summary>>({ name: kind.name, file: kind.file, list }));
-  lastTask = reading.catch(() => undefined);
-  return reading;
+  const task = { name: kind.name, file: kind.file, list };
+  const key = hash('sha256', serialize(task));
+  const reading = readings.get(key) ?? lastTask.then(() => runThread(task));
+  if (!readings.has(key)) lastTask = reading.catch(() => readings.delete(key));
+  readings.set(key, reading);
+  return reading as Promise<Reading<Value, Summary>>;
 }
 
 /** If the thread takes too much time or memory, the list is refused as too large. */
-async function runThread<Result>(workerData: Task): Promise<Result> {
+async function runThread(workerData: Task): Promise<unknown> {
   const resourceLimits = { maxOldGenerationSizeMb: 512 };
   const worker = new Worker(join(__dirname, 'read.worker.js'), { workerData, resourceLimits });
   const timer = setTimeout(() => void worker.terminate(), maxMs);

@@ -44,7 +44,9 @@ export function takeInTurn(server: FastifyInstance, now: () => number = () => pe
   };
   server.addHook('onRequest', (request, reply, done) => {
     if (isForOperators(request)) return done();
-    queue.push({ since: now(), take: done, refuse: () => sendFault(request, reply, overloaded) });
+    const refuse = () =>
+      request.routeOptions.config.isPage ? done(overloaded) : sendFault(request, reply, overloaded);
+    queue.push({ since: now(), take: done, refuse });
     if (!hasTurn) planTurn();
   });
 }

@@ -7,6 +7,8 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** Set for a route whose use is a secret. */
     unmeasured?: boolean;
+    /** Its error handler answers with a page. */
+    isPage?: true;
   }
 }
 

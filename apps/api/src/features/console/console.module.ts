@@ -1,7 +1,7 @@
 import { Inject, Module, type OnModuleInit } from '@nestjs/common';
 import { HttpAdapterHost } from '@nestjs/core';
 import type { FastifyInstance } from 'fastify';
-import type { Installation } from '@jointly/installation';
+import { embeddedLog, type Installation } from '@jointly/installation';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { INSTALLATION, SETTINGS } from '../../core/installation/tokens';
 import type { Settings } from '../../core/settings/settings';
@@ -39,6 +39,7 @@ export class ConsoleModule implements OnModuleInit {
       budget,
       sessions,
       clock: installation.time,
+      isAlone: settings.eventStoreUrl === embeddedLog,
       publicUrl: settings.publicUrl,
       papers,
       ...(installation.models.contacts.length > 0 && { messages }),

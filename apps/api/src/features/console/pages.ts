@@ -17,7 +17,11 @@ export const consolePages =
   (parts: ConsoleParts): FastifyPluginAsync =>
   async (http) => {
     await http.register(cookies);
-    http.setErrorHandler((error, request, reply) => sendFault(request, reply, error));
+    http.setErrorHandler((error, request, reply) =>
+      error instanceof Fault && error.extensions['retryAfter'] && request.headers.accept?.includes('text/html')
+        ? sendPage(reply, openConsole().busyPage(asRequest(request, 'http://localhost'), error))
+        : sendFault(request, reply, error),
+    );
     http.addContentTypeParser(formTypes, { parseAs: 'buffer', bodyLimit: maxPaperBytes }, (_request, body, done) =>
       done(null, body),
     );
@@ -38,7 +42,7 @@ export const consolePages =
       http.route<{ Params: { association?: string } }>({
         method: ['GET', 'POST'],
         url,
-        config: { unmeasured: isSecret },
+        config: { unmeasured: isSecret, isPage: true },
         bodyLimit: maxBytes,
         // A form that is sent without a session is answered before its body is read, since that could be very long.
         onRequest: async (request, reply) => {

@@ -20,6 +20,7 @@ export interface ConsoleParts {
   readonly budget: WorkBudget;
   readonly sessions: BrowserSessions;
   readonly clock: Clock;
+  readonly isAlone: boolean;
   /** The server's public address, if it is behind a proxy. */
   readonly publicUrl?: string | undefined;
   readonly papers: Pick<EvidenceFiles, 'keep'>;
@@ -32,7 +33,7 @@ export type PageRequest = FastifyRequest<{ Params: { association?: string } }>;
 
 /** Makes the `Server` for one request, with the rights of the browser's session. */
 export async function serverFor(
-  { sessions, clock, papers, budget, messages, bidding }: ConsoleParts,
+  { sessions, clock, papers, budget, messages, bidding, isAlone }: ConsoleParts,
   http: FastifyInstance,
   request: PageRequest,
   reply: FastifyReply,
@@ -61,6 +62,7 @@ export async function serverFor(
   return {
     now: clock.now(),
     signedIn: grant !== undefined,
+    isAlone,
     async everywhere() {
       const grants = await Promise.all(cookies.copies.map(([id, session]) => sessions.holderOf(session, id)));
       return grants.flatMap((one) => (one ? [{ association: one.association, ask: askAs(one) }] : []));
@@ -68,7 +70,7 @@ export async function serverFor(
     ask,
     act: sendingForms(http.graphql.schema, ask, cookies, store),
     readList(kind, list) {
-      budget.spend(holderOfSession(grant!), costOfList(list.content.length));
+      budget.spend(holderOfSession(grant!), costOfList(list.content.length), true);
       return readListInThread(kind, list).catch((error: unknown) => {
         if (error instanceof UnreadableTable) return { reason: error.reason };
         throw error;

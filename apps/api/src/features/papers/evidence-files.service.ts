@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import type { Evidence } from '@jointly/domain';
 import type { AssociationId, PersonId, SealedAt } from '@jointly/kernel';
@@ -79,9 +80,13 @@ export class EvidenceFiles {
     if (!(await this.files.has(name))) await this.files.write(name, Buffer.alloc(0));
   }
 
-  /** Stores a price list or a bank's list as it came. @throws Fault RATE_LIMITED */
+  /**
+   * Stores a price list or a bank's list as it came. The same list comes with every 50 payments, and is charged once.
+   * @throws Fault RATE_LIMITED
+   */
   async keepFile(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
-    this.budget.spend(holder, uploadCost(bytes));
+    if (!(await this.files.has(paperFileName(association, hash('sha256', bytes)))))
+      this.budget.spend(holder, uploadCost(bytes));
     return storeFile(this.files, association, bytes);
   }
 

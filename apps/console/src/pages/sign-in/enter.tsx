@@ -6,6 +6,7 @@ import { renderPage, type PageContent } from '../../frame';
 import { sentTo } from '../../sent-to';
 import type { Visit } from '../../visit';
 import { withHeader } from '../../parts/page-content';
+import { withCookie } from '../../cookies';
 
 /**
  * The page to sign in with a code. A code has two halves, which come in two messages or on two sheets of paper, and can
@@ -63,8 +64,7 @@ export function enterByLink(visit: Visit, cookies: string | null, half: string):
   if (!/^\w{5}$/.test(half) || !/^\w{1,8}$/.test(whose)) return renderPage(visit, signInPage(visit, half));
   const [, keptHalf] = new RegExp(`(?:^|; )half-${whose}=(\\w{5})`).exec(cookies ?? '') ?? [];
   const page = renderPage(visit, signInPage(visit, keptHalf && keptHalf !== half ? `${keptHalf}${half}` : half));
-  page.headers.append('set-cookie', `half-${whose}=${half}; Path=/enter; Max-Age=${aMonth}; HttpOnly; SameSite=Lax`);
-  return page;
+  return withCookie(page, `half-${whose}=${half}; Path=/enter; Max-Age=${aMonth}; HttpOnly; SameSite=Lax`);
 }
 
 /** Signs in with the code in the form, and opens the page `then` if it belongs to the code's association. */

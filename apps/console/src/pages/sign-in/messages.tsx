@@ -7,6 +7,7 @@ import { sentTo } from '../../sent-to';
 import { useVisit, type Visit } from '../../visit';
 import { signInPage } from './enter';
 import { hours } from '../../messages/hours';
+import { readCookie, withCookie } from '../../cookies';
 
 /** The page to sign in shows an empty field for the code, since the person has not received one yet. */
 const noCode = '';
@@ -88,13 +89,12 @@ export function codeAsked(visit: Visit, messages: MessageServer, form: FormData)
     ),
   );
   const kept = Buffer.from(then.slice(0, 1_000)).toString('base64url');
-  page.headers.append('set-cookie', `then=${kept}; Path=/enter; Max-Age=3600; HttpOnly; SameSite=Lax`);
-  return page;
+  return withCookie(page, `then=${kept}; Path=/enter; Max-Age=3600; HttpOnly; SameSite=Lax`);
 }
 
 /** The form with a code, with the page that the person wanted to see when they asked for the code. */
 export function withNextPage(form: FormData, { headers }: Request): FormData {
-  const [, kept] = /(?:^|;\s*)then=([\w-]+)/.exec(headers.get('cookie') ?? '') ?? [];
+  const kept = readCookie(headers, 'then');
   const then = Buffer.from(kept ?? '', 'base64url').toString();
   if (!form.has('then') && /^\/[!-~]+$/.test(then)) form.set('then', then);
   return form;

@@ -111,7 +111,7 @@ function findComparison(visit: Visit, changes: readonly Change[]) {
   return { shows: replaced, ...describeSides(visit, only) };
 }
 
-/** A field that is a list of rows, such as the lines of an invoice. The approver has to see all, so it has no pages. */
+/** A field that is a list of rows, such as the lines of an invoice. Only a very long one has pages. */
 function Rows({ rows, earlier }: { readonly rows: readonly Change[]; readonly earlier: Earlier }) {
   const visit = useVisit();
   const parts = groupBy(
@@ -138,5 +138,7 @@ function Rows({ rows, earlier }: { readonly rows: readonly Change[]; readonly ea
   const columns = Object.fromEntries(
     filledParts.map(([field, [part]], index) => [field, columnOf(part!, index === 0)]),
   );
-  return <Table name={getLabel(visit, rows[0]!)} rows={rows} columns={columns} pageSize={Infinity} isBare />;
+  return (
+    <Table name={getLabel(visit, rows[0]!)} rows={rows} columns={columns} id={rows[0]!.field} pageSize={200} isBare />
+  );
 }

@@ -12,6 +12,7 @@ import {
   type MutationFormProps,
   type TableColumns,
 } from '../../components';
+import { keepLongValues } from '../../forms/kept-values';
 import { useMemberVisit, useVisit, VisitContext } from '../../visit';
 import { ListField, remarkText, UpdateButton, withoutSubject } from './fields';
 import type { LoadedList } from './load-list';
@@ -49,7 +50,7 @@ export function ListPreview<Value>({
   children,
   ...form
 }: Props<Value>) {
-  const { t } = useVisit();
+  const { t, isAlone } = useVisit();
   const { rows, said, faults, notes, questions, kind } = list;
   const wrong = rows.filter(({ status }) => status === 'WRONG');
   const isReady = faults.length + wrong.length === 0 && questions.every(({ code }) => said[`answer.${code}`]);
@@ -68,7 +69,7 @@ export function ListPreview<Value>({
   );
   return (
     <MutationForm {...form} class="stack">
-      <Hidden values={{ ...list.carried, ...values }} />
+      <Hidden values={{ ...list.carried, ...keepLongValues(isAlone, values) }} />
       {faults.map(({ code, values: own }) => (
         <Alert>{remarkText(t, { code, values: { ...own, ...withMeaning(own) } })}</Alert>
       ))}
@@ -98,9 +99,9 @@ export function ListPreview<Value>({
 }
 
 /** The fields of the mutation keep their texts when the preview is updated, as they do after a refusal. */
-function KeepingTyped({ children }: Pick<MutationFormProps, 'children'>) {
+export function KeepingTyped({ children }: Pick<MutationFormProps, 'children'>) {
   const visit = useMemberVisit();
-  const refused = visit.refused ?? { form: visit.form!, reasons: [] };
+  const refused = visit.refused ?? (visit.form && { form: visit.form, reasons: [] });
   return <VisitContext.Provider value={{ ...visit, refused }}>{children}</VisitContext.Provider>;
 }
 

@@ -4,6 +4,7 @@ import type { ListChoices, ListKind, Question, Reading } from '@jointly/tables';
 import { graphql } from '../../api/graphql';
 import { checkBefore } from '../../forms/checks';
 import { parsedField, readText } from '../../forms/form-text';
+import { keepLongValues } from '../../forms/kept-values';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
 import { changesIn, readSaid, toChoices, type Said } from './said';
@@ -62,11 +63,12 @@ async function readContent(form: FormData) {
 
 /** Undefined if no list was sent. For a file that can't be read, the reason. */
 export async function loadList<Meaning extends string, Value, Known, Summary>(
-  { form, query, readList }: MemberVisit,
+  { form, query, readList, isAlone }: MemberVisit,
   kind: ListKind<Meaning, Value, Known, Summary>,
   known: Known,
   { owner = '', book = null, mostRows = Infinity, isOptional }: Options = {},
 ): Promise<LoadedList<Value, Summary> | string | undefined> {
+  if (form?.has('isExpired')) return 'EXPIRED';
   const content = form && (await readContent(form));
   if (!content || (content.text === '' && !isOptional)) return undefined;
   const key = { list: `${kind.name} ${owner}`.trim(), book };
@@ -88,12 +90,12 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
     [...reading.questions, ...first.questions, ...answered.filter(({ code }) => said[`answer.${code}`])],
     ({ code }) => code,
   );
-  const carried = {
+  const carried = keepLongValues(isAlone, {
     ...content,
     said: JSON.stringify(said),
     questions: JSON.stringify(questions),
     remember: toRemember(reading, choices, key),
-  };
+  });
   return { ...reading, kind, content, choices, said, questions, carried };
 }
 
@@ -120,6 +122,7 @@ function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: 
 
 /** Only what the preview showed is imported. After a change, the new preview is shown first. */
 async function requireShown(form: FormData, { query }: MemberVisit) {
+  if (form.has('isExpired')) return unclear('LIST_EXPIRED', {});
   if (Object.keys(changesIn(form)).length > 0) return unclear('LIST_CHANGED', {});
   const [choices, idempotencyKey] = [readText(form, 'remember'), `${readText(form, 'idempotencyKey')}-choices`];
   if (choices) await query(rememberDocument, { input: { ...parsedField(choices), idempotencyKey } as never });

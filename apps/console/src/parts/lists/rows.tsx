@@ -31,6 +31,13 @@ export function Rows<Shown extends ListRow<unknown>>({
   const shown = rows.slice(page * pageSize, (page + 1) * pageSize);
   const turn = (to: number, key: 'table.previous' | 'table.next') =>
     to >= 0 && to <= last && <UpdateButton says={{ [`page.${group}`]: `${to}` }}>{t(key)}</UpdateButton>;
+  // The fields of all rows would make a long page too large, so a row without doubts gets them on request.
+  const correction = (row: Shown) =>
+    shown.length <= 100 || row.original || row.remarks[0] || row.place === said.edit ? (
+      <Correction row={row} isOpen={row.place === said.edit} />
+    ) : (
+      <UpdateButton says={{ edit: row.place }}>{t('list.editRow', { row: row.place })}</UpdateButton>
+    );
   const footer = (
     <Row>
       <UpdateButton />
@@ -51,7 +58,7 @@ export function Rows<Shown extends ListRow<unknown>>({
         pageSize={Infinity}
         columns={{
           ...(columns ?? { cells: { label: t('list.inFile'), value: ({ cells }) => rowText(cells).slice(0, 200) } }),
-          row: { label: t('list.row'), place: 'full', cell: (row) => <Correction row={row} /> },
+          row: { label: t('list.row'), place: 'full', cell: correction },
         }}
       />
     </Card>
@@ -59,7 +66,7 @@ export function Rows<Shown extends ListRow<unknown>>({
 }
 
 /** What is said about a row, and the fields that correct it or leave it out. */
-function Correction({ row }: { readonly row: ListRow<unknown> }) {
+function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly isOpen: boolean }) {
   const { t } = useVisit();
   const { place, status, remarks, cells, headings = [], used, original } = row;
   // Behind the last heading stand the cells that are too many.
@@ -71,7 +78,7 @@ function Correction({ row }: { readonly row: ListRow<unknown> }) {
         <p class={status === 'WRONG' ? 'error' : undefined}>{remarkText(t, remark)}</p>
       ))}
       {original && <small>{t('list.correctedFrom', { text: rowText(original).slice(0, 200) })}</small>}
-      <details class="edit" open={status === 'WRONG' || status === 'LEFT_OUT'}>
+      <details class="edit" open={isOpen || status === 'WRONG' || status === 'LEFT_OUT'}>
         <summary>{t('list.editRow', { row: place })}</summary>
         {status !== 'LEFT_OUT' && used && (
           <div class="group inline">

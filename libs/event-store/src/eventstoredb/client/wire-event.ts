@@ -10,6 +10,7 @@ import type {
   StoredEvent,
   StreamId,
 } from '@jointly/kernel';
+import { attempt } from 'es-toolkit';
 import { v5 as uuidV5 } from 'uuid';
 import { appendLimit, textLimit } from '../../append-size';
 import { ForeignEvent } from '../errors';
@@ -54,14 +55,9 @@ const compressed = (event: EventData): EventData => ({
   data: deflateRawSync(JSON.stringify(event.data)),
 });
 
-/** Undefined for bytes that are no compressed JSON. */
-function decompressed(data: Uint8Array): unknown {
-  try {
-    return JSON.parse(inflateRawSync(data, { maxOutputLength: textLimit }).toString());
-  } catch {
-    return undefined;
-  }
-}
+/** Null for bytes that are no compressed JSON. */
+const decompressed = (data: Uint8Array): unknown =>
+  attempt(() => JSON.parse(inflateRawSync(data, { maxOutputLength: textLimit }).toString()))[1];
 
 function asJson(body: string): EventData {
   const { eventId, type, schemaVersion, occurredAt, recordedAt, data, metadata } = readLeafBody(body);

@@ -1,5 +1,5 @@
 import type { MercuriusDriverConfig } from '@nestjs/mercurius';
-import { GraphQLError, Location, type DocumentNode, type GraphQLSchema } from 'graphql';
+import { GraphQLError, Location, type DocumentNode } from 'graphql';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { preValidationHookHandler } from 'mercurius';
 import { sumBy } from 'es-toolkit';
@@ -57,7 +57,8 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
     async preExecution(_schema, document, context, variables) {
       const request = context as unknown as MutationRequest;
       request.sent = { document, variables: variables ?? {} };
-      budget.spend(request.holder, costOfDocument(document) + costOfList(totalTextLength(request.sent.variables)));
+      const cost = costOfDocument(document) + costOfList(totalTextLength(request.sent.variables));
+      budget.spend(request.holder, cost, request.isPage);
     },
     onResolution: keepPayload,
   },
@@ -71,10 +72,8 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
 });
 
 /** The cost is charged before the work is done. */
-const payingForParsing =
-  (budget: WorkBudget) =>
-  async (_schema: GraphQLSchema, document: DocumentNode, context: object): Promise<void> =>
-    budget.spend((context as RequestContext).holder, costOfParsing(document));
+const payingForParsing = (budget: WorkBudget) => async (_schema: unknown, document: DocumentNode, context: object) =>
+  budget.spend((context as RequestContext).holder, costOfParsing(document), 'isPage' in context);
 
 /** The length of all texts that are variables themselves, such as a bank statement. */
 const totalTextLength = (variables: object): number =>

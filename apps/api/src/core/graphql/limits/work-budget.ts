@@ -8,7 +8,10 @@ import { costOfMillisecond } from './cost';
  */
 export const anonymousHolder: TokenHolder = { issuer: 'urn:jointly:code', subject: 'nobody' };
 
-/** Unused budget is saved for this long, so that a person can open many pages at once or send a long list. */
+/**
+ * Unused budget is saved for this long, so that a person can ask much at once. Pages have a budget of their own, which
+ * is saved ten times as long: a download is a hundred queries, and each is charged for its worst case.
+ */
 const savedFor = 60_000;
 
 /**
@@ -25,12 +28,12 @@ export class WorkBudget {
   ) {}
 
   /** @throws Fault RATE_LIMITED if the budget is too small; nothing is charged then */
-  spend({ issuer, subject }: TokenHolder, cost: number): void {
-    const person = JSON.stringify([issuer, subject]);
+  spend({ issuer, subject }: TokenHolder, cost: number, isPage = false): void {
+    const person = JSON.stringify([issuer, subject, isPage]);
     const now = this.now();
     // The higher the cost, the longer the budget needs to refill.
     const fullAt = Math.max(now, this.fullAt.get(person) ?? 0) + (cost / costOfMillisecond / this.share) * 1_000;
-    const wait = Math.ceil((fullAt - now - savedFor) / 1_000);
+    const wait = Math.ceil((fullAt - now - savedFor * (isPage ? 10 : 1)) / 1_000);
     if (wait > 0) throw tooMuch(wait);
     this.fullAt.set(person, fullAt);
   }

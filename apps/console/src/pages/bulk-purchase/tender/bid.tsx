@@ -18,6 +18,7 @@ import { Currencies } from '../../../parts/money/exchange';
 import { readHalves } from './link';
 import { readerFor } from '../../../forms/reader';
 import { withHeader } from '../../../parts/page-content';
+import { withCookie } from '../../../cookies';
 
 /**
  * The page of a supplier without an account: what is wanted, and a form that shows no earlier bid. Two people each sent
@@ -43,8 +44,7 @@ export async function bidPage(
   const content = invitation ? invitationPage(visit, invitation, receipt) : otherHalfPage(visit);
   // The server's metrics count answers by status. So all have the same one, and nobody learns whether a bid was taken.
   const page = renderPage(visit, content);
-  page.headers.append('set-cookie', cookie);
-  return page;
+  return withCookie(page, cookie);
 }
 
 /**

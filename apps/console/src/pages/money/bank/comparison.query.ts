@@ -82,12 +82,10 @@ export type Compared = ResultField<typeof document, 'bankComparison'>;
 /** The account and the closing balance that the person gave, and why a typed balance can't be used. */
 export function readAccountAndBalance({ t, format, form }: MemberVisit, { currency }: Book) {
   const typed = readText(form!, 'closingBalance').trim();
-  // `format.read` refuses negative numbers, so the sign is taken off and put back.
-  const unsigned = typed && format.read(typed.replace(/^[-−]\s*/, ''), { currency });
-  const closingBalance =
-    unsigned && typeof unsigned === 'string' ? `${/^[-−]/.test(typed) ? '-' : ''}${unsigned}` : null;
+  const read = typed && format.read(typed, { currency, isSigned: true });
   const account = tills.find((till) => till === form!.get('through')) ?? null;
-  return { account, closingBalance, typed, problem: typeof unsigned === 'string' ? undefined : t.refusal(unsigned) };
+  if (typeof read !== 'string') return { account, closingBalance: null, typed, problem: t.refusal(read) };
+  return { account, closingBalance: read || null, typed, problem: undefined };
 }
 
 export const loadComparison = async ({ query }: MemberVisit, asked: object) =>

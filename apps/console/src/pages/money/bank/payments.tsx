@@ -16,8 +16,6 @@ import { TillField } from '../till';
 import type { Match } from './bank.query';
 import { isReady, paymentColumns } from './row';
 
-const pageSize = 200;
-
 /** The order of the rows. Money that went out and matches nothing is usually a charge of the bank, and needs no party. */
 const groups = ['CHOOSE', 'UNKNOWN', 'SURE', 'FEE', 'OUT', 'ENTERED'] as const;
 
@@ -55,6 +53,8 @@ export function Payments({ book, balance, list, parties }: Props) {
   const { t, format } = visit;
   const taken = takenRows(list);
   const counts = countBy(taken, ({ value }) => groupOf(value));
+  // A row that needs a choice lists all categories, and is four times as large as another.
+  const pageSize = taken.filter(({ value }) => !['SURE', 'ENTERED'].includes(value.certainty)).length > 30 ? 50 : 200;
   const isOnePage = taken.length <= pageSize;
   // The button counts the rows that need no choice, unless they are on several pages.
   const ready = isOnePage ? taken.filter((row) => isReady(visit, row)) : [];

@@ -68,9 +68,7 @@ function Actions({ book, hasDownload }: { book: Book; hasDownload: boolean }) {
       {hasDownload && (
         <Menu label={visit.t('table.download')}>
           {Object.entries({ ...formats, hledger: 'hledger' }).map(([format, name]) => (
-            <a href={withParameter(visit, 'download', format)} download>
-              {name}
-            </a>
+            <a href={withParameter(visit, 'download', format)}>{name}</a>
           ))}
         </Menu>
       )}

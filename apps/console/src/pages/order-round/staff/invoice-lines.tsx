@@ -1,57 +1,46 @@
 // The fields for the lines of an invoice or a credit note.
-import { Card, FieldGroup, Hidden, Input, Table } from '../../../components';
+import { Card, FieldGroup, Hidden, Input, type Column } from '../../../components';
 import { priced } from '../../../parts/money/amounts';
 import { useVisit } from '../../../visit';
+import { LinesTable } from './lines-table';
 import type { DraftLine } from './invoice.query';
 import { articleColumn } from '../article-lines';
 
-interface LinesProps {
-  readonly lines: readonly DraftLine[];
-  readonly note: string;
-}
-
-export function ArticleLines({ lines, note }: LinesProps) {
+export function ArticleLines({ lines }: { readonly lines: readonly DraftLine[] }) {
   const { t, format } = useVisit();
-  const field = (one: DraftLine, name: 'quantity' | 'unitPrice' | 'taxRate', label: string) =>
-    ({
-      name: `lines.${lines.indexOf(one)}.${name}`,
-      label: `${label}: ${one.article.name}`,
-      value: one[name],
-      isLabelHidden: true,
-      size: 6,
-      required: true,
-    }) as const;
+  const column = (name: 'quantity' | 'unitPrice' | 'taxRate', label: string): Column<DraftLine> => ({
+    label,
+    cell: (one) => (
+      <>
+        {name === 'quantity' && <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />}
+        <Input
+          name={`lines.${lines.indexOf(one)}.${name}`}
+          label={`${label}: ${one.article.name}`}
+          value={one[name]}
+          {...(name === 'quantity'
+            ? { unit: one.article.unit, expected: one.received }
+            : { currency: one.unitPrice.currency })}
+          isLabelHidden
+          size={6}
+          required
+        />
+      </>
+    ),
+  });
   const agreed = ({ received, article: { unit }, unitPrice }: DraftLine) =>
     t('round.invoice.agreed', {
       quantity: format.quantity({ value: received, unit }),
       price: format.exact(priced(unitPrice)),
     });
   return (
-    <Table
-      title={t('round.articles')}
-      note={note}
-      rows={lines}
-      pageSize={Infinity}
+    <LinesTable
+      name={t('round.articles')}
+      lines={lines}
       columns={{
         article: articleColumn({ t }, agreed),
-        quantity: {
-          label: t('common.quantity'),
-          cell: (one) => (
-            <>
-              <Hidden values={{ [`lines.${lines.indexOf(one)}.article`]: one.article.code }} />
-              <Input
-                {...field(one, 'quantity', t('common.quantity'))}
-                unit={one.article.unit}
-                expected={one.received}
-              />
-            </>
-          ),
-        },
-        price: {
-          label: t('common.price'),
-          cell: (one) => <Input {...field(one, 'unitPrice', t('common.price'))} currency={one.unitPrice.currency} />,
-        },
-        tax: { label: t('round.sum.tax'), cell: (one) => <Input {...field(one, 'taxRate', t('round.sum.tax'))} /> },
+        quantity: column('quantity', t('common.quantity')),
+        price: column('unitPrice', t('common.price')),
+        tax: column('taxRate', t('round.sum.tax')),
       }}
     />
   );

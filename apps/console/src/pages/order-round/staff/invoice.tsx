@@ -1,6 +1,7 @@
 // Records an invoice of the supplier or of somebody else, or a credit note.
 import { Card, Checkbox, CheckboxList, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import { subpage } from './head';
@@ -96,37 +97,41 @@ export async function invoicePage(
     visit,
     round,
     { title: t(titles[kind]) },
-    <MutationForm
-      mutation="recordRoundInvoice"
-      values={{ roundId: id, credits }}
-      then={linkTo('rounds', id)}
-      done={credits && t('round.credit.done')}
-    >
-      <Stack>
-        {suppliers && (
-          <Card>
-            <Input name="supplierId" label={t('common.supplier')} options={{ '': '', ...suppliers }} required />
+    <KeepingTyped>
+      <MutationForm
+        mutation="recordRoundInvoice"
+        values={{ roundId: id, credits }}
+        then={linkTo('rounds', id)}
+        done={credits && t('round.credit.done')}
+      >
+        <Stack>
+          {suppliers && (
+            <Card>
+              <Input name="supplierId" label={t('common.supplier')} options={{ '': '', ...suppliers }} required />
+            </Card>
+          )}
+          <Card title={t('round.articles')} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} isFlush>
+            <ArticleLines lines={lines} />
           </Card>
-        )}
-        <ArticleLines lines={lines} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} />
-        <FreeLines currency={currency} />
-        <Card>
-          <div class="form">
-            <Input
-              name="freight"
-              currency={currency}
-              label={t('round.invoice.freight')}
-              value={draft.freight}
-              required
-            />
-            <DocumentFields round={round} kind={kind} />
-            <Checkbox name="isPart">{t('round.invoice.isPart')}</Checkbox>
-            <Row>
-              <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>
-            </Row>
-          </div>
-        </Card>
-      </Stack>
-    </MutationForm>,
+          <FreeLines currency={currency} />
+          <Card>
+            <div class="form">
+              <Input
+                name="freight"
+                currency={currency}
+                label={t('round.invoice.freight')}
+                value={draft.freight}
+                required
+              />
+              <DocumentFields round={round} kind={kind} />
+              <Checkbox name="isPart">{t('round.invoice.isPart')}</Checkbox>
+              <Row>
+                <button class="primary">{t(credits ? 'round.credit.submit' : 'round.invoice.submit')}</button>
+              </Row>
+            </div>
+          </Card>
+        </Stack>
+      </MutationForm>
+    </KeepingTyped>,
   );
 }

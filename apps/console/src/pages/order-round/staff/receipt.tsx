@@ -1,6 +1,8 @@
 // Counts what arrived, or corrects the count.
-import { Card, FollowUpButton, Input, MutationForm, Row, Stack, Table } from '../../../components';
+import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
 import type { PageContent } from '../../../frame';
+import { KeepingTyped } from '../../../parts/lists/list-preview';
+import { LinesTable } from './lines-table';
 import { describePack, isPositive } from '../words';
 import { subpage } from './head';
 import { OtherArticles } from './other-articles';
@@ -43,21 +45,22 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
     </Stack>
   );
   return (
-    <MutationForm mutation="recordRoundReceipt" values={{ roundId: id }} then={linkTo('rounds', id)}>
-      <Card title={t('step.recordRoundReceipt.title')} note={t('round.receipt.about')} footer={footer} isFlush>
-        <Table
-          name={t('round.delivery')}
-          rows={lines}
-          pageSize={Infinity}
-          isBare
-          columns={{
-            article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
-            ordered: quantityColumn(t('round.ordered'), 'quantity'),
-            received: { label: t('round.received'), cell: field, place: 'key' },
-          }}
-        />
-      </Card>
-    </MutationForm>
+    <KeepingTyped>
+      <MutationForm mutation="recordRoundReceipt" values={{ roundId: id }} then={linkTo('rounds', id)}>
+        <Card title={t('step.recordRoundReceipt.title')} note={t('round.receipt.about')} footer={footer} isFlush>
+          <LinesTable
+            name={t('round.delivery')}
+            lines={lines}
+            isKept={({ quantity, received }) => (received ?? quantity) !== quantity}
+            columns={{
+              article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
+              ordered: quantityColumn(t('round.ordered'), 'quantity'),
+              received: { label: t('round.received'), cell: field, place: 'key' },
+            }}
+          />
+        </Card>
+      </MutationForm>
+    </KeepingTyped>
   );
 }
 

@@ -82,11 +82,9 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
     const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
     const dueAt = later(now, days(getRules(known.association).paymentDueDays));
     const billed = { ...billingOf(round, articlesOf(known), reserve), billingId: newBillingId(id), dueAt };
-    const room = (round.baskets.size * (10 + (billed.invoiceWeights?.length ?? 0))) / 30;
     return accept<RoundEvent>(
       { type: 'RoundBilled', data: billed },
-      // The last argument is the room that `RoundBilled` takes in the append, counted in lines of an invoice.
-      ...memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articlesOf(known), room),
+      ...memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articlesOf(known)),
     );
   },
 });

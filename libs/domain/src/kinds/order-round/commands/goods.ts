@@ -61,8 +61,7 @@ export const RecordRoundReceipt = roundCommand({
     const allotting = { of: 'RECEIPT' as const, articles: replanned, done: 0 };
     return accept<RoundEvent>(
       { type: 'RoundReceiptRecorded', data: { ...data, supplierId: round.supplierId, lines, replanned } },
-      // The last argument is the room that the receipt takes in the append, counted in lines of an invoice.
-      ...allotmentEvents({ ...received, allotting }, articlesOf(known), lines.length / 2),
+      ...allotmentEvents({ ...received, allotting }, articlesOf(known)),
     );
   },
 });

@@ -93,8 +93,7 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
     return accept<RoundEvent>(
       ...leftOut.map((basket) => ({ type: 'BasketLeftOut' as const, data: { roundId, ...basket } })),
       { type: 'RoundOrderPlaced', data: { roundId, agreementId: round.agreementId, ...order } },
-      // The last argument is the room that the events above take in the append, counted in lines of an invoice.
-      ...allotmentEvents(withOrder(round, order, now), articlesOf(known), order.lines.length / 2 + leftOut.length * 4),
+      ...allotmentEvents(withOrder(round, order, now), articlesOf(known)),
     );
   },
 });

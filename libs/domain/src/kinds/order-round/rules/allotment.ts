@@ -85,11 +85,8 @@ function allotLateGoods(round: Round, article: Article, claims: readonly Claim[]
   return lacks.map(({ basket, kept }, at) => ({ basket, quantity: added[at]!.times(unit).plus(kept) }));
 }
 
-/**
- * The events for the next articles that wait to be allotted.
- * @param taken the part of the append that other events take, in lines
- */
-export function allotmentEvents(round: Round, articles: Articles, taken = 0): RoundEvent[] {
+/** The events for the next articles that wait to be allotted. */
+export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] {
   if (!round.allotting) return [];
   const { of, articles: articleCodes, done } = round.allotting;
   const claimants = new Map(articleCodes.slice(done).map((code) => [code, [] as [Basket, string, string][]]));
@@ -97,7 +94,7 @@ export function allotmentEvents(round: Round, articles: Articles, taken = 0): Ro
     for (const { article, quantity, most = quantity } of basket.lines)
       claimants.get(article)?.push([basket, quantity, most]);
   // Four shares are as large as one line of an invoice.
-  const articlesThatFit = firstThatFit([...claimants], ([, lines]) => lines.length / 4, taken);
+  const articlesThatFit = firstThatFit([...claimants], ([, lines]) => lines.length / 4);
   const takenSoFar = isPlanFixed(round) && articlesThatFit.length > 0 && takenInAll(round);
   return articlesThatFit.map(([code, lines], index) => {
     const article = articles.get(code)!;

@@ -106,9 +106,8 @@ export function billingOf(round: Round, articles: Articles, reserve: number): Om
 /**
  * The invoices or credit notes of as many waiting members as fit in one append. The round can't change until all of
  * them are recorded.
- * @param taken the part of the append that other events take, in lines
  */
-export function memberBillEvents(round: Round, articles: Articles, taken = 0): RoundEvent[] {
+export function memberBillEvents(round: Round, articles: Articles): RoundEvent[] {
   const { roundId, currency } = round;
   const { billingId, dueAt, members, done, invoiceWeights } = round.billing!;
   const [priceBasket, shareLines] = [basketPricer(round, articles), lineSharer(round, invoiceWeights)];
@@ -119,7 +118,7 @@ export function memberBillEvents(round: Round, articles: Articles, taken = 0): R
     freeLines +
     (round.empties?.get(id)?.size ?? 0) +
     (round.bills.get(id)?.lines.length ?? 0);
-  const membersThatFit = firstThatFit(members.slice(done), mostLines, taken);
+  const membersThatFit = firstThatFit(members.slice(done), mostLines);
   const isFinished = done + membersThatFit.length === members.length;
   const events = membersThatFit.map(({ enterpriseId, freight }, index): RoundEvent => {
     const earlier = round.bills.get(enterpriseId);

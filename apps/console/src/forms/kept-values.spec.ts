@@ -1,0 +1,20 @@
+import { keepLongValues, withKeptValues } from './kept-values';
+import { toForm } from './requests';
+
+const values = { file: 'x'.repeat(2_000_000), said: '{}' };
+const sentBack = (fields: Record<string, string>) => withKeptValues(toForm(Object.entries(fields)));
+
+test('a long value stays out of the page, and is in the form that comes back', () => {
+  const fields = keepLongValues(true, values);
+  expect(JSON.stringify(fields).length).toBeLessThan(200);
+  expect(Object.fromEntries(sentBack(fields))).toMatchObject(values);
+  expect(sentBack(fields).has('isExpired')).toBe(false);
+});
+
+test('a form whose value the server no longer has is marked as expired', () => {
+  expect(sentBack({ 'kept.file': 'from before a restart' }).has('isExpired')).toBe(true);
+});
+
+test('with several servers, the page carries everything', () => {
+  expect(keepLongValues(false, values)).toEqual(values);
+});
