@@ -10,7 +10,7 @@ const mayImport = {
   privacy: ['kernel'],
   projections: ['kernel', 'event-store'],
   processes: ['kernel', 'event-store', 'projections', 'domain'],
-  'read-models': ['kernel', 'projections', 'domain', 'indicators'],
+  'read-models': ['kernel', 'projections', 'domain', 'indicators', 'languages'],
   audit: ['kernel', 'merkle', 'domain', 'indicators', 'privacy'],
   terminal: ['event-store'],
   contacts: [],

@@ -96,7 +96,6 @@ export * from './kinds/shared-asset';
 export * from './sharing-out';
 export * from './framework/streams';
 export { systemOnly } from './framework/system-only';
-export { describeEvent, type NameOf } from './catalogue/event-sentences';
 export * from './parties/supplier/commands';
 export * from './parties/supplier/state';
 export * from './framework/who-may-ask';

@@ -36,6 +36,11 @@ export interface Translate {
     prefix: Prefix,
     names: readonly Name[],
   ): Record<Name, string>;
+  /**
+   * The sentence of a type of event. Its text asks for the values that it needs, and gets "none" for an absent one.
+   * `<t>code.role.{role}</t>` in it stands for the text of that key.
+   */
+  event(type: string, valueOf: (name: string) => string): string;
   refusal(refusal: Refusal): string;
   /** The API's own sentence in this language. Pages have plainer words for some. */
   refusalOfApi(refusal: Refusal): string;
@@ -70,6 +75,12 @@ function translator(language: string): Translate {
     optional: t,
     labels: (prefix: string, names: readonly string[]) =>
       Object.fromEntries(names.map((name) => [name, t(`${prefix}.${name}`)])) as never,
+    event(type: string, valueOf: (name: string) => string) {
+      const insertText = ([key]: [string]): string => t(key, values) ?? '…';
+      const get = (_: Values, name: string) => (name === 't' ? insertText : valueOf(name) || 'none');
+      const values: Values = new Proxy({}, { has: () => true, get });
+      return insertText([`event.${type}`]);
+    },
     refusal: (refusal: Refusal) => sentenceOf(refusal, ownMessages),
     refusalOfApi: (refusal: Refusal) => translationOf(refusal, ownMessages) ?? refusal.message,
   });

@@ -1,6 +1,7 @@
 import { Explained, type AskedFigure, type ExplainedSaving, type Step } from '@jointly/audit';
 import { savings, savingOf } from '@jointly/indicators';
 import { gatePrice, formatFigure, type Money } from '@jointly/kernel';
+import { describeEvent } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
 import { forEachAuditInput, withSource } from './source-of';
 import { filterUntil } from './until';
@@ -13,7 +14,9 @@ interface Options {
 
 /** Prints the savings or another figure of an enterprise, with the events that it follows from. */
 export async function explain(path: string, enterprise: string, { figure, to, json }: Options): Promise<void> {
-  const explained = new Explained(enterprise);
+  // An export may lack names, so a party is named by its id then.
+  const nameOf = (id: string) => (/^(enterprise|person|supplier)_/.test(id) ? explained.nameOf(id) : undefined);
+  const explained: Explained = new Explained(enterprise, (event) => describeEvent(event, { nameOf }));
   const isBefore = filterUntil(to);
   await withSource(path, (source) =>
     forEachAuditInput(source, 'Calculating', (evidence) => {

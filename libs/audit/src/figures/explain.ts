@@ -3,11 +3,9 @@ import { factsOfFigure, savings, type SavingLine, type SavingsFigure, type Savin
 import {
   associationStream,
   factsIn,
-  describeEvent,
   type AccountEvent,
   type ActiveAssociation,
   type AllocatedLine,
-  type NameOf,
   type RoundData,
 } from '@jointly/domain';
 import {
@@ -77,7 +75,10 @@ export class Explained {
   private readonly eventsByFigure = new Map<AskedFigure, NumberedEvent[]>();
 
   /** @param enterprise its id or, if names are opened, its name */
-  constructor(private readonly enterprise: string) {}
+  constructor(
+    private readonly enterprise: string,
+    private readonly describe: (event: RecordedEvent) => string,
+  ) {}
 
   take(evidence: AuditInput): void {
     this.names.take(evidence);
@@ -116,7 +117,7 @@ export class Explained {
     return { value: values[name], steps: steps.map((step) => this.describeStep(step)) };
   }
 
-  get nameOf(): NameOf {
+  get nameOf() {
     return this.names.of;
   }
 
@@ -169,8 +170,7 @@ export class Explained {
   private describeStep({ sequence, event }: NumberedEvent): Step {
     const { eventId, recordedAt } = event;
     const evidence = [...JSON.stringify(event.data).matchAll(/"sha256":"([0-9a-f]{64})"/g)].map(([, hash]) => hash!);
-    const says = describeEvent(event, this.names.of);
-    return { sequence, eventId, recordedAt, says, shares: explainCharge(event), evidence };
+    return { sequence, eventId, recordedAt, says: this.describe(event), shares: explainCharge(event), evidence };
   }
 }
 

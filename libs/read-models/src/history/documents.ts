@@ -56,6 +56,7 @@ export interface EventRow {
   /** When it was recorded. */
   readonly at: Instant;
   readonly hasPaper: 0 | 1;
+  readonly isBookkeeping: 0 | 1;
 }
 
 /** Something that has a title and no personal name, such as a joint action or a cluster. */

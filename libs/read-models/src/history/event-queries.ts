@@ -18,6 +18,8 @@ export interface EventFilter {
   /** Only events about this member, and those about no single member. With null, only the latter. */
   readonly forMember?: string | null | undefined;
   readonly hasPaper?: boolean | undefined;
+  /** With `actor`, that person's postings stay, since they are their approvals of entries. */
+  readonly withoutBookkeeping?: boolean | null | undefined;
   /** The period in which they were recorded. It includes its start and not its end. */
   readonly start?: Instant | undefined;
   readonly end?: Instant | undefined;
@@ -66,12 +68,13 @@ export class EventQueries {
     return this.reader.byIds('titled', ids);
   }
 
-  private matching({ about, forMember, hasPaper, start, end, ...columns }: EventFilter) {
+  private matching({ about, forMember, hasPaper, withoutBookkeeping, start, end, ...columns }: EventFilter) {
     const mentioned = (id: string) => this.reader.from('mentions', { id, as: 'THING' }).select('sequence');
     const conditions = [
       about && sql`sequence IN ${mentioned(about)}`,
       forMember !== undefined && sql`(enterprise IS NULL OR enterprise = ${forMember})`,
       hasPaper && sql`"hasPaper" = 1`,
+      withoutBookkeeping && sql`("isBookkeeping" = 0 OR type = ${columns.actor ? 'ItemPosted' : ''})`,
       start && sql`at >= ${start}`,
       end && sql`at < ${end}`,
     ];

@@ -4,3 +4,5 @@ export { HistoryQueries } from './queries';
 export { decisionStepsOf, papersIn } from './decisions';
 export type { EventFilter } from './event-queries';
 export { eventTopicSchema, topicOf, type EventTopic } from './topics';
+export { isBookkeeping } from './bookkeeping';
+export { describeEvent, eventSchemas, writeSentence, type Surroundings } from './sentences';

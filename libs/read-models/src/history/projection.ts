@@ -2,6 +2,7 @@ import { actingCategories, associationStream, titledStream } from '@jointly/doma
 import { parseStreamId, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { defineProjection, rows, type Documents, type Recorded } from '@jointly/projections';
 import { listed } from '../documents';
+import { isBookkeeping } from './bookkeeping';
 import { decisionStepsOf, papersIn } from './decisions';
 import type { EventRow, Mention, TitledDocument } from './documents';
 import { topicOf } from './topics';
@@ -12,12 +13,12 @@ import { topicOf } from './topics';
  */
 export const history = defineProjection({
   name: 'history',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: actingCategories,
   tables: {
     mentions: rows<Mention>({ columns: ['id', 'as'], indexes: [['association', 'id', 'as', 'sequence']] }),
     events: rows<EventRow>({
-      columns: ['type', 'topic', 'owner', 'actor', 'enterprise', 'at', 'hasPaper'],
+      columns: ['type', 'topic', 'owner', 'actor', 'enterprise', 'at', 'hasPaper', 'isBookkeeping'],
       indexes: [
         ['association', 'sequence'],
         ['association', 'owner', 'sequence'],
@@ -39,17 +40,19 @@ export const history = defineProjection({
   },
 });
 
-function toRow({ type, stream, data, metadata: { actor }, recordedAt: at }: Recorded, hasPaper: boolean): EventRow {
+function toRow(event: Recorded, hasPaper: boolean): EventRow {
+  const { type, stream, data, metadata, recordedAt: at } = event;
   const { enterpriseId } = data;
   const enterprise = typeof enterpriseId === 'string' ? enterpriseId : null;
   return {
     type,
     topic: topicOf(stream),
     owner: parseStreamId(stream).id,
-    actor,
+    actor: metadata.actor,
     enterprise,
     at,
     hasPaper: hasPaper ? 1 : 0,
+    isBookkeeping: isBookkeeping(event) ? 1 : 0,
   };
 }
 

@@ -6,15 +6,15 @@ const association = 'village' as AssociationId;
 
 /** One chain of events: each is the cause of the next one. */
 const chain = [
-  { stream: 'bulkPurchase-village.purchase_other', recordedAt: '2026-02-01T00:00:00.000Z', of: 'other' },
-  { stream: 'bulkPurchase-village.purchase_own', recordedAt: '2026-02-02T00:00:00.000Z', of: 'own' },
-  { stream: 'bulkPurchase-village.purchase_own', recordedAt: '2026-03-02T00:00:00.000Z', of: 'own, later' },
+  { stream: 'campaign-village.campaign_other', recordedAt: '2026-02-01T00:00:00.000Z', of: 'other' },
+  { stream: 'campaign-village.campaign_own', recordedAt: '2026-02-02T00:00:00.000Z', of: 'own' },
+  { stream: 'campaign-village.campaign_own', recordedAt: '2026-03-02T00:00:00.000Z', of: 'own, later' },
 ].map(({ stream, recordedAt, of: title }, place) => ({
   association,
   stream: stream as StreamId,
   revision: 0,
   eventId: `event_${place + 1}`,
-  type: 'BulkPurchaseOpened',
+  type: 'CampaignOpened',
   schemaVersion: 1,
   occurredAt: recordedAt,
   recordedAt,
@@ -25,7 +25,9 @@ const chain = [
 const none = () => Promise.resolve([]);
 const models = {
   log: { rows: (_: string, sequence: number) => [{ body: leafBody(chain[sequence - 1]!) }] },
+  load: () => Promise.resolve({ state: {} }),
   history: {
+    events: { titledById: none },
     mentions: (as: 'EVENT' | 'CAUSE', ids: readonly string[]) =>
       Promise.resolve(
         chain.flatMap(({ eventId, metadata: { causationId } }, place) => {
@@ -43,8 +45,8 @@ const linksOfSecond = async (scope: object) => {
 };
 
 describe('The cause and the effects of an event', () => {
-  const cause = 'The purchase “other” was opened.';
-  const effect = 'The purchase “own, later” was opened.';
+  const cause = 'Jointly opened the campaign “other”.';
+  const effect = 'Jointly opened the campaign “own, later”.';
   const hidden = 'This is outside your permit.';
 
   it('are described to people who may read the whole log', async () => {
@@ -57,6 +59,6 @@ describe('The cause and the effects of an event', () => {
   });
 
   it('are hidden from an auditor if they are about a joint action that the permit does not name', async () => {
-    expect(await linksOfSecond({ actions: ['purchase_own'] })).toEqual([hidden, effect]);
+    expect(await linksOfSecond({ actions: ['campaign_own'] })).toEqual([hidden, effect]);
   });
 });

@@ -3,12 +3,14 @@ import { mapAsync } from 'es-toolkit';
 import { actionsOf, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { EventRegistry, indexBy, readLeafBody, sealedAt, systemActor, type RecordedEvent } from '@jointly/kernel';
-import { papersIn, topicOf } from '@jointly/read-models';
+import { EventRegistry, indexBy, money, readLeafBody, sealedAt, systemActor, type Money, type RecordedEvent, type SealedField } from '@jointly/kernel';
+import { isBookkeeping, papersIn, topicOf, writeSentence, type DecisionStep } from '@jointly/read-models';
+import type { NumberedEvent } from '../../core/queries/event-at';
+import { showValues } from '../proposals/change-shapes';
 import { decisionsAround } from './decisions';
-import { findAmount, happenedAt, listEventFields, summarize } from './event-content';
+import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
-import { loadNames, type Names } from './names';
+import { loadNames } from './names';
 import { shownFields } from './recorded-fields';
 
 const registry = new EventRegistry(allEvents);
@@ -35,22 +37,38 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
   const events = sequences
     .map((sequence) => ({ sequence, event: eventNumbered(sequence, models)! }))
     .filter(({ event }) => isCovered(event, scope));
-  const named = events.map(({ event }) => [event.data, actionsOf(event)]);
   const causeIds = events.map(({ event }) => event.metadata.causationId);
-  const [names, causes, { state }] = await Promise.all([
-    loadNames(named, scope, models),
-    models.history.mentions('EVENT', causeIds),
-    models.load<ActiveAssociation>(associationStream(models.association)),
-  ]);
-  return mapAsync(events, async ({ sequence, event }) => ({
-    ...describeContent(event, names, log),
-    ...(await findDecisionsAndPapers(sequence, event, log)),
-    sequence,
-    since: sequence,
-    summary: summarize(event, { names, association: state, next: () => eventNumbered(sequence + 1, models) }),
-    // An event that follows from a deadline names itself as its cause.
-    causedBy: causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
-  }));
+  const causes = await models.history.mentions('EVENT', causeIds);
+  const withSteps = await mapAsync(events, async (one) => ({ ...one, steps: await findSteps(one, log) }));
+  const surroundings = await loadSurroundings([...events, ...withSteps.flatMap(({ steps }) => steps)], log);
+  return mapAsync(withSteps, async ({ sequence, event, steps }) => {
+    const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
+    const next = () => eventNumbered(sequence + 1, models);
+    const { summary, values } = writeSentence(event, { ...surroundings, proposal: proposals[0], next });
+    return Object.assign(describeContent(event, surroundings), {
+      sequence,
+      since: sequence,
+      summary,
+      values: showValues(values, ({ value }) => ({ text: value })),
+      countedAmount: await findCountedAmount(event, steps, models),
+      decisions: steps.map(describeStep),
+      papers: listPapers([event, ...proposals]),
+      // An event that follows from a deadline names itself as its cause.
+      causedBy: causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
+    });
+  });
+}
+
+/** What the sentences of these events need. Of the sealed texts, only reasons, references and purposes are decrypted. */
+export async function loadSurroundings(events: readonly NumberedEvent[], { scope, models }: VisibleLog) {
+  const named = events.map(({ event }) => [event.data, event.metadata.actor, actionsOf(event)]);
+  const names = await loadNames(named, scope, models);
+  const { state } = await models.load<ActiveAssociation>(associationStream(models.association));
+  const open = (field: string, sealed: SealedField, event: RecordedEvent) =>
+    /^(reason|reference|purpose)$/.test(field) && !isConfidential(event)
+      ? models.name(sealedAt(sealed, event))
+      : undefined;
+  return { names, nameOf: (id: string) => names.get(id), open, association: state };
 }
 
 const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === systemActor ? null : actor);
@@ -58,16 +76,9 @@ const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === sy
 /** What people tell a mediator, and what the register knows of a person, is not for an audit. */
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
 
-function describeContent(event: RecordedEvent, names: Names, { models }: VisibleLog) {
+function describeContent(event: RecordedEvent, { names, open }: Awaited<ReturnType<typeof loadSurroundings>>) {
   // The joint action or cluster that the event belongs to.
   const id = actionsOf(event).findLast((one) => names.has(one) && !/^(enterprise|person|supplier)_/.test(one));
-  const fields = listEventFields(event);
-  // Of the sealed texts, only reasons, references and purposes are decrypted.
-  const details = shownFields(fields.slice(0, mostDetails), names, (field, sealed) =>
-    /^(reason|reference|purpose)$/.test(field) && !isConfidential(event)
-      ? models.name(sealedAt(sealed, event))
-      : undefined,
-  );
   return {
     type: event.type,
     topic: topicOf(event.stream),
@@ -76,10 +87,20 @@ function describeContent(event: RecordedEvent, names: Names, { models }: Visible
     recordedAt: event.recordedAt,
     happenedAt: happenedAt(event),
     recordedById: personWhoActed(event),
-    details,
-    detailCount: details.length + Math.max(0, fields.length - mostDetails),
+    reliedOn: listAuthority(event),
+    // Lists don't ask for these two, which are most of the work.
+    get details() {
+      const fields = listEventFields(event).slice(0, mostDetails);
+      return shownFields(fields, names, (field, sealed) => open(field, sealed, event));
+    },
+    get detailCount(): number {
+      return this.details.length + Math.max(0, listEventFields(event).length - mostDetails);
+    },
   };
 }
+
+export const listAuthority = ({ metadata }: RecordedEvent): string[] =>
+  metadata.authority.map(({ stream, revision }) => `${stream} up to ${revision}`);
 
 const stepNames = {
   OPENS: 'PROPOSED',
@@ -89,21 +110,43 @@ const stepNames = {
   ENDS: 'REJECTED',
 } as const;
 
-async function findDecisionsAndPapers(sequence: number, event: RecordedEvent, log: VisibleLog) {
-  const steps = (await decisionsAround({ sequence, event }, log.models))
-    .map((step) => ({ ...step, event: eventNumbered(step.sequence, log.models)! }))
-    .filter((step) => isCovered(step.event, log.scope));
-  const citing = [event, ...steps.filter(({ as }) => as === 'OPENS').map((step) => step.event)];
+type Step = NumberedEvent & { readonly as: DecisionStep };
+
+const findSteps = async (numbered: NumberedEvent, { scope, models }: VisibleLog): Promise<Step[]> =>
+  (await decisionsAround(numbered, models))
+    .map((step) => ({ ...step, event: eventNumbered(step.sequence, models)! }))
+    .filter(({ event }) => isCovered(event, scope));
+
+const describeStep = ({ as, sequence, event }: Step) => ({
+  step: stepNames[as],
+  sequence,
+  personId: personWhoActed(event),
+  recordedAt: event.recordedAt,
+});
+
+function listPapers(citing: readonly RecordedEvent[]) {
   const papers = citing
     .filter((one) => !isConfidential(one))
     .flatMap((one) => papersIn(one.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, one), sha256 })));
-  return {
-    decisions: steps.map(({ as, sequence, event }) => ({
-      step: stepNames[as],
-      sequence,
-      personId: personWhoActed(event),
-      recordedAt: event.recordedAt,
-    })),
-    papers: [...indexBy(papers, 'sha256').values()],
-  };
+  return [...indexBy(papers, 'sha256').values()];
+}
+
+/** Other events with an amount only announce, approve or repeat one of these. */
+const counted = /^Item(Entered|Posted)$|(Invoice|Cost)(Recorded|Stated|Voided)$/;
+
+async function findCountedAmount(event: RecordedEvent, steps: readonly Step[], models: ReadModels) {
+  const isProposed = steps.some(({ as, event }) => as === 'OPENS' && !isBookkeeping(event));
+  const lacksApproval = isProposed && !steps.some(({ as }) => as === 'APPROVES');
+  if (lacksApproval || isBookkeeping(event) || !counted.test(event.type)) return null;
+  // The costs of a sale and of a joint run are corrected by entering them again.
+  const { difference, replaces } = event.data as { difference?: Money; replaces?: { cost?: Money } };
+  const { minor, currency } = difference ?? findAmount(event)!;
+  return money((await findSign(event, models)) * minor - (replaces?.cost?.minor ?? 0), currency);
+}
+
+/** -1 for an event that takes something back. The reversal of a reversal restores it. */
+async function findSign({ type, data }: RecordedEvent, models: ReadModels): Promise<number> {
+  if (!data['undoes']) return type.endsWith('Voided') ? -1 : 1;
+  const [undone] = await models.history.mentions('OPENS', [data['undoes'] as string]);
+  return undone ? -(await findSign(eventNumbered(undone.sequence, models)!, models)) : -1;
 }

@@ -2,7 +2,8 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { evidenceSchema, idSchema, instantSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, type SealedAt } from '@jointly/kernel';
-import { defineDocument, eventTopicSchema } from '@jointly/read-models';
+import { defineDocument, eventTopicSchema, historyEntryShape } from '@jointly/read-models';
+import { valueShape } from '../proposals/change-shapes';
 import { recordedFieldShape } from './recorded-fields';
 
 const sequence = described(Type.Integer(), 'The number of the event in the association’s log.');
@@ -32,7 +33,12 @@ export const logEntryShape = defineDocument('LogEntry', 'An event with its figur
   type: described(Type.String(), 'The type of event, as docs/events.md names it.'),
   topic: described(eventTopicSchema, 'The kind of event.'),
   summary: described(Type.String(), 'What happened, in an English sentence with its parties and main figures.'),
+  values: described(Type.Array(valueShape), 'The values in that sentence, with which a client can translate it.'),
   amount: nullable(moneySchema, 'Its main amount, such as the total of an invoice. Null if it has none.'),
+  countedAmount: nullable(
+    moneySchema,
+    'The amount for sums: each entry on an account, invoice and cost has it in one event, unless it still needs approval or was rejected. Below zero if the event takes one back.',
+  ),
   within: nullable(subjectShape, 'The joint action or cluster that it belongs to. Null if there is none.'),
   recordedAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
   happenedAt: described(instantSchema, 'The date that it names, such as that of a payment; otherwise `recordedAt`.'),
@@ -41,6 +47,7 @@ export const logEntryShape = defineDocument('LogEntry', 'An event with its figur
   papers: described(Type.Array(evidenceSchema), 'Its papers, and those of the proposal that it decides on.'),
   details: described(Type.Array(recordedFieldShape), 'Its fields, without contacts and votes; 200 rows at most.'),
   detailCount: described(Type.Integer(), 'The number of all rows, of which `details` may have only the first.'),
+  reliedOn: historyEntryShape.properties.reliedOn,
   causedBy: nullable(Type.Integer(), 'The number of the event that it followed from. Null if a person’s command did.'),
 });
 

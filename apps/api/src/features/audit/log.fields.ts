@@ -14,7 +14,7 @@ import {
   type EventFilter,
   type EventTopic,
 } from '@jointly/read-models';
-import { IntArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
+import { DeprecatedArg, IntArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { forbidden, notFound } from '../../core/http/fault';
@@ -50,7 +50,13 @@ class EntriesArgs extends PageArgs {
   @OptionalArg(DateTime, 'Only what was recorded before this time.')
   end?: Instant | null;
 
+  @OptionalArg(Boolean, 'Whether only what people did is listed, without the events that follow from it or from time.')
+  withoutBookkeeping?: boolean | null;
+
   @OptionalArg(Boolean, 'Whether the list begins with the latest event.')
+  descending?: boolean | null;
+
+  @DeprecatedArg(Boolean, 'Whether the list begins with the latest event.', 'Use `descending`.')
   latestFirst?: boolean | null;
 }
 
@@ -75,8 +81,8 @@ export const logEntries = defineField('Query', 'logEntries', {
   waitsFor,
   async answer(viewer, args, models) {
     const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
-    const filter = toEventFilter(args, scope);
-    const request = { ...pageRequest(args), backward: Boolean(args.latestFirst) !== Boolean(args.backward) };
+    const filter = { ...toEventFilter(args, scope), withoutBookkeeping: args.withoutBookkeeping };
+    const request = { ...pageRequest(args), backward: Boolean(args.descending ?? args.latestFirst) !== Boolean(args.backward) };
     const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
     const entries = await logEntriesAt(sequences, { scope, models });
     const total = args.after ? null : await models.history.events.count(filter);

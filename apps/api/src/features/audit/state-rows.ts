@@ -20,6 +20,8 @@ const leftOut: ReadonlySet<string> = new Set([
   'sharedBefore',
   'movedAt',
   'told',
+  'progress',
+  'delegates',
   'unitDecimals',
 ]);
 

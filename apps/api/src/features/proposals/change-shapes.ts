@@ -61,18 +61,19 @@ const fieldOfType: Readonly<Record<string, string>> = {
   QUANTITY: 'quantity',
 };
 
-/** Gives changes the form of the API. Values without content are left out, and so are changes of which nothing remains. */
-export function showChanges(
-  changes: readonly FieldChange[],
-  toContent: (value: TypedValue) => object | undefined,
-  toLabel = fieldLabel,
-): ProposalChange[] {
-  const show = (values: readonly TypedValue[]): ChangeValue[] =>
-    values.flatMap((one) => {
-      const { field, type, value } = one;
-      const content = type in fieldOfType ? { [fieldOfType[type]!]: value } : toContent(one);
-      return content ? [{ field, label: toLabel(field), type, ...content }] : [];
-    });
+type ToContent = (value: TypedValue) => object | undefined;
+
+/** Gives values the form of the API. Those without content are left out. */
+export const showValues = (values: readonly TypedValue[], toContent: ToContent, toLabel = fieldLabel): ChangeValue[] =>
+  values.flatMap((one) => {
+    const { field, type, value } = one;
+    const content = type in fieldOfType ? { [fieldOfType[type]!]: value } : toContent(one);
+    return content ? [{ field, label: toLabel(field), type, ...content }] : [];
+  });
+
+/** The same for changes. Those of which nothing remains are left out. */
+export function showChanges(changes: readonly FieldChange[], toContent: ToContent, toLabel = fieldLabel): ProposalChange[] {
+  const show = (values: readonly TypedValue[]) => showValues(values, toContent, toLabel);
   return changes
     .map(({ field, before, after }) => ({ field, label: toLabel(field), before: show(before), after: show(after) }))
     .filter(({ before, after }) => before.length + after.length > 0);

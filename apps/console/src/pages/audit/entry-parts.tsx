@@ -2,6 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { PaperLink, Row } from '../../components';
+import { valueFields, valueInWords } from '../../parts/approvals/change-words';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 
@@ -10,7 +11,12 @@ export const entryFields = graphql(`
     sequence
     type
     topic
-    summary
+    values {
+      ...ChangeValueFields
+    }
+    countedAmount {
+      amount
+    }
     amount {
       amount
       currency
@@ -39,20 +45,21 @@ export const entryFields = graphql(`
       sha256
     }
   }
-`);
+`, [valueFields]);
 
 export type Entry = ResultOf<typeof entryFields>;
 
 export const linkToEntry = ({ linkTo }: MemberVisit, sequence: number): string =>
   linkTo('audit', 'entries', `${sequence}`);
 
-/** The API's sentence, with amounts and times as the reader writes them. */
-export const describeEntry = ({ format }: Visit, { summary }: Entry): string =>
-  format
-    .withMoments(summary)
-    .replace(/(?<![\w.,])(-?\d+(?:\.\d+)?) ([A-Z]{3})\b/g, (_, amount: string, currency: string) =>
-      format.money({ amount, currency }),
-    );
+/** The sentence of the event in the reader's language. Codes and numbers stay as they are, for the sentence to word. */
+export const describeEntry = (visit: Visit, { type, values }: Entry): string =>
+  visit.t.event(type, (name) =>
+    values
+      .filter(({ field }) => field === name)
+      .map((one) => visit.format.name(one.text ?? valueInWords(visit, one)))
+      .join(', '),
+  );
 
 /** That sentence as a link to the event's page. */
 export const describeWithLink = (visit: MemberVisit, entry: Entry) => (

@@ -1,34 +1,13 @@
 // The fields of an event or of a past state, and what one event changed in them.
 import type { ResultOf } from 'gql.tada';
+import type { ComponentChildren } from 'preact';
 import { groupBy } from '@jointly/kernel';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { groupName } from '../../parts/money/group-name';
-import { getLabel, valuesInWords, type Value } from '../../parts/approvals/change-words';
+import { getLabel, valueFields, valuesInWords, type Value } from '../../parts/approvals/change-words';
 import { uniqBy } from 'es-toolkit';
-
-const valueFields = graphql(`
-  fragment RecordedValueFields on ChangeValue {
-    field
-    label
-    type
-    text
-    at
-    money {
-      amount
-      currency
-    }
-    unitPrice {
-      amount
-      currency
-    }
-    quantity {
-      value
-      unit
-    }
-  }
-`);
 
 export const recordedFields = graphql(
   `
@@ -36,10 +15,10 @@ export const recordedFields = graphql(
       field
       label
       before {
-        ...RecordedValueFields
+        ...ChangeValueFields
       }
       after {
-        ...RecordedValueFields
+        ...ChangeValueFields
       }
     }
   `,
@@ -68,13 +47,15 @@ interface FieldsProps {
   readonly of: readonly Field[];
   /** The lists of which only some rows are given. */
   readonly cut?: readonly { readonly field: string; readonly count: number }[];
+  /** What stands between the single values and the lists. */
+  readonly children?: ComponentChildren;
 }
 
 /** What was agreed at the beginning is long and rarely changes, so it comes last. */
 const isTerm = ({ field }: Field): boolean => /^(terms|rules|law)\./.test(field);
 
 /** Single values in a card, and a table for each list. */
-export function Fields({ title, of, cut = [] }: FieldsProps) {
+export function Fields({ title, of, cut = [], children }: FieldsProps) {
   const visit = useVisit();
   const fields = [
     ...groupBy(
@@ -89,6 +70,7 @@ export function Fields({ title, of, cut = [] }: FieldsProps) {
   return (
     <>
       <Values title={title} of={single.filter((one) => !isTerm(one))} />
+      {children}
       {fields.filter(isList).map((rows) => (
         <Rows rows={rows} total={cut.find(({ field }) => field === rows[0]!.field)?.count} />
       ))}

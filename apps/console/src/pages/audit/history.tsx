@@ -2,7 +2,7 @@
 import type { VariablesOf } from 'gql.tada';
 import { loadAll, type Connection } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Field, Hidden, LinkButton, Notice, Table, Download, Alert } from '../../components';
+import { Card, Checkbox, EmptyState, Field, Hidden, LinkButton, Notice, Table, Download, Alert } from '../../components';
 import type { Sheet } from '../../download';
 import { joinWithDots } from '../../texts/join';
 import {
@@ -32,6 +32,7 @@ export const entriesDocument = graphql(
       $type: String
       $start: DateTime
       $end: DateTime
+      $withoutBookkeeping: Boolean = true
     ) {
       logEntries(
         first: $first
@@ -42,7 +43,8 @@ export const entriesDocument = graphql(
         type: $type
         start: $start
         end: $end
-        latestFirst: true
+        withoutBookkeeping: $withoutBookkeeping
+        descending: true
       ) {
         totalCount
         pageInfo {
@@ -76,7 +78,7 @@ export const usualTopics = [
 const topics = [...usualTopics, 'LOOKS', 'ACCESS'] as const;
 
 /** A file with more entries would take the server too long. */
-const mostInFile = 2_000;
+const mostInFile = 20_000;
 
 export const history: AuditPage = async (visit) => {
   const { t, address, access } = visit;
@@ -92,6 +94,7 @@ export const history: AuditPage = async (visit) => {
     type,
     start: from.at,
     end: to.at,
+    withoutBookkeeping: !type && !address.searchParams.has('bookkeeping'),
   };
   const load = async (first: number, after: string | null) =>
     (await visit.query(entriesDocument, { ...filter, first, after })).logEntries;
@@ -137,6 +140,7 @@ function Filters({ access, subjects, filter }: FiltersProps) {
         <Field name="kind" label={t('audit.history.kind')} options={kinds} value={chosen('kind')} />
         <Field type="date" max="9999-12-31" name="from" label={t('common.periodFrom')} value={chosen('from')} />
         <Field type="date" max="9999-12-31" name="to" label={t('audit.history.to')} value={chosen('to')} />
+        <Checkbox name="bookkeeping" checked={!filter.withoutBookkeeping}>{t('audit.history.bookkeeping')}</Checkbox>
         <button>{t('table.apply')}</button>
         {address.search && (
           <LinkButton href={linkTo('audit', 'history')} look="quiet">
@@ -191,7 +195,7 @@ function buildSheet(visit: AuditVisit, entries: readonly Entry[]): Sheet {
     t(`audit.topics.${entry.topic}`),
     entry.within?.name,
     describeEntry(visit, entry),
-    entry.amount && { amount: entry.amount.amount },
+    entry.countedAmount,
     entry.amount?.currency,
     describeActor(visit, entry.recordedBy),
     namesOf(entry, 'PROPOSED'),
@@ -199,6 +203,7 @@ function buildSheet(visit: AuditVisit, entries: readonly Entry[]): Sheet {
     namesOf(entry, 'REJECTED'),
     entry.papers.map(({ sha256 }) => sha256).join(' '),
     entry.type,
+    entry.amount && { amount: entry.amount.amount },
   ]);
   return { name: t('audit.tabs.history'), head: listHeadings(t, 'history'), rows };
 }

@@ -171,7 +171,7 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
       </Card>
     );
   return (
-    <>
+    <Fields title={t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) })} of={state} cut={cut}>
       <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, lastEntry.recordedAt)} action={steps} isFlush>
         <div class="body stack tight">
           <p>{describeWithLink(visit, lastEntry)}</p>
@@ -181,11 +181,6 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
         </div>
         {changes.length > 0 && <Differences of={changes} />}
       </Card>
-      <Fields
-        title={t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) })}
-        of={state}
-        cut={cut}
-      />
-    </>
+    </Fields>
   );
 }

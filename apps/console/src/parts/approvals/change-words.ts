@@ -4,7 +4,7 @@ import { graphql, type ResultRow } from '../../api/graphql';
 import { joinWithCommas } from '../../texts/join';
 import { isStaff, takesPart, type Visit } from '../../visit';
 
-const valueFields = graphql(`
+export const valueFields = graphql(`
   fragment ChangeValueFields on ChangeValue {
     field
     label
@@ -59,7 +59,7 @@ const codeInWords = ({ t }: Visit, field: string, code: string): string =>
 
 const namesParty = /(person|enterprise|supplier|buyer|predecessor|holder|seller)Ids?$|^(party|payer)$/;
 
-const isDeadline = /(^|\.)(end|(ends|yearEnds|closes|expires|decidable|due|periodEnds|deliveryDue)At|decideBy)$/;
+const isDeadline = /(^|[._])(end|(ends|yearEnds|closes|expires|decidable|due|periodEnds|deliveryDue)At|decideBy)$/;
 
 /** Midnight stands for a whole day: the one that begins, or for a deadline the one that ends. */
 function momentInWords({ format }: Visit, field: string, at: string): string {
@@ -68,7 +68,7 @@ function momentInWords({ format }: Visit, field: string, at: string): string {
 }
 
 /** Undefined for a thing without a name, since an id says nothing to people. */
-function valueInWords(visit: Visit, value: Value): string | undefined {
+export function valueInWords(visit: Visit, value: Value): string | undefined {
   const { t, format } = visit;
   const { field, type, text, at, money, unitPrice, quantity } = value;
   if (at) return momentInWords(visit, field, at);

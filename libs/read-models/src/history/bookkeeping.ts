@@ -1,0 +1,44 @@
+// Tells what people did from what followed by itself.
+import { systemActor, type RecordedEvent } from '@jointly/kernel';
+
+/** The system records these, but they say what a meeting did. */
+const decidedByPeople = new Set(['DecisionTaken', 'VotesCounted']);
+
+/** A person's command records these, but they only carry out what another event says. */
+const consequences = new Set([
+  'ArticleAllotted',
+  'AssetDepreciated',
+  'BookingDisplaced',
+  'BookingFeeCharged',
+  'BookingFeeWaived',
+  'BookingHeld',
+  'BookingPromoted',
+  'CommitmentReleased',
+  'ContributionCalled',
+  'CostsAllocated',
+  'InvoiceQuestioned',
+  'ItemPosted',
+  'LegalIdentityReserved',
+  'ListChoicesRemembered',
+  'MemberCostAllocated',
+  'MemberDeliveryShared',
+  'MemberProceedsShared',
+  'MemberShareConfirmed',
+  'NetAssetsNoted',
+  'PrepaymentChanged',
+  'RoundBillingFinished',
+  'RoundMemberBilled',
+  'RunCostShared',
+  'SharesIssued',
+  'SupplyTermsLapsed',
+  'SurplusShared',
+  'TakingsCounted',
+]);
+
+/** An entry that replaces another one reverses it first. No other event says so, and its item has the number 0. */
+const reversesReplacedEntry = ({ data }: RecordedEvent): boolean => /^item_[^_]+_0$/.test(data['itemId'] as string);
+
+export const isBookkeeping = (event: RecordedEvent): boolean =>
+  event.metadata.actor === systemActor
+    ? !decidedByPeople.has(event.type)
+    : consequences.has(event.type) && !reversesReplacedEntry(event);

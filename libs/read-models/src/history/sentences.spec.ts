@@ -1,0 +1,171 @@
+import { readFileSync } from 'node:fs';
+import type { TSchema } from '@sinclair/typebox';
+import { pick, pickBy } from 'es-toolkit';
+import { allEvents, defaultRules, someRulesSchema, type ActiveAssociation } from '@jointly/domain';
+import { formatFigure, LogRestored, type JsonObject, type RecordedEvent } from '@jointly/kernel';
+import { textsOf, translatorFor } from '@jointly/languages';
+import { itemKindSchema } from '../accounts/documents';
+import { isBookkeeping } from './bookkeeping';
+import { describeEvent, eventSchemas, writeSentence, type Surroundings } from './sentences';
+
+const definitions = [...allEvents, LogRestored];
+const golden = new Map(
+  definitions.map(({ type, version }) => {
+    const file = `test/golden-events/${type}.v${version}.json`;
+    return [type, JSON.parse(readFileSync(file, 'utf8')) as RecordedEvent] as const;
+  }),
+);
+const withData = (type: string, data: object): RecordedEvent => {
+  const event = golden.get(type)!;
+  return { ...event, data: { ...event.data, ...data } };
+};
+
+const names: Record<string, string> = {
+  enterprise: 'Abay Oil',
+  person: 'Grace',
+  supplier: 'Seed Union',
+  cluster: 'Oil pressers',
+  network: 'North',
+};
+const named: Surroundings = { nameOf: (id) => names[id.split('_')[0]!] };
+const opened: Surroundings = { ...named, open: () => 'As agreed' };
+const inEnglish = (event: RecordedEvent, more?: Partial<Surroundings>) =>
+  writeSentence(event, { ...opened, ...more }).summary;
+
+/** As a page writes it: only from the values that the English sentence needed. */
+function translate(language: string, event: RecordedEvent, surroundings: Surroundings): string {
+  const { values } = writeSentence(event, surroundings);
+  return translatorFor(language).event(event.type, (name) =>
+    values.flatMap(({ field, value }) => (field === name ? formatFigure(value as never) : [])).join(', '),
+  );
+}
+
+const choicesOf = (schema: TSchema): unknown[] =>
+  schema['type'] === 'boolean'
+    ? [true, false]
+    : ((schema['enum'] ?? (schema['anyOf'] as TSchema[] | undefined)?.flatMap((one) => one['const'] as [])) as []) ?? [];
+
+/** The event as it was recorded, without its optional fields, and with each choice of each field. */
+function listVariants(event: RecordedEvent): RecordedEvent[] {
+  const { required = [] } = definitions.find(({ type }) => type === event.type)!.schema as TSchema;
+  const chosen = Object.entries(eventSchemas.get(event.type)!).flatMap(([field, schema]) =>
+    choicesOf(schema!).flatMap((choice) => (choice === undefined ? [] : withData(event.type, { [field]: choice }))),
+  );
+  return [event, { ...event, data: pick(event.data, required as string[]) as JsonObject }, ...chosen];
+}
+
+/** A missing value or text, an id, a code or the name of a field. */
+const unreadable = /\bnone\b|…|NaN|undefined|\[object|[{}<>]|[a-z]_\w|[a-z][A-Z]|\b(?!ETB|REOP)[A-Z]{3,}(?![\w-])/;
+
+describe.each(['en', 'fr', 'es'])('In the language "%s", the sentence', (language) => {
+  it('of every type of event has no missing value, id, code or field name, also without its optional fields', () => {
+    const wrong = [...golden.values()]
+      .flatMap(listVariants)
+      .flatMap((event) => [opened, named].map((around) => [event.type, translate(language, event, around)]))
+      .filter(([, sentence]) => unreadable.test(sentence!.replace(/[“«].*?[”»]/g, (quoted) => quoted.toLowerCase())));
+    expect([...new Set(wrong.map(String))]).toEqual([]);
+  });
+
+  it('of an account item exists for each kind of item', () => {
+    const kinds = Object.keys(itemKindSchema.words);
+    expect(kinds.filter((kind) => !textsOf(language)[`event.entry_${kind}`])).toEqual([]);
+  });
+});
+
+describe('The texts of events', () => {
+  const texts = pickBy(textsOf('en'), (_, key) => key.startsWith('event.')) as Record<string, string>;
+  const derived = /^(actor|item|isDebit|isReplaced|total|(income|expense)Category|former_\w+|said_\w+)$/;
+
+  /** With those of the texts that it inserts. */
+  const placeholdersOf = (text: string): string[] => [
+    ...[...text.matchAll(/\{(\w+)(?:\}(?<![ }]\{\w+\})|, (?:select|plural|number))/g)].map(([, name]) => name!),
+    ...[...text.matchAll(/<t>(event\.\w+)(.)/g)].flatMap(([, key, next]) =>
+      Object.keys(texts).flatMap((one) => ((next === '{' ? one.startsWith(key!) : one === key) ? placeholdersOf(texts[one]!) : [])),
+    ),
+  ];
+  const hasField = (type: string, name: string): boolean =>
+    name
+      .replace(/^has_|_length$/g, '')
+      .split('_')
+      .reduce<TSchema | undefined>(
+        (schema, part) => (/^\d/.test(part) ? schema?.['items'] : (schema?.['properties'] as never)?.[part]) as TSchema,
+        { properties: eventSchemas.get(type) } as never,
+      ) !== undefined;
+
+  it('name only fields of the event, or of another event of its stream, which may be its proposal', () => {
+    const categoryOf = (type: string) => golden.get(type)!.stream.split('-')[0];
+    const types = [...golden.keys()];
+    const unknown = types.flatMap((type) =>
+      placeholdersOf(texts[`event.${type}`] ?? '')
+        .filter((name) => !derived.test(name))
+        .filter((name) => !types.some((one) => categoryOf(one) === categoryOf(type) && hasField(one, name)))
+        .map((name) => `${type}: ${name}`),
+    );
+    expect(unknown).toEqual([]);
+  });
+
+  it('exist for no unknown type of event', () => {
+    expect(Object.keys(texts).filter((key) => /^event\.[A-Z]/.test(key) && !golden.has(key.slice(6)))).toEqual([]);
+  });
+
+  it('name every rule of an association', () => {
+    expect(Object.keys(someRulesSchema.properties).filter((rule) => !texts['event.rules']!.includes(`{rules_${rule},`))).toEqual([]);
+  });
+});
+
+describe('The sentence', () => {
+  const amount = { minor: 30_000, currency: 'ETB' };
+  const { reference: reason } = golden.get('ItemEntered')!.data;
+  const party = { kind: 'BOOK', id: 'association' };
+  const expense = withData('ItemEntered', { party, amount, reason, kind: 'TRANSFER', against: 'cash', to: 'expense:rent' });
+
+  it('of an expense says who entered it, how much, and why', () => {
+    expect(inEnglish(expense)).toBe(
+      'Grace entered an expense of 300.00 ETB (Rent and utilities), in cash. Reason: “As agreed” Reference: “As agreed”',
+    );
+  });
+
+  it('of a rejection says what was rejected', () => {
+    expect(inEnglish(golden.get('ItemRejected')!, { proposal: expense })).toBe(
+      'Grace rejected an expense of 300.00 ETB (Rent and utilities), in cash. Reason: “As agreed”',
+    );
+  });
+
+  it('leaves out a text that was erased, and says that a name was', () => {
+    const erased = { nameOf: () => null, open: () => null };
+    expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe('(name erased) ended the membership of (name erased).');
+  });
+
+  it('keeps what a user wrote as text', () => {
+    const title = '<t>common.save</t> {actor} constructor';
+    expect(inEnglish(withData('TitleCorrected', { title }))).toContain(`“${title}”`);
+  });
+
+  it('has no vote, and no figure that a firm reported', () => {
+    const fields = (type: string) => writeSentence(golden.get(type)!, opened).values.map(({ field }) => field);
+    expect([fields('BallotCast'), fields('FirmFiguresReported')]).toEqual([['enterpriseId'], ['enterpriseId', 'year']]);
+  });
+
+  it('of changed rules has only these, each with its former value', () => {
+    const former = { ...defaultRules('ETB' as never), version: 1 };
+    const rules = { ...former, version: 2, costLimit: amount, invoiceTolerance: '0.025' };
+    const association = { formerRules: [{ rules: former }] } as unknown as ActiveAssociation;
+    expect(inEnglish(withData('RulesChanged', { rules }), { association })).toMatch(
+      /rules\. Invoices may exceed the agreed sum by: 2\.5% \(before: 2%\)\. Costs [^.]*: 300\.00 ETB \(before: 1000\.00 ETB\)\.$/,
+    );
+  });
+
+  it('tells a commitment that was replaced from one that was withdrawn', () => {
+    const [withdrawn, made] = [golden.get('CommitmentWithdrawn')!, golden.get('CommitmentMade')!];
+    const madeBy = (commandId: unknown) => () => ({ ...made, metadata: { commandId } }) as RecordedEvent;
+    expect([withdrawn.metadata.commandId, 'other'].map((id) => describeEvent(withdrawn, { ...named, next: madeBy(id) }))).toEqual([
+      'Abay Oil replaced its commitment by a new one. Recorded by Grace.',
+      'Abay Oil withdrew its commitment. Recorded by Grace.',
+    ]);
+  });
+});
+
+it('A posting is bookkeeping, unless it reverses an entry that another one replaces', () => {
+  const posted = (itemId: string) => isBookkeeping(withData('ItemPosted', { itemId }));
+  expect(['item_ab', 'item_ab_diff', 'item_ab_0_diff', 'item_ab_0'].map(posted)).toEqual([true, true, true, false]);
+});

@@ -1,0 +1,92 @@
+// Finds the values that the sentence of an event names. The sentences are the texts `event.<type>` of each language.
+import type { TObject } from '@sinclair/typebox';
+import {
+  absoluteAmount,
+  allEvents,
+  compareWithFormerRules,
+  listChanges,
+  totalOfLines,
+  type ActiveAssociation,
+  type Schemas,
+  type TypedValue,
+} from '@jointly/domain';
+import { formatFigure, isSealed, LogRestored, systemActor, type RecordedEvent, type SealedField } from '@jointly/kernel';
+import { translatorFor } from '@jointly/languages';
+import { classifyItem, describeOwnBusiness } from '../accounts/item-kind';
+import type { EventOfType } from '../accounts/tables';
+
+export const eventSchemas = new Map(
+  [...allEvents, LogRestored].map(({ type, schema }) => [type, (schema as TObject).properties as Schemas]),
+);
+
+/** What a sentence needs beside its event. Without the optional parts, it says less. */
+export interface Surroundings {
+  /** Null for a name that was erased. Undefined for a thing without a name, and for one that is not shown. */
+  readonly nameOf: (id: string) => string | null | undefined;
+  /** The text of a sealed field, if it is shown. */
+  readonly open?: (field: string, sealed: SealedField, event: RecordedEvent) => string | null | undefined;
+  /** The event that proposed what this one approves or rejects. It has the fields that this one lacks. */
+  readonly proposal?: RecordedEvent | undefined;
+  readonly association?: ActiveAssociation;
+  /** The event after it in the log. */
+  readonly next?: () => RecordedEvent | undefined;
+}
+
+/** The English sentence of an event, and the values with which it can be written in another language. */
+export function writeSentence(event: RecordedEvent, surroundings: Surroundings) {
+  const t = translatorFor('en');
+  const found = new Map<string, TypedValue[]>();
+  const summary = t.event(event.type, (name) => {
+    if (!found.has(name)) found.set(name, findValues(name, event, surroundings));
+    return found
+      .get(name)!
+      .map(({ value }) => formatFigure((value ?? t('common.erasedName')) as never))
+      .join(', ');
+  });
+  return { summary, values: [...found.values()].flat() };
+}
+
+/** The English sentence, for places that don't show who recorded the event beside it. */
+export function describeEvent(event: RecordedEvent, surroundings: Surroundings): string {
+  const { summary } = writeSentence(event, surroundings);
+  const name = surroundings.nameOf(event.metadata.actor);
+  return name && !summary.includes(name) ? `${summary} Recorded by ${name}.` : summary;
+}
+
+/** "scope_end" leads into an object, "lines_0" and "lines_length" into a list, and "has_undoes" asks if it is there. */
+function findValues(field: string, event: RecordedEvent, surroundings: Surroundings): TypedValue[] {
+  const { nameOf, open, proposal } = surroundings;
+  const path = field.replace(/^has_/, '').split('_');
+  const valueIn = (one: RecordedEvent) =>
+    path.reduce<unknown>((part, name) => (part as never)?.[name], listContent(one, surroundings));
+  const source = [event, proposal].find((one) => one && valueIn(one) !== undefined);
+  if (!source) return [];
+  const given = { [field]: field.startsWith('has_') || valueIn(source) };
+  return listChanges({}, given, eventSchemas.get(source.type)!)[0]!.after.flatMap((one) => {
+    // A text that was erased is left out. A name that was erased stays, as null.
+    const text = isSealed(one.value) ? (open?.(path.at(-1)!, one.value, source) ?? undefined) : one.value;
+    const value = one.type === 'REFERENCE' ? nameOf(text as string) : text;
+    return value === undefined ? [] : { ...one, value };
+  });
+}
+
+/** The fields of an event, and what follows from them. */
+function listContent(event: RecordedEvent, surroundings: Surroundings): object {
+  const { actor } = event.metadata;
+  return { ...event.data, actor: actor === systemActor ? 'Jointly' : actor, ...deriveFields(event, surroundings) };
+}
+
+function deriveFields({ type, stream, data, metadata }: RecordedEvent, { association, next }: Surroundings) {
+  if (type === 'ItemEntered' || type === 'ItemPosted') {
+    const item = data as EventOfType<typeof type>['data'];
+    const { amount } = item;
+    return { ...describeOwnBusiness(item), item: classifyItem(item), amount: absoluteAmount(amount), isDebit: amount.minor > 0 };
+  }
+  if (stream.startsWith('batch-') && data['lines']) return { total: absoluteAmount(totalOfLines(data['lines'] as never)) };
+  if (type === 'RulesChanged' && association) return compareWithFormerRules(data['rules'] as never, association);
+  if (type !== 'CommitmentWithdrawn') return {};
+  // No event says that a commitment was changed: one command withdraws it and makes another.
+  const following = next?.();
+  const isMadeAgain = following?.type === 'CommitmentMade' && following.metadata.commandId === metadata.commandId;
+  return { isReplaced: metadata.command === 'MakeCommitment' || isMadeAgain };
+}
