@@ -92,7 +92,7 @@ describe('The audit commands of docs/auditing.md', () => {
     expect(answers).toEqual([
       '',
       expect.stringContaining('none of them was changed since'),
-      expect.stringMatching(/ saved .* \(REALISED, against STANDALONE\)[^]* was charged .*\n +GOODS: /),
+      expect.stringMatching(/ saved .* \(REALISED, against STANDALONE\)[^]* was billed .*\n +GOODS: /),
       expect.stringMatching(/^The balance of .*: [\d.]+ ETB\n +\d+ /),
       expect.stringContaining('"status"'),
       expect.stringContaining('has signed for this event'),

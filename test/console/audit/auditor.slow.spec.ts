@@ -1,3 +1,4 @@
+import { parse } from 'papaparse';
 import { eventually, moveClock, proposals, verdict } from '../../harness/client';
 import { codesFor } from '../../harness/sign-in';
 import { SpawnedServer } from '../../harness/spawned-server';
@@ -67,6 +68,34 @@ async function buy(): Promise<void> {
   });
 }
 
+/** A payment that is reversed and restored, an expense that is rejected, and one that is corrected. */
+async function keepBooks(): Promise<void> {
+  const { coordinator, treasurer } = village.by;
+  const enter = async (mutation: string, input: object, rejection?: string): Promise<string> => {
+    const entered = await treasurer.does(mutation, input, proposals);
+    await coordinator.does('decide', verdict(entered, rejection ? 'AGAINST' : 'FOR', rejection));
+    return /item_\w+/.exec(entered.proposals[0].id)![0];
+  };
+  const paidAt = '2026-02-11T08:00:00Z';
+  const party = { kind: 'MEMBER', id: village.members[0]!.enterpriseId };
+  const payments = [{ party, direction: 'IN', amount: birr(700), paidAt, reference: 'R1' }];
+  let itemId = await enter('enterPayments', { payments });
+  for (let times = 0; times < 2; times++) itemId = await enter('reverseItem', { itemId, reason: 'Bounced' });
+  const rent = (amount: number) => {
+    return {
+      account: 'expense:rent',
+      amount: birr(amount),
+      through: 'CASH',
+      paidAt,
+      reason: 'March',
+      reference: `V${amount}`,
+    };
+  };
+  await enter('enterIncomeOrExpense', rent(90), 'Paid before');
+  const replaces = await enter('enterIncomeOrExpense', rent(50));
+  await enter('enterIncomeOrExpense', { ...rent(40), replaces });
+}
+
 beforeAll(async () => {
   server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
   village = await found(server, 'village', 2);
@@ -94,7 +123,7 @@ test('An auditor', async () => {
     auditor = await enter(`${server.url}/enter/${halves!.join('')}`);
     expect(await text(auditor)).toContain('You have read-only access until 28 February');
     await open(treasurer, 'audit/auditors');
-    expect(await text(treasurer)).toContain('Selam looked at the history of the association.');
+    expect(await text(treasurer)).toContain('Selam looked at the history.');
     expect(await text(treasurer)).not.toContain('looked at the records');
   });
 
@@ -104,7 +133,7 @@ test('An auditor', async () => {
     await follow(auditor, 'Oilseed for spring');
     await follow(auditor, 'Presser 1');
     expect(await text(auditor)).toMatch(
-      /6,000\.00.*unit price 100\.00 ETB.*Approved by.*Inspected by.*invoiced 48,000\.00 ETB/,
+      /6,000\.00.*100\.00 ETB a unit.*Approved by.*Inspected by.*invoice “8812” of .* for 48,000\.00 ETB/,
     );
     const path = await auditor.getByRole('link', { name: 'Paper' }).first().getAttribute('href');
     expect(await (await fetch(`${server.url}${path}`)).text()).toBe('%PDF-1.7 invoice 8812');
@@ -131,9 +160,10 @@ test('An auditor', async () => {
     'replays a purchase, the books and the indicators to a past day, and steps to the next event',
     async () => {
       await open(auditor, `audit/replay?of=${purchaseId}&day=2026-01-06`);
-      expect(await text(auditor)).toContain('Phase committing');
+      expect(await text(auditor)).toMatch(/Phase committing.*The last event until then/);
       await follow(auditor, 'Next event');
       expect(await text(auditor)).toMatch(/Presser 0 committed to 300 kg.*What it changed.*Orders.*Presser 0, 300 kg/);
+      expect(await text(auditor)).not.toContain('Progress');
       for (const [of, figure] of [
         ['books', 'To receive 48,000.00 ETB'],
         ['indicators', '12,000.00'],
@@ -166,6 +196,36 @@ test('An auditor', async () => {
       logEntries: { totalCount: 0 },
       replayAction: { next: null, lastEntry: { type: 'AwardApproved' } },
     });
+  });
+
+  await step('downloads each entry once, so that the amounts add up, also with the bookkeeping', async () => {
+    await keepBooks();
+    const moneyRows = async (query: string) => {
+      await open(auditor, `audit/history?kind=MONEY${query}`);
+      const { data } = parse<Record<string, string>>((await download(auditor, 'CSV')).text.trim(), { header: true });
+      return data.map((row) => [row['What happened'], row['Amount'], row['Money in or out']]);
+    };
+    const rows = await moneyRows('');
+    const by = 'treasurer entered';
+    const rent = (amount: number) => `an expense of ${amount}.00 ETB (Rent and utilities), in cash.`;
+    const reversal = `${by} the reversal of a payment of 700.00 ETB on the account of Presser 0. Reason: “Bounced”`;
+    expect(rows).toEqual([
+      [`${by} a payment of 700.00 ETB from Presser 0, by bank. Reference: “R1”`, '700.00', '700.00'],
+      [reversal, '-700.00', '-700.00'],
+      [reversal, '700.00', '700.00'],
+      [`${by} ${rent(90)} Reason: “March” Reference: “V90”`, '', ''],
+      [`Almaz rejected ${rent(90)} Reason: “Paid before”`, '', ''],
+      [`${by} ${rent(50)} Reason: “March” Reference: “V50”`, '50.00', '-50.00'],
+      [`${by} ${rent(40)} It replaces an earlier entry. Reason: “March” Reference: “V40”`, '40.00', '-40.00'],
+      ['Almaz booked the reversal of an expense of 50.00 ETB.', '-50.00', '50.00'],
+    ]);
+    const all = await moneyRows('&bookkeeping=true');
+    expect(all.filter(([, amount]) => amount)).toEqual(rows.filter(([, amount]) => amount));
+    expect(all.map(String).join()).toContain(
+      'Jointly booked a bill of 24,000.00 ETB to Presser 0 for “Oilseed for spring”',
+    );
+    const { me } = await village.by.coordinator.ask('{ me { person { id } } }');
+    expect((await moneyRows(`&person=${me.person.id}`)).join()).toContain('Almaz booked a payment of 700.00 ETB');
   });
 
   await step('who acts for a member is approved only after a warning', async () => {

@@ -93,9 +93,9 @@ test('A proposal shows everything that its approval changes', async () => {
     await treasurer.does('decide', verdict(payload));
     const { history } = await coordinator.ask('{ history(id: "village", first: 100) { nodes { says } } }');
     expect(history.nodes.slice(-3).map(({ says }: { says: string }) => says)).toEqual([
-      expect.stringContaining('by Almaz. Changed: invoiceTolerance from 0.02 to 0.01.'),
-      expect.stringContaining('by Almaz. Proposed: costLimit 5000.00 ETB.'),
-      expect.stringContaining('by treasurer. Changed: costLimit from 1000.00 ETB to 5000.00 ETB.'),
+      expect.stringMatching(/^Almaz changed .*\. Invoices may exceed the agreed sum by: 1% \(before: 2%\)\.$/),
+      expect.stringMatching(/^Almaz proposed .*: 5000\.00 ETB\.$/),
+      expect.stringMatching(/^treasurer approved .*: 5000\.00 ETB \(before: 1000\.00 ETB\)\.$/),
     ]);
   });
 

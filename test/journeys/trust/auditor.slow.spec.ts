@@ -45,7 +45,7 @@ test('an auditor', async () => {
     );
     const { nodes } = body.data.history;
     expect(nodes.find(({ type }: { type: string }) => type === 'DemandRegistered')).toMatchObject({
-      says: 'Presser 0 asked for 360 kg; Delegate of Presser 0 for it.',
+      says: 'Presser 0 asked for 360 kg. Recorded by Delegate of Presser 0.',
       command: 'RegisterDemand',
       reliedOn: expect.arrayContaining([expect.stringMatching(/^enterprise-village\./)]),
       cause: null,
@@ -90,7 +90,7 @@ test('an auditor', async () => {
       () => history(coordinator, auditorId),
       ({ body }) => body.data?.history?.nodes.at(-1)?.type === 'LogInspected',
     );
-    expect(body.data.history.nodes.at(-1).says).toBe(`Selam looked at history of ${purchaseId}; by Selam.`);
+    expect(body.data.history.nodes.at(-1).says).toBe('Selam looked at the history of Oilseed for spring.');
   });
 
   const purchase = `id invoices { id } deliveries { id } participants(first: 5) { nodes { demand { quantity { value } } } }
@@ -99,7 +99,7 @@ test('an auditor', async () => {
     eventually(
       async () =>
         (await history(village.by.coordinator, personId)).body.data.history.nodes.map(({ says }: never) => says),
-      (all: string[]) => all.some((says) => says.includes('looked at records')),
+      (all: string[]) => all.some((says) => says.includes('looked at the records')),
     );
 
   await step('reads the whole purchase that the permit names, and the access is logged', async () => {
@@ -111,7 +111,7 @@ test('an auditor', async () => {
     expect(seen).toEqual(await village.by.treasurer.ask(query, { id: purchaseId }));
     expect(seen.bulkPurchase).toMatchObject({ invoices: [], deliveries: [], proposals: [{ kind: 'BASELINE' }] });
     expect(JSON.stringify(seen)).toContain('"360"');
-    expect(await looksOf(auditorId)).toContain(`Selam looked at records of ${purchaseId}; by Selam.`);
+    expect(await looksOf(auditorId)).toContain('Selam looked at the records of Oilseed for spring.');
   });
 
   await step('can’t read another purchase through any query', async () => {

@@ -43,7 +43,8 @@ function translate(language: string, event: RecordedEvent, surroundings: Surroun
 const choicesOf = (schema: TSchema): unknown[] =>
   schema['type'] === 'boolean'
     ? [true, false]
-    : ((schema['enum'] ?? (schema['anyOf'] as TSchema[] | undefined)?.flatMap((one) => one['const'] as [])) as []) ?? [];
+    : (((schema['enum'] ?? (schema['anyOf'] as TSchema[] | undefined)?.flatMap((one) => one['const'] as [])) as []) ??
+      []);
 
 /** The event as it was recorded, without its optional fields, and with each choice of each field. */
 function listVariants(event: RecordedEvent): RecordedEvent[] {
@@ -80,7 +81,9 @@ describe('The texts of events', () => {
   const placeholdersOf = (text: string): string[] => [
     ...[...text.matchAll(/\{(\w+)(?:\}(?<![ }]\{\w+\})|, (?:select|plural|number))/g)].map(([, name]) => name!),
     ...[...text.matchAll(/<t>(event\.\w+)(.)/g)].flatMap(([, key, next]) =>
-      Object.keys(texts).flatMap((one) => ((next === '{' ? one.startsWith(key!) : one === key) ? placeholdersOf(texts[one]!) : [])),
+      Object.keys(texts).flatMap((one) =>
+        (next === '{' ? one.startsWith(key!) : one === key) ? placeholdersOf(texts[one]!) : [],
+      ),
     ),
   ];
   const hasField = (type: string, name: string): boolean =>
@@ -109,7 +112,9 @@ describe('The texts of events', () => {
   });
 
   it('name every rule of an association', () => {
-    expect(Object.keys(someRulesSchema.properties).filter((rule) => !texts['event.rules']!.includes(`{rules_${rule},`))).toEqual([]);
+    expect(
+      Object.keys(someRulesSchema.properties).filter((rule) => !texts['event.rules']!.includes(`{rules_${rule},`)),
+    ).toEqual([]);
   });
 });
 
@@ -117,7 +122,14 @@ describe('The sentence', () => {
   const amount = { minor: 30_000, currency: 'ETB' };
   const { reference: reason } = golden.get('ItemEntered')!.data;
   const party = { kind: 'BOOK', id: 'association' };
-  const expense = withData('ItemEntered', { party, amount, reason, kind: 'TRANSFER', against: 'cash', to: 'expense:rent' });
+  const expense = withData('ItemEntered', {
+    party,
+    amount,
+    reason,
+    kind: 'TRANSFER',
+    against: 'cash',
+    to: 'expense:rent',
+  });
 
   it('of an expense says who entered it, how much, and why', () => {
     expect(inEnglish(expense)).toBe(
@@ -133,7 +145,9 @@ describe('The sentence', () => {
 
   it('leaves out a text that was erased, and says that a name was', () => {
     const erased = { nameOf: () => null, open: () => null };
-    expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe('(name erased) ended the membership of (name erased).');
+    expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe(
+      '(name erased) ended the membership of (name erased).',
+    );
   });
 
   it('keeps what a user wrote as text', () => {
@@ -158,7 +172,9 @@ describe('The sentence', () => {
   it('tells a commitment that was replaced from one that was withdrawn', () => {
     const [withdrawn, made] = [golden.get('CommitmentWithdrawn')!, golden.get('CommitmentMade')!];
     const madeBy = (commandId: unknown) => () => ({ ...made, metadata: { commandId } }) as RecordedEvent;
-    expect([withdrawn.metadata.commandId, 'other'].map((id) => describeEvent(withdrawn, { ...named, next: madeBy(id) }))).toEqual([
+    expect(
+      [withdrawn.metadata.commandId, 'other'].map((id) => describeEvent(withdrawn, { ...named, next: madeBy(id) })),
+    ).toEqual([
       'Abay Oil replaced its commitment by a new one. Recorded by Grace.',
       'Abay Oil withdrew its commitment. Recorded by Grace.',
     ]);

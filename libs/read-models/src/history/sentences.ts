@@ -10,7 +10,14 @@ import {
   type Schemas,
   type TypedValue,
 } from '@jointly/domain';
-import { formatFigure, isSealed, LogRestored, systemActor, type RecordedEvent, type SealedField } from '@jointly/kernel';
+import {
+  formatFigure,
+  isSealed,
+  LogRestored,
+  systemActor,
+  type RecordedEvent,
+  type SealedField,
+} from '@jointly/kernel';
 import { translatorFor } from '@jointly/languages';
 import { classifyItem, describeOwnBusiness } from '../accounts/item-kind';
 import type { EventOfType } from '../accounts/tables';
@@ -80,9 +87,15 @@ function deriveFields({ type, stream, data, metadata }: RecordedEvent, { associa
   if (type === 'ItemEntered' || type === 'ItemPosted') {
     const item = data as EventOfType<typeof type>['data'];
     const { amount } = item;
-    return { ...describeOwnBusiness(item), item: classifyItem(item), amount: absoluteAmount(amount), isDebit: amount.minor > 0 };
+    return {
+      ...describeOwnBusiness(item),
+      item: classifyItem(item),
+      amount: absoluteAmount(amount),
+      isDebit: amount.minor > 0,
+    };
   }
-  if (stream.startsWith('batch-') && data['lines']) return { total: absoluteAmount(totalOfLines(data['lines'] as never)) };
+  if (stream.startsWith('batch-') && data['lines'])
+    return { total: absoluteAmount(totalOfLines(data['lines'] as never)) };
   if (type === 'RulesChanged' && association) return compareWithFormerRules(data['rules'] as never, association);
   if (type !== 'CommitmentWithdrawn') return {};
   // No event says that a commitment was changed: one command withdraws it and makes another.

@@ -9,12 +9,19 @@ interface FoundStep {
   readonly sequence: number;
 }
 
+export interface NumberedEvent {
+  readonly sequence: number;
+  readonly event: RecordedEvent;
+}
+
+export type Step = FoundStep & NumberedEvent;
+
 /** A purchase can end many proposals at once. Only the first are followed. */
 const mostProposals = 5;
 
 /** The steps of the decisions that an event is part of, the earliest first. Empty if it needed no second person. */
 export async function decisionsAround(
-  { sequence, event }: { readonly sequence: number; readonly event: RecordedEvent },
+  { sequence, event }: NumberedEvent,
   { history }: ReadModels,
 ): Promise<FoundStep[]> {
   const ownSteps = decisionStepsOf(event).filter(({ as }) => as !== 'ENDS');

@@ -12,7 +12,9 @@ const isPrivate = /\.evidence\.|identity|legalId|\bchoice$/i;
 export function listEventFields({ type, stream, data }: RecordedEvent): FieldChange[] {
   if (topicOf(stream) === 'ACCESS') return [];
   const shown = Object.entries(data).filter(([field]) => !aboutRecording.test(field));
-  return listChanges({}, Object.fromEntries(shown), eventSchemas.get(type)!).filter(({ field }) => !isPrivate.test(field));
+  return listChanges({}, Object.fromEntries(shown), eventSchemas.get(type)!).filter(
+    ({ field }) => !isPrivate.test(field),
+  );
 }
 
 const dateFields = ['paidAt', 'invoicedAt', 'incurredAt', 'weighedAt', 'heldAt', 'countedAt', 'receivedAt', 'datedAt'];

@@ -3,11 +3,19 @@ import { mapAsync } from 'es-toolkit';
 import { actionsOf, isOfNamedActions, type VisibleScope } from '@jointly/audit';
 import { allEvents, associationStream, isWithin, type ActiveAssociation } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { EventRegistry, indexBy, money, readLeafBody, sealedAt, systemActor, type Money, type RecordedEvent, type SealedField } from '@jointly/kernel';
-import { isBookkeeping, papersIn, topicOf, writeSentence, type DecisionStep } from '@jointly/read-models';
-import type { NumberedEvent } from '../../core/queries/event-at';
+import {
+  EventRegistry,
+  indexBy,
+  readLeafBody,
+  sealedAt,
+  systemActor,
+  type RecordedEvent,
+  type SealedField,
+} from '@jointly/kernel';
+import { papersIn, topicOf, writeSentence } from '@jointly/read-models';
 import { showValues } from '../proposals/change-shapes';
-import { decisionsAround } from './decisions';
+import { findCountedAmounts } from './counted-amounts';
+import { decisionsAround, type NumberedEvent, type Step } from './decisions';
 import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
 import { loadNames } from './names';
@@ -50,11 +58,12 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
       since: sequence,
       summary,
       values: showValues(values, ({ value }) => ({ text: value })),
-      countedAmount: await findCountedAmount(event, steps, models),
+      ...(await findCountedAmounts(event, steps, models)),
       decisions: steps.map(describeStep),
       papers: listPapers([event, ...proposals]),
       // An event that follows from a deadline names itself as its cause.
-      causedBy: causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
+      causedBy:
+        causes.find((one) => one.id === event.metadata.causationId && one.sequence < sequence)?.sequence ?? null,
     });
   });
 }
@@ -110,8 +119,6 @@ const stepNames = {
   ENDS: 'REJECTED',
 } as const;
 
-type Step = NumberedEvent & { readonly as: DecisionStep };
-
 const findSteps = async (numbered: NumberedEvent, { scope, models }: VisibleLog): Promise<Step[]> =>
   (await decisionsAround(numbered, models))
     .map((step) => ({ ...step, event: eventNumbered(step.sequence, models)! }))
@@ -129,24 +136,4 @@ function listPapers(citing: readonly RecordedEvent[]) {
     .filter((one) => !isConfidential(one))
     .flatMap((one) => papersIn(one.data).map(({ uri, sha256 }) => ({ uri: sealedAt(uri, one), sha256 })));
   return [...indexBy(papers, 'sha256').values()];
-}
-
-/** Other events with an amount only announce, approve or repeat one of these. */
-const counted = /^Item(Entered|Posted)$|(Invoice|Cost)(Recorded|Stated|Voided)$/;
-
-async function findCountedAmount(event: RecordedEvent, steps: readonly Step[], models: ReadModels) {
-  const isProposed = steps.some(({ as, event }) => as === 'OPENS' && !isBookkeeping(event));
-  const lacksApproval = isProposed && !steps.some(({ as }) => as === 'APPROVES');
-  if (lacksApproval || isBookkeeping(event) || !counted.test(event.type)) return null;
-  // The costs of a sale and of a joint run are corrected by entering them again.
-  const { difference, replaces } = event.data as { difference?: Money; replaces?: { cost?: Money } };
-  const { minor, currency } = difference ?? findAmount(event)!;
-  return money((await findSign(event, models)) * minor - (replaces?.cost?.minor ?? 0), currency);
-}
-
-/** -1 for an event that takes something back. The reversal of a reversal restores it. */
-async function findSign({ type, data }: RecordedEvent, models: ReadModels): Promise<number> {
-  if (!data['undoes']) return type.endsWith('Voided') ? -1 : 1;
-  const [undone] = await models.history.mentions('OPENS', [data['undoes'] as string]);
-  return undone ? -(await findSign(eventNumbered(undone.sequence, models)!, models)) : -1;
 }

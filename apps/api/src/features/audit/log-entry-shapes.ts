@@ -39,6 +39,10 @@ export const logEntryShape = defineDocument('LogEntry', 'An event with its figur
     moneySchema,
     'The amount for sums: each entry on an account, invoice and cost has it in one event, unless it still needs approval or was rejected. Below zero if the event takes one back.',
   ),
+  moneyMoved: nullable(
+    moneySchema,
+    'What an entry with a `countedAmount` added to the association’s money in the bank, in cash and on phones. Below zero if money went out.',
+  ),
   within: nullable(subjectShape, 'The joint action or cluster that it belongs to. Null if there is none.'),
   recordedAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
   happenedAt: described(instantSchema, 'The date that it names, such as that of a payment; otherwise `recordedAt`.'),

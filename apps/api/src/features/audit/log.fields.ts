@@ -82,7 +82,10 @@ export const logEntries = defineField('Query', 'logEntries', {
   async answer(viewer, args, models) {
     const scope = await inspectOnce(viewer, { at: 'HISTORY', about: args.aboutId }, models);
     const filter = { ...toEventFilter(args, scope), withoutBookkeeping: args.withoutBookkeeping };
-    const request = { ...pageRequest(args), backward: Boolean(args.descending ?? args.latestFirst) !== Boolean(args.backward) };
+    const request = {
+      ...pageRequest(args),
+      backward: Boolean(args.descending ?? args.latestFirst) !== Boolean(args.backward),
+    };
     const { entries: sequences, hasNextPage } = await models.history.events.find(filter, request);
     const entries = await logEntriesAt(sequences, { scope, models });
     const total = args.after ? null : await models.history.events.count(filter);

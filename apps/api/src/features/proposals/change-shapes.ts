@@ -72,7 +72,11 @@ export const showValues = (values: readonly TypedValue[], toContent: ToContent, 
   });
 
 /** The same for changes. Those of which nothing remains are left out. */
-export function showChanges(changes: readonly FieldChange[], toContent: ToContent, toLabel = fieldLabel): ProposalChange[] {
+export function showChanges(
+  changes: readonly FieldChange[],
+  toContent: ToContent,
+  toLabel = fieldLabel,
+): ProposalChange[] {
   const show = (values: readonly TypedValue[]) => showValues(values, toContent, toLabel);
   return changes
     .map(({ field, before, after }) => ({ field, label: toLabel(field), before: show(before), after: show(after) }))

@@ -6,46 +6,52 @@ import { valueFields, valueInWords } from '../../parts/approvals/change-words';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
 
-export const entryFields = graphql(`
-  fragment EntryFields on LogEntry {
-    sequence
-    type
-    topic
-    values {
-      ...ChangeValueFields
-    }
-    countedAmount {
-      amount
-    }
-    amount {
-      amount
-      currency
-    }
-    within {
-      id
-      name
-    }
-    recordedAt
-    happenedAt
-    recordedBy {
-      id
-      name
-    }
-    decisions {
-      step
+export const entryFields = graphql(
+  `
+    fragment EntryFields on LogEntry {
       sequence
-      recordedAt
-      person {
+      type
+      topic
+      values {
+        ...ChangeValueFields
+      }
+      moneyMoved {
+        amount
+      }
+      countedAmount {
+        amount
+      }
+      amount {
+        amount
+        currency
+      }
+      within {
+        id
         name
       }
+      recordedAt
+      happenedAt
+      recordedBy {
+        id
+        name
+      }
+      decisions {
+        step
+        sequence
+        recordedAt
+        person {
+          name
+        }
+      }
+      papers {
+        path
+        uri
+        sha256
+      }
     }
-    papers {
-      path
-      uri
-      sha256
-    }
-  }
-`, [valueFields]);
+  `,
+  [valueFields],
+);
 
 export type Entry = ResultOf<typeof entryFields>;
 

@@ -2,7 +2,18 @@
 import type { VariablesOf } from 'gql.tada';
 import { loadAll, type Connection } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Card, Checkbox, EmptyState, Field, Hidden, LinkButton, Notice, Table, Download, Alert } from '../../components';
+import {
+  Card,
+  Checkbox,
+  EmptyState,
+  Field,
+  Hidden,
+  LinkButton,
+  Notice,
+  Table,
+  Download,
+  Alert,
+} from '../../components';
 import type { Sheet } from '../../download';
 import { joinWithDots } from '../../texts/join';
 import {
@@ -140,7 +151,9 @@ function Filters({ access, subjects, filter }: FiltersProps) {
         <Field name="kind" label={t('audit.history.kind')} options={kinds} value={chosen('kind')} />
         <Field type="date" max="9999-12-31" name="from" label={t('common.periodFrom')} value={chosen('from')} />
         <Field type="date" max="9999-12-31" name="to" label={t('audit.history.to')} value={chosen('to')} />
-        <Checkbox name="bookkeeping" checked={!filter.withoutBookkeeping}>{t('audit.history.bookkeeping')}</Checkbox>
+        <Checkbox name="bookkeeping" checked={!filter.withoutBookkeeping}>
+          {t('audit.history.bookkeeping')}
+        </Checkbox>
         <button>{t('table.apply')}</button>
         {address.search && (
           <LinkButton href={linkTo('audit', 'history')} look="quiet">
@@ -203,6 +216,7 @@ function buildSheet(visit: AuditVisit, entries: readonly Entry[]): Sheet {
     namesOf(entry, 'REJECTED'),
     entry.papers.map(({ sha256 }) => sha256).join(' '),
     entry.type,
+    entry.moneyMoved,
     entry.amount && { amount: entry.amount.amount },
   ]);
   return { name: t('audit.tabs.history'), head: listHeadings(t, 'history'), rows };

@@ -171,7 +171,11 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
       </Card>
     );
   return (
-    <Fields title={t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) })} of={state} cut={cut}>
+    <Fields
+      title={t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) })}
+      of={state}
+      cut={cut}
+    >
       <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, lastEntry.recordedAt)} action={steps} isFlush>
         <div class="body stack tight">
           <p>{describeWithLink(visit, lastEntry)}</p>
