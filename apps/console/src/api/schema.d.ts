@@ -2174,6 +2174,7 @@ export type introspection_types = {
       'detailCount': { name: 'detailCount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'details': { name: 'details'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedField'; ofType: null; }; }; }; } };
       'happenedAt': { name: 'happenedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'moneyMoved': { name: 'moneyMoved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'papers': { name: 'papers'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; }; }; }; } };
       'recordedAt': { name: 'recordedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'recordedBy': { name: 'recordedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };

@@ -146,7 +146,7 @@ describe('The sentence', () => {
   it('leaves out a text that was erased, and says that a name was', () => {
     const erased = { nameOf: () => null, open: () => null };
     expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe(
-      '(name erased) ended the membership of (name erased).',
+      '(erased) ended the membership of (erased).',
     );
   });
 

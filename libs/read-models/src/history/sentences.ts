@@ -47,7 +47,7 @@ export function writeSentence(event: RecordedEvent, surroundings: Surroundings) 
     if (!found.has(name)) found.set(name, findValues(name, event, surroundings));
     return found
       .get(name)!
-      .map(({ value }) => formatFigure((value ?? t('common.erasedName')) as never))
+      .map(({ value }) => formatFigure((value ?? t('event.erased')) as never))
       .join(', ');
   });
   return { summary, values: [...found.values()].flat() };
