@@ -51,6 +51,8 @@ export const downloadColumns = {
     'rejectedBy',
     'hashes',
     'type',
+    'moved',
+    'mentioned',
   ],
   holders: ['member', 'products', 'status', 'until'],
   invoices: ['number', 'member', 'action', 'issued', 'due', 'total'],
