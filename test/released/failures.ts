@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
+import { omit } from 'es-toolkit';
 import { getNamedType, type GraphQLSchema } from 'graphql';
 import { Temporal } from 'temporal-polyfill';
 import { Client } from '../harness/client';
@@ -102,7 +103,9 @@ export async function failuresIn(
     id: of('BulkPurchase'),
   };
   const queries = Object.values(schema.getQueryType()!.getFields()).flatMap((field) => {
-    const asked = new Set([false, true].map((all) => `${field.name}${argumentsOf(field, given, all)}`));
+    // The items of an earlier time take no further filters.
+    const values = field.name === 'accountItems' ? omit(given, ['asOf']) : given;
+    const asked = new Set([false, true].map((all) => `${field.name}${argumentsOf(field, values, all)}`));
     // It takes one of its two arguments, whichever.
     asked.delete('calendarFeed');
     const selections = everyField(schema, getNamedType(field.type), given, 1);

@@ -2,11 +2,12 @@ import { buildSchema, graphql } from 'graphql';
 import { completeSchema } from './complete-schema';
 
 const plain = buildSchema(`
+  input Like { price: Int }
   type Terms { price: Int }
   type Notice { reportedAt: String }
   type Share { person: String units: Int }
   type Line { text: String }
-  type Thing { id: ID! terms(draft: Boolean): Terms proposed: Terms notice: Notice shares: [Share!]! lines: [Line!] }
+  type Thing { id: ID! terms(draft: Boolean, like: Like): Terms proposed: Terms notice: Notice shares: [Share!]! lines: [Line!] }
   type Me { name: String }
   type Query { things: [Thing!] latest: [Thing!] me: Me }`);
 plain.getQueryType()!.getFields()['latest']!.extensions = { pageSize: 2 };
@@ -55,7 +56,8 @@ describe('A plain list', () => {
 
 describe('The id of a part', () => {
   it('differs by owner, field, arguments and key, also where keys are hidden', async () => {
-    const parts = 'terms { id } draft: terms(draft: true) { id } proposed { id } notice { id } shares { id }';
+    const parts =
+      'terms { id } draft: terms(draft: true, like: { price: 1 }) { id } proposed { id } notice { id } shares { id }';
     expect(new Set(await idsIn(`{ things { ${parts} } }`, [thing('a'), thing('b')])).size).toBe(16);
   });
 

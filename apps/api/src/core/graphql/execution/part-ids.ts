@@ -1,5 +1,5 @@
 // Gives ids to the parts of things, such as the terms of a purchase. A client's cache needs them to merge answers.
-import { omit, once } from 'es-toolkit';
+import { omit, once, sortBy } from 'es-toolkit';
 import {
   getNamedType,
   getNullableType,
@@ -78,7 +78,7 @@ function placeParts(field: Field, keys: readonly string[], ownerId: Field | unde
     const placed = parts.map((part, index) => ({
       ...part,
       [makeId]() {
-        const [key, asked] = [listKeys()[index]!, Object.entries(ifSet(omit(args, ['first', 'skip']))).sort()];
+        const [key, asked] = [listKeys()[index]!, sortBy(Object.entries(ifSet(omit(args, ['first', 'skip']))), [0])];
         // Entries with equal keys, such as those of members that the viewer may not know, are told apart by their place.
         const place = listKeys().indexOf(key) < index && index;
         return partId('part', String(idOf(owner, context)), JSON.stringify([field.name, asked, key, place]));
