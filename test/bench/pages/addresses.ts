@@ -1,0 +1,54 @@
+// Finds one address of each kind of page and download, by following the links that a person is shown.
+import type { Browsing } from '../../harness/sign-in';
+import { timeOfThreads } from './meter';
+
+const year = 'from=2026-01-01&until=2026-12-31';
+
+/** These are reached by forms. */
+const unlinked = [
+  `/village/money/journal?${year}&download=xlsx`,
+  `/village/money/journal?${year}&download=csv`,
+  `/village/money/journal?${year}&download=hledger`,
+];
+
+export const isDownload = (address: string): boolean => /[?&.]download=|\/export\/log|\.ics/.test(address);
+
+/** The address without ids, and without the values of parameters that only choose rows. */
+export const kindOf = (address: string): string =>
+  address
+    .replace(/\/[^/?]*(_|%)[^/?]*|\/\d+(?=\/|\?|$)/g, '/…')
+    .replace(/([?&][^=&]+)=[^&]*/g, (whole, name: string) => (/download|show|tab|view/.test(name) ? whole : name))
+    .replace(/^\/village/, '') || '/';
+
+/** Rounds and purchases have other pages in each stage, so more than one is opened. The newest are listed first. */
+const pagesOfAKind = (kind: string): number => ({ '/rounds/…': 4, '/purchases/…': 2 })[kind] ?? 1;
+
+/** Further choices in an address, such as an order or a later page, are followed one at a time. */
+const isPlain = (address: string): boolean =>
+  [...new URL(address, 'http://localhost').searchParams.keys()].filter((name) => !/from|until/.test(name)).length <=
+    1 || isDownload(address);
+
+/**
+ * The addresses that answer with a page or a file, and the server's processor time for this first visit.
+ * @param counts how many pages of each kind were opened; officers share it, since they mostly see the same
+ */
+export async function findAddresses(pid: number, open: Browsing, counts: Map<string, number>) {
+  const queue = new Set(['/village', '/village/tasks', ...unlinked.filter((one) => !counts.has(kindOf(one)))]);
+  const found = new Map<string, number>();
+  for (const address of queue) {
+    const before = timeOfThreads(pid);
+    const answer = await open(address);
+    const text = await answer.text();
+    if (answer.status >= 500) throw new Error(`${address} answered ${answer.status}.`);
+    if (answer.ok) found.set(address, timeOfThreads(pid) - before);
+    if (answer.ok && unlinked.includes(address)) counts.set(kindOf(address), 1);
+    for (const [, link] of text.matchAll(/<a [^>]*href="(\/village[^"#]*)/g)) {
+      const next = link!.replaceAll('&amp;', '&');
+      const [kind, count] = [kindOf(next), counts.get(kindOf(next)) ?? 0];
+      if (queue.has(next) || count >= pagesOfAKind(kind) || !isPlain(next) || next.includes('language=')) continue;
+      counts.set(kind, count + 1);
+      queue.add(next);
+    }
+  }
+  return found;
+}
