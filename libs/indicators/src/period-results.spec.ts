@@ -1,15 +1,31 @@
 import { formatMoney, type Fact } from '@jointly/kernel';
-import { PeriodFold } from './period-results';
+import { actionResults, periodParticipation } from './period-results';
+import { hardShare, periodSavings, savingChanges } from './savings/period-savings';
+import { foldFacts, folds } from './states';
 import { day, fact, firm, owes, purchase, saves, shows } from './testing/facts';
 
 type Dated = readonly [on: number, ...facts: Fact[]];
 
 /** The results from one day until before another, in months of 30 days. The last event was on day 100. */
 function resultsOf(story: readonly Dated[], from: number, until: number) {
-  const fold = new PeriodFold({ from: day(from), until: day(until) });
-  for (const [on, ...facts] of story) for (const one of facts) fold.take({ ...one, recordedAt: day(on) });
+  const period = { from: day(from), until: day(until) };
   const monthEnds = Array.from({ length: (until - from) / 30 }, (_, month) => day(from + 30 * (month + 1)));
-  return fold.results({ monthEnds, asOf: day(100), currency: 'ETB', members: ['abebe', 'chala', 'dita'].map(firm) });
+  const dated = story.flatMap(([on, ...facts]) => (on < until ? facts.map((one) => ({ on, one })) : []));
+  const facts = dated.map(({ one }) => one);
+  let saved = folds.savings.initial;
+  const changes = dated
+    .flatMap(({ on, one }) => savingChanges(saved, (saved = folds.savings.evolve(saved, one)), day(on)))
+    .filter(({ recordedAt }) => recordedAt >= period.from);
+  const isActive = (enterprise: string) =>
+    dated.some(({ on, one }) => on >= from && 'enterprise' in one && one.enterprise === enterprise);
+  const involvements = Object.values(foldFacts(folds.participation, facts)).filter((one) => isActive(one.enterprise));
+  const obligations = Object.values(foldFacts(folds.reliability, facts)).flatMap((own) => Object.values(own));
+  const results = actionResults({ involvements, obligations }, period, day(100));
+  return {
+    ...periodParticipation([results], monthEnds, ['abebe', 'chala', 'dita'].map(firm)),
+    savings: periodSavings(changes, monthEnds),
+    hardShare: hardShare(changes, 'ETB'),
+  };
 }
 
 const oil = { action: purchase('bp2') };

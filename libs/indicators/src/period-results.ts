@@ -2,18 +2,25 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { orderBy } from 'es-toolkit';
 import { described, earliest, groupBy, indexBy, instantSchema, named, nullable } from '@jointly/kernel';
-import type { Currency, EnterpriseId, Fact, Instant } from '@jointly/kernel';
+import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { count, decimal, ratio, ratioShape } from './figure';
-import { noteInvolvement, type ParticipationState } from './participation/involvement';
+import type { Involvement } from './participation/involvement';
 import type { Period } from './participation/membership';
-import { noteObligation, type Obligation, type Obligations } from './reliability/obligations';
-import { declineCountShape, funnelShape, participation } from './participation/participation';
-import { participantsIn } from './participation/participation-rate';
-import { hardShare, periodSavings, periodSavingsShape, SavingChanges } from './savings/period-savings';
+import type { Obligation } from './reliability/obligations';
+import {
+  declineCountShape,
+  declinesOf,
+  funnelShape,
+  participationFigure,
+  reasonOf,
+  stepsOfParts,
+  sumByMember,
+} from './participation/participation';
+import { takingPartIn } from './participation/participation-rate';
+import { periodSavingsShape } from './savings/period-savings';
 import { keptByKind, kindCountShape } from './reliability/record';
-import { keptOf } from './reliability/results';
+import { countedResults, keptOf } from './reliability/results';
 import { withoutUnearned } from './reliability/unearned';
-import { mergeStates, actionKey } from './scope';
 
 const monthShape = named(
   'MonthResults',
@@ -70,71 +77,65 @@ export const periodResultsShape = named(
 );
 export type PeriodResults = Static<typeof periodResultsShape>;
 
-interface Asked {
-  /** The first moment after each month. The last one ends the period. */
-  readonly monthEnds: readonly Instant[];
-  /** The time of the association's last event. What is due later has no result yet. */
-  readonly asOf: Instant;
-  readonly currency: Currency;
-  /** The members at the end of the period. */
-  readonly members: readonly EnterpriseId[];
+/** What had been recorded about one joint action until the end of a period. */
+interface ActionRecords {
+  /** Of the parts in which something happened within the period. */
+  readonly involvements: readonly Involvement[];
+  /** At least those that count in the period, and their bills. */
+  readonly obligations: readonly Obligation[];
 }
 
-/** Folds an association's facts, from the first one on, into the results of a period. */
-export class PeriodFold {
-  private readonly savings = new SavingChanges();
-  // Both are kept for each member's part in a joint action, so that a fact copies only a small state.
-  private readonly involvements = new Map<string, ParticipationState>();
-  private readonly obligations = new Map<string, Obligations>();
-  /** The parts in which something happened within the period. */
-  private readonly active = new Set<string>();
+export type ActionResults = ReturnType<typeof actionResults>;
 
-  constructor(private readonly period: Period) {}
+/**
+ * What one joint action adds to the results of a period, apart from savings.
+ * @param now the time of the association's last event. What is due later has no result yet.
+ */
+export function actionResults({ involvements, obligations }: ActionRecords, period: Period, now: Instant) {
+  const asOf = earliest(now, period.until);
+  // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
+  const commitments = countedResults(withoutUnearned(obligations, asOf), asOf)
+    .map((one) => ({ ...one, at: earliest(one.dueAt, now) }))
+    .filter(({ at }) => at >= period.from && at < period.until);
+  return {
+    steps: stepsOfParts(involvements, asOf),
+    declines: involvements.filter(reasonOf),
+    takingPart: takingPartIn(involvements, period),
+    commitments,
+  };
+}
 
-  take(fact: Fact & { readonly recordedAt: Instant }): void {
-    if (!('enterprise' in fact) || fact.recordedAt >= this.period.until) return;
-    this.savings.take(fact);
-    const part = `${actionKey(fact.action)}/${fact.enterprise}`;
-    if ('obligation' in fact) this.obligations.set(part, noteObligation(this.obligations.get(part) ?? {}, fact));
-    const before = this.involvements.get(part) ?? {};
-    const after = noteInvolvement(before, fact);
-    // `noteInvolvement` returns the same object for a fact that says nothing about taking part.
-    if (after === before) return;
-    this.involvements.set(part, after);
-    if (fact.recordedAt >= this.period.from) this.active.add(part);
-  }
-
-  results({ monthEnds, currency, members, ...asked }: Asked): PeriodResults {
-    const { from, until } = this.period;
-    const asOf = earliest(asked.asOf, until);
-    const changes = this.savings.all.filter(({ recordedAt }) => recordedAt >= from);
-    const involvements = mergeStates([...this.active].map((part) => this.involvements.get(part)!));
-    const { funnel, declined, members: steps } = participation.view(involvements, asOf);
-    const stepsByMember = indexBy(steps, 'enterpriseId');
-    const participants = participantsIn(involvements, this.period);
-    // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
-    const countingTime = ({ dueAt }: Obligation): Instant => earliest(dueAt, asked.asOf);
-    const obligations = [...this.obligations.values()].flatMap((part) => Object.values(part));
-    const commitments = withoutUnearned(obligations, asOf).filter(
-      (one) => countingTime(one) >= from && countingTime(one) < until,
-    );
-    const byMonth = groupBy(commitments, (one) => monthEnds.find((end) => countingTime(one) < end)!);
-    return {
-      months: monthEnds.map((endsAt) => ({
-        endsAt,
-        tookPart: participantsIn(involvements, { from, until: endsAt }).size,
-        kept: keptOf(byMonth.get(endsAt) ?? [], asOf),
-      })),
-      savings: periodSavings(changes, monthEnds),
-      hardShare: hardShare(changes, currency),
-      tookPart: ratio(participants.size, new Set([...members, ...participants]).size),
-      inactive: members
-        .filter((id) => !participants.has(id))
-        .map((enterpriseId) => stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
-      funnel,
-      declined: orderBy(declined, ['count'], ['desc']),
-      kept: keptOf(commitments, asOf),
-      keptByKind: keptByKind(commitments, asOf),
-    };
-  }
+/** @param monthEnds the first moment after each month. The last one ends the period. */
+export function periodParticipation(
+  actions: readonly ActionResults[],
+  monthEnds: readonly Instant[],
+  membersAtEnd: readonly EnterpriseId[],
+): Omit<PeriodResults, 'savings' | 'hardShare'> {
+  const members = sumByMember(actions.flatMap(({ steps }) => steps));
+  const declined = declinesOf(actions.flatMap(({ declines }) => declines));
+  const figure = participationFigure({ actions: actions.length, declined, members }, monthEnds.at(-1)!);
+  const stepsByMember = indexBy(figure.members, 'enterpriseId');
+  const monthOf = (at: Instant) => monthEnds.find((end) => at < end)!;
+  const takingPart = groupBy(
+    actions.flatMap((one) => one.takingPart),
+    ({ metAt }) => monthOf(metAt),
+  );
+  const commitments = actions.flatMap((one) => one.commitments);
+  const byMonth = groupBy(commitments, ({ at }) => monthOf(at));
+  const participants = new Set<EnterpriseId>();
+  const months = monthEnds.map((endsAt) => {
+    for (const { enterprise } of takingPart.get(endsAt) ?? []) participants.add(enterprise);
+    return { endsAt, tookPart: participants.size, kept: keptOf(byMonth.get(endsAt) ?? []) };
+  });
+  return {
+    months,
+    tookPart: ratio(participants.size, new Set([...membersAtEnd, ...participants]).size),
+    inactive: membersAtEnd
+      .filter((id) => !participants.has(id))
+      .map((enterpriseId) => stepsByMember.get(enterpriseId) ?? { enterpriseId, invited: 0, responded: 0 }),
+    funnel: figure.funnel,
+    declined: orderBy(declined, ['count'], ['desc']),
+    kept: keptOf(commitments),
+    keptByKind: keptByKind(commitments),
+  };
 }

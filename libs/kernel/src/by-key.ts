@@ -26,3 +26,17 @@ export function indexBy<Item, Field extends keyof Item>(items: Iterable<Item>, f
 export function addTo<Key>(sums: Map<Key, number>, key: Key, amount: number): void {
   sums.set(key, (sums.get(key) ?? 0) + amount);
 }
+
+/**
+ * Computes a result once for each state or other object, and keeps it as long as that lives. Further arguments must
+ * follow from the first. All callers share the result.
+ */
+export function oncePerState<State extends object, More extends unknown[], Result>(
+  compute: (state: State, ...more: More) => Result,
+): typeof compute {
+  const results = new WeakMap<State, Result>();
+  return (state, ...more) => {
+    if (!results.has(state)) results.set(state, compute(state, ...more));
+    return results.get(state)!;
+  };
+}

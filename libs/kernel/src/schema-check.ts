@@ -1,11 +1,6 @@
 import type { TSchema } from '@sinclair/typebox';
-import { TypeCompiler, type TypeCheck } from '@sinclair/typebox/compiler';
-
-const checks = new WeakMap<TSchema, TypeCheck<TSchema>>();
+import { TypeCompiler } from '@sinclair/typebox/compiler';
+import { oncePerState } from './by-key';
 
 /** The compiled check of a schema. It is compiled at first use, since a process uses only a few of all schemas. */
-export function checkOf(schema: TSchema): TypeCheck<TSchema> {
-  const check = checks.get(schema) ?? TypeCompiler.Compile(schema);
-  checks.set(schema, check);
-  return check;
-}
+export const checkOf = oncePerState((schema: TSchema) => TypeCompiler.Compile(schema));

@@ -1,6 +1,14 @@
 // Helpers for projections that store documents: sealed fields, and changes by event type.
 import { documents, withChange, type Change, type From, type Recorded } from '@jointly/projections';
-import { isSealed, sealedAt, type DomainEvent, type SealedAt, type SealedField, type SealPlace } from '@jointly/kernel';
+import {
+  oncePerState,
+  isSealed,
+  sealedAt,
+  type DomainEvent,
+  type SealedAt,
+  type SealedField,
+  type SealPlace,
+} from '@jointly/kernel';
 import { isAboutChange } from '@jointly/domain';
 
 /**
@@ -25,16 +33,11 @@ export interface Listed {
 export const parseDocument = <Document>(row: { readonly document: string }): Document =>
   JSON.parse(row.document) as Document;
 
-const parsedRows = new WeakMap<object, unknown>();
-
 /**
  * The same, parsed once for all callers, so nobody may change it. Until its file changes, a read model returns the same
  * row objects for the same query.
  */
-export function parseShared<Document>(row: { readonly document: string }): Document {
-  if (!parsedRows.has(row)) parsedRows.set(row, parseDocument(row));
-  return parsedRows.get(row) as Document;
-}
+export const parseShared = oncePerState(parseDocument) as typeof parseDocument;
 
 /**
  * The data of an event, with every sealed field replaced by the field and the place where it was sealed. The field can

@@ -1,5 +1,5 @@
 // The only way to the tables of a read model. A reader is bound to one association, and finds nothing of another.
-import type { AssociationId } from '@jointly/kernel';
+import { indexBy, type AssociationId } from '@jointly/kernel';
 import { documentKey, wholeAssociation, type AnswerCache, type SchemaOf, type DocumentId } from '@jointly/projections';
 import { CompiledQuery, sql, type AliasedSelectQueryBuilder, type Kysely } from 'kysely';
 import type { RawBuilder, SelectQueryBuilder } from 'kysely';
@@ -19,6 +19,9 @@ type Document<Model extends ReadModel, Name> = Model['tables'][Name & keyof Mode
   ? Stored
   : never;
 
+/** All keys are one parameter, so that one prepared statement serves for any number of them. */
+const hasOneOfKeys = 'key IN (SELECT value FROM json_each(?))';
+
 /** A query on one table, to which conditions and columns can be added. */
 export type Select<Model, Name extends Table<Model>> = SelectQueryBuilder<SchemaOf<Model>, Name, object>;
 
@@ -35,9 +38,16 @@ export class Reader<Model extends ReadModel> {
     private readonly cache?: AnswerCache,
   ) {}
 
-  /** Keeps an answer until the read model changes. `question` is the name of the query, followed by its arguments. */
-  cached<Answer extends object>(question: readonly unknown[], read: () => Promise<Answer>): Promise<Answer> {
-    return this.cache?.answer(this.model.name, JSON.stringify([this.association, question]), read) ?? read();
+  /**
+   * Keeps an answer until the read model changes. `question` is the name of the query, followed by its arguments.
+   * @param version keeps it until this changes instead
+   */
+  cached<Answer extends object>(
+    question: readonly unknown[],
+    read: () => Promise<Answer>,
+    version?: string,
+  ): Promise<Answer> {
+    return this.cache?.answer(this.model.name, JSON.stringify([this.association, question]), read, version) ?? read();
   }
 
   key(id: DocumentId): string {
@@ -51,9 +61,14 @@ export class Reader<Model extends ReadModel> {
 
   /** The documents come in no particular order. Ids that do not exist are left out. */
   byIds<Name extends Table<Model>>(table: Name, ids: readonly DocumentId[]): Promise<Document<Model, Name>[]> {
-    // All keys are one parameter, so that one prepared statement serves for any number of them.
-    const keys = JSON.stringify(ids.map((id) => this.key(id)));
-    return this.documents(table, 'key IN (SELECT value FROM json_each(?))', [keys]);
+    return this.documents(table, hasOneOfKeys, [this.keys(ids)]);
+  }
+
+  /** Finds one text of each of these documents, without parsing them. */
+  async textByIds(table: Table<Model>, field: string, ids: readonly string[]) {
+    const query = `SELECT key, document ->> ? AS text FROM "${table}" WHERE ${hasOneOfKeys}`;
+    const found = indexBy(await this.rows<{ key: string; text: string | null }>(query, [field, this.keys(ids)]), 'key');
+    return (id: string): string | undefined => found.get(this.key(id))?.text ?? undefined;
   }
 
   /** @param rest SQL that follows the conditions on the columns: `AND …`, `ORDER BY …` or `LIMIT …` */
@@ -119,6 +134,10 @@ export class Reader<Model extends ReadModel> {
   /** Begins a query on the result of another one. */
   fromResult<Row, Alias extends string>(query: AliasedSelectQueryBuilder<Row, Alias>) {
     return this.database.selectFrom(query);
+  }
+
+  private keys(ids: readonly DocumentId[]): string {
+    return JSON.stringify(ids.map((id) => this.key(id)));
   }
 
   private wholeTable<Name extends Table<Model>>(table: Name): Select<Model, Name> {

@@ -1,20 +1,20 @@
 import type { EnterpriseId } from '@jointly/kernel';
 import { ratio, type Ratio } from '../figure';
 import { eligibleIn, type MembershipState, type Period } from './membership';
-import { type ParticipationState, dutiesOfTakingPart } from './involvement';
+import { type Involvement, type ParticipationState, dutiesOfTakingPart } from './involvement';
 
 /**
- * The enterprises that fulfilled an obligation within a period. An invitation, a promise, a withdrawal or a fee does
- * not count.
+ * Who fulfilled an obligation within a period, and when. An invitation, a promise, a withdrawal or a fee does not count.
  */
-export const participantsIn = (state: ParticipationState, period: Period): ReadonlySet<EnterpriseId> =>
-  new Set(
-    Object.values(state)
-      .filter((one) =>
-        dutiesOfTakingPart(one).some(({ metAt }) => metAt !== null && metAt >= period.from && metAt < period.until),
-      )
-      .map(({ enterprise }) => enterprise),
+export const takingPartIn = (involvements: readonly Involvement[], { from, until }: Period) =>
+  involvements.flatMap((one) =>
+    dutiesOfTakingPart(one).flatMap(({ metAt }) =>
+      metAt !== null && metAt >= from && metAt < until ? { enterprise: one.enterprise, metAt } : [],
+    ),
   );
+
+export const participantsIn = (state: ParticipationState, period: Period): ReadonlySet<EnterpriseId> =>
+  new Set(takingPartIn(Object.values(state), period).map(({ enterprise }) => enterprise));
 
 /**
  * The share of participants among the enterprises that were members for at least `minimumMembershipShare` of the period

@@ -86,17 +86,26 @@ export const participation: Indicator<ParticipationState, void, Participation> =
   evolve: noteInvolvement,
   view(state, asOf) {
     const involvements = Object.values(state);
-    const members = new Map<EnterpriseId, Counts>();
-    // A shared asset has one involvement, or piece, for each booking. Together they count as one part in one action.
-    for (const pieces of groupBy(involvements, ({ action, enterprise }) => `${action.id}/${enterprise}`).values()) {
-      const { enterprise } = pieces[0]!;
-      const part = pieces.map((piece) => countsOf(piece, asOf)).reduce((sum, one) => addCounts(sum, one));
-      members.set(enterprise, addCounts(members.get(enterprise) ?? {}, stepsOf(part)));
-    }
     const actions = new Set(involvements.map(({ action }) => action.id)).size;
+    const members = sumByMember(stepsOfParts(involvements, asOf));
     return participationFigure({ actions, declined: declinesOf(involvements), members }, asOf);
   },
 };
+
+type PartSteps = readonly [EnterpriseId, Counts];
+
+/** A shared asset has one involvement, or piece, for each booking. Together they count as one part in one action. */
+export const stepsOfParts = (involvements: readonly Involvement[], asOf: Instant): PartSteps[] =>
+  [...groupBy(involvements, ({ action, enterprise }) => `${action.id}/${enterprise}`).values()].map((pieces) => [
+    pieces[0]!.enterprise,
+    stepsOf(pieces.map((piece) => countsOf(piece, asOf)).reduce((sum, one) => addCounts(sum, one))),
+  ]);
+
+export function sumByMember(parts: readonly PartSteps[]): Map<EnterpriseId, Counts> {
+  const members = new Map<EnterpriseId, Counts>();
+  for (const [enterprise, steps] of parts) members.set(enterprise, addCounts(members.get(enterprise) ?? {}, steps));
+  return members;
+}
 
 /** How often invitations were declined for each reason, in the order of the involvements. */
 export const declinesOf = (involvements: Iterable<Involvement>): Participation['declined'] => {

@@ -17,7 +17,7 @@ import { count, id, ratioShape } from '../figure';
 import { hasWeight, isOverdue, type Obligation, type Obligations } from './obligations';
 import { outlookOf, outlookShape } from './outlook';
 import type { ReliabilityRules } from './reliability';
-import { countedResults, keptOf, resultOf, resultSchema, type Result } from './results';
+import { type Counted, countedResults, keptOf, resultOf, resultSchema, type Result } from './results';
 import { withoutUnearned } from './unearned';
 
 const kindSchema = enumSchema('CommitmentKind', 'What a member had to do.', {
@@ -106,10 +106,10 @@ function entryOf(lineId: string, obligation: Obligation, result: Result, asOf: I
 }
 
 /** Kinds without a result are left out. */
-export function keptByKind(obligations: readonly Obligation[], asOf: Instant): MemberRecord['byKind'] {
-  const ofKind = groupBy(obligations, ({ of }) => of);
+export function keptByKind(counted: readonly Counted[]): MemberRecord['byKind'] {
+  const ofKind = groupBy(counted, ({ kind }) => kind);
   const kinds = Object.keys(kindSchema.words) as RecordEntry['kind'][];
-  return kinds.map((kind) => ({ kind, kept: keptOf(ofKind.get(kind) ?? [], asOf) })).filter(({ kept }) => kept.n > 0);
+  return kinds.map((kind) => ({ kind, kept: keptOf(ofKind.get(kind) ?? []) })).filter(({ kept }) => kept.n > 0);
 }
 
 export function recordOf(obligations: Obligations, asOf: Instant, rules: ReliabilityRules): MemberRecord {
@@ -123,13 +123,16 @@ export function recordOf(obligations: Obligations, asOf: Instant, rules: Reliabi
     return result ? [entryOf(latestFirst[index]![0], obligation, result, asOf)] : [];
   });
   const results = countedResults(all, asOf);
-  const lastBroken = results.findIndex((result) => result !== 'KEPT');
+  const lastBroken = results.findIndex(({ result }) => result !== 'KEPT');
   return {
-    kept: keptOf(all, asOf),
+    kept: keptOf(results),
     keptInARow: lastBroken < 0 ? results.length : lastBroken,
-    byKind: keptByKind(all, asOf),
+    byKind: keptByKind(results),
     entries: entries.slice(0, mostEntries),
     notKept: entries.filter(({ result }) => result !== 'KEPT' && result !== 'EXCUSED').slice(0, mostEntries),
-    outlook: outlookOf(Object.values(obligations), asOf, rules),
+    // It costs more than all the rest, and a list of members doesn't ask for it.
+    get outlook() {
+      return outlookOf(Object.values(obligations), asOf, rules);
+    },
   };
 }

@@ -5,7 +5,7 @@ import { computed, count, decimal, enterpriseId, ratioShape, sixDigits, type Fig
 import type { Indicator } from '../indicator';
 import { isOverdue, noteObligation, type Obligations } from './obligations';
 import { evidenceOf, expectationOf, observe, prior, type Observed } from './reliability-months';
-import { keptOf } from './results';
+import { countedResults, keptOf } from './results';
 import { withoutUnearned } from './unearned';
 
 /** The association's settings for this figure, with their version. */
@@ -118,7 +118,7 @@ export function reliabilityOf(
     high: quantile(0.95),
     n,
     months: months.length,
-    commitments: keptOf(withoutUnearned(obligations, asOf), asOf),
+    commitments: keptOf(countedResults(withoutUnearned(obligations, asOf), asOf)),
     overdue,
     disputed: obligations.filter(({ disputed }) => disputed).length,
     goodRecord: overdue === 0 && isHighEnough(expected),

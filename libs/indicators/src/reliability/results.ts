@@ -27,14 +27,18 @@ export function resultOf(obligation: Obligation, asOf: Instant): Result | undefi
   return of === 'QUANTITY' && broken.some(({ outcome }) => Number(outcome) > 0) ? 'SHORT' : 'MISSED';
 }
 
-/** The results of commitments in joint actions that count for or against the enterprise. */
-export const countedResults = (obligations: readonly Obligation[], asOf: Instant): Result[] =>
-  obligations
-    .filter(({ of }) => of !== 'OTHER_DEBT')
-    .flatMap((obligation) => resultOf(obligation, asOf) ?? [])
-    .filter((result) => result !== 'EXCUSED');
-
-export function keptOf(obligations: readonly Obligation[], asOf: Instant): Ratio {
-  const results = countedResults(obligations, asOf);
-  return ratio(results.filter((result) => result === 'KEPT').length, results.length);
+/** The result of a commitment in a joint action that counts for or against the enterprise. */
+export interface Counted {
+  readonly kind: Obligation['of'];
+  readonly dueAt: Instant;
+  readonly result: Result;
 }
+
+export const countedResults = (obligations: readonly Obligation[], asOf: Instant): Counted[] =>
+  obligations.flatMap((one) => {
+    const result = one.of !== 'OTHER_DEBT' && resultOf(one, asOf);
+    return result && result !== 'EXCUSED' ? { kind: one.of, dueAt: one.dueAt, result } : [];
+  });
+
+export const keptOf = (counted: readonly Counted[]): Ratio =>
+  ratio(counted.filter(({ result }) => result === 'KEPT').length, counted.length);

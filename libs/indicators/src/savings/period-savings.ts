@@ -1,6 +1,6 @@
 // What was saved within a period: by month, by joint action and by member.
 import { Type, type Static } from '@sinclair/typebox';
-import { orderBy } from 'es-toolkit';
+import { difference, omit, orderBy } from 'es-toolkit';
 import {
   campaignSales,
   Decimal,
@@ -12,10 +12,10 @@ import {
   named,
   nullable,
 } from '@jointly/kernel';
-import type { Currency, Fact, Instant } from '@jointly/kernel';
+import type { Currency, Instant } from '@jointly/kernel';
 import { count, decimal, id, quotient } from '../figure';
 import type { SavingLine } from './saving-line';
-import { savings, type SavingsState } from './savings';
+import type { SavingsState } from './savings';
 import { savingClass } from './savings-figures';
 import { savedMinor } from './savings-sums';
 import { actionKey } from '../scope';
@@ -56,27 +56,20 @@ export const periodSavingsShape = named(
 type PeriodSavings = Static<typeof periodSavingsShape>;
 
 /** A realised saving that was added or taken away. One that was taken away has negative amounts. */
-export interface SavingChange extends SavingLine {
+export interface SavingChange extends Omit<SavingLine, 'factId' | 'stage' | 'baseline' | 'quantity'> {
   readonly recordedAt: Instant;
 }
 
-/** Turns facts, which state whole savings, into what each of them changed. */
-export class SavingChanges {
-  readonly all: SavingChange[] = [];
-  /** The savings so far of each member in each joint action, or in each part of one. */
-  private readonly savingsByPart = new Map<string, SavingsState>();
-
-  take(fact: Fact & { readonly recordedAt: Instant }): void {
-    if (fact.fact !== 'saving' || fact.stage !== 'REALISED') return;
-    const [part, { recordedAt }] = [`${actionKey(fact.action)}/${fact.enterprise}`, fact];
-    const state = this.savingsByPart.get(part) ?? savings.initial;
-    this.savingsByPart.set(part, savings.evolve(state, fact));
-    const [before, after] = [Object.values(state), Object.values(this.savingsByPart.get(part)!)];
-    // `evolve` keeps the objects of the lines that it does not change. So comparing by identity finds the lines that
-    // this fact removed, and those that it added.
-    for (const line of before) if (!after.includes(line)) this.all.push({ ...negated(line), recordedAt });
-    for (const line of after) if (!before.includes(line)) this.all.push({ ...line, recordedAt });
-  }
+/**
+ * Facts state whole savings. This is what one of them changed. `evolve` keeps the objects of the lines that it does not
+ * change, so comparing by identity finds the lines that the fact removed, and those that it added.
+ */
+export function savingChanges(before: SavingsState, after: SavingsState, recordedAt: Instant): SavingChange[] {
+  if (before === after) return [];
+  const onlyIn = (one: SavingsState, other: SavingsState) => difference(Object.values(one), Object.values(other));
+  return [...onlyIn(before, after).map(negated), ...onlyIn(after, before)]
+    .filter(({ stage }) => stage === 'REALISED')
+    .map((line) => ({ ...omit(line, ['factId', 'stage', 'baseline', 'quantity']), recordedAt }));
 }
 
 const negated = ({ baselineCost, jointCost, ...line }: SavingLine): SavingLine => ({
@@ -86,15 +79,17 @@ const negated = ({ baselineCost, jointCost, ...line }: SavingLine): SavingLine =
 });
 
 /** Adds up as BigInt, since a mistyped amount and its correction can be too large for a number to hold exactly. */
-const addUp = (lines: readonly SavingLine[], minorOf: (line: SavingLine) => number): number =>
+const addUp = (lines: readonly SavingChange[], minorOf: (line: SavingChange) => number): number =>
   Number(lines.reduce((sum, line) => sum + BigInt(minorOf(line)), 0n));
 
-const sumJointCost = (lines: readonly SavingLine[]): number => addUp(lines, ({ jointCost }) => jointCost.minor);
+export const addUpSavings = (lines: readonly SavingChange[]): number => addUp(lines, savedMinor);
+
+const sumJointCost = (lines: readonly SavingChange[]): number => addUp(lines, ({ jointCost }) => jointCost.minor);
 
 /** @param lines at least one, all in the same currency */
-function sumAmounts(lines: readonly SavingLine[]) {
+function sumAmounts(lines: readonly SavingChange[]) {
   const { currency } = lines[0]!.baselineCost;
-  const [alone, saved] = [addUp(lines, ({ baselineCost }) => baselineCost.minor), addUp(lines, savedMinor)];
+  const [alone, saved] = [addUp(lines, ({ baselineCost }) => baselineCost.minor), addUpSavings(lines)];
   return {
     members: new Set(lines.map(({ enterprise }) => enterprise)).size,
     baselineCost: money(alone, currency),
@@ -105,7 +100,7 @@ function sumAmounts(lines: readonly SavingLine[]) {
 }
 
 /** The amounts of each group, the largest saving first. Groups that were taken back completely are left out. */
-const totalsBy = (lines: readonly SavingChange[], keyOf: (line: SavingLine) => string) => {
+const totalsBy = (lines: readonly SavingChange[], keyOf: (line: SavingChange) => string) => {
   const groups = [...groupBy(lines, keyOf)]
     .map(([key, group]) => ({ key, group, sums: sumAmounts(group) }))
     .filter(({ sums }) => sums.baselineCost.minor !== 0 || sums.jointCost.minor !== 0);
@@ -120,7 +115,7 @@ export const periodSavings = (changes: readonly SavingChange[], monthEnds: reado
       basis: group[0]!.basis,
       class: group[0]!.class,
       ...sums,
-      byMonth: monthEnds.map((end) => money(addUp(byMonth.get(end) ?? [], savedMinor), sums.saving.currency)),
+      byMonth: monthEnds.map((end) => money(addUpSavings(byMonth.get(end) ?? []), sums.saving.currency)),
       byAction: totalsBy(group, ({ action }) => action.id).map((one) => ({ actionId: one.key, ...one.sums })),
       byMember: totalsBy(group, ({ enterprise }) => enterprise).map((one) => ({ enterpriseId: one.key, ...one.sums })),
     };
@@ -134,7 +129,7 @@ export function hardShare(changes: readonly SavingChange[], currency: Currency):
   );
   // A purchase that is compared with several baselines has a line for each, and each repeats its cost. So the cost is
   // the largest total of one basis, and not the sum of all lines.
-  const costCountedOnce = (lines: readonly SavingLine[]): number =>
+  const costCountedOnce = (lines: readonly SavingChange[]): number =>
     Math.max(0, ...[...groupBy(lines, ({ basis }) => basis).values()].map(sumJointCost));
   let [hard, all] = [0, 0];
   for (const part of groupBy(costs, ({ action, enterprise }) => `${actionKey(action)}/${enterprise}`).values()) {
@@ -147,7 +142,5 @@ export function hardShare(changes: readonly SavingChange[], currency: Currency):
 /** What each member saved or gained against hard baselines, in minor units of this currency. */
 export function savedByMember(changes: readonly SavingChange[], currency: Currency): Map<string, number> {
   const hard = changes.filter((line) => line.class === 'HARD' && line.jointCost.currency === currency);
-  return new Map(
-    [...groupBy(hard, ({ enterprise }) => enterprise)].map(([id, lines]) => [id, addUp(lines, savedMinor)]),
-  );
+  return new Map([...groupBy(hard, ({ enterprise }) => enterprise)].map(([id, lines]) => [id, addUpSavings(lines)]));
 }

@@ -47,7 +47,7 @@ export function openReadModel<P extends Pick<Projection, 'name' | 'foldVersion' 
  * decided afterwards, so that no answer leaks from one viewer to another.
  */
 export class AnswerCache {
-  private readonly answers: LRUCache<string, { readonly at: Position; readonly answer: Promise<object> }>;
+  private readonly answers: LRUCache<string, { readonly at: Position | string; readonly answer: Promise<object> }>;
 
   constructor(
     private readonly status: Pick<ProjectionStatus, 'position'> & Partial<Pick<ProjectionStatus, 'timesRemade'>>,
@@ -56,15 +56,19 @@ export class AnswerCache {
     this.answers = new LRUCache({ max });
   }
 
-  /** @param question the name of the query and its arguments, as text */
+  /**
+   * @param question the name of the query and its arguments, as text
+   * @param version of what the answer depends on, if that is not the whole projection
+   */
   async answer<Answer extends object>(
     projection: string,
     question: string,
     read: () => Promise<Answer>,
+    version?: string,
   ): Promise<Answer> {
     // The position is read before the answer. So an answer may be newer than its position says, and is then read once
     // more, but it is never older.
-    const at = this.status.position(projection);
+    const at = version ?? this.status.position(projection);
     const key = `${projection} ${this.status.timesRemade?.(projection)} ${question}`;
     const keptAnswer = this.answers.get(key);
     if (keptAnswer?.at === at) return keptAnswer.answer as Promise<Answer>;

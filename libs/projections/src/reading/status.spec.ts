@@ -149,6 +149,16 @@ describe('A cached answer', () => {
     expect(await ask('others')).toEqual({ n: 3 });
   });
 
+  it('is given again until its version changes, if it has one', async () => {
+    const known = status();
+    const cache = new AnswerCache(known);
+    let reads = 0;
+    const ask = (version: string) => cache.answer('directory', 'all', async () => ({ n: ++reads }), version);
+    await ask('first');
+    report(known, 2n, 2n);
+    expect([await ask('first'), await ask('second')]).toEqual([{ n: 1 }, { n: 2 }]);
+  });
+
   it('is not kept when reading it failed', async () => {
     const cache = new AnswerCache(status());
     await expect(cache.answer('directory', 'all', () => Promise.reject(new Error('gone')))).rejects.toThrow('gone');

@@ -1,5 +1,5 @@
 // Filters for items and entries, and the SQL for them.
-import type { CommandId, Instant } from '@jointly/kernel';
+import { ifSet, type CommandId, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { allOf } from '../reader';
 import type { AccountItemKind, ItemDocument, ItemStatus } from './documents';
@@ -69,11 +69,10 @@ export function matchesFilter(filter: ItemFilter) {
     status && sql`status = ${status}`,
     changedBy && sql`"changedBy" = ${changedBy}`,
     inFavourOf && sql`${itemField('inFavourOf')} = ${inFavourOf}`,
-    kinds && sql`${itemField('kind')} IN (${sql.join(kinds)})`,
+    kinds && sql`kind IN (${sql.join(kinds)})`,
     actionId && sql`${itemField('actionId')} = ${actionId}`,
     overdueAt && isOverdue(overdueAt),
     filter.isReportedPaid && sql`document ->> '$.paymentNotice.status' = 'OPEN'`,
-    datedFrom && sql`${itemField('datedAt')} >= ${datedFrom}`,
-    datedUntil && sql`${itemField('datedAt')} < ${datedUntil}`,
+    isWithin(ifSet({ datedFrom, datedUntil })),
   ]);
 }

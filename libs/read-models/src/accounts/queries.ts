@@ -1,4 +1,4 @@
-import { money, sumMinor, type Instant } from '@jointly/kernel';
+import { ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
@@ -81,6 +81,16 @@ export class AccountQueries {
     return mapPage(found, parseDocument<ItemDocument>);
   }
 
+  /** The first items by their accounting dates, and the number of all. @param after the date and `since` of an item */
+  async itemsByDate({ first, backward }: PageRequest, only: ItemFilter, after?: readonly unknown[]) {
+    const all = this.itemsWhere(only);
+    const rest = after ? all.where(sql`("datedAt", since)`, backward ? '<' : '>', sql`(${sql.join(after)})`) : all;
+    const inOrder = rest.select('document').orderBy('datedAt', backward ? 'desc' : 'asc');
+    const { entries } = await readPage(inOrder, { first, ...ifSet({ backward }) }, { by: 'since' });
+    const { total } = await all.select(sql<number>`count(*)`.as('total')).executeTakeFirstOrThrow();
+    return { items: entries.map(parseDocument<ItemDocument>), total };
+  }
+
   /** The parties that owe something, or only this one. */
   owed(now: Instant, party?: string): Promise<Owed[]> {
     const open = itemField('$.open.minor');
@@ -91,9 +101,10 @@ export class AccountQueries {
       .execute();
   }
 
-  /** Who has an item in each of these joint actions, and whether they were charged in it. */
+  /** Who else than members has an item in each of these joint actions, and whether they were charged in it. */
   partiesOfActions(actionIds: readonly string[]) {
     return this.itemsWhere({ status: 'POSTED' })
+      .where(sql<boolean>`party NOT GLOB 'enterprise_*'`)
       .where(itemField('actionId'), 'in', sql`(SELECT value FROM json_each(${JSON.stringify(actionIds)}))`)
       .select([sql<string>`party`.as('party'), itemField<string>('actionId').as('actionId')])
       .select(sql<number>`max(${itemField('kind')} = 'CHARGE')`.as('isCharged'))

@@ -25,30 +25,37 @@ export const tables = {
       'currency',
     ],
     indexes: [
-      ['association', 'book', 'account', 'sequence'],
+      // It has all that a balance needs, so that sums don't read the table.
+      ['association', 'book', 'account', 'sequence', 'datedAt', 'belongsAt', 'currency', 'minor'],
       ['association', 'book', 'sequence'],
     ],
   }),
   /** The open amount of an item at a time, or at an accounting date, is the sum of its rows until then. */
   openChanges: rows<OpenChangeRow>({
     columns: ['book', 'item', 'at', 'datedAt', 'belongsAt', 'minor', 'dueAt'],
-    indexes: [['association', 'book', 'item']],
+    indexes: [['association', 'book', 'item', 'sequence', 'at', 'datedAt', 'belongsAt', 'minor', 'dueAt']],
   }),
   /**
    * An item is a debt, a payment, a write-off, a transfer, or the reversal of one. `since` is the number of the first
    * event about it, and `changedBy` the command that changed it last.
    */
-  items: documents<ItemDocument, 'party' | 'book' | 'isOpen' | 'status' | 'since' | 'changedBy' | 'minor'>({
+  items: documents<
+    ItemDocument,
+    'party' | 'book' | 'isOpen' | 'status' | 'since' | 'changedBy' | 'minor' | 'kind' | 'datedAt'
+  >({
     columns: {
       party: 'partyId',
       book: 'bookId',
       isOpen: ({ open }) => (open.minor === 0 ? 0 : 1),
       status: 'status',
+      kind: 'kind',
+      datedAt: 'datedAt',
       since: 'since',
       changedBy: 'changedBy',
       minor: ({ amount }) => amount.minor,
     },
     indexes: [
+      ['association', 'since'],
       ['association', 'party', 'since'],
       ['association', 'isOpen', 'since'],
       ['association', 'status', 'since'],

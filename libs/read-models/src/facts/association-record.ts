@@ -53,7 +53,7 @@ export class AssociationRecordQueries {
 
   /** The obligations to other members that fell due in the period, without those that were excused. */
   async betweenMembers({ from, until }: Period): Promise<Observed[]> {
-    const stated = await this.latestFacts('obligationDue', sql`body ->> 'betweenMembers'`, sql`body ->> 'obligation'`);
+    const stated = await this.latestFacts('obligationDue', sql`1`, sql`body ->> 'obligation'`, 'betweenMembers');
     const due = stated.filter(({ dueAt }) => dueAt >= from && dueAt < until);
     const parts = await this.selectParts(due.map(({ action }) => action.id))
       .select('document')
@@ -98,10 +98,11 @@ export class AssociationRecordQueries {
     fact: Name,
     condition: RawBuilder<unknown>,
     part: RawBuilder<unknown> = sql`body ->> '$.action.part'`,
+    table: 'facts' | 'betweenMembers' = 'facts',
   ): Promise<FactNamed<Name>[]> {
     // With max(), SQLite takes the other columns from the row that has the maximum.
     const found = await this.reader
-      .from('facts')
+      .from(table as 'facts')
       .select(['body', sql`max(rowid)`.as('last')])
       .where(sql<boolean>`fact = ${fact} AND ${condition}`)
       .groupBy(['actionId', 'enterprise', part])

@@ -29,6 +29,17 @@ export interface PartDocument<State> {
   readonly asOf: Instant;
 }
 
+/** When something happened in a joint action. The times are the association's. */
+export interface ActionTimes {
+  readonly actionId: string;
+  readonly since: Instant;
+  /** The last event that led to a fact about it, and its time. */
+  readonly sequence: number;
+  readonly asOf: Instant;
+  /** The latest time that a fact names, such as a due date. After it, time changes nothing. */
+  readonly lastAt: Instant;
+}
+
 /** The counts of an enterprise's part in one action, now and when obligations come due. */
 export interface PartTotals {
   readonly course: CountTimeline;

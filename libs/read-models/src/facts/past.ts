@@ -46,7 +46,7 @@ export const figuresFrom = (totals: FigureTotals, asOf: Instant): Omit<FiguresAt
 };
 
 /** A table of documents in memory, with the functions that folds use. */
-class InMemory<Document extends object> extends Map<string, Document> {
+export class InMemory<Document extends object> extends Map<string, Document> {
   override get(id: DocumentId): Document | undefined {
     return super.get(String(id));
   }

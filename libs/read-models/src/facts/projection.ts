@@ -1,5 +1,5 @@
 // The read model of facts, from which all indicators are computed.
-import { folds, idOfPart, reasonOf, type Fold, type IndicatorStates } from '@jointly/indicators';
+import { folds, idOfPart, reasonOf, savingChanges, type Fold, type IndicatorStates } from '@jointly/indicators';
 import { actingCategories, allAggregates, factsIn, orderOutcomeIn, type AssociationEvent } from '@jointly/domain';
 import { latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import {
@@ -14,6 +14,7 @@ import {
   type Writers,
 } from '@jointly/projections';
 import type {
+  ActionTimes,
   AssociationTime,
   DeclineDocument,
   FactRow,
@@ -25,15 +26,21 @@ import type {
 } from './documents';
 import { totalParticipation, totalSavings } from './totals';
 
-/** A table of states by enterprise and action, or part of an action. */
-const parts = <State>() =>
-  documents<PartDocument<State>, 'actionId' | 'enterprise'>({
-    columns: { actionId: 'actionId', enterprise: 'enterprise' },
+/**
+ * A table of states by enterprise and action, or part of an action.
+ * @param lastAt no period that begins later needs the state
+ */
+const parts = <State>(lastAt = ({ asOf }: PartDocument<State>) => asOf) =>
+  documents<PartDocument<State>, 'actionId' | 'enterprise' | 'lastAt'>({
+    columns: { actionId: 'actionId', enterprise: 'enterprise', lastAt },
     indexes: [
       ['association', 'enterprise'],
       ['association', 'actionId'],
     ],
   });
+
+export const obligationsIn = ({ state, enterprise }: PartDocument<IndicatorStates['reliability']>) =>
+  Object.values(state[enterprise] ?? {});
 
 const factTables = {
   facts: rows<FactRow>({
@@ -44,15 +51,26 @@ const factTables = {
       ['association', 'actionId', 'sequence'],
     ],
   }),
+  /** The ties, and the obligations of one member to another. Few facts are such, so they are also kept apart. */
+  betweenMembers: rows<FactRow>({
+    columns: ['fact', 'actionId', 'enterprise', 'asOf', 'body'],
+    indexes: [['association']],
+  }),
   participation: parts<IndicatorStates['participation']>(),
   savings: parts<IndicatorStates['savings']>(),
-  reliability: parts<IndicatorStates['reliability']>(),
+  reliability: parts<IndicatorStates['reliability']>((part) =>
+    obligationsIn(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf),
+  ),
+  /** Each body is a `SavingChange`. */
+  savingChanges: rows<FactRow>({ columns: ['actionId', 'asOf', 'body'], indexes: [['association', 'asOf']] }),
   memberships: parts<IndicatorStates['memberships']>(),
   partTotals: documents<PartTotals>(),
   memberTotals: documents<MemberTotals>({ indexes: [['association']] }),
   savingsTotals: documents<SavingsTotals>(),
-  /** An empty document for each joint action, so that they can be counted. */
-  actions: documents<object>({ indexes: [['association']] }),
+  actions: documents<ActionTimes, 'actionId' | 'since' | 'lastAt'>({
+    columns: { actionId: 'actionId', since: 'since', lastAt: 'lastAt' },
+    indexes: [['association']],
+  }),
   declines: documents<DeclineDocument, 'reason' | 'part'>({
     columns: { reason: 'reason', part: 'part' },
     indexes: [['association', 'reason', 'part']],
@@ -67,7 +85,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 17,
+  foldVersion: 18,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
@@ -75,12 +93,16 @@ export const facts = defineProjection({
     const asOf = noteTime(event, tables.times);
     noteOutcome(event, after, tables.outcomes);
     for (const fact of factsIn(before, event, after)) {
-      tables.facts.append(toRow(fact, asOf));
+      const row = toRow(fact, asOf);
+      tables.facts.append(row);
+      if (fact.fact === 'tie' || (fact.fact === 'obligationDue' && fact.betweenMembers))
+        tables.betweenMembers.append(row);
       if (!('enterprise' in fact)) continue;
       const partId = idOfPart(fact);
       notePart(fact, asOf, folds.participation, tables.participation, partId);
-      noteAction(fact, partId, tables);
-      notePart(fact, asOf, folds.savings, tables.savings, partId);
+      noteAction(fact, partId, { sequence: event.sequence, asOf }, tables);
+      for (const change of savingChanges(...notePart(fact, asOf, folds.savings, tables.savings, partId), asOf))
+        tables.savingChanges.append({ ...row, body: JSON.stringify(change) });
       notePart(fact, asOf, folds.reliability, tables.reliability, partId);
       notePart(fact, asOf, folds.memberships, tables.memberships, partId);
     }
@@ -90,29 +112,37 @@ export const facts = defineProjection({
 
 type FactOfEnterprise = Extract<Fact, { readonly enterprise: EnterpriseId }>;
 
-/** Notes what a fact changes in the state of its part in an action. @param asOf the association's time */
+/**
+ * Notes what a fact changes in the state of its part in an action, and returns the states before and after it.
+ * @param asOf the association's time
+ */
 export function notePart<State>(
   fact: FactOfEnterprise,
   asOf: Instant,
   { initial, evolve }: Fold<State>,
   table: Pick<Documents<PartDocument<State>>, 'get' | 'put'>,
   partId = idOfPart(fact),
-): void {
+): [State, State] {
   const before = table.get(partId)?.state ?? initial;
   const state = evolve(before, fact);
   if (state !== before) table.put(partId, { actionId: fact.action.id, enterprise: fact.enterprise, state, asOf });
+  return [before, state];
 }
 
 /** Lists the action once an enterprise is involved in it, and notes why an invitation was declined. */
 function noteAction(
   fact: FactOfEnterprise,
   partId: string,
+  { sequence, asOf }: Pick<ActionTimes, 'sequence' | 'asOf'>,
   tables: Writers<Pick<typeof factTables, 'participation' | 'actions' | 'declines'>>,
 ): void {
   const part = tables.participation.get(partId);
   // Some facts, such as a membership, involve nobody in an action.
   if (!part) return;
-  if (!tables.actions.get(fact.action.id)) tables.actions.put(fact.action.id, {});
+  const actionId = fact.action.id;
+  const { since = asOf, lastAt = asOf } = tables.actions.get(actionId) ?? {};
+  const named = 'dueAt' in fact ? fact.dueAt : 'observedAt' in fact ? fact.observedAt : asOf;
+  tables.actions.put(actionId, { actionId, since, sequence, asOf, lastAt: [asOf, named].reduce(latest, lastAt) });
   if (fact.fact !== 'responded') return;
   // The state of a single part has only one entry.
   const [involvement] = Object.values(part.state);

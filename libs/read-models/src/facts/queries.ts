@@ -19,6 +19,7 @@ import {
 } from '@jointly/indicators';
 import type { AssociationRules } from '@jointly/domain';
 import { NamedError, type AssociationId, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
+import { mapAsync } from 'es-toolkit';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
@@ -116,6 +117,29 @@ export class IndicatorQueries {
 
   /** The figures at each of these moments, which must be in order. */
   async overTime(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
+    const { asOf: now, sequence } = await this.time();
+    const isOfAll = Object.keys(scope).length === 0;
+    let folded: Promise<FiguresAt[]> | undefined;
+    return mapAsync(moments, async (asOf, place) => {
+      const fromTotals = asOf >= now && isOfAll && (await this.figuresOfAllFrom(asOf));
+      if (fromTotals) return fromTotals;
+      const fold = async () => (await (folded ??= this.foldUntil(scope, moments)))[place]!;
+      // No later event changes a figure of the past.
+      return this.reader.cached(['figures', scope, asOf], fold, asOf < now ? 'past' : `${sequence}`);
+    });
+  }
+
+  /** The stored totals serve for a moment after the last event. Undefined if a later event has arrived meanwhile. */
+  private async figuresOfAllFrom(asOf: Instant): Promise<FiguresAt | undefined> {
+    const last = await this.selectFacts({})
+      .select(sql<number | null>`max(sequence)`.as('sequence'))
+      .executeTakeFirst();
+    const totals = await readTotals(this.reader);
+    if ((await this.time()).asOf > asOf) return undefined;
+    return { ...figuresFrom(totals, asOf), sequence: last?.sequence ?? 0, asOf };
+  }
+
+  private async foldUntil(scope: Scope, moments: readonly Instant[]): Promise<FiguresAt[]> {
     const past = new PastFigures();
     const figures: FiguresAt[] = [];
     for await (const page of this.facts(scope, moments.at(-1)))

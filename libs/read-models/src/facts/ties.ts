@@ -19,11 +19,9 @@ export class TieQueries {
   /** In the order of recording. A hire is known by the obligation to return the machine to another member. */
   async all(): Promise<Tie[]> {
     const found = await this.reader
-      .from('facts')
+      .from('betweenMembers')
       .select(['actionId', 'asOf', 'body'])
-      .where(
-        sql<boolean>`(fact = 'tie' OR fact = 'obligationDue' AND body ->> 'betweenMembers' AND body ->> 'of' = 'RETURN')`,
-      )
+      .where(sql<boolean>`(fact = 'tie' OR body ->> 'of' = 'RETURN')`)
       .orderBy('sequence')
       .execute();
     return found.map(({ actionId, asOf: recordedAt, body }) => {

@@ -8,6 +8,7 @@ import {
   treasurer,
 } from '@jointly/domain/testing';
 import { logStream } from '@jointly/kernel';
+import { Reader } from '../reader';
 import { lookAt } from '../testing/look-at';
 
 describe('The read model of members’ invoices', () => {
@@ -22,6 +23,18 @@ describe('The read model of members’ invoices', () => {
       { number: '1B-000002', kind: 'CREDIT_NOTE', correctsNumber: '000002', total: story.money(-19_000_00) },
       { number: '000002', kind: 'INVOICE', correctsNumber: null, total: story.money(19_000_00) },
     ]);
+  });
+
+  it('finds the numbers of any number of items with two queries', async () => {
+    await lookAt(new PurchaseStory({ wants: ['100', '200'] }).charge(), async ({ accounts, memberInvoices }) => {
+      const { entries } = await accounts.items({ first: 9 }, { kinds: ['CHARGE'] });
+      const ids = entries.map(({ id }) => id);
+      const read = jest.spyOn(Reader.prototype, 'textByIds');
+      const numbers = await memberInvoices.numbersOfItems([...ids, `${ids[0]}_2`, 'unknown']);
+      const queries = read.mock.calls.length;
+      read.mockRestore();
+      expect([numbers, queries]).toEqual([['000001', '000002', '000001', undefined], 2]);
+    });
   });
 
   it('names a consortium as the seller by its record among the enterprises', async () => {

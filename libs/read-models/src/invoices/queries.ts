@@ -1,3 +1,4 @@
+import { compact } from 'es-toolkit';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import { toBillingDetails, type BilledParty, type BillingDetails, type MemberInvoiceDocument } from './documents';
@@ -29,11 +30,22 @@ export class InvoiceQueries {
     return found.filter((invoice) => invoice.number !== undefined);
   }
 
-  /** An obligation that is posted as several items numbers all but the first, as in "item_ab_2". */
   async ofItem(itemId: string): Promise<MemberInvoiceDocument | undefined> {
-    const link =
-      (await this.reader.get('items', itemId)) ?? (await this.reader.get('items', itemId.replace(/_\d+$/, '')));
-    return link && (await this.byIds([link.invoiceId]))[0];
+    return (await this.byIds(compact(await this.idsOfItems([itemId]))))[0];
+  }
+
+  /** The number of each item's invoice, without reading its lines. */
+  async numbersOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
+    const ids = await this.idsOfItems(itemIds);
+    const numberOf = await this.reader.textByIds('invoices', 'number', compact(ids));
+    return ids.map((id) => id && numberOf(id));
+  }
+
+  /** An obligation that is posted as several items numbers all but the first, as in "item_ab_2". */
+  private async idsOfItems(itemIds: readonly string[]): Promise<(string | undefined)[]> {
+    const firstOf = (id: string) => id.replace(/_\d+$/, '');
+    const invoiceOf = await this.reader.textByIds('items', 'invoiceId', [...itemIds, ...itemIds.map(firstOf)]);
+    return itemIds.map((id) => invoiceOf(id) ?? invoiceOf(firstOf(id)));
   }
 
   party(id: string): Promise<BilledParty | undefined> {

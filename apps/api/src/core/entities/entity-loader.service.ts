@@ -1,3 +1,4 @@
+import { oncePerState } from '@jointly/kernel';
 import { Injectable } from '@nestjs/common';
 import DataLoader from 'dataloader';
 import type { RequestContext } from '../graphql/context';
@@ -7,13 +8,14 @@ import { Queries } from '../queries/queries.service';
 /** Loads the entities that documents refer to by id: together, once for each request, with the viewer's rights. */
 @Injectable()
 export class EntityLoader {
-  private readonly loaders = new WeakMap<RequestContext, Map<string, DataLoader<string, object | null>>>();
+  private readonly loadersOf = oncePerState(
+    (_context: RequestContext) => new Map<string, DataLoader<string, object | null>>(),
+  );
 
   constructor(private readonly queries: Queries) {}
 
   load(context: RequestContext, type: string, id: string): Promise<object | null> {
-    const loaders = this.loaders.get(context) ?? new Map<string, DataLoader<string, object | null>>();
-    this.loaders.set(context, loaders);
+    const loaders = this.loadersOf(context);
     const loader = loaders.get(type) ?? new DataLoader((ids) => this.queries.ask(context, getEntityQuery(type), ids));
     loaders.set(type, loader);
     return loader.load(id);

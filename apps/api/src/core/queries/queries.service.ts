@@ -1,4 +1,5 @@
 // Answers queries with the rights of the person who asks.
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { QueryBus, QueryHandler, type IQueryHandler } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
 import { isDamage, type Position } from '@jointly/event-store';
@@ -124,6 +125,9 @@ export class Queries {
   }
 
   private async identifyReader(context: RequestContext): Promise<Asking> {
+    // A page or a download sends its queries one after another, and none of them waits for the network. Other requests
+    // are answered between them.
+    if (context.isPage) await nextTurn();
     // `reader` is the receiver of a message that the server is writing. Everybody else is known by their token.
     const sender = context.reader ?? (await this.viewers.identify(context));
     const who = context.live ? { ...sender, ignoresPermit: true } : sender;

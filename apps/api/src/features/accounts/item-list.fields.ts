@@ -21,7 +21,7 @@ import { enumType } from '../../core/graphql/types/enums';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { SortedPageArgs, type PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { connectionOf, pageRequest, readCursor } from '../../core/lists/paging';
 import { languageOf, pageAmong, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import { toStoredBook } from './book.args';
 import { withinPermit } from './book-rights';
@@ -106,6 +106,7 @@ export const accountItems = defineField('Query', 'accountItems', {
     // The read model has the items in the order of recording. Sorting those of one party by its name changes nothing.
     if (orderBy === 'RECORDED' || (orderBy === 'PARTY' && partyId))
       return connectionOf(await read(descending ? reversed(args) : args));
+    if (orderBy === 'DATE' && !past) return pageByDate(args, models);
     const all = await readToSort(read);
     return sortedPage<Item>(all, orderBy === 'PARTY' ? await byPartyName(models) : { keyOf: sortKeys[orderBy] }, args);
   },
@@ -120,6 +121,14 @@ function loadPastItems(
   if ((asOf && openAt) || Object.keys(toFilter(others, models.clock.now())).length > 0)
     throw badInput('Give either asOf or openAt, and no other filter than book.');
   return openItems.answer(viewer, { book, asOf, periodEndsAt: openAt }, models);
+}
+
+/** A book has too many payments to read them all for one page. One item more shows whether another page follows. */
+async function pageByDate(args: ItemsArgs, { accounts: queries, clock }: ReadModels): Promise<Connection<Item>> {
+  const page = { first: args.first + 1, backward: Boolean(args.descending) !== Boolean(args.backward) };
+  const after = args.after ? readCursor(args.after).toReversed() : undefined;
+  const { items, total } = await queries.itemsByDate(page, toFilter(args, clock.now()), after);
+  return { ...sortedPage(items.map(itemAt(clock.now())), { keyOf: sortKeys.DATE }, args), totalCount: total };
 }
 
 const toFilter = (args: ItemsArgs, now: Instant): ItemFilter => ({

@@ -17,7 +17,7 @@ import {
   type Quote,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { ifSet, money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import { oncePerState, ifSet, money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
 import { bulkPurchases, commitmentShape } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
@@ -116,11 +116,10 @@ function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity
  * The cached quotes for the quantities that members stated. The key is the state object itself: every event makes a new
  * state, so outdated quotes are never found and are garbage-collected.
  */
-const quotes = new WeakMap<Purchase, Map<string, Quote | null>>();
+const quotesOf = oncePerState((_purchase: Purchase) => new Map<string, Quote | null>());
 
 function cachedQuote(purchase: Purchase, key: string, compute: () => Quote | null): Quote | null {
-  const known = quotes.get(purchase) ?? new Map<string, Quote | null>();
-  quotes.set(purchase, known);
+  const known = quotesOf(purchase);
   const answer = known.get(key) ?? compute();
   known.set(key, answer);
   return answer;

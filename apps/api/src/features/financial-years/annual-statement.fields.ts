@@ -1,8 +1,8 @@
 // The annual statement of a book, and the figures by which a second person judges a closing.
 import { associationBook, type AccountClass } from '@jointly/domain';
-import type { SavingsFigure } from '@jointly/indicators';
+import { addUpSavings } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { earliest, instant, money, subtractMoney, type Instant } from '@jointly/kernel';
+import { earliest, instant, later, money, subtractMoney, type Instant } from '@jointly/kernel';
 import {
   annualStatementShape,
   balancesOfYear,
@@ -20,7 +20,7 @@ import {
   type YearCuts,
 } from '@jointly/read-models';
 import { Temporal } from 'temporal-polyfill';
-import { sumBy } from 'es-toolkit';
+import { partition } from 'es-toolkit';
 import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
@@ -68,25 +68,21 @@ export async function compareCashCount(book: Book, closing: ProposedClosing & Pa
  * What members saved in the year and in the year before, by hard and by soft baselines.
  * @param moments the start of the year before, and the start and the end of the year
  */
-async function savedBetween(book: Book, moments: readonly Instant[], { indicators }: ReadModels) {
+async function savedBetween(book: Book, moments: readonly Instant[], { periods }: ReadModels) {
   const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
-  const figures = await indicators.overTime(
-    scope,
-    moments.map((at) => earliest(at, book.now)),
+  // What was recorded at the very end of a year counts in it.
+  const [from, start, until] = moments.map((at) => later(earliest(at, book.now), 1)) as [Instant, Instant, Instant];
+  const changes = (await periods.savingChanges(scope, { from, until })).filter(
+    ({ basis, baselineCost }) => basis !== 'CAMPAIGN_SALES' && baselineCost.currency === book.currency,
   );
-  const isCounted = ({ basis, currency }: SavingsFigure) => basis !== 'CAMPAIGN_SALES' && currency === book.currency;
   return ['HARD', 'SOFT'].flatMap((savingClass) => {
-    const [earlier = 0, start = 0, end = 0] = figures.map(({ savings }) =>
-      sumBy(
-        savings.filter((one) => one.class === savingClass && isCounted(one)),
-        ({ realised }) => realised?.saving.minor ?? 0,
-      ),
-    );
-    if (end === start && start === earlier) return [];
+    const ofClass = changes.filter((one) => one.class === savingClass);
+    const [amount = 0, previous = 0] = partition(ofClass, ({ recordedAt }) => recordedAt >= start).map(addUpSavings);
+    if (amount === 0 && previous === 0) return [];
     return {
       isHard: savingClass === 'HARD',
-      amount: money(end - start, book.currency),
-      previous: money(start - earlier, book.currency),
+      amount: money(amount, book.currency),
+      previous: money(previous, book.currency),
     };
   });
 }

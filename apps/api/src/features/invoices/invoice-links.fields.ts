@@ -9,6 +9,10 @@ import {
   orderRoundShape,
 } from '@jointly/read-models';
 import type { ItemDocument } from '@jointly/read-models';
+import DataLoader from 'dataloader';
+import type { ReadModels } from '@jointly/installation';
+import { oncePerState } from '@jointly/kernel';
+import { defineQuery } from '../../core/queries/query';
 import { defineField } from '../../core/fields/define-field';
 
 export const invoiceOfItem = defineField(itemShape, 'memberInvoice', {
@@ -21,6 +25,17 @@ export const invoiceOfItem = defineField(itemShape, 'memberInvoice', {
   answer: async (_viewer, { id }, models) => (await models.memberInvoices.ofItem(id)) ?? null,
 });
 
+/** The items of a page are looked up together. */
+const numbersFor = oncePerState(
+  (_viewer: object, { memberInvoices: invoices }: ReadModels) =>
+    new DataLoader((ids: readonly string[]) => invoices.numbersOfItems(ids), { cache: false }),
+);
+
+const numberOfItem = defineQuery({
+  waitsFor: [memberInvoices],
+  answer: (viewer, { id }: { readonly id: string }, models) => numbersFor(viewer, models).load(id),
+});
+
 export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
   description:
     'The number of the invoice that it is from: the member’s own, or else the supplier’s. Null if there is none, or if it is from several.',
@@ -28,7 +43,7 @@ export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {
   nullable: true,
   async resolve({ id, kind, invoiceNumber: ofSupplier }: ItemDocument, { ask }) {
     const mayHaveInvoice = kind === 'CHARGE' || kind === 'CORRECTION' || kind === 'CREDIT';
-    return (mayHaveInvoice && (await ask(invoiceOfItem, { id }))?.number) || ofSupplier;
+    return (mayHaveInvoice && (await ask(numberOfItem, { id }))) || ofSupplier;
   },
 });
 

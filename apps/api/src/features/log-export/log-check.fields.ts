@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
 import { faultIn, type LogRows, type LogTree } from '@jointly/event-store';
-import { days, described, later, optional, type AssociationId, type Instant } from '@jointly/kernel';
+import { oncePerState, days, described, later, optional, type AssociationId, type Instant } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf, type Frontier } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -35,7 +35,7 @@ export async function continueCheck(log: Pick<LogRows, 'rows'>, stored: LogTree,
 }
 
 /** How far each association's check has come. It is kept in memory only. */
-const progressByLog = new WeakMap<LogRows, Map<AssociationId, Progress>>();
+const progressIn = oncePerState((_log: LogRows) => new Map<AssociationId, Progress>());
 
 const shape = defineDocument('LogCheck', 'How far the server has checked its own log. An export proves more.', {
   size: described(Type.Integer(), 'The number of events in the association’s log.'),
@@ -57,8 +57,7 @@ export const logCheck = defineField('Query', 'logCheck', {
     await inspectOnce(viewer, { at: 'CHECKPOINT', view: 'REPORT' }, models);
     const { association } = viewer;
     const { log, clock } = models;
-    const all = progressByLog.get(log) ?? new Map<AssociationId, Progress>();
-    progressByLog.set(log, all);
+    const all = progressIn(log);
     const [known, now] = [all.get(association), clock.now()];
     const from = known && now < later(known.startedAt, days(1)) ? known : { startedAt: now, tree: emptyFrontier };
     const stored = log.trees().find((tree) => tree.association === association)!;

@@ -1,7 +1,15 @@
 // The figures of a round's billing.
 import { Type } from '@sinclair/typebox';
-import { agreedInvoice, billsIn, borneIn, netAmountOf, standingInvoice } from '@jointly/domain';
-import { described, moneySchema } from '@jointly/kernel';
+import {
+  agreedInvoice,
+  billsIn,
+  borneIn,
+  netAmountOf,
+  standingInvoice,
+  type Articles,
+  type Round,
+} from '@jointly/domain';
+import { oncePerState, described, moneySchema } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { sumFields } from './basket-shapes';
@@ -30,6 +38,22 @@ const billingShape = defineDocument('RoundBilling', 'What all members of a round
   borne: described(moneySchema, 'What the association bears: rests and overcharges. Negative for a gain.'),
 });
 
+const billingFigures = oncePerState((round: Round, articles: Articles) => {
+  const { currency, isUnbilled } = round;
+  const invoice = standingInvoice(round, articles);
+  const sums = isUnbilled ? billsIn(round, articles).sums : round.billing!.sums;
+  const totals = isUnbilled
+    ? borneIn(round, articles, sums)
+    : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
+  const amounts = {
+    ...totals,
+    agreed: netAmountOf(agreedInvoice(round, articles)),
+    invoiced: netAmountOf(invoice),
+    supplierFreight: invoice.freight,
+  };
+  return { isBilled: !isUnbilled, ...shownSums(sums, currency), ...asMoney(amounts, currency) };
+});
+
 export const billing = defineField(orderRoundShape, 'billing', {
   description: 'What is billed, or would be. Null before the receipt, or if the viewer may not see totals.',
   type: billingShape,
@@ -38,19 +62,6 @@ export const billing = defineField(orderRoundShape, 'billing', {
   waitsFor: [],
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
-    if (!viewer.seesTotals || !round.receipt) return null;
-    const { currency, isUnbilled } = round;
-    const invoice = standingInvoice(round, articles);
-    const sums = isUnbilled ? billsIn(round, articles).sums : round.billing!.sums;
-    const totals = isUnbilled
-      ? borneIn(round, articles, sums)
-      : { borne: round.billing!.borne.minor, supplierTotal: round.billing!.supplierTotal.minor };
-    const amounts = {
-      ...totals,
-      agreed: netAmountOf(agreedInvoice(round, articles)),
-      invoiced: netAmountOf(invoice),
-      supplierFreight: invoice.freight,
-    };
-    return { isBilled: !isUnbilled, ...shownSums(sums, currency), ...asMoney(amounts, currency) };
+    return viewer.seesTotals && round.receipt ? billingFigures(round, articles) : null;
   },
 });

@@ -20,9 +20,12 @@ import {
   withLeftOut,
   type AgreementState,
   type ArticleDemand,
+  type Articles,
+  type Round,
   type OrderFigures,
 } from '@jointly/domain';
 import {
+  oncePerState,
   Decimal,
   described,
   indexBy,
@@ -153,6 +156,17 @@ function listOrderLines(
     });
 }
 
+function computeOrder(round: Round, articles: Articles, roundUp: readonly string[]) {
+  const demands = demandsIn(round);
+  const figures = round.order
+    ? { ...round.order, lines: [...round.order.lines.values()] }
+    : orderOf(round, articles, demands, roundUp);
+  return { figures, lines: listOrderLines({ round, articles }, demands, figures) };
+}
+
+/** Every page of a round shows its order. */
+const plainOrder = oncePerState((round: Round, articles: Articles) => computeOrder(round, articles, []));
+
 export const order = defineField(orderRoundShape, 'order', {
   description: 'The order, with what arrived and was invoiced. Null if the viewer may not see totals.',
   type: orderShape,
@@ -165,16 +179,13 @@ export const order = defineField(orderRoundShape, 'order', {
     if (!seesOrder(viewer, withAllBaskets)) return null;
     // Leaving out one basket would show its lines to a viewer who may see only totals.
     const round =
-      withAllBaskets.order || !viewer.seesMembers
+      withAllBaskets.order || !viewer.seesMembers || !without?.length
         ? withAllBaskets
-        : withLeftOut(withAllBaskets, (without ?? []) as EnterpriseId[]);
-    const demands = demandsIn(round);
-    const figures = round.order
-      ? { ...round.order, lines: [...round.order.lines.values()] }
-      : orderOf(round, articles, demands, roundUp ?? []);
+        : withLeftOut(withAllBaskets, without as EnterpriseId[]);
+    const { figures, lines } = roundUp?.length ? computeOrder(round, articles, roundUp) : plainOrder(round, articles);
     const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
     const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
-    const [lines, { goods, freight, total }] = [listOrderLines({ round, articles }, demands, figures), figures];
+    const { goods, freight, total } = figures;
     const deposits = sumMinor(depositsOn(articles, figures.lines));
     return {
       lines,

@@ -10,7 +10,7 @@ import {
   type RoundState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { groupBy } from '@jointly/kernel';
+import { oncePerState, groupBy } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
 import { connectionOf } from '../../core/lists/paging';
@@ -51,13 +51,7 @@ export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connect
 }
 
 /** A cache, since a list has up to 10,000 articles and is searched again with each letter that is typed. */
-const searchedTexts = new WeakMap<Article, string>();
-
-function searchedTextOf(article: Article): string {
-  if (!searchedTexts.has(article))
-    searchedTexts.set(article, plain(article.code + article.name + (article.section ?? '')));
-  return searchedTexts.get(article)!;
-}
+const searchedTextOf = oncePerState(({ code, name, section = '' }: Article) => plain(code + name + section));
 
 /** Each word of the search has to occur in the article's code, name or section, in any order. */
 export function articlePage(articles: Articles, { search, section, ...page }: ArticlesArgs): Connection<Article> {

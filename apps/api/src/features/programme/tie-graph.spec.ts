@@ -1,5 +1,5 @@
 import type { Tie } from '@jointly/read-models';
-import { buildGraph, countLinked, countLinkedWithoutFirst, findNeighbours } from './tie-graph';
+import { buildGraph, countLinked, countLinkedWithoutFirst, countPairs } from './tie-graph';
 
 const tie = (actionId: string, ...parties: string[]): Tie => ({
   actionId,
@@ -14,8 +14,9 @@ describe('The graph of members that acted together', () => {
 
   it('counts members that are linked directly or through others', () => {
     expect(countLinked(graph, members)).toBe(4);
-    expect([...findNeighbours(graph, 'c')].sort()).toEqual(['a', 'b', 'd']);
-    expect(findNeighbours(graph, 'f').size).toBe(0);
+    // Three pairs bought seed, and one went to the fair.
+    expect(countPairs(graph, members)).toBe(4);
+    expect(countPairs(buildGraph(members, [tie('seed', 'a', 'b'), tie('fair', 'a', 'b')]), members)).toBe(1);
   });
 
   it('counts the linked members again without the most active one', () => {

@@ -1,4 +1,5 @@
 // The graph of members and of the joint actions in which they acted together.
+import { sumBy } from 'es-toolkit';
 import { UndirectedGraph } from 'graphology';
 import { connectedComponents } from 'graphology-components';
 import type { Tie } from '@jointly/read-models';
@@ -29,10 +30,17 @@ export function countLinkedWithoutFirst(graph: UndirectedGraph, members: Readonl
   return countLinked(others, members);
 }
 
-/** The others with whom a member acted. */
-export const findNeighbours = (graph: UndirectedGraph, member: string): ReadonlySet<string> =>
-  new Set(
-    graph.hasNode(member)
-      ? graph.neighbors(member).flatMap((action) => graph.neighbors(action).filter((one) => one !== member))
-      : [],
-  );
+/** How many pairs of members acted together. A set of members is a number with one bit for each of them. */
+export function countPairs(graph: UndirectedGraph, members: ReadonlySet<string>): number {
+  const present = graph.filterNodes((one) => members.has(one));
+  const membersOf = new Map<string, bigint>();
+  for (const [place, member] of present.entries())
+    for (const action of graph.neighbors(member))
+      membersOf.set(action, (membersOf.get(action) ?? 0n) | (1n << BigInt(place)));
+  const countOthers = (member: string): number => {
+    const together = graph.neighbors(member).reduce((all, action) => all | membersOf.get(action)!, 0n);
+    return together.toString(2).replaceAll('0', '').length - 1;
+  };
+  // Each pair is counted for both of its members.
+  return sumBy(present, countOthers) / 2;
+}

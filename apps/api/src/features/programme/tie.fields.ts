@@ -14,12 +14,12 @@ import {
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { sortBy, sumBy } from 'es-toolkit';
+import { sortBy } from 'es-toolkit';
 import { defineField } from '../../core/fields/define-field';
 import { withoutAgents } from './agents';
 import { partnerShape, findPartners } from './partners';
 import { nullIfHidden, SomePeriodArgs } from './period.args';
-import { buildGraph, countLinked, countLinkedWithoutFirst, findNeighbours } from './tie-graph';
+import { buildGraph, countLinked, countLinkedWithoutFirst, countPairs } from './tie-graph';
 
 const count = Type.Integer();
 
@@ -67,14 +67,12 @@ export const ties = defineField(clusterShape, 'ties', {
     );
     const graph = buildGraph(members, all);
     const pairs = (members.size * (members.size - 1)) / 2;
-    // Each pair is counted for both of its members.
-    const linkedPairs = sumBy(enterpriseIds, (one) => findNeighbours(graph, one).size) / 2;
     // The nodes of the graph are members and joint actions.
     const actions = graph.filterNodes((node) => !members.has(node));
     return {
       members: members.size,
       linked: countLinked(graph, members),
-      density: String(Number((linkedPairs / (pairs || 1)).toFixed(6))),
+      density: String(Number((countPairs(graph, members) / (pairs || 1)).toFixed(6))),
       withoutAgent: countLinked(buildGraph(members, await withoutAgents(all, models)), members),
       withoutFirst: countLinkedWithoutFirst(graph, members),
       enterpriseIds: seesNames ? enterpriseIds : [],

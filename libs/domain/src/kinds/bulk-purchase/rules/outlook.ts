@@ -1,5 +1,5 @@
 // Calculates which members would stay committed at the price that the commitments reach.
-import { ifSet, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { oncePerState, ifSet, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { amountRoundedDown } from '../../../framework/price';
 import { canBeOrdered, highestShare, landedTotal, poolCost, type Pool, toPool } from './pricing';
 import { awardedOffer } from './pool';
@@ -28,7 +28,7 @@ export interface Outlook {
  * those for whom the price is too high. This may move the pool to a more expensive tier, so it is repeated until the
  * price suits all who remain.
  */
-export function outlookOf(purchase: Purchase): Outlook {
+export const outlookOf = oncePerState((purchase: Purchase): Outlook => {
   const offer = awardedOffer(purchase);
   const bound = new Map(purchase.commitments);
   const released = new Map<EnterpriseId, Commitment>();
@@ -40,7 +40,7 @@ export function outlookOf(purchase: Purchase): Outlook {
   const pool = toPool(bound);
   const failure = findFailure(purchase, offer, pool);
   return { bound, released, pool, ...ifSet({ failure }) };
-}
+});
 
 /** The members whose maximum is below the price that the commitments `bound` reach together. */
 export function aboveMaximum(

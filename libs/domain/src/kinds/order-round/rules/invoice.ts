@@ -1,6 +1,6 @@
 // The suppliers' invoices beside what was received and agreed.
 import { sumBy } from 'es-toolkit';
-import { Decimal, groupBy, ifSet, indexBy, sumMinor } from '@jointly/kernel';
+import { oncePerState, Decimal, groupBy, ifSet, indexBy, sumMinor } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
 import { sumWithTax } from '../../../invoices/content';
 import type { FreeLine, InvoicedLine } from '../events/billing';
@@ -52,7 +52,7 @@ const quantityIn = (lines: readonly InvoicedLine[] = []): Decimal =>
 const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper) => isForGoods(round, paper));
 
 /** The agreed goods that no invoice has charged yet. The freight is expected on the supplier's first invoice only. */
-export function uninvoiced(round: Round, articles: Articles): Invoiced {
+export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoiced => {
   const [agreed, invoiced] = [agreedInvoice(round, articles), invoicedIn(round)];
   const charged = groupBy(invoiced.lines, ({ article }) => article);
   const lines = agreed.lines.map((line) => ({
@@ -61,7 +61,7 @@ export function uninvoiced(round: Round, articles: Articles): Invoiced {
   }));
   const freight = hasInvoiceForGoods(round) ? 0 : Math.max(0, agreed.freight - invoiced.freight);
   return { lines: lines.filter(isInvoiced), freight };
-}
+});
 
 /** What the supplier has still to invoice: its goods until their first invoice, and goods that came late. */
 export function awaitedInvoice(round: Round, articles: Articles): Invoiced {
