@@ -122,13 +122,14 @@ test('An auditor', async () => {
     const [halves] = await codesFor(village, [auditPermits[0].person.id]);
     auditor = await enter(`${server.url}/enter/${halves!.join('')}`);
     expect(await text(auditor)).toContain('You have read-only access until 28 February');
+    await follow(auditor, 'Read the history');
     await open(treasurer, 'audit/auditors');
     expect(await text(treasurer)).toContain('Selam looked at the history.');
     expect(await text(treasurer)).not.toContain('looked at the records');
   });
 
   await step('traces the total saving to the paper of an invoice, and the officers see that', async () => {
-    await follow(auditor, 'Compared with buying alone');
+    await follow(auditor, 'Savings');
     expect(await text(auditor)).toContain('12,000.00');
     await follow(auditor, 'Oilseed for spring');
     await follow(auditor, 'Presser 1');
@@ -255,5 +256,47 @@ test('An auditor', async () => {
     const query = 'query ($id: ID!) { bulkPurchase(id: $id) { invoices { evidence { path } } } }';
     const { bulkPurchase } = await village.by.coordinator.ask(query, { id: purchaseId });
     expect(bulkPurchase.invoices).toEqual([{ evidence: { path: expect.stringContaining('/evidence/') } }]);
+  });
+
+  await step('with a permit for 2026 walks through that year’s audit, and sees no money of 2027', async () => {
+    const { treasurer: enters, cashier } = village.by;
+    const spend = async (amount: number, paidAt: string, reason: string, more: object) => {
+      const expense = { category: 'OFFICE', amount: birr(amount), paidAt, reason, ...more };
+      await cashier.does('decide', verdict(await enters.does('enterExpense', expense, proposals)));
+    };
+    await spend(4_000, '2026-02-10T09:00:00Z', 'Repair of the store', { evidence: invoicePaper });
+    await spend(150, '2026-02-10T09:00:00Z', 'Ink', { evidence: await upload('%PDF-1.7 ink') });
+    await moveClock(server, '2027-01-20T09:00:00.000Z');
+    await spend(900, '2026-03-26T09:00:00Z', 'Travel', { evidence: await upload('%PDF-1.7 bus') });
+    await spend(7_777, '2027-01-15T09:00:00Z', 'Next year’s chairs', { reference: 'V-1' });
+    const scope = { purpose: 'Annual audit', start: '2025-12-31T21:00:00Z', end: '2026-12-31T21:00:00Z' };
+    const permit = { role: 'AUDITOR', scope, end: '2027-03-01T00:00:00Z' };
+    const [page] = await signIn(server, village, [await giveRole(server, village, 'year@audit', permit)]);
+    const see = async (link: string, ...parts: (string | RegExp)[]) => {
+      await follow(page, link);
+      for (const part of parts) expect(await text(page)).toMatch(part);
+      expect(await text(page)).not.toMatch(/7,777|12,827|chairs/);
+    };
+    await open(page, 'audit');
+    await see('Read the books', 'Travel', '5,050.00');
+    await see('Statement', /Expenses 5,050\.00/);
+    await see('Journal', 'Repair of the store');
+    await open(page, 'audit');
+    const largestFirst = /Repair.*Approved by.*4,000\.00.*Paper used before.*Travel.*Dated over 60 days back.*Ink/;
+    await see('Review the money', '2 entries of this period are marked', largestFirst);
+    const { text: file } = await download(page, 'CSV');
+    expect(file).toMatch(/Purpose,Amount \(ETB\),Marks.*\s+.*Repair of the store,4000\.00,Paper used before/);
+    await see('Also in entry', '48,000.00');
+    await see('Things to look at', 'Only Seed Union made an offer');
+    await see('Savings');
+    await see('Oilseed for spring', '12,000.00');
+    await see('Report', /1 January 2026.*31 December 2026.*12,000\.00.*Money out 5,050\.00.*review of the money \(2\)/);
+    await open(page, `purchases/${purchaseId}`);
+    expect(await text(page)).toContain('Oilseed for spring');
+    for (const path of ['money', 'money/journal', 'money/payments', 'audit/review', 'audit/report']) {
+      await open(page, `${path}?from=2026-01-01&until=2027-12-31`);
+      expect(await text(page)).toContain('Travel');
+      expect(await text(page)).not.toMatch(/7,777|12,827|chairs/);
+    }
   });
 });

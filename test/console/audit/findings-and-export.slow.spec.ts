@@ -118,11 +118,11 @@ test('Three purchases of 99,000 under a limit of 100,000, two of them with a tri
   });
 
   await step('are found by the auditor, with the rule, an innocent explanation and the three awards', async () => {
-    await textAt(pages.auditor, 'audit');
-    await pages.auditor.getByRole('link', { name: 'Purchases that pass a limit together' }).click();
+    expect(await textAt(pages.auditor, 'audit/findings')).toContain('Only Seed Union made an offer for 3 purchases');
+    await pages.auditor.getByRole('link', { name: '3 orders of “Niger seed”' }).click();
     const text = await pages.auditor.locator('main').innerText();
     for (const part of ['3 orders of “Niger seed”', 'within 21 days', 'It may be fine.']) expect(text).toContain(part);
-    expect(await pages.auditor.getByRole('link', { name: /^Entry \d+/ }).count()).toBe(3);
+    expect(await pages.auditor.getByRole('link', { name: /99,000\.00/ }).count()).toBe(3);
     expect(await pages.auditor.getByRole('button', { name: 'Add note' }).count()).toBe(0);
     expect(await flawsOf(pages.auditor)).toEqual([]);
   });

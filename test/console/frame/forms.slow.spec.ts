@@ -28,7 +28,7 @@ test('People open all pages and send all forms, on the data of a release', async
     });
 
     for (const [who, role] of [
-      ['an auditor of a period', permit({ start: '2026-01-01T00:00:00Z' })],
+      ['an auditor of one joint action', permit({ actions: ['purchase_none'] })],
       ['a mediator', { role: 'MEDIATOR' }],
     ] as const)
       await step(`answers 403 to ${who}, instead of an empty list or download`, async () => {

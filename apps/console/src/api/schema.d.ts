@@ -389,6 +389,7 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isFull': { name: 'isFull'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isRecorded': { name: 'isRecorded'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'review': { name: 'review'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLineConnection'; ofType: null; }; } };
       'start': { name: 'start'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } }; }; };
     'AuditPermit': { kind: 'OBJECT'; name: 'AuditPermit'; fields: { 'actions': { name: 'actions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; }; }; }; } };
       'awaitsConfirmation': { name: 'awaitsConfirmation'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
@@ -1678,6 +1679,7 @@ export type introspection_types = {
       'hours': { name: 'hours'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'isAnswered': { name: 'isAnswered'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'isStillFound': { name: 'isStillFound'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'lastAt': { name: 'lastAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'limit': { name: 'limit'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'notes': { name: 'notes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FindingNote'; ofType: null; }; }; }; } };
@@ -3921,6 +3923,21 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'ReviewKind': { name: 'ReviewKind'; enumValues: 'CREDIT' | 'EXPENSE' | 'FREE_LINES' | 'OTHER' | 'PURCHASE' | 'REVERSAL' | 'SHORTFALL' | 'WRITE_OFF'; };
+    'ReviewLine': { kind: 'OBJECT'; name: 'ReviewLine'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'datedAt': { name: 'datedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'entry': { name: 'entry'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; }; } };
+      'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewKind'; ofType: null; }; } };
+      'marks': { name: 'marks'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewMark'; ofType: null; }; }; }; } };
+      'purpose': { name: 'purpose'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'repeats': { name: 'repeats'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
+    'ReviewLineConnection': { kind: 'OBJECT'; name: 'ReviewLineConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLineEdge'; ofType: null; }; }; }; } };
+      'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLine'; ofType: null; }; }; }; } };
+      'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
+      'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
+    'ReviewLineEdge': { kind: 'OBJECT'; name: 'ReviewLineEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLine'; ofType: null; }; } }; }; };
+    'ReviewMark': { name: 'ReviewMark'; enumValues: 'AFTER_REVERSAL' | 'BACKDATED' | 'BEFORE_DUE' | 'INTERESTED_OFFICER' | 'LESS_THAN_REPORTED' | 'NO_PAPER' | 'PAPER_REUSED' | 'PRICE_JUMP' | 'REFERENCE_REUSED' | 'SOLE_SUPPLIER' | 'SPLIT'; };
     'RevokeProgramKeyInput': { kind: 'INPUT_OBJECT'; name: 'RevokeProgramKeyInput'; isOneOf: false; inputFields: [{ name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'programKeyId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
     'RevokeProgramKeyPayload': { kind: 'OBJECT'; name: 'RevokeProgramKeyPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };

@@ -7,7 +7,7 @@ import { defineDocument, id, sealedText, type DocumentOf } from '../document';
 export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is worth a look. None is an accusation.', {
   SPLIT_PURCHASES: 'Purchases or rounds of like goods, close in time, pass a limit that each stays below.',
   HIGH_BASELINE: 'A baseline is far above earlier baselines, or above prices paid for the same goods.',
-  SINGLE_OFFER: 'An award was proposed with an offer of only one supplier.',
+  SINGLE_OFFER: 'Awards were proposed with an offer of only one supplier. One finding has all of that supplier.',
   NOT_CHEAPEST: 'An award was proposed for an offer that was not the cheapest.',
   IDENTICAL_PRICES: 'Two suppliers offered the same price.',
   SHORT_BIDDING: 'Suppliers had very little time to bid.',
@@ -73,16 +73,19 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
   personIds: described(Type.Array(idSchema), 'The two approvers, or the person whose contact changed.'),
   reason: optional(sealedText, 'The reason given for an award. Null for other rules, or if it was erased.'),
   notes: described(Type.Array(noteShape), 'The officers’ answers, the oldest first, the last 50 at most.'),
+  isStillFound: described(Type.Boolean(), 'False if it stays only for its notes, as it was at the last of them.'),
   isAnswered: described(Type.Boolean(), 'Whether a note was written after its last event.'),
 });
-
-const { rule, variant, parts, subject, amount, limit, price, usualPrice, count } = findingShape.properties;
 
 /** What people who approve are told. They may have no right to read the log or the notes. */
 export const warningShape = defineDocument(
   'ApprovalWarning',
   'An unusual pattern that a proposal is part of. It may have a good reason.',
-  { rule, variant, parts, subject, amount, limit, price, usualPrice, count },
+  Type.Pick(findingShape, ['rule', 'variant', 'parts', 'subject', 'amount', 'limit', 'price', 'usualPrice', 'count'])
+    .properties,
 );
 
-export type Finding = DocumentOf<typeof findingShape>;
+/** `formerIds` are those of the findings that it stands for, which links and notes may still name. */
+export type Finding = DocumentOf<typeof findingShape> & { readonly formerIds: readonly string[] };
+
+export const hasId = ({ id, formerIds }: Finding, asked: string): boolean => id === asked || formerIds.includes(asked);

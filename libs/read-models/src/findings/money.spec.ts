@@ -142,6 +142,15 @@ describe('The finding SAME_APPROVERS, after twenty approvals by the same two peo
     expect(found).toMatchObject([{ personIds: [treasurer, secondTreasurer], count: 20, outOf: 20 }]);
   });
 
+  it('stays with its note when others approve later', async () => {
+    const story = withPayments(new Story());
+    const { id } = (await foundBy('SAME_APPROVERS', story))[0]!;
+    story.does(domain.AnswerFinding, { findingId: id, note: 'The others live far away.' }, treasurer);
+    awarded(story);
+    const kept = { id, count: 20, isAnswered: true, isStillFound: false };
+    expect(await foundBy('SAME_APPROVERS', story)).toMatchObject([kept]);
+  });
+
   it('is not reported if others approve too', async () => {
     const story = withPayments(new Story());
     awarded(story);

@@ -1,6 +1,8 @@
 // What the table `observed` keeps for the rules. It grows with purchases and with unusual events, and not with the log.
 import type { UnitPrice } from '@jointly/domain';
-import type { Instant, Money, SealedAt } from '@jointly/kernel';
+import type { Instant, Money } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import type { Finding, FindingRule } from './documents';
 
 /** An event: its number in the log, and when it was recorded. */
 export interface Step {
@@ -8,13 +10,18 @@ export interface Step {
   readonly at: Instant;
 }
 
+/** What a rule found. */
+export interface Found extends Partial<Finding> {
+  /** Makes its id. It stays the same when later events join the finding, so that its notes stay with it. */
+  readonly key: string | number;
+  readonly formerKeys?: readonly Found['key'][];
+  readonly steps: readonly Step[];
+}
+
 /** The most events that one finding lists. */
 export const mostSteps = 50;
 
-export const toStep = ({ sequence, recordedAt }: { sequence: number; recordedAt: Instant }): Step => ({
-  sequence,
-  at: recordedAt,
-});
+export const toStep = ({ sequence, recordedAt: at }: Recorded): Step => ({ sequence, at });
 
 /** The latest step is always kept, since it decides whether a note still answers a finding. */
 export const withStep = <One extends Step>(steps: readonly One[], step: One): readonly One[] => [
@@ -36,11 +43,11 @@ interface Offer extends Step {
 
 export interface Award extends Offer {
   readonly value: Money;
+  /** With freight and charges. */
+  readonly unitPrice: number;
   readonly limits: LimitsKept;
-  readonly reason: SealedAt;
-  /** The valid offers at that time, the cheapest first, each with its total and its price list as a text. */
-  readonly compared: readonly (Offer & { readonly total: Money; readonly priceList: string })[];
-  readonly isCheapest: boolean;
+  /** What the rules on its offers found. */
+  readonly found: Partial<Record<FindingRule, Omit<Found, 'key'> | false>>;
 }
 
 export interface Purchase {
@@ -67,33 +74,15 @@ interface Round {
   readonly priceListId: string;
   readonly limits: LimitsKept;
   readonly order?:
-    | (Step & { readonly lines: readonly { readonly goods: string; readonly value: Money }[] })
+    | { readonly step: Step; readonly lines: readonly { readonly goods: string; readonly value: Money }[] }
     | undefined;
 }
 
-/** Payments that belong together, with the events of the first ones. */
-export interface Payments {
+/** A finding that the fold counts up, event by event. */
+interface Tally extends Found {
+  readonly kind: 'tally';
+  readonly rule: FindingRule;
   readonly count: number;
-  readonly total: Money;
-  readonly steps: readonly Step[];
-}
-
-/** The late payments that were entered in one month. */
-interface LatePayments extends Payments {
-  readonly kind: 'late';
-  readonly hasPaper: boolean;
-}
-
-/** The payments that followed a change. */
-interface PaymentsAfterChange extends Payments {
-  readonly kind: 'change';
-  readonly change: Change;
-}
-
-/** A new contact of a person or a supplier. Without either, a new account that members pay to. */
-export interface Change extends Step {
-  readonly personId?: string;
-  readonly supplierId?: string;
 }
 
 /** A change of one of the association's rules. */
@@ -123,33 +112,9 @@ export interface Paper {
   readonly uses: readonly PaperUse[];
 }
 
-/** The approvals of one year in which two officers acted, while there were more. */
-interface Approvals {
-  readonly kind: 'approvals';
-  readonly year: string;
-  readonly personIds: readonly string[];
-  readonly count: number;
-  readonly steps: readonly Step[];
-}
+export type Observation = Purchase | Round | Tally | RuleChange | Relief | Paper;
 
-/** The decisions of one month in which an officer had an interest. `variant` says who the other person was. */
-interface OwnMatters {
-  readonly kind: 'ownMatters';
-  readonly key: string;
-  readonly variant: 'INTERESTED_OFFICER' | 'DELEGATE';
-  readonly steps: readonly Step[];
-}
-
-export type Observation =
-  | OwnMatters
-  | Purchase
-  | Round
-  | LatePayments
-  | PaymentsAfterChange
-  | RuleChange
-  | Relief
-  | Paper
-  | Approvals;
+export const observedKinds = ['purchase', 'round', 'tally', 'rule', 'relief', 'paper'] as const;
 
 /** An association's observations by their kind. */
 export type Observed = {

@@ -9,20 +9,23 @@ import {
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { withSealPlaces } from '../documents';
-import { mostSteps } from './observed';
+import { hasId } from './documents';
+import { mostSteps, observedKinds, type Observed } from './observed';
 import { observeApprovals, observeRules } from './observe/controls';
 import { observeChanges, observePayment, observeRelief } from './observe/money';
 import { observePapers } from './observe/papers';
 import { observePurchase, observeRound } from './observe/purchases';
+import { followBills } from './review/fold';
+import { allRules, applyRules } from './rules';
 import { tables, type Tables } from './tables';
 
 /**
- * The read model of findings. It keeps what the rules need. The rules themselves run when somebody asks, since a reader
+ * The read model of findings and of the review of the money. It keeps what the rules need. The rules themselves run when somebody asks, since a reader
  * may see only a part of the log.
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 2,
+  foldVersion: 3,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,
@@ -37,11 +40,18 @@ export const findings = defineProjection({
     observeRelief(event as never, tables);
     observePapers(event, tables);
     observeApprovals(event, tables);
+    followBills(event as never, tables);
   },
 });
 
-function addNote(event: Recorded<FindingEvent>, { notes }: Tables): void {
+/** The finding is kept with its note, since later events can make it disappear. */
+function addNote(event: Recorded<FindingEvent>, { notes, observed, observedIds }: Tables): void {
   const { findingId, personId: writtenById, note: text } = withSealPlaces(event.data, event);
-  const all = [...(notes.get(findingId)?.notes ?? []), { writtenById, writtenAt: event.recordedAt, text }];
-  notes.put(findingId, { findingId, notes: all.slice(-mostSteps), sequence: event.sequence });
+  const byKind = observedKinds.map((kind) => [kind, observedIds.get(kind)?.ids.map((id) => observed.get([kind, id]))]);
+  const finding =
+    applyRules(allRules, Object.fromEntries(byKind) as Observed).find((one) => hasId(one, findingId)) ??
+    notes.get(findingId);
+  if (!finding) return;
+  const all = [...(notes.get(finding.id)?.notes ?? []), { writtenById, writtenAt: event.recordedAt, text }];
+  notes.put(finding.id, { ...finding, notes: all.slice(-mostSteps), isStillFound: false, sequence: event.sequence });
 }

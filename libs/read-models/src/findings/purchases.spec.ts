@@ -1,6 +1,6 @@
 import * as domain from '@jointly/domain';
 import { article, committee, etb, RoundStory, Story, supplierId, treasurer } from '@jointly/domain/testing';
-import { later } from '@jointly/kernel';
+import { later, partId } from '@jointly/kernel';
 import { awarded, foundBy, newPaper, newSupplier, offer, prepared, wait } from './findings.fixture';
 
 const withLimit = { rules: { sealedBidsAbove: etb(100_000) } };
@@ -155,7 +155,7 @@ describe('The finding PAPER_REUSED', () => {
 });
 
 describe('An auditor’s limited permit', () => {
-  it('shows findings within its joint actions and its period, and none across joint actions', async () => {
+  it('shows findings within its joint actions and its period, and none with other joint actions', async () => {
     const story = new Story(withLimit);
     const first = awarded(story).id;
     const start = wait(story, 1);
@@ -163,7 +163,9 @@ describe('An auditor’s limited permit', () => {
     const actionsIn = async (limits: object) =>
       (await foundBy('SINGLE_OFFER', story, limits)).map(({ parts }) => parts[0]!.actionId);
     expect([await actionsIn({ actions: [first] }), await actionsIn({ start })]).toEqual([[first], [second]]);
-    expect(await foundBy('SPLIT_PURCHASES', story, { actions: [first, second] })).toEqual([]);
+    expect(await foundBy('SPLIT_PURCHASES', story, { actions: [first] })).toEqual([]);
+    expect(await foundBy('SPLIT_PURCHASES', story, { start })).toEqual([]);
+    expect(await foundBy('SPLIT_PURCHASES', story, { end: wait(story, 1) })).toHaveLength(1);
   });
 });
 
@@ -176,4 +178,31 @@ it('A finding keeps its note when a further purchase joins it, and needs an answ
   expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ id, notes, isAnswered: true }]);
   awarded(story);
   expect(await foundBy('SPLIT_PURCHASES', story)).toMatchObject([{ id, notes, isAnswered: false }]);
+});
+
+it('A finding with a note stays after its purchase is cancelled, for those who may see that purchase', async () => {
+  const story = awarded(new Story());
+  const { id } = (await foundBy('SINGLE_OFFER', story))[0]!;
+  story.does(domain.AnswerFinding, { findingId: id, note: 'The only mill.' }, treasurer);
+  story.does(domain.CancelBulkPurchase, { reason: 'Not needed.' });
+  const kept = [{ id, amount: etb(99_000), notes: [{ writtenById: treasurer }], isStillFound: false }];
+  expect(await foundBy('SINGLE_OFFER', story, { actions: [story.id] })).toMatchObject(kept);
+  for (const limits of [{ actions: ['purchase_other'] }, { start: wait(story, 1) }])
+    expect(await foundBy('SINGLE_OFFER', story, limits)).toEqual([]);
+});
+
+it('Single offers are one finding for each supplier, with the notes that named one of its awards', async () => {
+  const story = new Story();
+  const other = newSupplier(story);
+  for (const supplier of [other, supplierId, supplierId]) awarded(story, { offers: [[supplier, '99']] });
+  const award = story.types().lastIndexOf('AwardProposed') + 1;
+  story.does(
+    domain.AnswerFinding,
+    { findingId: partId('finding', 'SINGLE_OFFER', `${award}`), note: 'Near.' },
+    treasurer,
+  );
+  expect(await foundBy('SINGLE_OFFER', story)).toMatchObject([
+    { supplierId, count: 2, amount: etb(198_000), isAnswered: true, isStillFound: true },
+    { supplierId: other, count: 1, notes: [] },
+  ]);
 });

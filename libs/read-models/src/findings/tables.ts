@@ -1,19 +1,21 @@
 import type { AssociationRules, RoleGrant } from '@jointly/domain';
-import type { Instant } from '@jointly/kernel';
+import { ifSet } from '@jointly/kernel';
+import { compact } from 'es-toolkit';
 import { documents, type Writers } from '@jointly/projections';
-import type { FindingNote } from './documents';
-import type { Change, Observation, Step } from './observed';
+import type { Finding, FindingRule } from './documents';
+import { withStep, type Found, type Observation, type Step } from './observed';
+import type { Entry } from './review/documents';
+import type { Prices } from './review/prices';
 import { conflictingUses } from './rules/papers';
+import { addUp } from './rules/rule';
 
-/** Something that waits for a second person. A payment also has its date and whether it has a paper. */
-export interface Proposed extends Step {
-  readonly by: string;
-  readonly paidAt?: Instant | undefined;
-  readonly hasPaper: boolean;
-}
+/** A finding with its notes, as it was at the last of them. `sequence` is the number of that event. */
+type Noted = Finding & { readonly sequence: number };
 
-/** The answers to a finding, and the number of the last one's event. */
-export type Notes = { readonly findingId: string; readonly notes: readonly FindingNote[]; readonly sequence: number };
+/** Most payments are like no earlier one and have no mark, so no review has to read them. */
+const mayBeListed = (entry: Entry): boolean =>
+  !entry.isWaiting &&
+  (entry.kind !== 'OTHER' || (entry.amount !== undefined && entry.marks.length + entry.earlierIds!.length > 0));
 
 export const tables = {
   /** Queries read the rows that have a `kind`. Most papers have one use, so they have none. */
@@ -21,14 +23,33 @@ export const tables = {
     columns: { kind: (one) => (one.kind === 'paper' && conflictingUses(one).length === 0 ? null : one.kind) },
     indexes: [['association', 'kind', 'sequence']],
   }),
-  notes: documents<Notes>({ indexes: [['association']] }),
+  notes: documents<Noted>({ indexes: [['association']] }),
+  entries: documents<Entry, 'at' | 'datedAt' | 'hasRise'>({
+    columns: {
+      at: (entry) => (mayBeListed(entry) ? entry.at : null),
+      datedAt: (entry) => (mayBeListed(entry) && entry.datedAt !== entry.at ? entry.datedAt : null),
+      hasRise: ({ rise }) => (rise ? 1 : 0),
+    },
+    indexes: [
+      ['association', 'at'],
+      ['association', 'datedAt'],
+      ['association', 'hasRise'],
+    ],
+  }),
   // Only the fold reads the other tables.
   associations: documents<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
-  proposed: documents<Proposed>(),
-  /** The names of the articles of a price list, by their codes. */
-  articles: documents<{ readonly names: readonly (readonly [code: string, name: string])[] }>(),
+  /** The ids of the observations of each kind. */
+  observedIds: documents<{ readonly ids: readonly string[] }>(),
+  /** The latest entry with each paper, and with each amount. */
+  latest: documents<{ readonly id: string }>(),
+  /** For a bill or an account: what its member reported as paid and nobody entered, in minor units, and whether a payment was reversed. */
+  bills: documents<{ readonly unentered?: number; readonly wasReversed?: true }>(),
+  /** The articles of a price list. Under a supplier's id: those of all its approved lists, with their latest prices. */
+  articles: documents<{
+    readonly listed: readonly { readonly code: string; readonly name: string; readonly prices: Prices }[];
+  }>(),
   /** The last change that concerns a party, or the account that members pay to. */
-  changes: documents<{ readonly change?: Change }>(),
+  changes: documents<{ readonly change?: Omit<Found, 'key'> }>(),
   /** The enterprises for which a person was appointed. */
   delegates: documents<{ readonly enterpriseIds: readonly string[] }>(),
 };
@@ -36,8 +57,7 @@ export type Tables = Writers<typeof tables>;
 
 /** The observation of one kind with this id, and a way to store it. */
 export function observation<Kind extends Observation['kind']>(
-  { observed }: Tables,
-
+  { observed, observedIds }: Tables,
   kind: Kind,
   id: string,
 ) {
@@ -45,6 +65,17 @@ export function observation<Kind extends Observation['kind']>(
 
   return {
     known: observed.get([kind, id]) as One | undefined,
-    put: (fields: Omit<One, 'kind'>): void => observed.put([kind, id], { ...fields, kind } as One),
+    put(fields: Omit<One, 'kind'>): void {
+      if (!observed.get([kind, id])) observedIds.put(kind, { ids: [...(observedIds.get(kind)?.ids ?? []), id] });
+      observed.put([kind, id], { ...fields, kind } as One);
+    },
   };
+}
+
+/** Adds an event to a finding. `first` is the finding before its first event, with the amount of this one. */
+export function tally(tables: Tables, rule: FindingRule, id: string, step: Step, first: Partial<Found>): void {
+  const { known, put } = observation(tables, 'tally', `${rule} ${id}`);
+  const { steps = [], count = 0, ...fields } = known ?? first;
+  const amount = first.amount && addUp(compact([known?.amount, first.amount]));
+  put({ key: id, ...fields, rule, count: count + 1, steps: withStep(steps, step), ...ifSet({ amount }) });
 }

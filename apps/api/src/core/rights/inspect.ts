@@ -42,10 +42,10 @@ export function inspectOnce(viewer: Viewer, look: Look, models: ReadModels): Pro
 }
 
 /** Like `inspectOnce`, for what follows from all joint actions at all times. @throws Fault FORBIDDEN */
-export async function inspectAll(viewer: Viewer, look: Look, models: ReadModels): Promise<void> {
+export async function inspectAll(viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> {
   if (!isFull(findVisibleScope(viewer) ?? {}))
     throw forbidden('This needs an audit permit for all joint actions and all times.');
-  await inspectOnce(viewer, look, models);
+  return inspectOnce(viewer, look, models);
 }
 
 async function recordLook(viewer: Viewer, look: Look, idempotencyKey: string, models: ReadModels) {

@@ -1,3 +1,4 @@
+import type { VisibleScope } from '@jointly/audit';
 import { associationBook } from '@jointly/domain';
 import { earliest, latest, type Instant } from '@jointly/kernel';
 import { forbidden, notFound } from '../../core/http/fault';
@@ -24,7 +25,7 @@ export const seesAccount = async (viewer: Viewer, partyId: string, book?: string
 type Asked = BookPeriod & { readonly partyId?: string | null };
 
 /** The accounting dates that the viewer may read: all, or those of their audit permit. Undefined for none. */
-export async function findPeriod(viewer: Viewer, { book, partyId }: Asked) {
+export async function findPeriod(viewer: Viewer, { book, partyId }: Asked): Promise<VisibleScope | undefined> {
   if (await (partyId ? seesAccount(viewer, partyId, book) : keepsBook(viewer, book))) return {};
   return (await viewer.within(book ?? associationBook)).isAuditing ? viewer.permit!.scope : undefined;
 }

@@ -1,12 +1,12 @@
 // Tells viewers how much of the log they may read.
 import { Type } from '@sinclair/typebox';
-import { instantSchema } from '@jointly/domain';
+import { associationBook, instantSchema } from '@jointly/domain';
 import { described, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { findVisibleScope, isFull } from '../../core/rights/inspect';
 
-const accessShape = defineDocument('AuditAccess', 'How much of the log the viewer may read.', {
+export const accessShape = defineDocument('AuditAccess', 'How much of the log the viewer may read.', {
   isFull: described(Type.Boolean(), 'Whether it covers all joint actions and all times.'),
   isRecorded: described(Type.Boolean(), 'Whether they read under a permit, so that each look is recorded.'),
   start: nullable(instantSchema, 'It covers records from this time on. Null for all since the founding.'),
@@ -26,6 +26,15 @@ export const access = defineField('Query', 'auditAccess', {
     const isRecorded = !viewer.isCoordinatorOrTreasurer;
     const { start, end, actions } = scope;
     const expiresAt = isRecorded ? viewer.permit?.end : null;
-    return Promise.resolve({ isFull: isFull(scope), isRecorded, start, end, actionCount: actions?.length, expiresAt });
+    // The fields on it answer with the rights in the association's book.
+    return Promise.resolve({
+      id: associationBook,
+      isFull: isFull(scope),
+      isRecorded,
+      start,
+      end,
+      actionCount: actions?.length,
+      expiresAt,
+    });
   },
 });

@@ -1,5 +1,6 @@
 // What can be replayed: a joint action from its stream, the books from their entries, the indicators from their facts.
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { omitBy } from 'es-toolkit';
 import { History } from '@jointly/audit';
 import {
   associationStream,
@@ -60,9 +61,7 @@ export function jointAction(stream: StreamId, log: VisibleLog): Replayed {
   const { id, category } = parseStreamId(stream);
   const shownState = (state: unknown): object => {
     // The state's own id would only repeat its title.
-    const withoutId = Object.fromEntries(
-      Object.entries(state as Record<string, unknown>).filter(([, value]) => value !== id),
-    );
+    const withoutId = omitBy(state as Record<string, unknown>, (value) => value === id);
     const { status, ...fields } = withoutId;
     if (status === 'ABSENT') return {};
     return category === 'bulkPurchase' ? { phase: phaseOf(state as BulkPurchaseState), ...fields } : withoutId;

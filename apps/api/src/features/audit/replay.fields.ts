@@ -8,7 +8,6 @@ import { described, earliest, instant, nullable, type Instant } from '@jointly/k
 import { accounts, defineDocument, facts } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery, type ReadModel } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
@@ -16,10 +15,11 @@ import { inspectAll, inspectOnce } from '../../core/rights/inspect';
 import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
 import { logEntryShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
-import { isJointAction, loadNames } from './names';
+import { loadNames } from './names';
 import { books, indicators, jointAction, mostFolded, type Replayed } from './past-states';
 import { recordedFieldShape, shownFields } from './recorded-fields';
 import { compareStates, listState, mostRows } from './state-rows';
+import { requireAction } from './trace.fields';
 
 const cutShape = defineDocument('CutList', 'A list of which only the last rows are shown.', {
   field: described(Type.String(), 'The field whose rows they are.'),
@@ -92,7 +92,7 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   };
 }
 
-/** A state shows all events before it, so a permit has to cover the first. @throws Fault FORBIDDEN, NOT_FOUND */
+/** @throws Fault FORBIDDEN, NOT_FOUND */
 export const replayAction = defineField('Query', 'replayAction', {
   description: `A joint action as it was, folded from its events; from ${mostFolded} at most. ${underPermit}`,
   type: replayShape,
@@ -101,10 +101,7 @@ export const replayAction = defineField('Query', 'replayAction', {
   waitsFor,
   async answer(viewer, args, models) {
     const scope = await inspectOnce(viewer, { at: 'RECORDS', view: 'REPLAY', about: args.actionId }, models);
-    const [action] = (await models.history.events.titledById([args.actionId])).filter(isJointAction);
-    if (!action) throw notFound('joint action');
-    if (!isWithin(scope, action.openedAt))
-      throw forbidden('This joint action began outside the period of your permit. Read its history.');
+    const action = await requireAction(viewer, args.actionId, models);
     const log = { scope, models };
     return replay(jointAction(action.stream, log), args, log);
   },
@@ -119,8 +116,7 @@ const replayOfAll = (
   defineQuery({
     waitsFor: [...waitsFor, readModel],
     async answer(viewer: Viewer, args: IndicatorArgs, models: ReadModels) {
-      await inspectAll(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models);
-      const log = { scope: {}, models };
+      const log = { scope: await inspectAll(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models), models };
       return replay(subjectOf(log, args.enterpriseId), args, log);
     },
   });

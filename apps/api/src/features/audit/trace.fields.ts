@@ -1,8 +1,7 @@
 // Leads from the association's saving to joint actions, to members, and to the events and papers behind it.
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { mapAsync, mapValues, orderBy, uniq } from 'es-toolkit';
-import type { VisibleScope } from '@jointly/audit';
+import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { savingOf, type SavingLine } from '@jointly/indicators';
@@ -31,8 +30,8 @@ const sumLines = (lines: readonly SavingLine[]) => ({
 /** One total for each comparison, with the joint actions or members that it consists of, the largest first. */
 async function sumByComparison(lines: readonly SavingLine[], idOf: (line: SavingLine) => string, log: VisibleLog) {
   const names = await loadNames(uniq(lines.map(idOf)), log.scope, log.models);
-  const comparisons = [...groupBy(lines, comparisonKey)].sort(([one], [other]) => one.localeCompare(other));
-  return comparisons.map(([, compared]) => {
+  const comparisons = groupBy(sortBy(lines, [comparisonKey]), comparisonKey);
+  return [...comparisons.values()].map((compared) => {
     const parts = [...groupBy(compared, idOf)].map(([id, part]) => ({
       of: { id, name: names.get(id) ?? null },
       ...sumLines(part),
@@ -110,9 +109,7 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   waitsFor: [...waitsFor, facts],
   async answer(viewer, { actionId, enterpriseId }, models) {
     const look = { at: 'FIGURES', view: 'TRACE', about: actionId } as const;
-    const { actions } = actionId
-      ? await inspectOnce(viewer, look, models)
-      : await inspectAll(viewer, look, models).then((): VisibleScope => ({}));
+    const { actions } = await (actionId ? inspectOnce : inspectAll)(viewer, look, models);
     // A joint action that touches the permit's period is open from its beginning to its end.
     const log = { scope: ifSet({ actions }), models };
     const action = actionId ? await requireAction(viewer, actionId, models) : undefined;
@@ -128,7 +125,8 @@ export const savingTrace = defineField('Query', 'savingTrace', {
   },
 });
 
-async function requireAction(viewer: Viewer, id: string, { history }: ReadModels): Promise<TitledDocument> {
+/** @throws Fault FORBIDDEN, NOT_FOUND */
+export async function requireAction(viewer: Viewer, id: string, { history }: ReadModels): Promise<TitledDocument> {
   const [action] = (await history.events.titledById([id])).filter(isJointAction);
   if (!action) throw notFound('joint action');
   if ((await viewer.within(id)).seesMembers) return action;
@@ -147,18 +145,15 @@ const typesOfStep = {
 };
 
 async function findSources(action: TitledDocument, forMember: string | null, log: VisibleLog) {
-  const { events } = log.models.history;
   const terms = await termsOfRound(action, log);
-  const find = (filter: EventFilter) =>
-    events.find({ owner: action.id, forMember, ...filter }, { first: mostSources, backward: true });
   const named = Object.values(typesOfStep).flat();
   const others = { type: allEvents.map(({ type }) => type).filter((type) => !named.includes(type)), hasPaper: true };
-  const filters = {
-    ...mapValues(typesOfStep, (type) => ({ type })),
-    OTHER: others,
-  };
+  const filters = { ...mapValues(typesOfStep, (type) => ({ type })), OTHER: others };
   const sources = await mapAsync(Object.entries<EventFilter>(filters), async ([step, filter]) => {
-    const { entries, hasNextPage: hasMore } = await find(filter);
+    const { entries, hasNextPage: hasMore } = await log.models.history.events.find(
+      { owner: action.id, forMember, ...filter },
+      { first: mostSources, backward: true },
+    );
     // The approved terms of a round have both the prices alone and the supplier's prices.
     const agreed = step === 'BASELINE' || step === 'OFFER' ? terms : [];
     return { step, hasMore, entries: await logEntriesAt([...agreed, ...entries.toReversed()], log) };

@@ -1,5 +1,6 @@
 import { ArgsType, ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
+import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { described, groupBy } from '@jointly/kernel';
 import { translatorFor } from '@jointly/languages';
@@ -8,10 +9,10 @@ import {
   findingRuleSchema,
   findings,
   findingShape,
+  hasId,
   proposalShape,
   warningShape,
   type Finding,
-  type FindingRule,
   type ProposalDocument,
 } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
@@ -19,7 +20,7 @@ import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
-import { inspectOnce, isFull } from '../../core/rights/inspect';
+import { inspectOnce } from '../../core/rights/inspect';
 import { logEntriesAt } from '../audit/log-entries';
 import { logEntryShape } from '../audit/log-entry-shapes';
 import { logEntry, permittedScope } from '../audit/log.fields';
@@ -29,14 +30,8 @@ const mostInGroup = 200;
 /** The findings within the viewer's permit, after the look is recorded. @throws Fault FORBIDDEN */
 async function visibleTo(viewer: Viewer, models: ReadModels) {
   const scope = await inspectOnce(viewer, { at: 'HISTORY', view: 'FINDINGS' }, models);
-  return { isAcrossActions: isFull(scope), all: await models.findings.all(scope) };
+  return { isAcrossActions: !scope.actions, all: await models.findings.all(scope) };
 }
-
-/** Pages have the same texts in the reader's language. */
-const inWords = (rule: FindingRule) => {
-  const t = translatorFor('en');
-  return { definition: t(`findings.rule.${rule}`), innocentExplanation: t(`findings.innocent.${rule}`) };
-};
 
 const underPermit =
   'For coordinators, treasurers, and auditors within their permit. Each look by an auditor is recorded.';
@@ -52,7 +47,7 @@ const groupShape = defineDocument('FindingGroup', 'The findings of one rule.', {
 const findingsShape = defineDocument('Findings', 'The unusual patterns in what the viewer may read of the log.', {
   isAcrossActions: described(
     Type.Boolean(),
-    'False under a permit for some joint actions or a period. Only patterns within one joint action are then looked for.',
+    'False under a permit for some joint actions. Only patterns within those are then looked for.',
   ),
   count: described(Type.Integer(), 'The number of all findings. It is no score.'),
   groups: described(Type.Array(groupShape), 'One group for each rule that found something.'),
@@ -66,10 +61,15 @@ export const findingsByRule = defineField('Query', 'findings', {
   waitsFor: [findings],
   async answer(viewer, _args, models) {
     const { all, isAcrossActions } = await visibleTo(viewer, models);
-    const groups = [...groupBy(all, ({ rule }) => rule).values()].map((found) => {
-      const { rule } = found[0]!;
-      return { rule, ...inWords(rule), count: found.length, findings: found.slice(0, mostInGroup) };
-    });
+    // Pages have the same texts in the reader's language.
+    const t = translatorFor('en');
+    const groups = [...groupBy(all, ({ rule }) => rule)].map(([rule, found]) => ({
+      rule,
+      definition: t(`findings.rule.${rule}`),
+      innocentExplanation: t(`findings.innocent.${rule}`),
+      count: found.length,
+      findings: found.slice(0, mostInGroup),
+    }));
     return { isAcrossActions, count: all.length, groups };
   },
 });
@@ -82,12 +82,12 @@ class FindingArgs {
 
 /** @throws Fault FORBIDDEN */
 export const findingById = defineField('Query', 'finding', {
-  description: `One thing to look at. Null if the rules do not find it any more. ${underPermit}`,
+  description: `One thing to look at. Null if the rules do not find it any more, and it has no note. ${underPermit}`,
   type: findingShape,
   args: FindingArgs,
   cost: 2_000,
   waitsFor: [findings],
-  answer: async (viewer, { id }, models) => (await visibleTo(viewer, models)).all.find((one) => one.id === id) ?? null,
+  answer: async (viewer, { id }, models) => (await visibleTo(viewer, models)).all.find((one) => hasId(one, id)) ?? null,
 });
 
 /**
@@ -98,7 +98,7 @@ export const isUnknownFinding = defineQuery({
   waitsFor: [findings],
   latest: true,
   answer: async (viewer, id: string, models) =>
-    viewer.isCoordinatorOrTreasurer && !(await models.findings.all()).some((one) => one.id === id),
+    viewer.isCoordinatorOrTreasurer && !(await models.findings.all()).some((one) => hasId(one, id)),
 });
 
 /** The look was recorded when the finding was read. */
@@ -127,7 +127,7 @@ const warningsOn = defineQuery({
     const all = await viewer.once(findings, 'warnings', () => models.findings.beforeApproval());
     return filterAsync(
       all.filter((one) => isAbout(proposal, one)),
-      async ({ parts }) => (await filterAsync(parts, ({ actionId }) => seesTotals(actionId))).length === parts.length,
+      async ({ parts }) => (await mapAsync(parts, ({ actionId }) => seesTotals(actionId))).every(Boolean),
     );
   },
 });

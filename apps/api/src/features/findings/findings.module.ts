@@ -2,7 +2,8 @@ import { Module } from '@nestjs/common';
 import { collectFields } from '../../core/fields/define-field';
 import { findingMutations } from './finding.mutations';
 import * as findingFields from './finding.fields';
+import * as reviewFields from './review.fields';
 
-/** Unusual patterns in the log, officers' notes on them, and warnings to people who approve. */
-@Module({ providers: [...findingMutations, ...collectFields(findingFields)] })
+/** The review of the money, unusual patterns in the log, officers' notes on them, and warnings to people who approve. */
+@Module({ providers: [...findingMutations, ...collectFields(findingFields, reviewFields)] })
 export class FindingsModule {}

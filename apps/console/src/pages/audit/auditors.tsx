@@ -3,7 +3,8 @@ import { graphql, type ResultRow } from '../../api/graphql';
 import { Badge, Card, EmptyState, Form, LinkButton, Table } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { keepsBooks, isCoordinator, useMemberVisit, type Visit } from '../../visit';
-import { formatMoment, describeActor, describeEntry } from './entry-parts';
+import { EntryList } from './entry-list';
+import { describeActor } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage } from './frame';
 import { entriesDocument } from './history';
 import { invite } from './invite';
@@ -45,54 +46,37 @@ export const auditors: AuditPage = async (visit, part) => {
     { tab: 'auditors', actions },
     <>
       <Permits permits={permits ?? []} />
-      {looks && looks.nodes.length > 0 && (
-        <Table
+      {looks?.nodes[0] && (
+        <Card
           title={t('audit.auditors.looks')}
           action={<a href={linkWith(visit, ['history'], { kind: 'LOOKS' })}>{t('audit.allEntries')}</a>}
-          rows={looks.nodes}
-          columns={{
-            what: { label: t('audit.history.what'), value: (entry) => describeEntry(visit, entry) },
-            when: {
-              label: t('audit.entry.recorded'),
-              value: ({ recordedAt }) => formatMoment(visit, recordedAt),
-              place: 'brief',
-            },
-          }}
-        />
+          isFlush
+        >
+          <EntryList of={looks.nodes} />
+        </Card>
       )}
     </>,
   );
 };
 
-function scopeInWords({ t, format }: Visit, { start, end, actions }: Permit): string {
-  return (
-    joinWithDots(
-      format.list(actions.map(({ title }) => title)),
-      start && t('audit.auditors.from', { day: format.day(start) }),
-      end && t('audit.auditors.to', { day: format.lastDay(end) }),
-    ) || t('audit.auditors.everything')
-  );
-}
+const scopeInWords = ({ t, format }: Visit, { start, end, actions }: Permit): string =>
+  joinWithDots(
+    format.list(actions.map(({ title }) => title)),
+    start && t('audit.auditors.from', { day: format.day(start) }),
+    end && t('audit.auditors.to', { day: format.lastDay(end) }),
+  ) || t('audit.auditors.everything');
 
 function Permits({ permits }: { readonly permits: readonly Permit[] }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  if (permits.length === 0)
-    return (
-      <Card isFlush>
-        <EmptyState icon="audit" title={t('audit.auditors.none')}>
-          {t('audit.auditors.noneHelp')}
-        </EmptyState>
-      </Card>
-    );
-  const status = ({ awaitsConfirmation, expiresAt }: Permit) => {
-    if (expiresAt <= format.now) return <Badge>{t('audit.auditors.expired')}</Badge>;
-    return awaitsConfirmation ? (
-      <Badge tone="wait">{t('common.awaitingApproval')}</Badge>
+  const status = ({ awaitsConfirmation, expiresAt }: Permit) =>
+    expiresAt <= format.now ? (
+      <Badge>{t('audit.auditors.expired')}</Badge>
     ) : (
-      <Badge tone="good">{t('audit.auditors.active')}</Badge>
+      <Badge tone={awaitsConfirmation ? 'wait' : 'good'}>
+        {t(awaitsConfirmation ? 'common.awaitingApproval' : 'audit.auditors.active')}
+      </Badge>
     );
-  };
   const revoke = ({ person, awaitsConfirmation, expiresAt }: Permit) =>
     person &&
     expiresAt > format.now && (
@@ -109,6 +93,11 @@ function Permits({ permits }: { readonly permits: readonly Permit[] }) {
       title={t('audit.tabs.auditors')}
       note={t.rich('audit.auditors.codes', { a: (content) => <a href={linkTo('people', 'codes')}>{content}</a> })}
       rows={permits}
+      empty={
+        <EmptyState icon="audit" title={t('audit.auditors.none')}>
+          {t('audit.auditors.noneHelp')}
+        </EmptyState>
+      }
       columns={{
         name: {
           label: t('common.name'),

@@ -11,8 +11,7 @@ import {
   type Entry,
 } from './entry-parts';
 import { Fields, recordedFields } from './fields';
-import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
-import { useMemberVisit } from '../../visit';
+import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 
 const document = graphql(
   `
@@ -42,7 +41,7 @@ export const entryPage: AuditPage = async (visit, number = '') => {
     visit,
     { tab: 'history', title },
     <>
-      <Card title={describeEntry(visit, entry)} note={title} footer={<Links access={visit.access} entry={entry} />}>
+      <Card title={describeEntry(visit, entry)} note={title} footer={listLinks(visit, entry)}>
         <Facts
           of={[
             [t('audit.history.action'), entry.within?.name],
@@ -75,17 +74,10 @@ const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
     return [label, <a href={linkToEntry(visit, sequence)}>{formatMoment(visit, recordedAt)}</a>] as const;
   });
 
-function Links({
-  entry: { within, sequence, type, topic },
-  access,
-}: {
-  readonly entry: Entry;
-  readonly access: Access;
-}) {
-  const visit = useMemberVisit();
+function listLinks(visit: AuditVisit, { within, sequence, type, topic }: Entry) {
   const { t } = visit;
   const action = ['PLAN', 'PEOPLE', 'RULES'].includes(topic) ? undefined : within?.id;
-  const replayed = topic === 'MONEY' && access.isFull ? 'books' : action;
+  const replayed = topic === 'MONEY' && visit.access.isFull ? 'books' : action;
   return (
     <Row>
       {replayed && (

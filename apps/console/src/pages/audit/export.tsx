@@ -1,9 +1,9 @@
 // Downloads of the log, a checkpoint, the log's key and the page that checks them.
 import { logExportPath } from '@jointly/console-contract';
 import type { ResultOf } from 'gql.tada';
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { graphql } from '../../api/graphql';
-import { Card, Checks, Columns, Icon, Notice, Row, Stack, type WithChildren } from '../../components';
+import { Card, Checks, Columns, Icon, Notice, Row, Stack } from '../../components';
 import { assets, verifierPath } from '../../look/assets';
 import { keepsBooks, useMemberVisit } from '../../visit';
 import { inAuditFrame, type AuditPage, type Access } from './frame';
@@ -34,13 +34,15 @@ const document = graphql(
   [logCheckFields],
 );
 
-/** The text is in the link, so that a checkpoint saved after the export is not newer than the export. */
-const SaveText = ({ name, text, children }: WithChildren & { readonly name: string; readonly text: string }) => (
-  <a class="btn" download={name} href={`data:text/plain;charset=utf-8,${encodeURIComponent(text)}`}>
+const SaveLink = ({ children, ...attributes }: JSX.IntrinsicElements['a']) => (
+  <a class="btn" download {...attributes}>
     <Icon name="download" />
     {children}
   </a>
 );
+
+/** The text is in the link, so that a checkpoint saved after the export is not newer than the export. */
+const linkWithText = (text: string): string => `data:text/plain;charset=utf-8,${encodeURIComponent(text)}`;
 
 export const logExport: AuditPage = async (visit) => {
   const { t, address, format } = visit;
@@ -55,12 +57,12 @@ export const logExport: AuditPage = async (visit) => {
         <Card title={t('logExport.keep')}>
           <p>{t('logExport.keepHelp', { size })}</p>
           <Row>
-            <SaveText name={`${association}-checkpoint-${format.field(format.now)}.txt`} text={note}>
+            <SaveLink download={`${association}-checkpoint-${format.field(format.now)}.txt`} href={linkWithText(note)}>
               {t('logExport.saveCheckpoint')}
-            </SaveText>
-            <SaveText name={`${association}-key.txt`} text={`${key}\n`}>
+            </SaveLink>
+            <SaveLink download={`${association}-key.txt`} href={linkWithText(`${key}\n`)}>
               {t('logExport.saveKey')}
-            </SaveText>
+            </SaveLink>
           </Row>
           <small>
             {t('logExport.onPaper')} <code>{onPaper}</code>
@@ -70,10 +72,7 @@ export const logExport: AuditPage = async (visit) => {
         <Card title={t('logExport.check')}>
           <p>{t('logExport.checkHelp')}</p>
           <Row>
-            <a class="btn" download href={verifierPath}>
-              <Icon name="download" />
-              {t('logExport.saveVerifier')}
-            </a>
+            <SaveLink href={verifierPath}>{t('logExport.saveVerifier')}</SaveLink>
           </Row>
           <Notice>{t('verifier.origin')}</Notice>
         </Card>
@@ -96,10 +95,9 @@ function DownloadLog({ isFull }: Access) {
         {t('logExport.downloadHelp')} {!isFull && t('logExport.limited')}
       </p>
       <Row>
-        <a class="btn primary" id="log" download href={linkAs(undefined, ...logExportPath)}>
-          <Icon name="download" />
+        <SaveLink class="btn primary" id="log" href={linkAs(undefined, ...logExportPath)}>
           {t('logExport.saveLog')}
-        </a>
+        </SaveLink>
         <progress id="log-progress" aria-label={t('logExport.saveLog')} hidden />
         <span id="log-status" role="status" data-done={t('logExport.done')} data-failed={t('logExport.failed')} />
       </Row>

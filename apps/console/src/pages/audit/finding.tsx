@@ -1,10 +1,11 @@
 // One finding, with its events and its notes.
 import { graphql } from '../../api/graphql';
-import { Card, Columns, Form, Input, Notice, Stack, Task, TaskCard, Timeline } from '../../components';
+import { Card, Columns, Form, Input, Notice, Stack } from '../../components';
 import { keepsBooks, useMemberVisit } from '../../visit';
-import { entryFields, linkToEntry, Papers, describeDecisions, describeEntry, type Entry } from './entry-parts';
+import { EntryList } from './entry-list';
+import { entryFields } from './entry-parts';
 import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
-import { Notes, SplitBars, Status } from './finding-parts';
+import { Notes, Status } from './finding-parts';
 import type { AuditVisit } from './frame';
 import { withHeader } from '../../parts/page-content';
 
@@ -29,30 +30,11 @@ const oneDocument = graphql(
   [findingFields, entryFields],
 );
 
-const inTimeline = (visit: AuditVisit, entry: Entry) => ({
-  at: entry.recordedAt,
-  text: (
-    <>
-      {entry.within && <b>{entry.within.name}: </b>}
-      {describeEntry(visit, entry)}
-      <Papers of={entry} />
-    </>
-  ),
-  note: (
-    <>
-      {describeDecisions(visit, entry)} ·{' '}
-      <a href={linkToEntry(visit, entry.sequence)}>{visit.t('findings.entry', { sequence: entry.sequence })}</a>
-    </>
-  ),
-});
-
 export async function oneFinding(visit: AuditVisit, id: string) {
   const { t, linkTo } = visit;
   const { finding } = await visit.query(oneDocument, { id });
   if (!finding) return undefined;
   const { rule, events, linked } = finding;
-  const entries = events.toReversed().map((entry) => inTimeline(visit, entry));
-  const actions = linked.flatMap(({ title: name, action }) => (action ? [{ name, ...action }] : []));
   return withHeader(
     {
       back: [linkTo('audit', 'findings'), t('audit.tabs.findings')],
@@ -63,22 +45,20 @@ export async function oneFinding(visit: AuditVisit, id: string) {
       <Stack>
         <Card title={t('findings.what')}>
           <p>{findingInWords(visit, finding)}</p>
-          <SplitBars of={finding} />
           <Notice title={t('findings.mayBeFine')}>{t(`findings.innocent.${rule}`)}</Notice>
           <small>{t(`findings.rule.${rule}`)}</small>
         </Card>
         <Answers of={finding} />
       </Stack>
       <Stack>
-        <Card title={t('findings.events')}>
-          <Timeline entries={entries} />
+        <Card title={t('findings.events')} isFlush>
+          <EntryList of={events} />
         </Card>
-        {actions.length > 0 && (
-          <TaskCard title={t('audit.permit.actions')}>
-            {actions.map((one) => (
-              <Task title={one.name} href={linkTo(one.__typename === 'OrderRound' ? 'rounds' : 'purchases', one.id)} />
-            ))}
-          </TaskCard>
+        {linked.map(
+          ({ title, action }) =>
+            action && (
+              <a href={linkTo(action.__typename === 'OrderRound' ? 'rounds' : 'purchases', action.id)}>{title}</a>
+            ),
         )}
       </Stack>
     </Columns>,

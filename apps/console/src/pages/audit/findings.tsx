@@ -1,18 +1,16 @@
 // Things to look at: all findings by rule.
-import { graphql, type ResultField } from '../../api/graphql';
-import { Badge, Card, EmptyState, Notice, Table, Task, Tasks } from '../../components';
+import { graphql } from '../../api/graphql';
+import { Card, EmptyState, Notice } from '../../components';
+import { findingFields, findingInWords, type Finding } from '../../parts/approvals/findings';
+import { useMemberVisit } from '../../visit';
 import { oneFinding } from './finding';
-import { findingFields, findingInWords } from '../../parts/approvals/findings';
-import { Status } from './finding-parts';
+import { Notes, Status } from './finding-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
-import { useVisit, useMemberVisit } from '../../visit';
 
-const allDocument = graphql(
+const document = graphql(
   `
     query Findings {
       findings {
-        isAcrossActions
-        count
         groups {
           rule
           count
@@ -26,94 +24,53 @@ const allDocument = graphql(
   [findingFields],
 );
 
-export type Findings = ResultField<typeof allDocument, 'findings'>;
+export const findings: AuditPage = async (visit, id) =>
+  id === undefined ? inAuditFrame(visit, { tab: 'findings' }, await listFindings(visit)) : oneFinding(visit, id);
 
-export const loadFindings = async (visit: AuditVisit): Promise<Findings> => (await visit.query(allDocument)).findings!;
-
-export const findings: AuditPage = async (visit, id) => {
-  if (id !== undefined) return oneFinding(visit, id);
-  const { t } = visit;
-  const { groups, isAcrossActions } = await loadFindings(visit);
-  return inAuditFrame(
-    visit,
-    { tab: 'findings' },
+/** For this page and for the report, which keeps only those of its period. */
+export async function listFindings(visit: AuditVisit, isKept = (_finding: Finding) => true) {
+  const { t, access } = visit;
+  const { findings } = await visit.query(document);
+  const groups = findings!.groups.filter((group) => group.findings.some(isKept));
+  return (
     <>
       <Notice>
-        {t('findings.help')} {!isAcrossActions && t('findings.limited')}
+        {t('findings.help')} {!access.isFull && t('findings.limited')}
       </Notice>
-      {groups.map((group) => (
-        <Group {...group} />
+      {groups.map(({ rule, count, findings: all }) => (
+        <Card
+          id={rule.toLowerCase()}
+          title={t(`findings.title.${rule}`)}
+          count={all.filter(isKept).length}
+          note={`${t(`findings.rule.${rule}`)} ${t(`findings.innocent.${rule}`)}`}
+        >
+          {all.filter(isKept).map((finding) => (
+            <Summary of={finding} />
+          ))}
+          {count > all.length && <small>{t('findings.onlyLatest', { shown: all.length, count })}</small>}
+        </Card>
       ))}
       {groups.length === 0 && (
-        <Card isFlush>
-          <NothingFound />
-        </Card>
+        <EmptyState icon="check" title={t('findings.none')}>
+          {t('findings.noneHelp')}
+        </EmptyState>
       )}
-    </>,
-  );
-};
-
-function NothingFound() {
-  const { t } = useVisit();
-  return (
-    <EmptyState icon="check" title={t('findings.none')}>
-      {t('findings.noneHelp')}
-    </EmptyState>
+    </>
   );
 }
 
-function Group({ rule, count, findings: rows }: Findings['groups'][number]) {
+function Summary({ of: finding }: { readonly of: Finding }) {
   const visit = useMemberVisit();
-  const { t, linkTo } = visit;
-  const cut = count > rows.length ? ` ${t('findings.onlyLatest', { shown: rows.length, count })}` : '';
+  const { t, format, linkTo } = visit;
   return (
-    <Table
-      id={rule.toLowerCase()}
-      title={t(`findings.title.${rule}`)}
-      note={t(`findings.innocent.${rule}`) + cut}
-      rows={rows}
-      pageSize={10}
-      hasSearch={rows.length > 10}
-      columns={{
-        what: {
-          label: t('findings.what'),
-          value: (one) => findingInWords(visit, one),
-          href: (one) => linkTo('audit', 'findings', one.id),
-        },
-        when: { label: t('findings.when'), value: (one) => ({ at: one.lastAt }) },
-        status: {
-          label: t('findings.answer'),
-          value: (one) => t(one.isAnswered ? 'findings.answered' : 'findings.unanswered'),
-          cell: (one) => <Status of={one} />,
-        },
-      }}
-    />
-  );
-}
-
-/** For the overview: the latest finding of each rule. */
-export function FindingsCard({ of: { count, groups } }: { readonly of: Findings }) {
-  const visit = useMemberVisit();
-  const { t, linkTo } = visit;
-  return (
-    <Card title={t('audit.tabs.findings')} count={count} note={t('findings.help')} isFlush>
-      {count === 0 && <NothingFound />}
-      <Tasks>
-        {groups.map(({ rule, count: inGroup, findings: [latest] }) => (
-          <Task
-            icon="search"
-            title={t(`findings.title.${rule}`)}
-            href={
-              inGroup > 1
-                ? `${linkTo('audit', 'findings')}#${rule.toLowerCase()}`
-                : linkTo('audit', 'findings', latest!.id)
-            }
-            note={findingInWords(visit, latest!)}
-          >
-            {inGroup > 1 ? <Badge>{t('findings.more', { count: inGroup - 1 })}</Badge> : <Status of={latest!} />}
-          </Task>
-        ))}
-      </Tasks>
-    </Card>
+    <div>
+      <p>
+        <a href={linkTo('audit', 'findings', finding.id)}>{findingInWords(visit, finding)}</a> <Status of={finding} />
+      </p>
+      <small>
+        {format.dayAndYear(finding.lastAt)} · {t('report.entries', { entries: finding.sequences.join(', ') })}
+      </small>
+      <Notes of={finding} />
+    </div>
   );
 }

@@ -1,4 +1,5 @@
 // What all pages of an audit share: the viewer's permit, the header and the tabs.
+import { ifSet } from '@jointly/kernel';
 import type { NameIn } from '@jointly/languages';
 import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
@@ -27,12 +28,22 @@ export interface AuditVisit extends MemberVisit {
   readonly access: Access;
 }
 
-export type AuditPage = (visit: AuditVisit, ...path: string[]) => Promise<PageContent | undefined>;
+export type AuditPage = (visit: AuditVisit, ...path: string[]) => PageContent | Promise<PageContent | undefined>;
 
 type Tab = NameIn<'audit.tabs'>;
 
 /** After the overview, each is also the second part of its path. Only officers have the last. */
-const tabs: readonly Tab[] = ['overview', 'history', 'replay', 'savings', 'findings', 'export', 'report', 'auditors'];
+const tabs: readonly Tab[] = [
+  'overview',
+  'review',
+  'findings',
+  'savings',
+  'history',
+  'replay',
+  'export',
+  'report',
+  'auditors',
+];
 
 interface Header {
   readonly tab: Tab;
@@ -52,7 +63,7 @@ export function inAuditFrame(
     ? t('audit.readOnly', { day: format.lastDay(access.expiresAt) })
     : t('audit.forOfficers');
   const shown = tabs
-    .filter((one) => one !== 'auditors' || keepsBooks(visit))
+    .filter((one) => (one === 'auditors' ? keepsBooks(visit) : one !== 'review' || !access.actionCount))
     .map((one) => ({
       href: one === 'overview' ? linkTo('audit') : linkTo('audit', one),
       label: t(`audit.tabs.${one}`),
@@ -71,7 +82,5 @@ export function inAuditFrame(
 }
 
 /** A page of the audit with parameters. Those without a value are left out. */
-export function linkWith({ linkAs }: MemberVisit, path: string[], values: Record<string, string | undefined>): string {
-  const given = Object.entries(values).filter((entry): entry is [string, string] => entry[1] !== undefined);
-  return `${linkAs(undefined, 'audit', ...path)}?${new URLSearchParams(given)}`;
-}
+export const linkWith = ({ linkAs }: MemberVisit, path: string[], values: Record<string, string | undefined>): string =>
+  `${linkAs(undefined, 'audit', ...path)}?${new URLSearchParams(ifSet(values) as Record<string, string>)}`;

@@ -74,7 +74,7 @@ export const entriesDocument = graphql(
 type Filter = Omit<VariablesOf<typeof entriesDocument>, 'first' | 'after'>;
 
 /** Sign-ins, messages and auditors' looks would bury these, so they are listed only when asked for. */
-export const usualTopics = [
+const usualTopics = [
   'BUYING',
   'EQUIPMENT',
   'SELLING',

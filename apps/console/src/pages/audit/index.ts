@@ -8,6 +8,7 @@ import { history } from './history';
 import { overview } from './overview';
 import { replay } from './replay';
 import { report } from './report';
+import { review } from './review';
 import { savings } from './savings';
 
 /** By the second part of their path. */
@@ -20,6 +21,7 @@ const parts: Readonly<Record<string, AuditPage>> = {
   findings,
   export: logExport,
   report,
+  review,
   auditors,
 };
 

@@ -134,7 +134,7 @@ interface FormProps {
   readonly day?: string;
 }
 
-export function ReplayForm({ access, subjects, of, day }: FormProps) {
+function ReplayForm({ access, subjects, of, day }: FormProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   return (

@@ -1,18 +1,20 @@
-// The report to print: scope, what was verified, totals, findings with their notes, and the checkpoint.
+// The report to print, for a period: what was verified, totals, the marks of the review, findings, and the checkpoint.
 import type { ResultOf } from 'gql.tada';
+import { compact } from 'es-toolkit';
+import type { JSX } from 'preact';
+import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { Checks, Facts, PrintSheet, Stack } from '../../components';
+import { Checks, Facts, Notice, PrintSheet, Table } from '../../components';
 import { balanceFields, listFigures } from '../../parts/money/balance';
+import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Seal, sealFields } from '../../parts/print/seal';
 import { joinWithDots } from '../../texts/join';
-import { lastMomentBefore } from '../../texts/moments';
 import { logCheckFields, ServerCheck } from './export';
-import { findingInWords } from '../../parts/approvals/findings';
-import { Notes } from './finding-parts';
-import { loadFindings, type Findings } from './findings';
-import { inAuditFrame, type AuditPage, type AuditVisit, type Access } from './frame';
+import { listFindings } from './findings';
+import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { Scope } from './overview';
+import { getUsualDays, loadReview, reviewColumns } from './review';
 import { describeBasis } from './savings';
-import { useMemberVisit } from '../../visit';
 
 const document = graphql(
   `
@@ -31,25 +33,32 @@ const document = graphql(
 
 const totalsDocument = graphql(
   `
-    query AuditTotals {
-      savings {
-        basis
-        class
-        realised {
+    query AuditTotals($start: DateTime!, $end: DateTime!, $isUntilToday: Boolean!) {
+      results(start: $start, end: $end) {
+        savings {
+          basis
+          class
           saving {
             amount
             currency
           }
         }
-      }
-      participation {
-        actions
-        obligations {
+        kept {
           k
           n
         }
       }
-      bookSummary {
+      cashBookTotals(periodStartsAt: $start, periodEndsAt: $end) {
+        received {
+          amount
+          currency
+        }
+        paid {
+          amount
+          currency
+        }
+      }
+      bookSummary @include(if: $isUntilToday) {
         ...BalanceFields
         reserves {
           amount
@@ -82,47 +91,74 @@ const actionsDocument = graphql(`
   }
 `);
 
-type Savings = ResultOf<typeof totalsDocument>['savings'];
-type Line = readonly [label: string, value: string];
+type Saving = NonNullable<ResultOf<typeof totalsDocument>['results']>['savings'][number];
 
-const savingLines = (visit: AuditVisit, savings: Savings, of = visit.t('report.saved')): Line[] =>
-  (savings ?? []).flatMap(({ realised, ...one }) => {
-    const label = [of, describeBasis(visit, one), one.class === 'SOFT' && visit.t('audit.savings.soft')];
-    return realised ? [[joinWithDots(...label), visit.format.money(realised.saving)] as const] : [];
-  });
+const savingLine = (visit: AuditVisit, of: string, one: Saving) =>
+  [
+    joinWithDots(of, describeBasis(visit, one), one.class === 'SOFT' && visit.t('audit.savings.soft')),
+    one.saving,
+  ] as const;
 
-/** Totals of the association need a full permit. Other auditors get the savings of the joint actions that they may open. */
-async function loadTotals(visit: AuditVisit): Promise<Line[]> {
+/** A permit that names joint actions opens no books, and gives the savings of those. */
+async function loadSavingsOfActions(visit: AuditVisit) {
+  const { jointActions } = await visit.query(actionsDocument);
+  const lines = jointActions!.nodes.flatMap(({ title, savings }) =>
+    (savings ?? []).map(({ realised, ...one }) => realised && savingLine(visit, title, { ...one, ...realised })),
+  );
+  return <Facts of={lines} />;
+}
+
+async function loadMoney(visit: AuditVisit, start: string, end: string) {
   const { t, format, access } = visit;
-  if (!access.isFull) {
-    const { jointActions } = await visit.query(actionsDocument);
-    return (jointActions?.nodes ?? []).flatMap(({ title, savings }) => {
-      const lines = savingLines(visit, savings, title);
-      return lines.length > 0 ? lines : [[title, t('report.noSaving')] as const];
-    });
-  }
-  const { savings, participation, bookSummary: books } = await visit.query(totalsDocument);
-  const { k: kept, n: all } = participation!.obligations;
-  return [
-    ...savingLines(visit, savings),
-    [t('audit.permit.actions'), format.number(participation!.actions)],
-    [t('report.kept'), t('report.keptOf', { kept, all })],
-    ...(books
-      ? [...listFigures(visit, books), [t('report.books.reserves'), format.money(books.reserves)] as const]
-      : []),
-  ];
+  const isUntilToday = access.isFull && end > format.now;
+  const {
+    results,
+    cashBookTotals,
+    bookSummary: books,
+  } = await visit.query(totalsDocument, { start, end, isUntilToday });
+  const marked = await loadAll((after) => loadReview(visit, true, 100, after));
+  return (
+    <>
+      <Facts
+        of={[
+          ...results!.savings.map((one) => savingLine(visit, t('report.saved'), one)),
+          [t('results.trust.kept'), t('results.share', results!.kept)],
+          [t('money.cashBook.received'), cashBookTotals!.received],
+          [t('money.cashBook.paid'), cashBookTotals!.paid],
+          ...(books ? [...listFigures(visit, books), [t('report.books.reserves'), books.reserves] as const] : []),
+        ]}
+      />
+      <h3>{t('report.marked', { count: marked.length })}</h3>
+      <Table
+        name={t('audit.tabs.review')}
+        rows={marked}
+        columns={reviewColumns(visit)}
+        pageSize={Infinity}
+        empty={false}
+        isBare
+      />
+    </>
+  );
 }
 
 export const report: AuditPage = async (visit) => {
   const { t, format, who, access } = visit;
-  const totals = await loadTotals(visit);
-  const found = await loadFindings(visit);
+  const usual = getUsualDays(visit);
+  const title = t('report.title');
+  const inFrame = (sheet?: JSX.Element) =>
+    inAuditFrame(visit, { tab: 'report', title }, [
+      <PeriodForm usual={usual} />,
+      sheet ?? <Notice>{t('report.choosePeriod')}</Notice>,
+    ]);
+  const asked = readPeriod(visit, usual);
+  // The report must not name days that the permit hides.
+  const [start, end] = [compact([asked.start, access.start]).sort().at(-1), compact([asked.end, access.end]).sort()[0]];
+  if (!start || !end || end <= start) return inFrame();
+  const totals = await (access.actionCount ? loadSavingsOfActions(visit) : loadMoney(visit, start, end));
+  const found = await listFindings(visit, ({ firstAt, lastAt }) => start <= lastAt && firstAt < end);
   // The checkpoint comes last, so that it covers all that the report shows.
   const { checkpoint, logCheck } = await visit.query(document);
-  const title = t('report.title');
-  return inAuditFrame(
-    visit,
-    { tab: 'report', title },
+  return inFrame(
     <PrintSheet
       from={who.association!.name}
       title={title}
@@ -138,64 +174,15 @@ export const report: AuditPage = async (visit) => {
       }
     >
       <h3>{t('report.scope')}</h3>
-      <Scope {...access} />
+      <Facts of={[[t(access.isRecorded ? 'report.auditor' : 'report.byOfficer'), who.me?.person?.name]]} />
+      <Scope {...access} start={start} end={end} />
       <h3>{t('report.verified')}</h3>
       <ServerCheck {...logCheck!} />
       <Checks of={[{ text: t('report.notVerified') }]} />
       <h3>{t('report.totals')}</h3>
-      {!access.isFull && <p>{t('report.limitedTotals')}</p>}
-      <Facts of={totals} />
-      <h3>
-        {t('audit.tabs.findings')} ({format.number(found.count)})
-      </h3>
-      <AllFindings of={found} />
+      {totals}
+      <h3>{t('audit.tabs.findings')}</h3>
+      {found}
     </PrintSheet>,
   );
 };
-
-function Scope({ start, end, actionCount, isRecorded }: Access) {
-  const { t, format, who } = useMemberVisit();
-  return (
-    <Facts
-      of={[
-        [t(isRecorded ? 'report.auditor' : 'report.byOfficer'), who.me?.person?.name],
-        [t('audit.permit.from'), start ? format.dayAndYear(start) : t('audit.permit.founding')],
-        [t('audit.permit.to'), format.dayAndYear(end ? lastMomentBefore(end) : format.now)],
-        [t('audit.permit.actions'), actionCount ? format.number(actionCount) : t('audit.permit.all')],
-      ]}
-    />
-  );
-}
-
-function AllFindings({ of: { groups, isAcrossActions } }: { readonly of: Findings }) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
-  return (
-    <>
-      <p>
-        {t(groups.length > 0 ? 'findings.help' : 'findings.noneHelp')} {!isAcrossActions && t('findings.limited')}
-      </p>
-      {groups.map(({ rule, count, findings }) => (
-        <Stack isTight>
-          <b>{t(`findings.title.${rule}`)}</b>
-          <small>
-            {t(`findings.rule.${rule}`)} {t(`findings.innocent.${rule}`)}{' '}
-            {count > findings.length && t('findings.onlyLatest', { shown: findings.length, count })}
-          </small>
-          {findings.map((finding) => (
-            <div>
-              <p>
-                {format.dayAndYear(finding.lastAt)}: {findingInWords(visit, finding)}
-              </p>
-              <small>
-                {t('report.entries', { entries: finding.sequences.join(', ') })}{' '}
-                {!finding.isAnswered && t('report.unanswered')}
-              </small>
-              <Notes of={finding} />
-            </div>
-          ))}
-        </Stack>
-      ))}
-    </>
-  );
-}

@@ -1,9 +1,9 @@
 // From the association's saving to joint actions, to members, and to the papers.
 import { graphql, type ResultField } from '../../api/graphql';
-import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Figure, LinkButton, Notice, Row, Table, Task, TaskCard } from '../../components';
+import { Card, EmptyState, Figure, LinkButton, Table, Task, TaskCard } from '../../components';
 import { useMemberVisit, type Visit } from '../../visit';
-import { entryFields, formatMoment, Papers, describeDecisions, describeWithLink } from './entry-parts';
+import { EntryList } from './entry-list';
+import { entryFields } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 import { loadSubjects } from './subjects';
 import { savingColumns } from '../../parts/results/saving-columns';
@@ -63,11 +63,9 @@ export const savings: AuditPage = async (visit, ...path) => {
   const [actionId = null, enterpriseId = null] = path;
   if (path.some((id) => !/^[\w-]{1,80}$/.test(id))) return undefined;
   if (!actionId && !access.isFull) return inAuditFrame(visit, { tab: 'savings' }, await permittedActions(visit));
-  const data = await visit.query(document, { actionId, enterpriseId });
-  const trace = unlessWithheld(() => data.savingTrace);
-  // Null means that there is no such trace. Undefined means that it is withheld.
-  if (trace === null) return undefined;
-  const body = trace ? (
+  const { savingTrace: trace } = await visit.query(document, { actionId, enterpriseId });
+  if (!trace) return undefined;
+  const body = (
     <>
       {trace.within && <Heading trace={trace} isOfMember={enterpriseId !== null} />}
       {trace.totals.length === 0 && (
@@ -84,8 +82,6 @@ export const savings: AuditPage = async (visit, ...path) => {
         <Source source={source} actionId={actionId!} />
       ))}
     </>
-  ) : (
-    <Notice tone="wait">{t('audit.outsidePeriod')}</Notice>
   );
   return inAuditFrame(visit, { tab: 'savings' }, body);
 };
@@ -108,14 +104,12 @@ function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
   const { id, name } = trace.within!;
   const member = isOfMember && format.name(trace.totals[0]?.parts[0]?.of);
   return (
-    <Row>
-      <h2>
-        <a href={linkTo('audit', 'savings')}>{t('audit.savings.all')}</a>
-        {' › '}
-        {member ? <a href={linkTo('audit', 'savings', id)}>{name}</a> : name}
-        {member && ` › ${member}`}
-      </h2>
-    </Row>
+    <h2>
+      <a href={linkTo('audit', 'savings')}>{t('audit.savings.all')}</a>
+      {' › '}
+      {member ? <a href={linkTo('audit', 'savings', id)}>{name}</a> : name}
+      {member && ` › ${member}`}
+    </h2>
   );
 }
 
@@ -164,18 +158,7 @@ function Source({ source, actionId }: { source: Trace['sources'][number]; action
   );
   return (
     <Card title={t(`audit.savings.steps.${source.step}`)} action={earlier} isFlush>
-      <ol class="trace">
-        {source.entries.map((entry) => (
-          <li>
-            {describeWithLink(visit, entry)}
-            <b class="num">{entry.amount && visit.format.exact(entry.amount)}</b>
-            <small>
-              {formatMoment(visit, entry.recordedAt)} · {describeDecisions(visit, entry)}
-            </small>
-            <Papers of={entry} />
-          </li>
-        ))}
-      </ol>
+      <EntryList of={source.entries} />
     </Card>
   );
 }

@@ -12,6 +12,7 @@ export const findingFields = graphql(`
     firstAt
     lastAt
     isAnswered
+    isStillFound
     sequences
     subject
     count
@@ -20,11 +21,6 @@ export const findingFields = graphql(`
     reason
     parts {
       title
-      recordedAt
-      amount {
-        amount
-        currency
-      }
     }
     amount {
       amount

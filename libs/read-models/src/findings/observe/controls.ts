@@ -8,8 +8,9 @@ import {
   type Role,
 } from '@jointly/domain';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
-import { toStep, withStep } from '../observed';
-import { observation, type Tables } from '../tables';
+import { toStep } from '../observed';
+import { addMarks, letCount, noteEntry } from '../review/fold';
+import { observation, tally, type Tables } from '../tables';
 
 /** For each rule that controls something, a number that is higher when the rule is looser. */
 const looseness = (rules: AssociationRules): Record<string, number> => ({
@@ -39,35 +40,29 @@ export function observeRules(event: Recorded, tables: Tables, { before, after }:
 const approvingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE', 'VERIFIER'];
 
 export function observeApprovals(event: Recorded, tables: Tables): void {
-  const { metadata, data } = event;
-  const opened = lookUp(allProposals.opened, event);
-  if (opened) {
-    const { id, paidAt, proposedById: by = metadata.actor } = opened;
-    tables.proposed.put(id, { ...toStep(event), by, paidAt, hasPaper: 'evidence' in data });
-  }
+  const { actor } = event.metadata;
+  noteEntry(event, lookUp(allProposals.opened, event), tables);
   for (const approved of [lookUp(allProposals.approved, event) ?? []].flat()) {
-    const id = typeof approved === 'string' ? approved : approved.partly;
-    const proposal = tables.proposed.get(id);
-    if (proposal) noteOwnMatter(event, tables);
-    if (proposal && proposal.by !== metadata.actor) countApproval(event, [proposal.by, metadata.actor].sort(), tables);
+    const proposal = tables.entries.get(typeof approved === 'string' ? approved : approved.partly);
+    if (!proposal?.isWaiting) continue;
+    noteOwnMatter(event, proposal.id, tables);
+    if (proposal.by !== actor) countApproval(event, [proposal.by, actor].sort(), tables);
+    if (approved === proposal.id) letCount(proposal, tables);
   }
 }
 
-function noteOwnMatter(event: Recorded, tables: Tables): void {
+function noteOwnMatter(event: Recorded, entryId: string, tables: Tables): void {
   const variant = event.metadata.lookups?.['withoutThirdOfficer'];
   if (variant !== 'INTERESTED_OFFICER' && variant !== 'DELEGATE') return;
-  const key = `${event.recordedAt.slice(0, 7)} ${variant}`;
-  const { known, put } = observation(tables, 'ownMatters', key);
-  put({ key, variant, steps: withStep(known?.steps ?? [], toStep(event)) });
+  addMarks(entryId, ['INTERESTED_OFFICER'], tables);
+  tally(tables, 'WITHOUT_THIRD_OFFICER', `${event.recordedAt.slice(0, 7)} ${variant}`, toStep(event), { variant });
 }
 
-function countApproval(event: Recorded, personIds: readonly string[], tables: Tables): void {
+function countApproval(event: Recorded, personIds: string[], tables: Tables): void {
   const grants = tables.associations.get(wholeAssociation)?.grants ?? [];
   const inOffice = grants.filter((grant) => approvingRoles.includes(grant.role) && isInForce(grant, event.recordedAt));
   const officers = new Set<string>(inOffice.map(({ personId }) => personId));
   // With fewer than three officers, the same two have to approve everything. That is no finding.
   if (officers.size < 3 || !personIds.every((id) => officers.has(id))) return;
-  const year = event.recordedAt.slice(0, 4);
-  const { known, put } = observation(tables, 'approvals', [year, ...personIds].join('/'));
-  put({ year, personIds, count: (known?.count ?? 0) + 1, steps: withStep(known?.steps ?? [], toStep(event)) });
+  tally(tables, 'SAME_APPROVERS', [event.recordedAt.slice(0, 4), ...personIds].join(), toStep(event), { personIds });
 }

@@ -1,5 +1,5 @@
 // Keeps late payments, payments that follow a change of account or contact, write-offs and excuses.
-import { uniq } from 'es-toolkit';
+import { uniq, uniqBy } from 'es-toolkit';
 import {
   absoluteAmount,
   type AccountEvent,
@@ -10,10 +10,11 @@ import {
   type SharedAssetEvent,
   type SupplierEvent,
 } from '@jointly/domain';
-import { days, indexBy, later, money, type Money } from '@jointly/kernel';
+import { days, later } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { toStep, withStep, type Change, type Payments, type Step } from '../observed';
-import { observation, type Proposed, type Tables } from '../tables';
+import { toStep, type Found } from '../observed';
+import type { Entry } from '../review/documents';
+import { observation, tally, type Tables } from '../tables';
 
 /** A bank's list comes once a month, so a payment with a paper has more time. */
 const lateAfterDays = { withPaper: 60, withoutPaper: 14 };
@@ -27,60 +28,61 @@ type Posted = Recorded<Extract<AccountEvent, { type: 'ItemPosted' }>>;
 /** Only payments that a person entered and another confirmed count. */
 export function observePayment(event: Recorded<AccountEvent>, tables: Tables): void {
   if (event.type !== 'ItemPosted' || event.data.kind !== 'PAYMENT' || event.data.undoes) return;
-  const entry = tables.proposed.get(event.data.itemId);
+  const entry = tables.entries.get(event.data.itemId);
   if (!entry) return;
   noteIfLate(event, entry, tables);
   noteIfAfterChange(event, entry, tables);
 }
 
-function noteIfLate(event: Posted, { sequence, at, paidAt, hasPaper }: Proposed, tables: Tables): void {
-  if (!paidAt || at <= later(paidAt, days(hasPaper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper))) return;
-  const { amount } = event.data;
-  const { known, put } = observation(tables, 'late', [at.slice(0, 7), hasPaper, amount.currency].join('/'));
-  put({ hasPaper, ...withPayment(known, amount, { sequence, at }) });
+function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tables: Tables): void {
+  if (at <= later(datedAt, days(paper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper))) return;
+  const [amount, variant] = [absoluteAmount(event.data.amount), paper ? 'WITH_PAPER' : 'WITHOUT_PAPER'] as const;
+  tally(
+    tables,
+    'LATE_PAYMENTS',
+    [at.slice(0, 7), variant, amount.currency].join(),
+    { sequence, at },
+    { key: sequence, variant, amount },
+  );
 }
 
 /**
  * Notes a payment that follows a change. For money going out, that is a new contact of its receiver or of the two
  * people who sent it. For money coming in, it is a new account that members pay to.
  */
-function noteIfAfterChange(event: Posted, { by, paidAt = event.recordedAt }: Proposed, tables: Tables): void {
+function noteIfAfterChange(event: Posted, { by, datedAt: paidAt }: Entry, tables: Tables): void {
   const { party, amount, against, book } = event.data;
   const isToAccount = against !== 'cash' && book === undefined;
   const concernedIds = amount.minor > 0 ? [party.id, by, event.metadata.actor] : isToAccount ? [payTo] : [];
   const changes = concernedIds.flatMap((id) => tables.changes.get(id)?.change ?? []);
-  for (const change of indexBy(changes, 'sequence').values()) {
+  for (const change of uniqBy(changes, ({ steps }) => steps[0]!.sequence)) {
+    const { sequence, at } = change.steps[0]!;
     // People often give only the day of a payment, which is stored as its first moment.
-    if (paidAt <= later(change.at, -days(1)) || paidAt > later(change.at, days(daysAfterChange))) continue;
-    const { known, put } = observation(tables, 'change', `${change.sequence}/${amount.currency}`);
-    put({ change, ...withPayment(known, amount, toStep(event)) });
+    if (paidAt <= later(at, -days(1)) || paidAt > later(at, days(daysAfterChange))) continue;
+    tally(tables, 'CHANGE_BEFORE_PAYMENT', `${sequence} ${amount.currency}`, toStep(event), {
+      ...change,
+      amount: absoluteAmount(amount),
+    });
   }
 }
-
-const withPayment = (known: Payments | undefined, amount: Money, step: Step): Payments => ({
-  count: (known?.count ?? 0) + 1,
-  // The cap keeps the total a safe integer, even with mistyped amounts.
-  total: money(Math.min((known?.total.minor ?? 0) + absoluteAmount(amount).minor, 1e15), amount.currency),
-  steps: withStep(known?.steps ?? [], step),
-});
 
 type PartyEvent = Recorded<AssociationEvent | ContactEvent | EnterpriseEvent | SupplierEvent>;
 
 export function observeChanges(event: PartyEvent, { changes, delegates }: Tables): void {
   const enterprisesOf = (personId: string) => delegates.get(personId)?.enterpriseIds ?? [];
-  const noteChange = (id: string, about: Omit<Change, keyof Step>) =>
-    changes.put(id, { change: { ...toStep(event), ...about } });
+  const noteChange = (id: string, about: Partial<Found>) =>
+    changes.put(id, { change: { variant: 'CONTACT', steps: [toStep(event)], ...about } });
   if (event.type === 'DelegateAppointed' || event.type === 'MandateMoved') {
     const { personId, enterpriseId } = event.data;
     delegates.put(personId, { enterpriseIds: uniq([...enterprisesOf(personId), enterpriseId]) });
   }
   // The first account is no change. It gets an empty document, so that the next one counts as a change.
   if (event.type === 'PaymentAccountConfirmed')
-    return changes.get(payTo) ? noteChange(payTo, {}) : changes.put(payTo, {});
+    return changes.get(payTo) ? noteChange(payTo, { variant: 'PAY_TO_ACCOUNT' }) : changes.put(payTo, {});
   // Without a `contactId`, the contact from the person's registration is confirmed.
   if (event.type === 'ContactConfirmed' && event.data.contactId) {
     const { personId } = event.data;
-    for (const id of [personId, ...enterprisesOf(personId)]) noteChange(id, { personId });
+    for (const id of [personId, ...enterprisesOf(personId)]) noteChange(id, { personIds: [personId] });
   }
   const supplierId = supplierWithNewContact(event);
   if (supplierId) noteChange(supplierId, { supplierId });
@@ -108,6 +110,6 @@ export function observeRelief(event: Recorded<AccountEvent | SharedAssetEvent | 
   const { kind, itemId, undoes, party, amount } = event.data;
   if (undoes) return noteRelief(undoes, party.id, true);
   // A small difference of a payment is written off by itself. Nobody proposed it.
-  const wasProposed = () => tables.proposed.get(itemId) !== undefined;
+  const wasProposed = () => tables.entries.get(itemId) !== undefined;
   if (kind === 'WRITE_OFF' && amount.minor < 0 && wasProposed()) noteRelief(itemId, party.id, false);
 }

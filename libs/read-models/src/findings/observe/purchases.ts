@@ -1,5 +1,5 @@
 // Keeps what the rules need to know of purchases and order rounds.
-import { orderBy } from 'es-toolkit';
+import { maxBy } from 'es-toolkit';
 import {
   compareOffers,
   isBestOffer,
@@ -12,7 +12,7 @@ import {
   type RecordedBulkPurchaseEvent,
   type RoundEvent,
 } from '@jointly/domain';
-import { canonicalJson, ifSet, money, parseStreamId, type Money } from '@jointly/kernel';
+import { canonicalJson, groupBy, ifSet, indexBy, money, parseStreamId, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
 import { withSealPlaces } from '../../documents';
 import { toStep, type Award, type LimitsKept, type Purchase, type Step } from '../observed';
@@ -66,27 +66,41 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
 /** A baseline counts with its highest price. */
 function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
   const prices = [...(data.schedule ?? []), ...(data.memberPrices ?? [])].map(({ unitPrice }) => unitPrice);
-  const [price] = orderBy(prices, [(one) => Number(one.amount)], ['desc']);
+  const price = maxBy(prices, (one) => Number(one.amount));
   return price ? [{ ...step, baselineId: data.baselineId, price }] : [];
 }
 
 function toAward(
-  event: Recorded<Extract<BulkPurchaseEvent, { type: 'AwardProposed' }>>,
+  event: PurchaseEvent & RecordedBulkPurchaseEvent<'AwardProposed'>,
   { offers }: Purchase,
   state: PurchaseState,
   tables: Tables,
 ): Award {
   const { offerId, supplierId, estimatedValue: value, limit, reason } = withSealPlaces(event.data, event);
-  const compared = (compareOffers(state)?.offers ?? []).flatMap(({ offerId: id, total }) =>
-    offers
-      .filter((offer) => offer.offerId === id)
-      .map((offer) => ({ ...offer, total, priceList: canonicalJson(state.offers.get(id)!.tiers) })),
+  const compared = (compareOffers(state)?.offers ?? []).flatMap(({ offerId: id, total, unitPrice }) =>
+    offers.filter((offer) => offer.offerId === id).map((offer) => ({ ...offer, total, unitPrice })),
   );
-  const rules = tables.associations.get(wholeAssociation)?.rules;
-  const sealedBids = !state.tender && rules && limitsKept(value, rules).SEALED_BIDS;
-  const limits = { ...(sealedBids && { SEALED_BIDS: sealedBids }), ...ifSet({ APPROVALS: limit }) };
-  const isCheapest = isBestOffer(state, offerId);
-  return { ...toStep(event), offerId, supplierId, value, limits, reason, compared, isCheapest };
+  const extra = money(value.minor - (compared[0]?.total ?? value).minor, value.currency);
+  // The same total, or the same price list with other charges.
+  const equal = [
+    groupBy(compared, ({ total }) => `${total.minor}`),
+    groupBy(compared, (one) => canonicalJson(state.offers.get(one.offerId)!.tiers)),
+  ]
+    .flatMap((byPrice) => [...byPrice.values()])
+    .find((group) => group.some((one) => one.supplierId !== group[0]!.supplierId));
+  const found = {
+    SINGLE_OFFER: offers.every((one) => one.supplierId === supplierId) && { steps: offers, supplierId, amount: value },
+    NOT_CHEAPEST: !isBestOffer(state, offerId) &&
+      extra.minor > 0 && { steps: compared, supplierId, reason, amount: extra },
+    IDENTICAL_PRICES: equal !== undefined && { steps: equal, count: equal.length },
+  };
+  const rules = tables.associations.get(wholeAssociation)!.rules;
+  const limits = ifSet({
+    SEALED_BIDS: state.tender ? undefined : limitsKept(value, rules).SEALED_BIDS,
+    APPROVALS: limit,
+  });
+  const unitPrice = Number(compared.find((one) => one.offerId === offerId)?.unitPrice.amount ?? 0);
+  return { ...toStep(event), offerId, supplierId, value, unitPrice, limits, found };
 }
 
 /** The limits that a value stays within, so that it needs no sealed bids or only one approval. */
@@ -99,11 +113,15 @@ function limitsKept(value: Money, { sealedBidsAbove, directAwardLimit, awardAppr
 }
 
 export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, tables: Tables): void {
-  const articleNames = (list: string) => tables.articles.get(list)?.names ?? [];
+  const listedIn = (list: string) => tables.articles.get(list)?.listed ?? [];
   if (event.type === 'ArticlesListed') {
     const { priceListId, articles } = event.data;
-    const names = [...articleNames(priceListId), ...articles.map(({ code, name }) => [code, name] as const)];
-    return tables.articles.put(priceListId, { names });
+    const added = articles.map(({ code, name, tiers, priceAlone }) => ({
+      code,
+      name,
+      prices: [tiers[0]!.unitPrice, priceAlone].map((price) => Number(price?.amount ?? 0)),
+    }));
+    return tables.articles.put(priceListId, { listed: [...listedIn(priceListId), ...added] });
   }
   const { id } = parseStreamId(event.stream);
   const { known, put } = observation(tables, 'round', id);
@@ -114,11 +132,11 @@ export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, table
   }
   if (known && event.type === 'OrderRoundCancelled') put({ ...known, order: undefined });
   if (known && event.type === 'RoundOrderPlaced') {
-    const names = new Map(articleNames(known.priceListId));
+    const names = indexBy(listedIn(known.priceListId), 'code');
     const lines = event.data.lines.map(({ article, quantity, unitPrice }) => ({
-      goods: names.get(article) ?? article,
+      goods: names.get(article)?.name ?? article,
       value: money(minorAt(unitPrice, quantity), unitPrice.currency),
     }));
-    put({ ...known, order: { ...toStep(event), lines } });
+    put({ ...known, order: { step: toStep(event), lines } });
   }
 }

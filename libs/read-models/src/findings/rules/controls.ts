@@ -1,7 +1,7 @@
 // Rules on the association's own controls.
 import { groupBy } from '@jointly/kernel';
 import { sumBy } from 'es-toolkit';
-import { hoursBetween, inOrder, type Rule } from './rule';
+import { hoursBetween, inOrder, tallied, type Rule } from './rule';
 
 const soonHours = 30 * 24;
 const twoPeople = { leastApprovals: 20, share: 0.95 };
@@ -17,12 +17,11 @@ export const rulePutBack: Rule = ({ rule: changes = [] }) =>
     }),
   );
 
-export const withoutThirdOfficer: Rule = ({ ownMatters = [] }) => ownMatters;
-
-export const sameApprovers: Rule = ({ approvals = [] }) =>
-  [...groupBy(approvals, ({ year }) => year)].flatMap(([year, pairs]) => {
+/** The key of each pair of officers begins with the year. */
+export const sameApprovers: Rule = (observed, name) =>
+  [...groupBy(tallied(observed, name), ({ key }) => `${key}`.slice(0, 4)).values()].flatMap((pairs) => {
     const outOf = sumBy(pairs, ({ count }) => count);
     return pairs
       .filter(({ count }) => count >= twoPeople.leastApprovals && count >= twoPeople.share * outOf)
-      .map(({ personIds, count, steps }) => ({ key: [year, ...personIds].join(), steps, personIds, count, outOf }));
+      .map((pair) => ({ ...pair, outOf }));
   });

@@ -1,26 +1,53 @@
-import type { FindingRule } from '../documents';
+import { partId } from '@jointly/kernel';
+import type { Finding, FindingRule } from '../documents';
+import { mostSteps, type Observed } from '../observed';
 import { highBaseline } from './baselines';
-import { dominantSupplier, identicalPrices, notCheapest, shortBidding, singleOffer } from './competition';
-import { rulePutBack, sameApprovers, withoutThirdOfficer } from './controls';
-import { changeBeforePayment, latePayments, reliefForOneMember } from './money';
+import { dominantSupplier, foundAtAward, shortBidding, singleOffer } from './competition';
+import { rulePutBack, sameApprovers } from './controls';
 import { paperReused } from './papers';
-import type { Rule } from './rule';
+import { reliefForOneMember } from './relief';
+import { inOrder, tallied, type Rule } from './rule';
 import { splitPurchases } from './split';
 
 /** In the order in which findings are listed. The texts `findings.rule.*` and docs/findings.md state the thresholds of all rules. */
-export const rules: Readonly<Record<FindingRule, Rule>> = {
+const rules: Readonly<Record<FindingRule, Rule>> = {
   SPLIT_PURCHASES: splitPurchases,
   HIGH_BASELINE: highBaseline,
   SINGLE_OFFER: singleOffer,
-  NOT_CHEAPEST: notCheapest,
-  IDENTICAL_PRICES: identicalPrices,
+  NOT_CHEAPEST: foundAtAward,
+  IDENTICAL_PRICES: foundAtAward,
   SHORT_BIDDING: shortBidding,
   DOMINANT_SUPPLIER: dominantSupplier,
-  LATE_PAYMENTS: latePayments,
+  LATE_PAYMENTS: tallied,
   RULE_PUT_BACK: rulePutBack,
-  CHANGE_BEFORE_PAYMENT: changeBeforePayment,
+  CHANGE_BEFORE_PAYMENT: tallied,
   RELIEF_FOR_ONE_MEMBER: reliefForOneMember,
   PAPER_REUSED: paperReused,
-  WITHOUT_THIRD_OFFICER: withoutThirdOfficer,
+  WITHOUT_THIRD_OFFICER: tallied,
   SAME_APPROVERS: sameApprovers,
 };
+
+export const allRules = Object.keys(rules) as FindingRule[];
+
+/** What these rules find, without notes. */
+export const applyRules = (names: readonly FindingRule[], observed: Observed): Finding[] =>
+  names.flatMap((rule) =>
+    rules[rule](observed, rule).map(({ key, formerKeys = [], steps, parts = [], ...details }) => {
+      const [id, ...formerIds] = [key, ...formerKeys].map((one) => partId('finding', rule, String(one)));
+      const ordered = inOrder(steps);
+      const times = { firstAt: ordered[0]!.at, lastAt: ordered.at(-1)!.at };
+      const sequences = ordered.slice(-mostSteps - 1).map(({ sequence }) => sequence);
+      const status = { notes: [], isAnswered: false, isStillFound: true };
+      return {
+        id: id!,
+        formerIds,
+        rule,
+        personIds: [],
+        ...times,
+        ...details,
+        parts: parts.slice(-mostSteps),
+        sequences,
+        ...status,
+      };
+    }),
+  );

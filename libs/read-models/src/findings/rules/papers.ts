@@ -5,14 +5,8 @@ import type { Rule } from './rule';
  * Whether one paper can't be meant for both uses. An offer can serve as the bill of its purchase, and last year's bill or offer can be this year's baseline.
  */
 function conflict(one: PaperUse, other: PaperUse): boolean {
-  const isSameAction = one.actionId === other.actionId;
-  const conflicts: Readonly<Record<string, boolean>> = {
-    'BILL BILL': one.thing !== other.thing,
-    'OFFER OFFER': one.thing !== other.thing,
-    'BASELINE BILL': isSameAction,
-    'BASELINE OFFER': isSameAction,
-  };
-  return conflicts[[one.as, other.as].sort().join(' ')] ?? false;
+  if (one.as === other.as) return one.as !== 'BASELINE' && one.thing !== other.thing;
+  return one.actionId === other.actionId && [one.as, other.as].includes('BASELINE');
 }
 
 export const conflictingUses = ({ uses }: Paper): PaperUse[] =>

@@ -1,29 +1,41 @@
 // What all rules have in common.
 import { sortBy } from 'es-toolkit';
-import { days, later } from '@jointly/kernel';
-import type { Finding } from '../documents';
-import type { Observed, Purchase, Step } from '../observed';
+import { days, ifSet, later, money, sumMinor, type Money } from '@jointly/kernel';
+import type { FindingRule } from '../documents';
+import type { Found, Observed, Purchase, Step } from '../observed';
 
-type Details = Omit<Finding, 'id' | 'rule' | 'firstAt' | 'lastAt' | 'notes' | 'isAnswered' | 'sequences'>;
+export type Rule = (observed: Observed, name: FindingRule) => readonly Found[];
 
-export interface Found extends Partial<Details> {
-  /** Makes its id. It stays the same when later events join the finding, so that its notes stay with it. */
-  readonly key: string | number;
-  readonly steps: readonly Step[];
-}
-
-export type Rule = (observed: Observed) => readonly Found[];
+/** The rule for what the fold has counted. */
+export const tallied = ({ tally = [] }: Observed, name: FindingRule) => tally.filter(({ rule }) => rule === name);
 
 export const inOrder = <One extends Step>(steps: readonly One[]): One[] => sortBy(steps, ['sequence']);
 
 /** Nothing was bought in a purchase that failed or was cancelled. */
 export const standingPurchases = ({ purchase = [] }: Observed) => purchase.filter(({ isCalledOff }) => !isCalledOff);
 
-export const toPart = ({ id, title }: Pick<Purchase, 'id' | 'title'>, { at }: Step) => ({
+/** Each award with the fields of its purchase, in order. */
+export const listAwards = (observed: Observed) =>
+  inOrder(
+    standingPurchases(observed).flatMap((purchase) => (purchase.award ? [{ ...purchase, ...purchase.award }] : [])),
+  );
+
+/** A step of a purchase or a round, with its value if it has one. */
+export const toPart = ({
+  id,
+  title,
+  at,
+  value,
+}: Step & Pick<Purchase, 'id' | 'title'> & { readonly value?: Money }) => ({
   actionId: id,
   title,
   recordedAt: at,
+  ...ifSet({ amount: value }),
 });
+
+/** The cap keeps the total a safe integer, even with mistyped amounts. */
+export const addUp = (amounts: readonly Money[]): Money =>
+  money(Math.min(1e15, sumMinor(amounts)), amounts[0]!.currency);
 
 export const hoursBetween = (from: string, to: string): number =>
   Math.floor((Date.parse(to) - Date.parse(from)) / 3_600_000);

@@ -1,33 +1,10 @@
-// Rules on payments, write-offs and excuses.
+// The rule on write-offs and excuses.
 import { sumBy } from 'es-toolkit';
-import { days, groupBy, ifSet, later } from '@jointly/kernel';
+import { days, groupBy, later } from '@jointly/kernel';
 import { inPeriods, type Rule } from './rule';
 
 /** A finding needs at least 3 write-offs or excuses of one member within a year, and half of those of all members. */
 const gathering = { least: 3, share: 0.5, days: 365 };
-
-export const latePayments: Rule = ({ late = [] }) =>
-  late.map(({ hasPaper, steps, count, total }) => ({
-    key: steps[0]!.sequence,
-    variant: hasPaper ? 'WITH_PAPER' : 'WITHOUT_PAPER',
-    steps,
-    count,
-    amount: total,
-  }));
-
-export const changeBeforePayment: Rule = ({ change: changes = [] }) =>
-  changes.map(({ change, steps, count, total }) => {
-    const { personId, supplierId } = change;
-    return {
-      key: `${change.sequence} ${total.currency}`,
-      variant: (personId ?? supplierId) ? 'CONTACT' : 'PAY_TO_ACCOUNT',
-      steps: [change, ...steps],
-      count,
-      amount: total,
-      ...(personId && { personIds: [personId] }),
-      ...ifSet({ supplierId }),
-    };
-  });
 
 /** After a drought many members are excused. That is no finding, so the member's share of all counts too. */
 export const reliefForOneMember: Rule = ({ relief = [] }) => {

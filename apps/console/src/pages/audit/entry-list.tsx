@@ -1,0 +1,22 @@
+import { useMemberVisit } from '../../visit';
+import { joinWithDots } from '../../texts/join';
+import { describeDecisions, describeWithLink, formatMoment, Papers, type Entry } from './entry-parts';
+
+/** Events with their amounts, people and papers, for a `Card` that `isFlush`. */
+export function EntryList({ of: entries }: { readonly of: readonly Entry[] }) {
+  const visit = useMemberVisit();
+  return (
+    <ol class="trace">
+      {entries.map((entry) => (
+        <li>
+          {describeWithLink(visit, entry)}
+          <b class="num">{entry.amount && visit.format.exact(entry.amount)}</b>
+          <small>
+            {joinWithDots(entry.within?.name, formatMoment(visit, entry.recordedAt), describeDecisions(visit, entry))}
+          </small>
+          <Papers of={entry} />
+        </li>
+      ))}
+    </ol>
+  );
+}

@@ -1,0 +1,87 @@
+// The review of the money: one list of what people entered, with marks on what deserves a look.
+import { Type, type TObject } from '@sinclair/typebox';
+import { instantSchema } from '@jointly/domain';
+import { described, enumSchema, moneySchema, nullable, type Money, type SealedAt } from '@jointly/kernel';
+import type { DocumentOf } from '../../document';
+import type { Step } from '../observed';
+
+const kindSchema = enumSchema('ReviewKind', 'What a line of the review is.', {
+  EXPENSE: 'An expense of a book, income that it paid back, or a cost of an asset, a sale or a campaign.',
+  SHORTFALL: 'Money that was missing, or was taken out of the books by a transfer.',
+  WRITE_OFF: 'An amount that was written off.',
+  CREDIT: 'A credit for members, or the reduction of a bill after a dispute.',
+  FREE_LINES: 'The lines of a supplier’s invoice that are neither goods, freight, duty nor insurance.',
+  REVERSAL: 'A reversal, a correction, or the voiding of a cost or an invoice that counted.',
+  PURCHASE: 'An award, the order of a round, or a price list. It is listed only with a mark.',
+  OTHER: 'Any other payment, invoice or decision on money. It is listed only with a mark.',
+});
+
+const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a look. None is an accusation.', {
+  NO_PAPER: 'An expense or a shortfall has no paper.',
+  PAPER_REUSED: 'An earlier bill, or an earlier payment with the same party and amount, has the same paper.',
+  REFERENCE_REUSED: 'An earlier bill, or an earlier payment with the same party and amount, has the same reference.',
+  BACKDATED: 'It is dated more than 60 days before its entry.',
+  BEFORE_DUE: 'It was written off before it was due.',
+  AFTER_REVERSAL: 'It was written off after a payment of it was reversed.',
+  LESS_THAN_REPORTED: 'It was written off after less was entered than the member reported as paid.',
+  INTERESTED_OFFICER: 'An officer had an interest in it, and there was no third officer to decide.',
+  PRICE_JUMP: 'A price or a price alone rose by a quarter more than other prices did.',
+  SPLIT: 'With other purchases from the same supplier within 21 days, it passes a limit that each stays within.',
+  SOLE_SUPPLIER:
+    'One supplier won all purchases of these goods in two years, at least three, and its price rose by a tenth.',
+});
+export type ReviewMark = keyof (typeof markSchema)['words'];
+
+export const reviewLineFields = {
+  kind: kindSchema,
+  amount: nullable(moneySchema, 'Its amount, without a sign. Null for a price list.'),
+  datedAt: described(instantSchema, 'The date that it names, or else the time of its entry.'),
+  purpose: nullable(
+    Type.String(),
+    'What it is for, or the reason that was given. Null if there is none, or if it was erased.',
+  ),
+  marks: described(Type.Array(markSchema), 'Why it deserves a look. Empty for most lines, and once it is reversed.'),
+  repeats: nullable(Type.Integer(), 'The number of the earlier event with the same paper or reference.'),
+};
+
+/** `since` is the number of the event that entered it. */
+export type ReviewLine = DocumentOf<TObject<typeof reviewLineFields>> & { readonly since: number };
+
+/** A mark that follows from comparing the entry of this event with others. */
+export interface Marked {
+  readonly sequence: number;
+  readonly mark: ReviewMark;
+  readonly repeats?: number;
+}
+
+/** Gives the text of a sealed field, or null if it was erased. */
+export type Unseal = (text: SealedAt | string | undefined) => string | null;
+
+/** By how much some prices rose, as factors: the one that rose most, and the middle one. */
+export interface Rise {
+  readonly most: number;
+  readonly usual: number;
+}
+
+/** Something that a person entered or proposed. The rules on approvals read these too. */
+export interface Entry extends Step, Pick<ReviewLine, 'kind' | 'datedAt' | 'marks'> {
+  readonly id: string;
+  readonly by: string;
+  /** It waits for a second person, or was rejected. */
+  readonly isWaiting: boolean;
+  readonly isUndone?: boolean;
+  /** Above zero if the money goes out. */
+  readonly amount?: Money | undefined;
+  readonly partyId?: string | undefined;
+  readonly purpose?: SealedAt | string | undefined;
+  /** Set if its paper and its reference are compared with those of other entries. */
+  readonly comparedAs?: 'BILL' | 'PAYMENT' | undefined;
+  readonly paper?: { readonly uri: SealedAt; readonly sha256: string } | undefined;
+  readonly reference?: SealedAt | string | undefined;
+  /** The entry that it reverses. */
+  readonly undoes?: string | undefined;
+  /** The latest entries before it that have its paper or its amount, however old they are. */
+  readonly earlierIds?: readonly string[];
+  readonly priceListId?: string | undefined;
+  readonly rise?: Rise | undefined;
+}

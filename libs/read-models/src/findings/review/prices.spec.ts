@@ -1,0 +1,65 @@
+import * as domain from '@jointly/domain';
+import { article, etb, price, RoundStory, Story, supplierId } from '@jointly/domain/testing';
+import { awarded, newSupplier, wait } from '../findings.fixture';
+import { linesOf } from './review.fixture';
+
+describe('Prices', () => {
+  const list = (soap: number, alone: number, rice = soap) => [
+    article('SOAP', `${soap}`, { priceAlone: price(`${alone}`) }),
+    article('RICE', `${rice}`),
+    article('SALT', `${rice}`),
+  ];
+  const buy = (story: Story, goods: string, unitPrice: number, baseline = 200, supplier = supplierId as string) =>
+    awarded(story, { goods, baseline: `${baseline}`, offers: [[supplier, `${unitPrice}`]] });
+
+  it.each([
+    ['60 % on the list and in the shops', list(160, 192), ['PURCHASE PRICE_JUMP']],
+    ['60 % in the shops alone', list(100, 192), ['PURCHASE PRICE_JUMP']],
+    ['60 % on one article', list(160, 170, 100), ['PURCHASE PRICE_JUMP']],
+    ['10 % on everything', list(110, 132), []],
+  ])('of a list that rise by %s give %j', async (_, articles, expected) => {
+    const story = new RoundStory().agreed(list(100, 120));
+    wait(story, 30);
+    expect(await linesOf(story.agreed(articles))).toEqual(expected);
+  });
+
+  it('that rise as much as those of other goods are not marked', async () => {
+    const story = new RoundStory().agreed(list(100, 120));
+    buy(story, 'Maize', 100);
+    wait(story, 60);
+    buy(story.agreed(list(160, 192)), 'Maize', 155, 310);
+    expect(await linesOf(story)).toEqual([]);
+  });
+
+  it('of a purchase are compared with the last one that was not cancelled', async () => {
+    const story = new Story();
+    buy(story, 'Maize', 100);
+    buy(story, 'Maize', 100, 320).does(domain.CancelBulkPurchase, { reason: 'Entered twice.' });
+    buy(story, 'maize, lot 2', 100, 320);
+    expect(await linesOf(story)).toEqual(['PURCHASE 100000 PRICE_JUMP']);
+  });
+
+  it.each([
+    ['rise with one supplier', [100, 108, 116], false, ['PURCHASE 116000 SOLE_SUPPLIER']],
+    ['stay with one supplier', [100, 104, 102], false, []],
+    ['rise with changing suppliers', [100, 108, 116], true, []],
+  ])('that %s give %j', async (_, prices, isChanging, expected) => {
+    const story = new Story();
+    for (const unitPrice of prices) {
+      buy(story, 'Maize', unitPrice, 200, isChanging ? newSupplier(story) : supplierId);
+      wait(story, 90);
+    }
+    expect(await linesOf(story)).toEqual(expected);
+  });
+
+  it('within days from one supplier pass a limit together whatever the goods are, unless one is cancelled', async () => {
+    const story = new Story({ rules: { sealedBidsAbove: etb(100_000) } });
+    buy(story, 'Maize', 60);
+    buy(story, 'Sacks', 70, 200, newSupplier(story));
+    buy(story, 'Twine', 80).does(domain.CancelBulkPurchase, { reason: 'Not needed.' });
+    expect(await linesOf(story)).toEqual([]);
+    wait(story, 3);
+    buy(story, 'Corn', 50);
+    expect(await linesOf(story)).toEqual(['PURCHASE 60000 SPLIT', 'PURCHASE 50000 SPLIT']);
+  });
+});

@@ -1,0 +1,22 @@
+// Reads the review of a story, for tests.
+import type { Story } from '@jointly/domain/testing';
+import type { Instant } from '@jointly/kernel';
+import { lookAt } from '../../testing/look-at';
+import type { Unseal } from './documents';
+
+const unseal: Unseal = (text) => (typeof text === 'string' ? text : (text?.field.ciphertext ?? null));
+
+export async function review(
+  story: Pick<Story, 'world'>,
+  periodStartsAt: Instant | null = null,
+  periodEndsAt: Instant | null = null,
+) {
+  const lines = await lookAt(story, ({ findings }) => findings.review({ periodStartsAt, periodEndsAt }, unseal));
+  return lines.toSorted((one, other) => one.since - other.since);
+}
+
+/** Each line as its kind, its amount in birr and its marks. */
+export const linesOf = async (...asked: Parameters<typeof review>) =>
+  (await review(...asked)).map(({ kind, amount, marks }) =>
+    [kind, ...(amount ? [amount.minor / 100] : []), ...marks].join(' '),
+  );

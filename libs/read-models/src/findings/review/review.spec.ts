@@ -1,0 +1,268 @@
+import * as domain from '@jointly/domain';
+import {
+  article,
+  delegateOf,
+  etb,
+  idIn,
+  memberId,
+  RoundStory,
+  Story,
+  supplierId,
+  testAssociation,
+  treasurer,
+} from '@jointly/domain/testing';
+import { days, later, systemActor } from '@jointly/kernel';
+import { awarded, newPaper, wait } from '../findings.fixture';
+import { linesOf, review } from './review.fixture';
+
+const member = memberId(1);
+
+function spend(story: Story, birr: number, more: object = { evidence: newPaper() }): string {
+  const expense = {
+    category: 'OFFICE',
+    amount: etb(birr),
+    paidAt: story.world.now,
+    reason: 'Paper and ink.',
+    ...more,
+  } as const;
+  return idIn(story.confirm(story.does(domain.EnterExpense, expense, treasurer)), 'itemId');
+}
+
+const reverseOwn = (story: Story, itemId: string) =>
+  idIn(
+    story.confirm(
+      story.does(
+        domain.ReverseItem,
+        { party: { kind: 'BOOK', id: 'association' }, itemId, reason: 'Wrong.' },
+        treasurer,
+      ),
+    ),
+    'itemId',
+  );
+
+describe('An expense', () => {
+  it('is listed with its purpose once it is approved, and is marked if it has no paper', async () => {
+    const story = new Story();
+    spend(story, 500);
+    spend(story, 600, { reference: 'V-1' });
+    spend(story, 70, { category: 'SHORTFALL' });
+    story.confirm(
+      story.does(domain.EnterTransfer, { amount: etb(80), from: 'CASH', to: 'LOSS', reason: 'Gone.' }, treasurer),
+    );
+    const waiting = {
+      category: 'RENT',
+      amount: etb(9),
+      paidAt: story.world.now,
+      reason: 'Rent',
+      reference: 'V-2',
+    } as const;
+    story.does(domain.EnterExpense, waiting, treasurer);
+    story.saves(5_000).pay(member, 4_000);
+    expect(await linesOf(story)).toEqual([
+      'EXPENSE 500',
+      'EXPENSE 600 NO_PAPER',
+      'SHORTFALL 70 NO_PAPER',
+      'SHORTFALL 80 NO_PAPER',
+    ]);
+    expect((await review(story))[0]).toMatchObject({ purpose: 'Paper and ink.' });
+  });
+
+  it('that is invented with a supplier’s invoice of an earlier year names that invoice', async () => {
+    const story = awarded(new Story()).charge();
+    const invoice = story.world.log.findIndex(({ type }) => type === 'InvoiceRecorded');
+    const start = wait(story, 800);
+    spend(story, 4_000, { evidence: story.world.log[invoice]!.data['evidence'] });
+    expect(await review(story, start)).toMatchObject([{ marks: ['PAPER_REUSED'], repeats: invoice + 1 }]);
+  });
+
+  it('is marked if another book has its paper', async () => {
+    const story = new Story();
+    const evidence = newPaper();
+    spend(story, 300, { evidence });
+    const [entered, posted] = story.world.log.slice(-2);
+    const book = 'consortium_mill';
+    const inOtherBook = { book, itemId: 'item_other', amount: etb(450) };
+    story.world.tell(
+      domain.accountStream(testAssociation, book, book),
+      ...[entered!, posted!].map(({ type, data }) => ({ type, data: { ...data, ...inOtherBook } })),
+    );
+    expect(await linesOf(story)).toEqual(['EXPENSE 300', 'EXPENSE 450 PAPER_REUSED']);
+  });
+
+  it('is marked for the number of an earlier voucher however it is written, and not for the same words each month', async () => {
+    const story = new Story();
+    for (const [birr, reference] of [
+      [100, 'V-2041'],
+      [200, ' v 2041'],
+      [300, 'Rent 2026'],
+      [300, 'Rent 2026'],
+      [400, 'V-17'],
+      [500, 'ｖ17'],
+    ] as const) {
+      spend(story, birr, { reference: reference.trim(), evidence: newPaper() });
+      wait(story, 30);
+    }
+    expect(await linesOf(story)).toEqual([
+      'EXPENSE 100',
+      'EXPENSE 200 REFERENCE_REUSED',
+      'EXPENSE 300',
+      'EXPENSE 300',
+      'EXPENSE 400',
+      'EXPENSE 500 REFERENCE_REUSED',
+    ]);
+  });
+
+  it('may have the paper of one that was reversed, unless that reversal is reversed', async () => {
+    const story = new Story();
+    const evidence = newPaper();
+    const reversalId = reverseOwn(story, spend(story, 900, { evidence }));
+    spend(story, 90, { evidence });
+    expect(await linesOf(story)).toEqual(['EXPENSE 900', 'REVERSAL 900', 'EXPENSE 90']);
+    reverseOwn(story, reversalId);
+    expect(await linesOf(story)).toContain('EXPENSE 90 PAPER_REUSED');
+  });
+
+  it('that is dated 300 days back is marked despite its paper, in the periods of its date and of its entry only', async () => {
+    const story = new Story();
+    const [dated, between, entered] = [wait(story, 1), wait(story, 100), wait(story, 200)];
+    spend(story, 700, { paidAt: dated, evidence: newPaper() });
+    spend(story, 60, { paidAt: later(entered, -days(60)), evidence: newPaper() });
+    expect(await linesOf(story, dated, between)).toEqual(['EXPENSE 700 BACKDATED']);
+    expect(await linesOf(story, between, later(between, days(30)))).toEqual([]);
+    expect(await linesOf(story, entered)).toEqual(['EXPENSE 700 BACKDATED', 'EXPENSE 60']);
+  });
+});
+
+describe('A payment', () => {
+  it('that is entered twice is marked, by its reference in any spelling or by its receipt', async () => {
+    const story = awarded(new Story()).charge().saves(1_000_000);
+    const evidence = newPaper();
+    story.pay(member, 5_000, { reference: 'QK7 1AB9' });
+    story.pay(member, 6_000, { reference: 'Cash', evidence });
+    story.pay(supplierId, 7_000, { reference: 'TX-77' });
+    wait(story, 3);
+    story.pay(member, 5_000, { reference: 'qk71ab9' });
+    story.pay(member, 6_000, { reference: 'Receipt', evidence });
+    const start = wait(story, 90);
+    story.pay(supplierId, 7_000, { reference: 'tx 77' });
+    expect(await linesOf(story)).toEqual([
+      'OTHER 50 REFERENCE_REUSED',
+      'OTHER 60 PAPER_REUSED',
+      'OTHER 70 REFERENCE_REUSED',
+    ]);
+    expect(await linesOf(story, start)).toEqual(['OTHER 70 REFERENCE_REUSED']);
+  });
+
+  it('is not marked as a standing order, as one of many on a statement, or after a rejection', async () => {
+    const story = new Story();
+    const [statement, list] = [newPaper(), { ...newPaper(), uri: 'evidence-list:1' }];
+    story.reject(story.enter(member, 5_000, { reference: 'Member 17' }));
+    for (const _ of [1, 2]) {
+      for (const id of story.members) story.pay(id, 5_000, { reference: 'Member 17', evidence: statement });
+      for (const birr of [11, 12]) spend(story, birr, { reference: 'Fee 01', evidence: list });
+      wait(story, 28);
+    }
+    expect((await review(story)).flatMap(({ marks }) => marks)).toEqual([]);
+  });
+
+  it('is marked if an officer with an interest approved it', async () => {
+    const story = new Story();
+    story.pay(member, 5_000);
+    Object.assign(story.world.log.at(-1)!.metadata, { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } });
+    expect(await linesOf(story)).toEqual(['OTHER 50 INTERESTED_OFFICER']);
+  });
+});
+
+describe('A write-off', () => {
+  /** The member owes 1,000 on each bill, and they are overdue after 40 days. */
+  function billed(count = 1, dayCount = 40) {
+    const story = new Story();
+    const party = { kind: 'MEMBER', id: member } as const;
+    const ids = Array.from({ length: count }, (_, place) => `bill_${place}`);
+    for (const itemId of ids) {
+      const bill = { party, itemId, amount: etb(1_000), action: { kind: 'dues', id: 'batch_1' } };
+      story.does(domain.PostObligation, { ...bill, dueAt: later(story.world.now, days(30)) }, systemActor);
+    }
+    wait(story, dayCount);
+    const report = (birr: number) =>
+      story.does(
+        domain.ReportPayment,
+        {
+          party,
+          itemId: 'bill_0',
+          amount: etb(birr),
+          paidAt: story.world.now,
+          through: 'CASH',
+        },
+        delegateOf(member),
+      );
+    return { story, party, report };
+  }
+  const writeOffsIn = async (story: Story) => (await linesOf(story)).filter((line) => line.startsWith('WRITE_OFF'));
+
+  it('of an overdue rest has no mark if all that the member reported was entered', async () => {
+    const { story, report } = billed();
+    report(700);
+    story.pay(member, 70_000);
+    story.writeOff(member, 'bill_0');
+    expect(await linesOf(story)).toEqual(['WRITE_OFF 300']);
+  });
+
+  it('is marked before the due date', async () => {
+    const { story, party } = billed(1, 5);
+    story.confirm(story.does(domain.WriteOff, { party, itemId: 'bill_0', reason: 'Ill.', beforeDue: true }, treasurer));
+    expect(await linesOf(story)).toEqual(['WRITE_OFF 1000 BEFORE_DUE']);
+  });
+
+  it('is marked after a payment of its bill was reversed, and that of another bill is not', async () => {
+    const { story } = billed(2);
+    story.reverse(member, idIn(story.pay(member, 100_000, { obligationId: 'bill_0' }), 'itemId'));
+    for (const id of ['bill_0', 'bill_1']) story.writeOff(member, id);
+    expect(await linesOf(story)).toEqual(['REVERSAL 1000', 'WRITE_OFF 1000 AFTER_REVERSAL', 'WRITE_OFF 1000']);
+  });
+
+  it('is marked after a payment was corrected to less', async () => {
+    const { story } = billed();
+    story.pay(member, 70_000, { replaces: idIn(story.pay(member, 100_000), 'itemId') });
+    story.writeOff(member, 'bill_0');
+    expect(await linesOf(story)).toEqual(['REVERSAL 700', 'WRITE_OFF 300 AFTER_REVERSAL']);
+  });
+
+  it.each([[[70_000]], [[40_000, 30_000]]])(
+    'of 300 is marked if 1,000 were reported and %j cents entered',
+    async (parts) => {
+      const { story, report } = billed();
+      report(1_000);
+      for (const minor of parts) story.pay(member, minor);
+      story.writeOff(member, 'bill_0');
+      expect(await writeOffsIn(story)).toEqual(['WRITE_OFF 300 LESS_THAN_REPORTED']);
+    },
+  );
+
+  it('in two parts is marked in both, if the reported payment was for two bills', async () => {
+    const { story, report } = billed(2);
+    report(2_000);
+    story.pay(member, 70_000);
+    for (const id of ['bill_0', 'bill_1']) story.writeOff(member, id);
+    expect(await writeOffsIn(story)).toEqual(['WRITE_OFF 300 LESS_THAN_REPORTED', 'WRITE_OFF 1000 LESS_THAN_REPORTED']);
+  });
+});
+
+describe('A supplier’s invoice', () => {
+  it('is listed with its free lines, and so is its voiding by one person', async () => {
+    const story = new RoundStory()
+      .agreed([article('SOAP', '100')])
+      .opened()
+      .closedWith({ SOAP: 3 })
+      .ordered()
+      .received();
+    const line = (name: string, birr: number) =>
+      ({ name, amount: etb(birr), taxRate: '0', borneBy: 'ASSOCIATION' }) as const;
+    const invoiceId = idIn(story.invoice({ freeLines: [line('Handling', 40), line('Discount', -40)] }), 'invoiceId');
+    story.does(domain.VoidRoundInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);
+    expect(await review(story)).toMatchObject([
+      { kind: 'FREE_LINES', amount: etb(80), purpose: 'Handling, Discount' },
+      { kind: 'REVERSAL', amount: etb(300), purpose: 'Wrong.' },
+    ]);
+  });
+});
