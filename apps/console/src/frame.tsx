@@ -81,6 +81,7 @@ function Page({ title, body, isForWall, isNarrow }: PageContent) {
           {isSignedIn(visit) && needsPermitNotice(visit) && <Notice>{t('frame.underPermit')}</Notice>}
           <Outcome />
           {body}
+          {isSignedIn(visit) && visit.lists?.areCut && <Notice>{t('frame.listIsCut')}</Notice>}
           {!isSignedIn(visit) && (
             <p class="languages">
               <Languages />

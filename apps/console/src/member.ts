@@ -1,4 +1,5 @@
 import type { Server, Answer, Asker } from '@jointly/console-contract';
+import { hasCutList } from './api/all';
 import { frame } from './api/frame';
 import { unavailableBy } from './api/unavailable';
 import { guardWithheld } from './api/withheld';
@@ -10,8 +11,12 @@ export async function loadMember(
   visit: Visit,
   association: string,
 ): Promise<MemberVisit> {
-  const query = async (document: unknown, variables: unknown = {}) =>
-    unwrapData(await server.ask(document as string, variables as object));
+  const lists = { areCut: false };
+  const query = async (document: unknown, variables: unknown = {}) => {
+    const answer = await server.ask(document as string, variables as object);
+    lists.areCut ||= hasCutList(answer.data, document as string);
+    return unwrapData(answer);
+  };
   // The query `frame` asks for the person, their roles and firms, and the association.
   const who = unwrapViewer(await server.ask(frame as unknown as string));
   const firms = who.me?.enterprises ?? [];
@@ -27,6 +32,7 @@ export async function loadMember(
     // Links name the firm only if the address of this page does. Otherwise a person with a role would leave its pages.
     linkTo: (...path) => linkAs(chosenId === null ? undefined : firm?.id, ...path),
     linkAs,
+    lists,
     readList: server.readList,
     query: query as MemberVisit['query'],
   };

@@ -52,6 +52,8 @@ export interface MemberVisit extends Visit {
   /** The secret of the key that this form has just made. */
   readonly secret?: string | undefined;
   readonly who: ResultOf<typeof frame>;
+  /** Whether a list that the page has asked for may be longer than it shows. Known once the page is loaded. */
+  readonly lists?: { readonly areCut: boolean };
   /** The entries of the navigation. */
   readonly sections?: readonly Section[];
   /** How many tasks the person has. Absent if they may not see them. */
