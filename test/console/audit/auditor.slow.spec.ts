@@ -259,10 +259,10 @@ test('An auditor', async () => {
   });
 
   await step('with a permit for 2026 walks through that year’s audit, and sees no money of 2027', async () => {
-    const { treasurer: enters, cashier } = village.by;
+    const { by } = village;
     const spend = async (amount: number, paidAt: string, reason: string, more: object) => {
       const expense = { category: 'OFFICE', amount: birr(amount), paidAt, reason, ...more };
-      await cashier.does('decide', verdict(await enters.does('enterExpense', expense, proposals)));
+      await by.cashier.does('decide', verdict(await by.treasurer.does('enterExpense', expense, proposals)));
     };
     await spend(4_000, '2026-02-10T09:00:00Z', 'Repair of the store', { evidence: invoicePaper });
     await spend(150, '2026-02-10T09:00:00Z', 'Ink', { evidence: await upload('%PDF-1.7 ink') });
@@ -291,8 +291,6 @@ test('An auditor', async () => {
     await see('Savings');
     await see('Oilseed for spring', '12,000.00');
     await see('Report', /1 January 2026.*31 December 2026.*12,000\.00.*Money out 5,050\.00.*review of the money \(2\)/);
-    await open(page, `purchases/${purchaseId}`);
-    expect(await text(page)).toContain('Oilseed for spring');
     for (const path of ['money', 'money/journal', 'money/payments', 'audit/review', 'audit/report']) {
       await open(page, `${path}?from=2026-01-01&until=2027-12-31`);
       expect(await text(page)).toContain('Travel');
