@@ -17,7 +17,7 @@ import { categoryAccountSchema } from '../chart';
 import { partySchema, ofAccount } from '../events';
 import { enterpriseKindSchema, enterpriseSizeSchema } from '../../parties/enterprise/events';
 
-/** It keeps each event below the size that every store accepts. */
+/** It limits the work of one approval, and the size of its event. */
 export const mostBatchLines = 3_000;
 
 export const openingLineKindSchema = enumSchema('OpeningLineKind', 'What a line of an opening list is.', {
