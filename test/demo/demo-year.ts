@@ -42,7 +42,9 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
     expect(textOf(results)).toMatch(/4 members did not take part .*Hamle Oil.* Not linked yet \(4\) Hamle Oil/);
     const weakestFirst = await open(/href="([^"]*sort=record)"/.exec(results)![1]!);
     const [, first, second] = weakestFirst.split('<th scope="row"');
-    expect(textOf(first! + second!)).toMatch(/Chora Seed and Oil.* 0 of \d.* Lega Oil Press.* 1 of 4.* overdue/);
+    expect(textOf(first! + second!)).toMatch(
+      /Chora Seed and Oil.* Kept on time: 0 of \d.* Lega Oil Press.* time: 1 of 4.* overdue/,
+    );
     expect(textOf(await open(/href="([^"]*)"/.exec(second!)![1]!))).toMatch(/Late or not kept.* Unpaid for \d+ days/);
     const mostSaved = textOf(await open('/reop/members?sort=-saved'));
     expect(mostSaved.indexOf('Awash Oil Producers')).toBeLessThan(mostSaved.indexOf('Abay Edible Oil'));

@@ -8,8 +8,9 @@ import { jointly } from '../harness/command-line';
 import { playDemo, type Ready } from './demo-process';
 import { checkBooks } from './demo-books';
 import { checkYearOfOilPressers } from './demo-year';
-import { faultsOf, findPages, visitWith, type Visitor } from './every-page';
+import { chooseSamples, faultsOf, findPages, visitWith, type Visitor } from './every-page';
 import { figuresAt } from './figures';
+import { expectSameFigures, furtherPages } from './same-figures';
 import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
 import { eventsAfter, restoredCopy } from '../harness/starting-over';
 import { step } from '../harness/story';
@@ -96,10 +97,8 @@ describe('The demonstration', () => {
 
   checkBooks(() => ready);
 
-  checkYearOfOilPressers(
-    () => ready,
-    () => visitors.get('coordinator')!,
-  );
+  const coordinatorsPages = () => visitors.get('coordinator')!;
+  checkYearOfOilPressers(() => ready, coordinatorsPages);
 
   it('has a machine whose statement shows its use, no-shows, downtime and income', async () => {
     const { data } = await ask(example('equipment-statement'), ready.tokens['atuntaqui']!['coordinator']!, {
@@ -269,17 +268,20 @@ describe('The demonstration', () => {
     expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
 
-  it('has no broken link, and no page with overflow, overlapping text or a fault by axe', async () => {
+  it('has no broken link, one figure for each label, and no page with overflow, overlapping text or a fault by axe', async () => {
     // The cashier is a second treasurer.
-    const withOwnRole = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : [visitor]));
-    const { pages, brokenLinks } = await findPages(withOwnRole);
+    const { pages, brokenLinks } = await findPages(
+      [...visitors].flatMap(([role, one]) => (role === 'cashier' ? [] : one)),
+    );
     expect(brokenLinks).toEqual([]);
-    expect(pages.length).toBeGreaterThan(150);
+    expectSameFigures([...pages, ...(await furtherPages(coordinatorsPages(), ready.members['reop']!))]);
+    const samples = chooseSamples(pages);
+    expect(samples.length).toBeGreaterThan(150);
     if (!hasBrowser('the look of the demonstration’s pages')) return;
     const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
     await phone.goto(`${ready.url}/enter`);
     const faults: string[] = [];
-    for (const found of pages) faults.push(...(await faultsOf(phone, found)));
+    for (const found of samples) faults.push(...(await faultsOf(phone, found)));
     expect(faults).toEqual([]);
   }, 1_800_000);
 

@@ -36,7 +36,9 @@ const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/
 
 /** The main page of each joint action is opened, since their stages differ. Of other pages, one stands for all. */
 const patternOf = ({ pathname, searchParams, search }: URL): string =>
-  !search && jointAction.test(pathname) ? pathname : `${withoutIds(pathname)}?${[...searchParams.keys()].join()}`;
+  !search && jointAction.test(pathname)
+    ? pathname
+    : `${withoutIds(pathname)}?${[...searchParams.keys()].sort().join()}`;
 
 /** The kind of a page, and the kinds of elements that it has. */
 function partsOf({ place, html }: Found): string[] {
@@ -45,7 +47,7 @@ function partsOf({ place, html }: Found): string[] {
 }
 
 /** The richest page of each kind, and each page with a kind of element that these lack. */
-function chooseSamples(pages: readonly Found[]): Found[] {
+export function chooseSamples(pages: readonly Found[]): Found[] {
   const seen = new Set<string>();
   const withParts = pages.map((page) => ({ page, parts: partsOf(page) }));
   return orderBy(withParts, [({ parts }) => parts.length], ['desc']).flatMap(({ page, parts }) => {
@@ -62,7 +64,7 @@ function linksIn(html: string, address: URL, home: URL): URL[] {
     .filter(({ origin, pathname }) => origin === home.origin && `${pathname}/`.startsWith(`${home.pathname}/`));
 }
 
-/** Samples of the pages that these people reach, and the links that lead to an error. */
+/** The pages that these people reach, and the links that lead to an error. */
 export async function findPages(visitors: readonly Visitor[]): Promise<{ pages: Found[]; brokenLinks: string[] }> {
   const pages: Found[] = [];
   const brokenLinks: string[] = [];
@@ -84,7 +86,7 @@ export async function findPages(visitors: readonly Visitor[]): Promise<{ pages: 
         if (!toOpen.has(patternOf(link))) toOpen.set(patternOf(link), { address: link, from: address.pathname });
     }
   }
-  return { pages: chooseSamples(pages), brokenLinks };
+  return { pages, brokenLinks };
 }
 
 /**

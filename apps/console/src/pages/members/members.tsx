@@ -201,11 +201,11 @@ const figureColumns = (visit: MemberVisit, { t, format } = visit): Columns => ({
       ),
   },
   record: {
-    label: t('results.trust.kept'),
+    label: t('people.members.record'),
     cell: ({ record }) =>
       record ? (
         <>
-          {record.kept.n > 0 ? t('results.share', record.kept) : '–'}
+          {t('memberRecord.title', record.kept)}
           <Ticks kept={listTicks(record.entries)} />
         </>
       ) : (
