@@ -28,7 +28,10 @@ export const areListed = defineQuery({
     };
     const rows = await read()
       // A program may have told `bankRows` the order of day and month, which this mutation was never sent.
-      .catch(async () => [...(await read('DAY_FIRST')), ...(await read('MONTH_FIRST'))])
+      .catch(async (error: unknown) => {
+        if (!(error instanceof Fault) || error.extensions['question'] !== 'DAY_ORDER') throw error;
+        return [...(await read('DAY_FIRST')), ...(await read('MONTH_FIRST'))];
+      })
       .catch((error: unknown) => {
         if (error instanceof Fault) return [];
         throw error;
