@@ -56,7 +56,7 @@ const document = graphql(
           }
         }
       }
-      history(first: 100, id: $id) {
+      history: logEntries(aboutId: $id, first: 1, descending: true) {
         nodes {
           sequence
         }
