@@ -1,5 +1,5 @@
 import readSheet from 'read-excel-file/node';
-import { downloadResponse, type Sheet } from './download';
+import { downloadResponse, flatMapInTurns, writeFile, type Sheet } from './download';
 
 const names = ['=1+1', '+251 911', '-5', '@sum', 'Élan "Oil", Ltd'];
 const table: Sheet = { name: 'Membres', head: ['Name', 'Owes'], rows: names.map((name) => [name, -12.5]) };
@@ -32,5 +32,25 @@ describe('A table that is downloaded as CSV or Excel', () => {
   it('has text and numbers in Excel, and no formula', async () => {
     const [sheet] = await readSheet(await bytes('xlsx'));
     expect(sheet!.data.slice(1)).toEqual(names.map((name) => [name, -12.5]));
+  });
+});
+
+describe('A long download', () => {
+  const numbers = Array.from({ length: 1_200 }, (_, n) => n);
+
+  it('lets other work in while its rows are made', async () => {
+    let [isOtherWorkDone, rowsBefore] = [false, 0];
+    const rows = flatMapInTurns(numbers, (n) => {
+      if (n === 0) setImmediate(() => (isOtherWorkDone = true));
+      if (!isOtherWorkDone) rowsBefore++;
+      return [n];
+    });
+    expect([await rows, rowsBefore]).toEqual([numbers, 500]);
+  });
+
+  it('is the same file when a thread writes it', async () => {
+    const sheet = { name: 'List', head: ['Number', 'Amount'], rows: numbers.map((n) => [n, { amount: `${n}.50` }]) };
+    const file = await (await downloadResponse(sheet, 'csv', 'fr')).arrayBuffer();
+    expect(Buffer.from(file)).toEqual(await writeFile(sheet, 'csv', 'fr'));
   });
 });

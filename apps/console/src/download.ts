@@ -1,3 +1,7 @@
+import { once } from 'node:events';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
+import { chunk } from 'es-toolkit';
 import writeSheet from 'write-excel-file/node';
 
 /**
@@ -79,8 +83,24 @@ export function fileResponse(name: string, extension: string, type: string, cont
   });
 }
 
-/** The list as a file. @param locale of the reader, such as "es-MX" */
+export const writeFile = async (table: Sheet, format: Format, locale: string): Promise<Buffer> =>
+  format === 'xlsx' ? writeWorkbook(table) : writeCsv(table, locale);
+
+/** More rows than these would keep other people waiting. */
+const rowsInTurn = 500;
+
+/** Like `flatMap`, but other requests are answered meanwhile. */
+export async function flatMapInTurns<Row, Mapped>(rows: readonly Row[], map: (row: Row) => Mapped | Mapped[]) {
+  const mapped: Mapped[] = [];
+  for (const some of chunk(rows, rowsInTurn)) mapped.push(...(await nextTurn(some)).flatMap(map));
+  return mapped;
+}
+
+/** The list as a file. A long one is written in a thread of its own. @param locale of the reader, such as "es-MX" */
 export async function downloadResponse(table: Sheet, format: Format, locale: string): Promise<Response> {
-  const file = format === 'xlsx' ? await writeWorkbook(table) : writeCsv(table, locale);
+  const [file] =
+    table.rows.length > rowsInTurn
+      ? await once(new Worker(`${__dirname}/download.worker.js`, { workerData: [table, format, locale] }), 'message')
+      : [await writeFile(table, format, locale)];
   return fileResponse(table.name, format, types[format], file);
 }

@@ -20,7 +20,7 @@ function resultsOf(story: readonly Dated[], from: number, until: number) {
     dated.some(({ on, one }) => on >= from && 'enterprise' in one && one.enterprise === enterprise);
   const involvements = Object.values(foldFacts(folds.participation, facts)).filter((one) => isActive(one.enterprise));
   const obligations = Object.values(foldFacts(folds.reliability, facts)).flatMap((own) => Object.values(own));
-  const results = actionResults({ involvements, obligations }, period, day(100));
+  const results = actionResults(involvements, obligations, period, day(100));
   return {
     ...periodParticipation([results], monthEnds, ['abebe', 'chala', 'dita'].map(firm)),
     savings: periodSavings(changes, monthEnds),

@@ -77,21 +77,15 @@ export const periodResultsShape = named(
 );
 export type PeriodResults = Static<typeof periodResultsShape>;
 
-/** What had been recorded about one joint action until the end of a period. */
-interface ActionRecords {
-  /** Of the parts in which something happened within the period. */
-  readonly involvements: readonly Involvement[];
-  /** At least those that count in the period, and their bills. */
-  readonly obligations: readonly Obligation[];
-}
-
 export type ActionResults = ReturnType<typeof actionResults>;
 
 /**
- * What one joint action adds to the results of a period, apart from savings.
+ * What one joint action adds to the results of a period, apart from savings, by what had been recorded until its end.
+ * @param involvements of the parts in which something happened within the period
+ * @param obligations at least those that count in the period, and their bills
  * @param now the time of the association's last event. What is due later has no result yet.
  */
-export function actionResults({ involvements, obligations }: ActionRecords, period: Period, now: Instant) {
+export function actionResults(involvements: Involvement[], obligations: Obligation[], period: Period, now: Instant) {
   const asOf = earliest(now, period.until);
   // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
   const commitments = countedResults(withoutUnearned(obligations, asOf), asOf)

@@ -80,7 +80,7 @@ export class PeriodQueries {
       await nextTurn();
       const { participation, reliability } = await this.partsAtEnd(action, period);
       const involvements = participation.flatMap(({ state, asOf }) => (asOf < period.from ? [] : Object.values(state)));
-      return actionResults({ involvements, obligations: reliability.flatMap(obligationsIn) }, period, now);
+      return actionResults(involvements, reliability.flatMap(obligationsIn), period, now);
     };
     const version = `${action.sequence} ${now > action.lastAt || now}`;
     return this.reader.cached(['actionResults', action.actionId, period], read, version);

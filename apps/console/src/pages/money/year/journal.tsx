@@ -1,7 +1,7 @@
 // The journal of a period, for an accountant: on the page, as a workbook, as CSV and for hledger.
 import { EmptyState, LinkButton, Menu, Notice, Table, Download, type TableColumns } from '../../../components';
 import { sumValues } from '../../../components/table/columns';
-import { formats, type Sheet } from '../../../download';
+import { flatMapInTurns, formats, type Sheet } from '../../../download';
 import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { withParameter, useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
@@ -39,7 +39,8 @@ export async function journal(visit: MemberVisit, book: Book): Promise<PageConte
     const text = hledgerJournal(name, await loadTransactions(visit, book, period.start, entries.nodes));
     return { title, body: null, file: { name, extension: 'journal', text } };
   }
-  if (download) return { title, body: <Download sheet={() => buildSheet(visit, book, name, entries.nodes)} /> };
+  const sheet = download && (await buildSheet(visit, book, name, entries.nodes));
+  if (sheet) return { title, body: <Download sheet={() => sheet} /> };
   return withHeader(
     {
       back: [book.linkTo('statement'), t('money.tabs.statement')],
@@ -108,10 +109,10 @@ function buildColumns(visit: MemberVisit, book: Book): TableColumns<Entry> {
 }
 
 /** One row for each side of an entry. */
-function buildSheet(visit: MemberVisit, book: Book, name: string, entries: readonly Entry[]): Sheet {
+async function buildSheet(visit: MemberVisit, book: Book, name: string, entries: readonly Entry[]): Promise<Sheet> {
   const { t, format } = visit;
   const day = (at: string | null) => at && { day: format.field(at) };
-  const rows = entries.flatMap((entry) => {
+  const rows = await flatMapInTurns(entries, (entry) => {
     const text = describeEntry(visit, entry);
     return entry.lines.map((line) => {
       const { name: account, of } = getAccountNames(visit, book, line);
@@ -139,12 +140,12 @@ async function loadTransactions(
     ...(start && opening.length > 0
       ? [{ day: format.field(start), description: t('print.broughtForward'), postings: opening }]
       : []),
-    ...entries.map((entry) => ({
+    ...(await flatMapInTurns(entries, (entry) => ({
       day: format.field(entry.datedAt),
       code: entry.sequence,
       description: describeEntry(visit, entry),
       tags: { recorded: format.field(entry.recordedAt), belongs: entry.belongsAt && format.field(entry.belongsAt) },
       postings: postingsOf(entry.lines),
-    })),
+    }))),
   ];
 }
