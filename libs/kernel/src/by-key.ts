@@ -1,11 +1,11 @@
 // Maps of items by a key. Unlike es-toolkit's objects, they keep the order of keys that look like numbers.
 
 /** The items with each key, in their order. `Map.groupBy` does the same from Node 21 on. */
-export function groupBy<Item>(
+export function groupBy<Item, Key extends string = string>(
   items: Iterable<Item>,
-  keyOf: (item: Item) => string,
-): ReadonlyMap<string, readonly Item[]> {
-  const groups = new Map<string, Item[]>();
+  keyOf: (item: Item) => Key,
+): ReadonlyMap<Key, readonly Item[]> {
+  const groups = new Map<Key, Item[]>();
   for (const item of items) {
     const key = keyOf(item);
     const group = groups.get(key);
