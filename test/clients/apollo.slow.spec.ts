@@ -2,15 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ApolloClient, gql, HttpLink, InMemoryCache, type OperationVariables } from '@apollo/client';
 import { parse, print, type OperationDefinitionNode } from 'graphql';
+import { eventually } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
-import { agreed, opened } from '../scenes/mill';
+import { agreed, billed, opened } from '../scenes/mill';
 import { found, kg, opening, type Village } from '../scenes/village';
 import { pressInService, slot } from '../scenes/workshop';
 
-/** The queries of the three screens, as the documentation shows them. */
+/** The queries of the screens, as the documentation shows them. */
 const page = readFileSync(join(__dirname, '../../docs/graphql.md'), 'utf8');
 const screens = [...page.matchAll(/```graphql\n(.*?)```/gs)].flatMap(([, text]) => parse(text!).definitions);
-type Screen = 'Home' | 'Purchase' | 'Week';
+type Screen = 'Home' | 'PriceList' | 'Order' | 'Paid' | 'Purchase' | 'Week';
 const queryOf = (screen: Screen) =>
   screens.find((one): one is OperationDefinitionNode => 'name' in one && one.name?.value === screen)!;
 
@@ -94,6 +95,23 @@ describe('An Apollo client with a normalised cache, whose mutations refetch the 
     expect(basket.id).toBe(baskets.find(({ status }) => status === 'FILLED')!.id);
     expect(articles.nodes.map(({ id }) => id === basket.lines[0].article.id)).toEqual([false, false, true]);
     expect(client.readQuery({ query: gql(print(queryOf('Home'))) })).toEqual(shown);
+  });
+
+  it('orders from a price list, and reports a payment with a clock that is ahead, as the manual does', async () => {
+    const town = await found(server, 'town', 1);
+    const { by, enterpriseId } = town.members[0]!;
+    const run = (screen: Screen, variables = {}) => by.ask(print(queryOf(screen)), variables);
+    const roundId = await opened(town, (await agreed(town)).agreementId, 1);
+    const [{ code }] = (await run('PriceList', { roundId, search: 'salt' })).orderRound.articles.nodes;
+    const input = { idempotencyKey: 'salt', roundId, enterpriseId, lines: [{ article: code, quantity: '100' }] };
+    expect((await run('Order', { input })).setBasket.orderRound.basket.status).toBe('FILLED');
+    await billed(town, roundId);
+    const [{ id: billId, open: amount }] = await eventually(
+      async () => (await run('Home')).me.enterprises[0].bills,
+      (bills) => bills.length > 0,
+    );
+    const { reportPayment } = await run('Paid', { key: 'paid', billId, amount, paidAt: '2026-01-05T08:04:00Z' });
+    expect(reportPayment.query.me.enterprises[0].bills).toMatchObject([{ paymentNotice: { status: 'OPEN' } }]);
   });
 
   it('shows a machine’s week and the member’s home with a booking that was made or given back on it', async () => {

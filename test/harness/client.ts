@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { requireListed } from '../reference/listed';
 import type { SpawnedServer } from './spawned-server';
 
 interface UserError {
@@ -125,6 +126,7 @@ export class Client {
     const { body } = await this.inTurn(query, { input: whole });
     if (body.errors) throw new Error(JSON.stringify(body.errors));
     const payload = body.data[verb] as Payload;
+    for (const { code } of payload.userErrors) requireListed(verb, code);
     this.token = payload.consistencyToken ?? this.token;
     if (this.token) written.set(`${this.log} ${this.association}`, this.token);
     if (payload.userErrors.length === 0 || payload['proposals']?.length > 0) this.accepted++;

@@ -27,6 +27,15 @@ export async function agreed(...version: Parameters<typeof proposed>) {
   return ids;
 }
 
+/** Closes a round whose baskets have 100 pieces of salt in all, and bills it. */
+export async function billed({ by: { coordinator, inspector, treasurer } }: Village, roundId: string): Promise<void> {
+  await coordinator.does('changeRoundDeadline', { roundId });
+  await coordinator.does('placeRoundOrder', { roundId });
+  await inspector.does('recordRoundReceipt', { roundId, lines: [] });
+  await treasurer.does('recordRoundInvoice', { roundId, number: 'A-1', total: birr(530), evidence });
+  await treasurer.does('billRound', { roundId });
+}
+
 /** Resolves to the id of the round. */
 export async function opened({ by, clusterId }: Village, agreementId: string, number: number): Promise<string> {
   const round = { agreementId, number, clusterId, closesAt: '2026-06-05T14:00:00Z' };

@@ -5,18 +5,26 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { browser, describeInBrowser } from '../console/browser/browser';
 import { newPhone } from '../console/browser/chromium';
-import { moveClock, proposals, verdict } from '../harness/client';
+import { proposals, verdict } from '../harness/client';
 import { freePort } from '../harness/free-port';
 import { codesFor } from '../harness/sign-in';
 import { SpawnedServer } from '../harness/spawned-server';
+import { agreed, billed, opened } from '../scenes/mill';
 import { birr, evidence, found, kg, opening, type Village } from '../scenes/village';
 
+/** A copy with its own packages can be tested too. */
+const copy = process.env['MEMBER_APP_COPY'];
 const folder = join(__dirname, '../../docs/examples/member-app');
 
-it('The example app has fewer than 300 lines', () => {
-  const files = readdirSync(folder).filter((name) => name !== 'README.md');
-  const text = files.map((name) => readFileSync(join(folder, name), 'utf8')).join('');
-  expect(text.split('\n').length).toBeLessThan(300);
+const files = readdirSync(folder).filter((name) => /\.(tsx?|mjs|json)$/.test(name));
+
+it('The example app names no file outside its folder, and has the versions of packages that it is tested with', () => {
+  expect(files.filter((name) => readFileSync(join(folder, name), 'utf8').includes('../'))).toEqual([]);
+  const [own, root] = [folder, join(folder, '../../..')].map((place) => {
+    const { dependencies, devDependencies } = JSON.parse(readFileSync(join(place, 'package.json'), 'utf8'));
+    return { ...dependencies, ...devDependencies };
+  });
+  expect(root).toMatchObject(own);
 });
 
 describeInBrowser('A member uses the example app on another origin', () => {
@@ -29,8 +37,8 @@ describeInBrowser('A member uses the example app on another origin', () => {
     const port = String(await freePort());
     origin = `http://localhost:${port}`;
     server = await SpawnedServer.here(undefined, { JOINTLY_CORS_ORIGINS: origin });
-    village = await found(server, 'village', 2, ['coordinator', 'treasurer', 'verifier', 'approver']);
-    app = spawn(process.execPath, [join(folder, 'serve.mjs'), server.url, port], {
+    village = await found(server, 'village', 2);
+    app = spawn(process.execPath, [join(copy ?? folder, 'serve.mjs'), server.url, port], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     await once(app.stdout!, 'data');
@@ -51,12 +59,12 @@ describeInBrowser('A member uses the example app on another origin', () => {
     await enter(phone, 'wrong');
     await phone.getByText('This code is wrong').waitFor();
     await enter(phone, (await codesFor(village, [village.members[0]!.personId]))[0]!.join(' '));
-    await phone.getByText('Nothing to do.').waitFor();
+    await phone.getByRole('button', { name: 'Sign out' }).waitFor();
     return phone;
   }
 
   /** Alone, members would pay 100 birr for a kilogram. Together they pay 80. */
-  async function purchaseWithOffer(): Promise<string> {
+  async function purchaseWithOffer(): Promise<void> {
     const { coordinator, verifier, approver } = village.by;
     const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
     const enterpriseIds = village.members.map(({ enterpriseId }) => enterpriseId);
@@ -72,30 +80,38 @@ describeInBrowser('A member uses the example app on another origin', () => {
     const { offerId } = await coordinator.does('recordOffer', offer, 'offerId');
     const award = await coordinator.does('awardDirectly', { offerId, reason: 'The only supplier.' }, proposals);
     await approver.does('decide', verdict(award));
-    return purchaseId;
   }
 
-  it('gets a task, orders with an expired token, and sees the saving without loading the page again', async () => {
+  it('orders with an expired token, is told if that does not count, fills a basket and reports its bill as paid', async () => {
     const phone = await signedIn();
-    await phone.getByText('Nothing yet.').waitFor();
-    const purchaseId = await purchaseWithOffer();
+    await phone.getByText('Nothing to do.').waitFor();
+    await purchaseWithOffer();
     await phone.getByLabel('Quantity in kg').fill('250');
-    await phone.getByLabel('Highest price in ETB per kg').fill('90');
+    await phone.getByLabel('Highest price in ETB per kg').fill('70');
     const tokens = async () =>
       JSON.parse(await phone.evaluate<string>('localStorage.tokens')) as Record<string, string>;
     const before = await tokens();
     const expired = JSON.stringify({ ...before, access_token: 'jointly_access.expired' });
     await phone.evaluate(`localStorage.tokens = ${JSON.stringify(expired)}`);
     await phone.getByRole('button', { name: 'Order: Oilseed for spring' }).click();
-    await phone.getByText('Nothing to do.').waitFor();
+    await phone.getByText('This order does not count').waitFor();
+    expect(await phone.getByText('Nothing to do.').count()).toBe(0);
     expect((await tokens())['refresh_token']).not.toBe(before['refresh_token']);
 
-    const { by, enterpriseId } = village.members[1]!;
-    const commitment = { quantity: kg(300), maximumLandedUnitPrice: birr(90), termsVersion: 1 };
-    await by.does('makeCommitment', { purchaseId, enterpriseId, ...commitment });
-    await moveClock(server, '2026-02-11T00:00:00Z');
-    await village.by.coordinator.does('confirmPurchase', { purchaseId });
-    await phone.getByText('5000.00 ETB on orders').waitFor();
+    await phone.getByLabel('Highest price in ETB per kg').fill('90');
+    await phone.getByRole('button', { name: 'Order: Oilseed for spring' }).click();
+    await phone.getByText('You ordered 250 kg for about 20000.00 ETB').waitFor();
+
+    const roundId = await opened(village, (await agreed(village)).agreementId, 1);
+    await phone.getByRole('button', { name: 'Show the price list' }).click();
+    await phone.getByLabel(/Salt, 5(.00)? ETB per piece/).fill('100');
+    await phone.getByRole('button', { name: 'Save the basket' }).click();
+    await phone.getByText('100 piece Salt: 500.00 ETB').waitFor();
+    await billed(village, roundId);
+    await phone.getByText('Pay 530.00 ETB by').waitFor();
+    await phone.clock.setFixedTime('2026-01-05T08:04:00Z');
+    await phone.getByRole('button', { name: 'I have paid' }).click();
+    await phone.getByText('You have reported your payment').waitFor();
 
     await phone.getByRole('button', { name: 'Sign out' }).click();
     await phone.getByRole('heading', { name: 'Sign in' }).waitFor();

@@ -1,28 +1,50 @@
-// Sends GraphQL documents. Their variables and results have types that are generated from schema.graphql.
-import { initGraphQLTada, type TadaDocumentNode } from 'gql.tada';
-import { print } from 'graphql';
+// Sends queries and mutations, and listens for changes.
 import { createClient } from 'graphql-ws';
-import { useEffect, useState } from 'preact/hooks';
-import type { introspection } from '../../../apps/console/src/api/schema';
 import { api, authorization } from './session';
-
-export const graphql = initGraphQLTada<{ introspection: introspection; scalars: { Decimal: string } }>();
 
 interface Answer<Data> {
   readonly data: Data;
-  readonly errors?: readonly [{ readonly message: string; readonly extensions: { readonly code: string } }];
+  readonly errors?: readonly [{ readonly message: string }];
 }
 
-export async function send<Data, Input>(document: TadaDocumentNode<Data, Input>, variables: Input): Promise<Data> {
+/** That of the last mutation. With it, every answer includes what the member has just done. */
+let consistencyToken: string | null = null;
+
+export async function send<Data>(query: string, variables: object = {}): Promise<Data> {
   const post = async (isRefused: boolean) => {
-    const headers = { 'content-type': 'application/json', authorization: await authorization({ isRefused }) };
-    const body = JSON.stringify({ query: print(document), variables });
-    return (await fetch(`${api}/graphql`, { method: 'POST', headers, body })).json() as Promise<Answer<Data>>;
+    const headers = {
+      'content-type': 'application/json',
+      authorization: await authorization({ isRefused }),
+      // A session that has ended is then answered with 401, like a token that has expired.
+      prefer: 'handling=strict',
+      ...(consistencyToken && { 'jointly-at-least': consistencyToken }),
+    };
+    return fetch(`${api}/graphql`, { method: 'POST', headers, body: JSON.stringify({ query, variables }) });
   };
-  let answer = await post(false);
-  if (answer.errors?.[0].extensions.code === 'UNAUTHENTICATED') answer = await post(true);
+  const first = await post(false);
+  const answer = (await (first.status === 401 ? await post(true) : first).json()) as Answer<Data>;
   if (answer.errors) throw new Error(answer.errors[0].message);
   return answer.data;
+}
+
+interface Payload {
+  readonly consistencyToken: string | null;
+  readonly userErrors: readonly { readonly message: string }[];
+}
+
+/** Actions without an answer yet. One that is sent again has the same key, so it is carried out once. */
+const keys = new Map<string, string>();
+
+/** Sends a mutation, and throws its refusal. */
+export async function mutate(name: string, input: object): Promise<void> {
+  const action = JSON.stringify([name, input]);
+  if (!keys.has(action)) keys.set(action, crypto.randomUUID());
+  const type = `${name[0]!.toUpperCase()}${name.slice(1)}Input`;
+  const query = `mutation ($input: ${type}!) { done: ${name}(input: $input) { consistencyToken userErrors { message } } }`;
+  const { done } = await send<{ done: Payload }>(query, { input: { ...input, idempotencyKey: keys.get(action) } });
+  keys.delete(action);
+  consistencyToken = done.consistencyToken ?? consistencyToken;
+  if (done.userErrors[0]) throw new Error(done.userErrors[0].message);
 }
 
 /** The server closes the socket with 4403 when the token or the session ends. A refresh shows which of the two. */
@@ -36,15 +58,6 @@ const socket = createClient({
   retryWait: () => new Promise((done) => setTimeout(done, 1_000 + Math.random() * 4_000)),
 });
 
-/** The latest value of a subscription. The server sends the present one first, so no query is needed. */
-export function useLive<Data, Input extends Record<string, unknown>>(
-  document: TadaDocumentNode<Data, Input>,
-  variables: Input,
-): Data | undefined {
-  const [data, setData] = useState<Data>();
-  const request = { query: print(document), variables };
-  const next = (answer: { data?: Data | null }) => setData(answer.data ?? undefined);
-  const stop = () => setData(undefined);
-  useEffect(() => socket.subscribe<Data>(request, { next, error: stop, complete: stop }), [JSON.stringify(request)]);
-  return data;
-}
+/** Calls `next` whenever the subscription's answer changes, and after each lost connection. */
+export const listen = (query: string, variables: Record<string, unknown>, next: () => void) =>
+  socket.subscribe({ query, variables }, { next, error: next, complete: next });
