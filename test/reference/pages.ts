@@ -48,7 +48,7 @@ const page = (subject: string, operations: readonly Operation[]): string =>
   );
 
 function entry({ root, field: { name, description, deprecationReason, args, type }, refusals }: Operation): string {
-  if (deprecationReason) return `### ${name}\n\nDeprecated. ${deprecationReason}`;
+  const about = deprecationReason ? `Deprecated. ${deprecationReason}` : description;
   const [input, payload] = [getNamedType(args[0]?.type), getNamedType(type)];
   const facts =
     root === 'Mutation' && isInputObjectType(input) && isObjectType(payload)
@@ -59,7 +59,7 @@ function entry({ root, field: { name, description, deprecationReason, args, type
         }
       : { Arguments: signatures(args, []), Returns: inCode([String(type)]) };
   const lines = Object.entries(facts).flatMap(([label, text]) => (text ? [`- ${label}: ${text}`] : []));
-  return `### ${name}\n\n${description}\n\n${lines.join('\n')}`;
+  return `### ${name}\n\n${about}\n\n${lines.join('\n')}`;
 }
 
 interface Typed {

@@ -43,8 +43,9 @@ function isReference(node: ts.Identifier): boolean {
   return ts.isShorthandPropertyAssignment(node.parent) || (name !== node && propertyName !== node);
 }
 
-/** A text in a list or a `case` is only looked for. */
-const canBeCode = ({ parent }: ts.Node): boolean => !ts.isArrayLiteralExpression(parent) && !ts.isCaseClause(parent);
+/** A text in a list or a `case` is only looked for. A single word is mostly a state, unless it is an argument. */
+const canBeCode = ({ parent, text }: ts.StringLiteral): boolean =>
+  text.includes('_') ? !ts.isArrayLiteralExpression(parent) && !ts.isCaseClause(parent) : ts.isCallExpression(parent);
 
 /** Leaves out what is only compared, and branches for an option that this command was not given. */
 function partsThatCanRun(node: ts.Node, lookup: Lookup): ts.Node[] {
