@@ -245,8 +245,8 @@ test('Auditors and programs with a key read the event feed', async () => {
     const { treasurer } = village.by;
     expect(await treasurer.isRefused('enterExpense', paid('2026-01-06T08:06:00Z'))).toBe('OCCURRED_IN_THE_FUTURE');
     for (const _ of [1, 2]) await treasurer.does('enterExpense', paid('2026-01-06T08:04:00Z'));
-    const { recordedAt, data } = (await read(auditor, ['ItemEntered'])).at(-1);
-    expect(data.paidAt).toBe(recordedAt);
+    const { data } = (await read(auditor, ['ItemEntered'])).at(-1);
+    expect(data.paidAt).toBe('2026-01-06T08:00:00.000Z');
   });
 
   await step('An audit finds no fault in a log with program keys and FeedRead events', async () => {
