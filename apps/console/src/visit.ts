@@ -77,6 +77,9 @@ export interface MemberVisit extends Visit {
 export const takesPart = (visit: Visit | MemberVisit): visit is MemberVisit =>
   'who' in visit && visit.who.association !== null;
 
+export const isViewer = ({ me }: MemberVisit['who'], person: { readonly id: string } | null): boolean =>
+  person?.id === me?.person?.id;
+
 /** People with a role see the page for officers, unless the address names a firm. */
 export const isStaff = ({ who, address }: MemberVisit): boolean =>
   Boolean(who.me?.roles.length) && !address.searchParams.has('for');

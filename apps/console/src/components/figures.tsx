@@ -5,6 +5,7 @@ import type { Money } from '../texts/formatter';
 import { useVisit } from '../visit';
 import { classes, Icon } from './icon';
 import { present, type Some, type WithChildren } from './layout';
+import { toDecimal, type GivenFigure } from './expected';
 
 interface FigureProps {
   /** Money shows its currency and all decimals. Round it with `format.whole` and give a `unit` where that is better. */
@@ -81,8 +82,8 @@ export function Facts({ of, total }: { readonly of: Some<Fact>; readonly total?:
 export const toPercent = (share: number): string => `${Math.round(Math.min(Math.max(share || 0, 0), 1) * 1000) / 10}%`;
 
 interface MeterProps {
-  readonly value: number;
-  readonly of: number;
+  readonly value: GivenFigure;
+  readonly of: GivenFigure;
   /** A mark at the value that is needed or allowed. */
   readonly limit?: number | undefined;
   readonly tone?: 'gold' | 'bad' | undefined;
@@ -90,12 +91,15 @@ interface MeterProps {
 }
 
 /** A bar beside a text that has the same figures. */
-export const Meter = ({ value, of, limit, tone, isThick }: MeterProps) => (
-  <svg class={classes('meter', tone, isThick && 'thick')} aria-hidden="true">
-    <rect width={toPercent(value / of)} height="100%" rx="3" />
-    {limit !== undefined && <line class="limit" x1={toPercent(limit / of)} x2={toPercent(limit / of)} y2="100%" />}
-  </svg>
-);
+export function Meter({ value, of, limit, tone, isThick }: MeterProps) {
+  const placeOf = (figure: GivenFigure) => toPercent(Number(toDecimal(figure)) / Number(toDecimal(of)));
+  return (
+    <svg class={classes('meter', tone, isThick && 'thick')} aria-hidden="true">
+      <rect width={placeOf(value)} height="100%" rx="3" />
+      {limit !== undefined && <line class="limit" x1={placeOf(limit)} x2={placeOf(limit)} y2="100%" />}
+    </svg>
+  );
+}
 
 /** A mark for each of the last commitments, beside a text such as "Kept 11 of 12". */
 export const Ticks = ({ kept, isLarge }: { readonly kept: readonly boolean[]; readonly isLarge?: boolean }) => (

@@ -155,3 +155,8 @@ function Evidence({ label, ...field }: FieldProps) {
 
 /** Asks for the reason of an action. */
 export const ReasonField = () => <Input name="reason" label={useVisit().t('common.reason')} size={32} required />;
+
+/** Asks for the paper that a member signed, where an officer acts for it. */
+export const SignedPaperInput = () => (
+  <Input name="evidence" label={useVisit().t('equipment.onBehalf.paper')} required />
+);

@@ -1,5 +1,5 @@
 // What tells people where things stand.
-import type { ComponentChildren } from 'preact';
+import { toChildArray, type ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
 import { classes, Icon, type IconName } from './icon';
 import { Card, present, type CardProps, type Some, type WithChildren } from './layout';
@@ -126,12 +126,17 @@ export const Task = ({ title, href, note, icon, tone, children }: TaskProps) => 
 /** Rows of `Task`, for a card that `isFlush`. */
 export const Tasks = ({ children }: WithChildren) => <ul>{children}</ul>;
 
-/** A card that consists of rows of `Task`. */
-export const TaskCard = ({ children, ...card }: CardProps) => (
-  <Card {...card} isFlush>
-    <Tasks>{children}</Tasks>
-  </Card>
-);
+/** A card that consists of rows of `Task`. `empty` is shown if there are none; with `false`, there is then no card. */
+export function TaskCard({ children, empty, ...card }: CardProps & { readonly empty?: ComponentChildren }) {
+  const content = empty === undefined || toChildArray(children).length > 0 ? <Tasks>{children}</Tasks> : empty;
+  return (
+    content && (
+      <Card {...card} isFlush>
+        {content}
+      </Card>
+    )
+  );
+}
 
 interface Moment {
   readonly text: ComponentChildren;

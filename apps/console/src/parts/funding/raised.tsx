@@ -31,7 +31,7 @@ export function Raised({ funding }: { readonly funding: Funding }) {
   return (
     <Card title={t(raised ? 'funding.raised' : 'funding.target')} action={status}>
       <Figure value={raised ?? target} unit={raised && t('common.ofTotal', { figure: format.money(target) })} />
-      {raised && <Meter value={Number(raised.amount)} of={Number(target.amount)} tone="gold" isThick />}
+      {raised && <Meter value={raised} of={target} tone="gold" isThick />}
       {!raised && <small>{t('funding.totalHidden')}</small>}
       {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
     </Card>

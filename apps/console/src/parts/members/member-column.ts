@@ -1,13 +1,19 @@
 import type { Column } from '../../components';
-import type { MemberVisit } from '../../visit';
+import type { MemberVisit, Visit } from '../../visit';
+import type { Named } from '../pickers/parties';
 
 interface OfMember {
-  readonly enterprise: { readonly id: string; readonly name: string | null } | null;
+  readonly enterprise: Named | null;
 }
 
-/** The name of a row's member, which leads to the member's page. */
-export const memberColumn = ({ t, format, linkTo }: MemberVisit): Column<OfMember> => ({
+/** The name of a row's member. */
+export const nameColumn = ({ t, format }: Visit): Column<{ readonly enterprise: Pick<Named, 'name'> | null }> => ({
   label: t('common.member'),
   value: ({ enterprise }) => format.name(enterprise),
-  href: ({ enterprise }) => enterprise && linkTo('members', enterprise.id),
+});
+
+/** The name of a row's member, which leads to the member's page. */
+export const memberColumn = (visit: MemberVisit): Column<OfMember> => ({
+  ...nameColumn(visit),
+  href: ({ enterprise }) => enterprise && visit.linkTo('members', enterprise.id),
 });

@@ -106,9 +106,8 @@ function NextRound({ agreement }: { readonly agreement: Agreement }) {
 
 export function NextRounds({ all }: { readonly all: readonly Agreement[] }) {
   const { t } = useMemberVisit();
-  if (all.length === 0) return null;
   return (
-    <TaskCard title={t('round.list.next')}>
+    <TaskCard title={t('round.list.next')} empty={false}>
       {all.map((agreement) => (
         <NextRound agreement={agreement} />
       ))}

@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { LinkButton, Notice } from '../../components';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { isViewer, useMemberVisit, type MemberVisit } from '../../visit';
 import { describePayments } from './describe-task';
 import { NextStepCard } from './next-steps';
 
@@ -25,7 +25,7 @@ export const dueFields = graphql(`
 type WithDueSteps = ResultOf<typeof dueFields>;
 
 const listOwn = ({ who }: MemberVisit, { dueSteps }: WithDueSteps) =>
-  dueSteps.filter(({ persons }) => persons.some(({ id }) => id === who.me?.person?.id));
+  dueSteps.filter(({ persons }) => persons.some((one) => isViewer(who, one)));
 
 /** The due steps that the viewer can take and that have a form among `fields`, the most urgent first. */
 export const ownSteps = <Step extends string>(visit: MemberVisit, of: WithDueSteps, fields: Record<Step, unknown>) =>
