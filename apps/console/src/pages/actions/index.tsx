@@ -2,7 +2,7 @@
 import { declaredFor, getOffer, type Declared } from '../../api/declared';
 import { forms } from '../../api/forms.generated';
 import type { InputField } from '../../api/input-field';
-import { Card, EmptyState, Form, Task, Tasks } from '../../components';
+import { EmptyState, Form, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import type { Page } from '../../page';
 import { isStaff, type MemberVisit } from '../../visit';
@@ -11,16 +11,17 @@ import { parties, type Named } from '../../parts/pickers/parties';
 import { listParts, type Subject } from './pickers';
 import { subjectDocument } from './subject.query';
 import { withHeader, formPage } from '../../parts/page-content';
+import { folders } from '../../parts/joint-actions/folders';
 
-/** The page of each kind, and the field that takes its id. */
-const kinds: Readonly<Record<Subject['__typename'], readonly [page: string, field: string]>> = {
-  BulkPurchase: ['purchases', 'purchaseId'],
-  Campaign: ['campaigns', 'campaignId'],
-  Consortium: ['consortia', 'consortiumId'],
-  JointSale: ['sales', 'saleId'],
-  OrderRound: ['rounds', 'roundId'],
-  QualityMark: ['marks', 'markId'],
-  SharedAsset: ['equipment', 'assetId'],
+/** The field that takes the id of each kind. */
+const idFields = {
+  BulkPurchase: 'purchaseId',
+  Campaign: 'campaignId',
+  Consortium: 'consortiumId',
+  JointSale: 'saleId',
+  OrderRound: 'roundId',
+  QualityMark: 'markId',
+  SharedAsset: 'assetId',
 };
 
 interface Offered {
@@ -39,19 +40,16 @@ export const actions: Page = async (visit, id, name) => {
   const offered = declaredFor(subject).flatMap(
     (command) => offer(visit, Object.assign(subject, { id }), command, firm?.id) ?? [],
   );
-  const back = [linkTo(kinds[subject.__typename][0], id), subject.title] as const;
+  const back = [linkTo(folders[subject.__typename], id), subject.title] as const;
   const chosen = offered.find(({ command }) => command === name);
   if (chosen) return commandPage(visit, subject, chosen, back);
   return withHeader(
     { back, title: t('actions.title'), isNarrow: true },
-    <Card isFlush>
-      {offered.length === 0 && <EmptyState title={t('actions.none')} />}
-      <Tasks>
-        {offered.map(({ command }) => (
-          <Task title={t(`command.${command}`)} href={linkTo('actions', id, command)} />
-        ))}
-      </Tasks>
-    </Card>,
+    <TaskCard empty={<EmptyState title={t('actions.none')} />}>
+      {offered.map(({ command }) => (
+        <Task title={t(`command.${command}`)} href={linkTo('actions', id, command)} />
+      ))}
+    </TaskCard>,
   );
 };
 
@@ -69,7 +67,7 @@ function offer(
   const parts = listParts(visit, subject);
   const ownId = getOffer(command).isOwn ? firmId : undefined;
   const given: Offered['fixed'] = {
-    [kinds[subject.__typename][1]]: subject.id,
+    [idFields[subject.__typename]]: subject.id,
     actionId: subject.id,
     ...(ownId && { enterpriseId: ownId }),
     ...('termsVersion' in subject && { termsVersion: subject.termsVersion }),

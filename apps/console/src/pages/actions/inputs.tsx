@@ -84,7 +84,7 @@ function Single(props: PartProps) {
     <Input
       {...field}
       value={(props.value as string | number | boolean | undefined)?.toString()}
-      {...(options && { options: { '': '', ...options } })}
+      {...(options && { options, blank: '' })}
       {...(input.isShare && { hint: visit.t('actions.inPercent') })}
       {...(longTexts.includes(input.name) && { type: 'textarea' })}
     />

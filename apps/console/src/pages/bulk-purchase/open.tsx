@@ -3,13 +3,12 @@ import { Form, Input } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { TermsFields, presetTerms } from './terms-fields';
-import { clustersDocument } from '../../parts/pickers/clusters';
+import { loadClusters } from '../../parts/pickers/clusters';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
 import { formPage } from '../../parts/page-content';
 
 export async function openPurchase(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const { clusters } = await visit.query(clustersDocument);
   return formPage(
     {
       back: [linkTo('purchases'), t('navigation.to.purchases')],
@@ -22,7 +21,7 @@ export async function openPurchase(visit: MemberVisit): Promise<PageContent> {
       submit={t('purchase.open.submit')}
       then={linkTo('purchases', '{id}')}
     >
-      <ItemFields clusters={clusters?.nodes} />
+      <ItemFields clusters={await loadClusters(visit)} />
       <TermsFields />
     </Form>,
   );

@@ -1,8 +1,8 @@
 import { Badge, CheckboxList, FieldGroup, Input, Meter, showsNextRow, Table } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
-import { plus, priced } from '../../parts/money/amounts';
-import type { Campaign, CampaignData } from './query';
+import { isAboveZero, plus, priced, subtract } from '../../parts/money/amounts';
+import type { Campaign, CampaignData, CampaignProps } from './query';
 
 export const sumAmounts = ({ currency }: Campaign, all: readonly { readonly amount: Money }[]): Money =>
   priced({ amount: all.reduce((sum, { amount }) => plus(sum, amount.amount), '0'), currency });
@@ -15,7 +15,7 @@ export const spentOn = (campaign: Campaign, name?: string): Money =>
   );
 
 /** Each budget line with what was spent. Until a budget is approved, the proposed one. */
-export function Budget({ campaign }: { readonly campaign: Campaign }) {
+export function Budget({ campaign }: CampaignProps) {
   const { t } = useVisit();
   const { budget, proposedBudget } = campaign;
   const lines = (budget ?? proposedBudget)?.lines.map((line) => ({ ...line, spent: spentOn(campaign, line.name) }));
@@ -32,20 +32,22 @@ export function Budget({ campaign }: { readonly campaign: Campaign }) {
       pageSize={Infinity}
       columns={{
         name: { label: t('campaign.line'), value: (line) => line.name },
-        alone: lines.some(({ alone }) => alone) && { label: t('campaign.alone'), value: (line) => line.alone },
-        amount: { label: t('campaign.budget'), value: (line) => line.amount, total: true, place: 'key' },
+        alone: lines.some(({ alone }) => alone) && { label: t('campaign.alone'), value: 'alone' },
+        amount: { label: t('campaign.budget'), value: 'amount', total: true, place: 'key' },
         spent: budget !== null && {
           label: t('campaign.spent'),
-          value: (line) => line.spent,
+          value: 'spent',
           total: true,
         },
         progress: budget !== null && {
           label: t('campaign.progress'),
           place: 'end',
-          cell: ({ spent, amount }) => {
-            const [value, of] = [Number(spent.amount), Number(amount.amount)];
-            return value > of ? <Badge tone="bad">{t('campaign.overBudget')}</Badge> : <Meter value={value} of={of} />;
-          },
+          cell: ({ spent, amount }) =>
+            isAboveZero(subtract(spent, amount)) ? (
+              <Badge tone="bad">{t('campaign.overBudget')}</Badge>
+            ) : (
+              <Meter value={spent} of={amount} />
+            ),
         },
       }}
     />
@@ -60,7 +62,7 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
   const { t } = useVisit();
   const { currency, budget, proposedBudget } = data.campaign!;
   const { lines = [], assets = [] } = proposedBudget ?? budget ?? {};
-  const bookable = new Map([...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => [id, title]));
+  const bookable = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
   const rows = Array.from({ length: Math.min(mostLines, lines.length + newLines) }, (_, place) => lines[place]);
   return (
     <>
@@ -83,13 +85,8 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
         </FieldGroup>
       ))}
       <small>{t('campaign.aloneHelp')}</small>
-      {bookable.size > 0 && (
-        <CheckboxList
-          name="assetIds"
-          label={t('campaign.bookable')}
-          options={Object.fromEntries(bookable)}
-          ticked={assets}
-        />
+      {bookable.length > 0 && (
+        <CheckboxList name="assetIds" label={t('campaign.bookable')} options={bookable} ticked={assets} />
       )}
       <Input name="evidence" label={t('campaign.quotes')} />
     </>

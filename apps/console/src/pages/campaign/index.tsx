@@ -9,7 +9,7 @@ import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplie
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
 import { Budget, spentOn, sumAmounts } from './budget';
-import { campaignDocument, type Campaign, type CampaignData } from './query';
+import { campaignDocument, type CampaignData, type CampaignProps } from './query';
 import { Costs, Sales, SalesReport } from './records';
 import { campaignProgress } from './stage';
 import { startCampaign } from './start';
@@ -60,7 +60,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   );
 }
 
-function ForMember({ campaign: found, firm }: { readonly campaign: Campaign; readonly firm: Firm }) {
+function ForMember({ campaign: found, firm }: CampaignProps & { readonly firm: Firm }) {
   const funding = found.fundings.at(-1);
   return (
     <>
@@ -101,7 +101,7 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
   );
 }
 
-function Figures({ campaign: found }: { readonly campaign: Campaign }) {
+function Figures({ campaign: found }: CampaignProps) {
   const { t } = useVisit();
   if (!found.budget) return null;
   const [planned, spent] = [sumAmounts(found, found.budget.lines), spentOn(found)];
@@ -116,7 +116,7 @@ function Figures({ campaign: found }: { readonly campaign: Campaign }) {
   );
 }
 
-function Saved({ campaign: { savings } }: { readonly campaign: Campaign }) {
+function Saved({ campaign: { savings } }: CampaignProps) {
   const { t, format } = useVisit();
   const realised = provenSaving(savings)?.realised;
   const subsidy = realised?.subsidy && isAboveZero(realised.subsidy) ? format.money(realised.subsidy) : undefined;

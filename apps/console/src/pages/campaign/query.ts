@@ -118,3 +118,8 @@ export const campaignDocument = graphql(
 
 export type CampaignData = ResultOf<typeof campaignDocument>;
 export type Campaign = NonNullable<CampaignData['campaign']>;
+
+/** What most parts of a campaign's page get. */
+export interface CampaignProps {
+  readonly campaign: Campaign;
+}

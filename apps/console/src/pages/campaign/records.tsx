@@ -3,17 +3,18 @@ import { maySend } from '../../api/mutations';
 import { Card, Form, Input, Table } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import { costColumns } from '../../parts/funding/cost-columns';
-import type { Campaign } from './query';
+import type { CampaignProps } from './query';
+import { nameColumn } from '../../parts/members/member-column';
 
-export function Costs({ campaign }: { readonly campaign: Campaign }) {
+export function Costs({ campaign }: CampaignProps) {
   const { id, costs } = campaign;
   const visit = useVisit();
-  if (costs.length === 0) return null;
   return (
     <Table
       id="costs"
       title={visit.t('campaign.costs')}
       rows={costs.toReversed()}
+      empty={false}
       hasSearch={costs.length > 10}
       columns={{
         line: { label: visit.t('campaign.line'), value: 'line', note: (cost) => cost.supplier?.name },
@@ -23,18 +24,19 @@ export function Costs({ campaign }: { readonly campaign: Campaign }) {
   );
 }
 
-export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: Campaign }) {
-  const { t, format } = useVisit();
-  if (sales.length === 0) return null;
+export function Sales({ campaign: { sales, salesRule } }: CampaignProps) {
+  const visit = useVisit();
+  const { t } = visit;
   return (
     <Table
       id="sales"
       title={t('campaign.sales')}
       note={salesRule}
       rows={sales}
+      empty={false}
       hasSearch={sales.length > 10}
       columns={{
-        member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
+        member: nameColumn(visit),
         status: {
           label: t('funding.status'),
           cell: ({ isVerified }) => t(isVerified ? 'campaign.verified' : 'campaign.notVerified'),
@@ -47,7 +49,7 @@ export function Sales({ campaign: { sales, salesRule } }: { readonly campaign: C
 }
 
 /** The member reports what it sold because of the campaign. */
-export function SalesReport({ firm, campaign }: { readonly firm: Firm; readonly campaign: Campaign }) {
+export function SalesReport({ firm, campaign }: CampaignProps & { readonly firm: Firm }) {
   const { t } = useVisit();
   const { id, phase, currency, sales, salesRule } = campaign;
   if (phase === 'PLANNED' || phase === 'FUNDING' || !maySend(campaign, 'reportCampaignSales')) return null;

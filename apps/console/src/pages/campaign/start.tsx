@@ -1,14 +1,13 @@
 import { Card, Form, Input, Steps } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { Cluster, clustersDocument } from '../../parts/pickers/clusters';
+import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { campaignProgress } from './stage';
 import { withHeader } from '../../parts/page-content';
 
 /** Starts a campaign. Its own page then asks for the budget, and for the money. */
 export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const clusters = (await visit.query(clustersDocument)).clusters?.nodes;
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
@@ -34,7 +33,7 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
             hint={t('campaign.start.salesRuleHelp')}
             value={t('campaign.start.usualSalesRule')}
           />
-          <Cluster label={t('purchase.open.cluster')} of={clusters} />
+          <Cluster label={t('purchase.open.cluster')} of={await loadClusters(visit)} />
         </Form>
       </Card>
     </>,

@@ -7,7 +7,7 @@ import { offered } from '../../parts/funding/steps';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { BudgetFields } from './budget';
-import type { Campaign, CampaignData } from './query';
+import type { Campaign, CampaignData, CampaignProps } from './query';
 
 const isOver = ({ phase }: Campaign): boolean => ['SETTLING', 'CLOSED', 'CANCELLED'].includes(phase);
 
@@ -70,7 +70,7 @@ function CostFields({ data }: { readonly data: CampaignData }) {
  * Only members who had what each would otherwise have paid for alone, such as a stand at a fair, saved something. Usually
  * all who contributed did. When the shares are calculated again, an empty list keeps those named before.
  */
-function EndFields({ campaign }: { readonly campaign: Campaign }) {
+function EndFields({ campaign }: CampaignProps) {
   const { t } = useVisit();
   const { budget, fundings } = campaign;
   const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called));

@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
-import { useVisit, type MemberVisit } from '../../visit';
+import { isViewer, useVisit, type MemberVisit } from '../../visit';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Agenda } from './agenda';
 import { callDocument } from './call.query';
@@ -78,7 +78,7 @@ const delegableSubjects = ['ADMIT', 'TRANSFER', 'SPEND', 'CALL_CAPITAL', 'INVEST
 export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, who } = visit;
   const data = await visit.query(callDocument, { id, supplier: searchedSupplier(visit) });
-  if (!data.consortium?.officers.some(({ person }) => person?.id === who.me?.person?.id)) return undefined;
+  if (!data.consortium?.officers.some(({ person }) => isViewer(who, person))) return undefined;
   const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
   const limitOf = (subject: string) =>
     limits.find((one) => one.subject === subject) ?? limits.find((one) => !one.subject);

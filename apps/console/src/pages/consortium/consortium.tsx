@@ -14,9 +14,9 @@ import {
   Stats,
   Table,
   Task,
-  Tasks,
+  TaskCard,
 } from '../../components';
-import { keepsBooks, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { isViewer, keepsBooks, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { ownCapital } from '../../parts/money/own-capital';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
@@ -32,6 +32,7 @@ import { Statutes } from './statutes';
 import { consortiumList } from './list';
 import { route } from '../../page';
 import type { PageContent } from '../../frame';
+import { nameColumn } from '../../parts/members/member-column';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium = route({ '': consortiumList, new: proposeConsortium }, oneConsortium);
@@ -90,7 +91,7 @@ function Header({ of }: Parts) {
   const visit = useMemberVisit();
   const { t, linkTo, who } = visit;
   const { id, title, phase, officers, rules } = of;
-  const office = officers.find(({ person }) => person?.id === who.me?.person?.id)?.office;
+  const office = officers.find(({ person }) => isViewer(who, person))?.office;
   const seesBooks = of.shares > 0 && (office ? office !== 'BOARD' : keepsBooks(visit));
   const mayDecide = office && rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
   return (
@@ -141,20 +142,18 @@ function Figures({ of }: Parts) {
 
 function Meetings({ of }: Parts) {
   const { t, format, linkTo } = useMemberVisit();
-  const meetings = of.meetings.nodes;
-  if (meetings.length === 0 && !maySend(of, 'callMeeting')) return null;
   return (
-    <Card title={t('meeting.title')} isFlush>
-      {meetings.length === 0 && <EmptyState icon="people" title={t('meeting.none')} />}
-      <Tasks>
-        {meetings.map(({ id, title, startsAt, isCancelled, items }) => (
-          <Task title={title} href={linkTo('meetings', id)} note={format.dayAndTime(startsAt)}>
-            {isCancelled && <Badge>{t('meeting.cancelled')}</Badge>}
-            {items.some(({ reportId }) => reportId) && <Badge tone="wait">{t('meeting.countToConfirm')}</Badge>}
-          </Task>
-        ))}
-      </Tasks>
-    </Card>
+    <TaskCard
+      title={t('meeting.title')}
+      empty={maySend(of, 'callMeeting') && <EmptyState icon="people" title={t('meeting.none')} />}
+    >
+      {of.meetings.nodes.map(({ id, title, startsAt, isCancelled, items }) => (
+        <Task title={title} href={linkTo('meetings', id)} note={format.dayAndTime(startsAt)}>
+          {isCancelled && <Badge>{t('meeting.cancelled')}</Badge>}
+          {items.some(({ reportId }) => reportId) && <Badge tone="wait">{t('meeting.countToConfirm')}</Badge>}
+        </Task>
+      ))}
+    </TaskCard>
   );
 }
 
@@ -168,7 +167,8 @@ function Officers({ of: { officers } }: Parts) {
 }
 
 function Shares({ of: { capTable } }: Parts) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   return (
     <Table
       title={t('consortium.shares.title')}
@@ -178,7 +178,7 @@ function Shares({ of: { capTable } }: Parts) {
       download="capTable"
       empty={false}
       columns={{
-        member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
+        member: nameColumn(visit),
         shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
       }}
     />

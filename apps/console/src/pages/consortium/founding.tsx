@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Card, Facts, Form, Input, LinkButton, Notice, Steps } from '../../components';
+import { Card, Facts, Form, Input, LinkButton, Notice, SignedPaperInput, Steps } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { dueFields, ownSteps, Waiting } from '../../parts/tasks/due';
 import { NextStepCard, NextSteps } from '../../parts/tasks/next-steps';
@@ -155,7 +155,7 @@ function Sign({ of, members }: FoundingProps) {
             inputMode="numeric"
             value="1"
           />
-          {!firm && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
+          {!firm && <SignedPaperInput />}
         </Form>
       )}
       {hasSigned && maySend(of, 'leaveConsortium') && (

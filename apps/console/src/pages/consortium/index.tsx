@@ -1,6 +1,6 @@
 import { Badge, Card, LinkButton, Notice } from '../../components';
 import type { Page } from '../../page';
-import { useMemberVisit, type Firm } from '../../visit';
+import { useMemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Books } from './books';
 import { describeMotion } from './motion';
@@ -59,7 +59,7 @@ export const meeting: Page = async (visit, id, place) => {
       <Steps meeting={found} />
       <FreeSeats meeting={found} />
       {items.map((item, index) => (
-        <AgendaItem meeting={found} item={item} firm={firm} place={index + 1} proposals={proposals} />
+        <AgendaItem meeting={found} item={item} place={index + 1} proposals={proposals} />
       ))}
       {firm && <Proxies meeting={found} firm={firm} />}
     </>,
@@ -69,15 +69,13 @@ export const meeting: Page = async (visit, id, place) => {
 interface OnAgendaProps {
   readonly meeting: Meeting;
   readonly item: Item;
-  /** The member that the viewer votes for. Absent for officers. */
-  readonly firm: Firm | undefined;
   readonly place: number;
   readonly proposals: Parameters<typeof proposalsAbout>[1];
 }
 
-function AgendaItem({ meeting, item, firm, place, proposals }: OnAgendaProps) {
+function AgendaItem({ meeting, item, place, proposals }: OnAgendaProps) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, format, linkTo, firm } = visit;
   // `standing` is the presence while voting is open; before and after that, it is null.
   const { standing, result, ballots } = item;
   const voters = ballots.filter(({ hasVoted }) => hasVoted).map(({ enterprise }) => enterprise?.id);

@@ -2,7 +2,7 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { Badge, Card, Form, Hidden, Input, LinkButton, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, withParameter, type MemberVisit } from '../../visit';
-import { clustersDocument } from '../../parts/pickers/clusters';
+import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { Exchange } from '../../parts/money/exchange';
 import { withHeader } from '../../parts/page-content';
 
@@ -44,7 +44,7 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
   const { t, format, linkTo, query, address, who } = visit;
   const ownCurrency = who.association?.currency ?? '';
   const currency = address.searchParams.get('currency') ?? ownCurrency;
-  const [{ rulePacks }, { clusters }] = await Promise.all([query(document), query(clustersDocument)]);
+  const { rulePacks } = await query(document);
   const law = rulePacks?.find(({ id }) => id === address.searchParams.get('law'));
   return withHeader(
     {
@@ -69,7 +69,7 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
           <Exchange of={ownCurrency} named={currency} />
           {currency !== ownCurrency && <Hidden values={{ 'exchange.currency': currency }} />}
           <Input name="title" label={t('common.name')} />
-          {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
+          <Cluster of={await loadClusters(visit)} />
           <Input
             name="registrationDueAt"
             day="end"

@@ -25,8 +25,29 @@ export function Steps({ meeting }: StepsProps) {
     callMeeting: isDecided && !isCalledAgain && items.some(({ result }) => result?.outcome === 'NO_QUORUM'),
     cancelMeeting: !hasBegun && !isCancelled,
   };
-  const offeredSteps = <Step extends keyof typeof conditions>(...steps: Step[]): Step[] =>
+  const offeredSteps = (...steps: (keyof typeof conditions)[]) =>
     steps.filter((step) => conditions[step] && maySend(consortium!, step));
+  const fields = {
+    reportVotes: uncounted && (
+      <>
+        <b>{describeMotion(visit, uncounted)}</b>
+        <Row>
+          {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
+            <Input name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} />
+          ))}
+        </Row>
+        <Input name="evidence" label={t('meeting.signedList')} />
+      </>
+    ),
+    recordMinutes: <Input name="evidence" label={t('meeting.signedMinutes')} />,
+    callMeeting: (
+      <>
+        <Hidden values={{ then: visit.linkTo('consortia', consortium!.id) }} />
+        <MeetingTimes of={consortium!} />
+      </>
+    ),
+    cancelMeeting: null,
+  };
   return (
     <NextSteps
       steps={minutes ? [] : offeredSteps('reportVotes', 'recordMinutes', 'callMeeting')}
@@ -34,29 +55,7 @@ export function Steps({ meeting }: StepsProps) {
       textOf={(step, name) => t.optional(`meeting.again.${step}.${name}`)}
       // Every form sends all of these. The API takes those that the mutation has.
       values={{ consortiumId: consortium!.id, meetingId: id, secondCallOf: id, itemId: uncounted?.id ?? '' }}
-      fieldsOf={(step) => {
-        if (step === 'cancelMeeting') return null;
-        if (step === 'callMeeting')
-          return (
-            <>
-              <Hidden values={{ then: visit.linkTo('consortia', consortium!.id) }} />
-              <MeetingTimes of={consortium!} />
-            </>
-          );
-        if (step === 'recordMinutes') return <Input name="evidence" label={t('meeting.signedMinutes')} />;
-        // The fields of `reportVotes`.
-        return (
-          <>
-            <b>{describeMotion(visit, uncounted!)}</b>
-            <Row>
-              {(['votesFor', 'votesAgainst', 'abstained'] as const).map((name) => (
-                <Input name={name} label={t(`meeting.counts.${name}`)} inputMode="numeric" size={4} />
-              ))}
-            </Row>
-            <Input name="evidence" label={t('meeting.signedList')} />
-          </>
-        );
-      }}
+      fieldsOf={(step) => fields[step]}
     />
   );
 }

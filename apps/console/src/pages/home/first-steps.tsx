@@ -54,7 +54,7 @@ export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
     has.association?.roles.flatMap(({ awaits, person }) => (awaits || !person ? [] : [person.id])),
   );
   const steps = [
-    { isDone: Boolean(has.enterprises?.totalCount), title: t('firstSteps.members'), href: linkTo('members', 'import') },
+    { isDone: has.enterprises?.totalCount, title: t('firstSteps.members'), href: linkTo('members', 'import') },
     { isDone: officers.size > 1, title: t('firstSteps.officers'), href: linkTo('people') },
     // An officer may have no firm, so this step also ends with the first joint action.
     {
@@ -68,12 +68,12 @@ export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
       href: linkTo('members', 'suppliers'),
     },
     {
-      isDone: Boolean(has.jointActions?.nodes.length),
+      isDone: has.jointActions?.nodes.length,
       title: t('firstSteps.purchase'),
       href: linkTo('purchases', 'new'),
     },
     {
-      isDone: Boolean(who.association?.paymentAccount ?? has.association?.proposedPaymentAccount),
+      isDone: who.association?.paymentAccount ?? has.association?.proposedPaymentAccount,
       title: t('firstSteps.account'),
       href: linkTo('money', 'details'),
     },
@@ -83,9 +83,8 @@ export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
 
 export function FirstSteps({ steps }: { readonly steps: readonly Step[] }) {
   const { t } = useVisit();
-  if (steps.length === 0) return null;
   return (
-    <TaskCard title={t('firstSteps.title')} count={steps.length}>
+    <TaskCard title={t('firstSteps.title')} count={steps.length} empty={false}>
       {steps.map(({ title, href }) => (
         <Task title={title} href={href} icon="add" />
       ))}

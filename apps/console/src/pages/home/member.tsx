@@ -148,7 +148,7 @@ function Saved({ firm, data }: Props) {
   const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename: kind, id, title, savings }) => {
     const saving = splitSavings(visit, savings).total;
     const href = linkAs(firm.id, kind === 'BulkPurchase' ? 'why' : folders[kind], id);
-    return saving && isAboveZero(saving) ? [[<a href={href}>{title}</a>, format.money(saving)] as const] : [];
+    return saving && isAboveZero(saving) ? [[<a href={href}>{title}</a>, saving] as const] : [];
   });
   return (
     <Card title={t('common.youSaved')}>
@@ -159,7 +159,7 @@ function Saved({ firm, data }: Props) {
       )}
       {only && (
         <>
-          <Meter value={Number(only.saving.amount)} of={Number(only.baselineCost.amount)} tone="gold" isThick />
+          <Meter value={only.saving} of={only.baselineCost} tone="gold" isThick />
           <small>
             {t('home.paidAndAlone', { paid: format.money(only.jointCost), alone: format.money(only.baselineCost) })}{' '}
             {isAboveZero(only.subsidy) && t('campaign.subsidy', { subsidy: format.money(only.subsidy) })}

@@ -1,8 +1,8 @@
 // The officers' home: what the association has achieved, their tasks, what runs now, and its money.
 import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task, Tasks } from '../../components';
+import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
@@ -14,6 +14,7 @@ import { Achievements, loadAchievements } from './achievements';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
+import { isAboveZero } from '../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -35,8 +36,7 @@ const document = graphql(
   [balanceFields],
 );
 
-type Data = ResultOf<typeof document>;
-type Running = NonNullable<Data['running']>['nodes'];
+type Running = ResultRow<typeof document, 'running'>;
 
 /** The others are under "Order rounds". */
 const mostNextRounds = 3;
@@ -72,9 +72,9 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-function RunningNow({ all }: { readonly all: Running }) {
+function RunningNow({ all }: { readonly all: readonly Running[] }) {
   const { t, format, linkTo } = useMemberVisit();
-  const row = ({ __typename: kind, id, title, stage, dueAt }: Running[number]) => {
+  const row = ({ __typename: kind, id, title, stage, dueAt }: Running) => {
     const page = folders[kind];
     const deadline = dueAt && dueAt > format.now && t('home.nextDeadline', { day: format.lastDay(dueAt) });
     return (
@@ -86,9 +86,9 @@ function RunningNow({ all }: { readonly all: Running }) {
     );
   };
   return (
-    <Card title={t('home.running')} isFlush>
-      {all.length > 0 ? <Tasks>{all.map(row)}</Tasks> : <EmptyState icon="truck" title={t('home.nothingRunning')} />}
-    </Card>
+    <TaskCard title={t('home.running')} empty={<EmptyState icon="truck" title={t('home.nothingRunning')} />}>
+      {all.map(row)}
+    </TaskCard>
   );
 }
 
@@ -118,7 +118,7 @@ function Money({ of }: { readonly of: ResultOf<typeof balanceFields> }) {
           />
         ))}
       </Stats>
-      {who.me?.roles.includes('TREASURER') && Number(of.receivables.amount) > 0 && <BankList />}
+      {who.me?.roles.includes('TREASURER') && isAboveZero(of.receivables) && <BankList />}
       <NegativeBalance of={of.money} />
     </>
   );

@@ -1,4 +1,4 @@
-import { Card, EmptyState } from '../../components';
+import { Card } from '../../components';
 import { ToDos } from '../../parts/tasks/rows';
 import type { ToDo } from '../../parts/tasks/to-do';
 import { useMemberVisit } from '../../visit';
@@ -15,7 +15,7 @@ export function OwnTasks({ all }: { readonly all: readonly ToDo[] }) {
       action={all.length > 0 && <a href={linkTo('tasks')}>{t('home.allTasks')}</a>}
       isFlush
     >
-      {all.length > 0 ? <ToDos all={all.slice(0, mostShown)} /> : <EmptyState icon="check" title={t('tasks.none')} />}
+      <ToDos all={all.slice(0, mostShown)} />
     </Card>
   );
 }

@@ -8,13 +8,14 @@ import type { OfSale, StaffSale } from './staff.query';
 export function Lots({ sale }: OfSale) {
   const { t } = useVisit();
   const { id: saleId, lots, item } = sale;
-  return lots.length === 0 ? null : (
+  return (
     <Table
       id="lots"
       title={t('sale.lots')}
       rows={lots}
+      empty={false}
       columns={{
-        lot: { label: t('sale.fields.lot'), value: ({ reference }) => reference, note: ({ grade }) => grade },
+        lot: { label: t('sale.fields.lot'), value: 'reference', note: ({ grade }) => grade },
         sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, item.unit), total: true },
         accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
         amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
@@ -40,12 +41,12 @@ export function Lots({ sale }: OfSale) {
 
 export function Costs({ sale }: OfSale) {
   const { t } = useVisit();
-  if (!sale.costs?.length) return null;
   return (
     <Table
       id="costs"
       title={t('sale.costs')}
-      rows={sale.costs}
+      rows={sale.costs ?? []}
+      empty={false}
       columns={{
         what: { label: t('sale.fields.costPurpose'), value: ({ what }) => what },
         correct: maySend(sale, 'recordSaleCost') && {
@@ -53,7 +54,7 @@ export function Costs({ sale }: OfSale) {
           cell: (cost) => <Correct sale={sale} cost={cost} />,
           place: 'end',
         },
-        amount: { label: t('sale.cost'), value: ({ amount }) => amount, total: true, place: 'key' },
+        amount: { label: t('sale.cost'), value: 'amount', total: true, place: 'key' },
       }}
     />
   );
@@ -63,7 +64,7 @@ export function Costs({ sale }: OfSale) {
  * A corrected cost still has the same creditor and is borne by the same members. What members were credited changes when
  * somebody shares the proceeds again.
  */
-function Correct({ sale, cost }: { readonly sale: StaffSale; readonly cost: NonNullable<StaffSale['costs']>[number] }) {
+function Correct({ sale, cost }: OfSale & { readonly cost: NonNullable<StaffSale['costs']>[number] }) {
   const { t } = useVisit();
   const { id: saleId, currency } = sale;
   const { id: costId, what, amount, borneBy, supplier } = cost;

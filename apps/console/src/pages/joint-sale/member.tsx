@@ -11,6 +11,7 @@ import { saleDocument, type Sale } from './query';
 import { SaleStages } from './stage';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
+import { inGrade } from './grades';
 
 /** A joint sale for a member: its own part, the prices, and how much is promised. */
 export async function memberSale(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -77,29 +78,29 @@ function Credited({ sale: { id, part } }: Parts) {
 
 function Deliveries({ sale: { part } }: Parts) {
   const { t } = useVisit();
-  return part && part.deliveries.length > 0 ? (
-    <Table
-      title={t('sale.myDeliveries')}
-      rows={part.deliveries}
-      columns={{
-        day: {
-          label: t('sale.fields.deliveredOn'),
-          day: 'weighedAt',
-          note: ({ grade }) => grade,
-        },
-        advance: part.deliveries.some(({ advance }) => isAboveZero(advance)) && {
-          label: t('sale.advance'),
-          value: 'advance',
-          place: 'brief',
-        },
-        quantity: { label: t('common.quantity'), value: 'quantity', place: 'key' },
-      }}
-    />
-  ) : null;
+  return (
+    part && (
+      <Table
+        title={t('sale.myDeliveries')}
+        rows={part.deliveries}
+        empty={false}
+        columns={{
+          day: {
+            label: t('sale.fields.deliveredOn'),
+            day: 'weighedAt',
+            note: ({ grade }) => grade,
+          },
+          advance: part.deliveries.some(({ advance }) => isAboveZero(advance)) && {
+            label: t('sale.advance'),
+            value: 'advance',
+            place: 'brief',
+          },
+          quantity: { label: t('common.quantity'), value: 'quantity', place: 'key' },
+        }}
+      />
+    )
+  );
 }
-
-const inGrade = <One extends { readonly grade: string }>(all: readonly One[] | undefined, grade: string) =>
-  all?.find((one) => one.grade === grade);
 
 /** For each grade: the promised quantity, and its price alone and together. */
 function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }: Parts) {
@@ -112,7 +113,7 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
       const price = inGrade(all, grade)?.unitPrice;
       return price && { amount: new Decimal(price.amount).times(rate).toFixed(), currency };
     };
-    const cell = (grade: string) => value(grade) && format.number(value(grade)!.amount, { minimumFractionDigits: 2 });
+    const cell = (grade: string) => value(grade) && format.quoted(value(grade)!);
     return { value, cell };
   };
   return (

@@ -4,7 +4,8 @@ import type { Quantity } from '../../texts/formatter';
 import { isAboveZero } from '../../parts/money/amounts';
 import type { OfSale, StaffSale } from './staff.query';
 import { useMemberVisit } from '../../visit';
-import { memberColumn } from '../../parts/members/member-column';
+import { memberColumn, nameColumn } from '../../parts/members/member-column';
+import { inGrade } from './grades';
 
 export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
   value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
@@ -21,8 +22,7 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
   // The buyer's price in the sale's currency, in which members state their least price. If the buyer takes no goods of
   // this grade, the price is -1, and no promise of it is binding.
   const priceFor = (grade: string) =>
-    Number(contract?.prices.find((one) => one.grade === grade)?.unitPrice.amount ?? -1) *
-    Number(contract?.exchange?.rate ?? 1);
+    Number(inGrade(contract?.prices, grade)?.unitPrice.amount ?? -1) * Number(contract?.exchange?.rate ?? 1);
   // A sale has no deadline any more once its deliveries are complete.
   const withShortfall = dueAt && dueAt > now ? 'missing' : 'short';
   return parts
@@ -66,7 +66,7 @@ export function Members({ sale }: OfSale) {
         promised: { label: t('sale.promisedTotal'), value: ({ owed }) => owed, total: true, place: 'brief' },
         delivered: hasContract && {
           label: t('sale.deliveredTotal'),
-          value: ({ delivered }) => delivered,
+          value: 'delivered',
           total: true,
           place: 'brief',
         },
@@ -77,10 +77,11 @@ export function Members({ sale }: OfSale) {
 
 /** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
 export function Shares({ sale: { shares } }: OfSale) {
-  const { t, format } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t } = visit;
   const column = (name: 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount') => ({
     label: t(`sale.shares.${name}`),
-    value: (share: (typeof shares)[number]) => share[name],
+    value: name,
     total: true as const,
   });
   return (
@@ -91,7 +92,7 @@ export function Shares({ sale: { shares } }: OfSale) {
       download="saleShares"
       empty={false}
       columns={{
-        name: { label: t('common.member'), value: ({ enterprise }) => format.name(enterprise) },
+        name: nameColumn(visit),
         quantity: column('quantity'),
         proceeds: column('proceeds'),
         costs: column('costs'),

@@ -5,6 +5,7 @@ import { describeRate } from '../../parts/money/exchange';
 import { joinWithDots } from '../../texts/join';
 import type { GradePrice, OfSale, StaffSale } from './staff.query';
 import { useMemberVisit, type MemberVisit } from '../../visit';
+import { inGrade } from './grades';
 
 interface Row {
   readonly name: string;
@@ -46,10 +47,9 @@ export function Offers({ sale }: OfSale) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const rows = buildRows(visit, sale);
-  if (rows.length === 0) return null;
   const grades = sale.terms.grades.map((grade, place): [string, Column<Row>] => {
     const cell = ({ prices }: Row) => {
-      const price = prices.find((one) => one.grade === grade)?.unitPrice;
+      const price = inGrade(prices, grade)?.unitPrice;
       return price && `${format.quoted(price)} ${price.currency}`;
     };
     return [`grade${place}`, { label: grade, cell }];
@@ -59,6 +59,7 @@ export function Offers({ sale }: OfSale) {
       title={t('purchase.offers.title')}
       note={t('sale.pricePerUnit', { unit: sale.item.unit })}
       rows={rows}
+      empty={false}
       pageSize={Infinity}
       columns={{
         buyer: {

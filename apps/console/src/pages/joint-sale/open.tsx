@@ -1,18 +1,17 @@
 import { FieldGroup, Form, Input } from '../../components';
 import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
-import { clustersDocument } from '../../parts/pickers/clusters';
+import { loadClusters } from '../../parts/pickers/clusters';
 import { formPage } from '../../parts/page-content';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
 
 /** Opens a joint sale. Fields that are not in the form have the defaults of the API. */
 export async function openSale(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const { clusters } = await visit.query(clustersDocument);
   return formPage(
     { back: [linkTo('sales'), t('navigation.to.sales')], title: t('jointActions.start.sales') },
     <Form mutation="openJointSale" submit={t('sale.open.submit')} then={linkTo('sales', '{id}')}>
-      <ItemFields clusters={clusters?.nodes} />
+      <ItemFields clusters={await loadClusters(visit)} />
       <FieldGroup label={t('sale.open.grades')}>
         {[1, 2, 3].map((place) => (
           <Input

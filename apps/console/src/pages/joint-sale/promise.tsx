@@ -1,6 +1,7 @@
 import { Card, FieldGroup, Form, Hidden, Input } from '../../components';
 import { useVisit, type Firm } from '../../visit';
 import type { Sale } from './query';
+import { inGrade } from './grades';
 
 interface PromiseProps {
   readonly firm: Firm;
@@ -19,7 +20,7 @@ export function MyPromise({ firm, sale: { id, item, terms, currency, part, gateP
         submit={t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
       >
         {terms.grades.map((grade, index) => {
-          const { quantity, leastPrice } = part?.promised.find((one) => one.grade === grade) ?? {};
+          const { quantity, leastPrice } = inGrade(part?.promised, grade) ?? {};
           const name = `promised.${index}`;
           return (
             <FieldGroup label={grade}>
@@ -37,7 +38,7 @@ export function MyPromise({ firm, sale: { id, item, terms, currency, part, gateP
                 })}
                 currency={currency}
                 value={leastPrice}
-                expected={leastPrice ?? gatePrices.at(-1)?.prices.find((one) => one.grade === grade)?.unitPrice}
+                expected={leastPrice ?? inGrade(gatePrices.at(-1)?.prices, grade)?.unitPrice}
               />
             </FieldGroup>
           );

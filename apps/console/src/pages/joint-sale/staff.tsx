@@ -38,7 +38,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <FindSupplier of={data.suppliers} />
       <Shares sale={sale} />
       <Waiting of={sale} />
-      <Steps sale={sale} data={data} />
+      <Steps {...data} />
       <Lots sale={sale} />
       <Costs sale={sale} />
       <Members sale={sale} />
@@ -63,7 +63,7 @@ function Figures({ sale: { terms, promised, handedOver, contract, lots, savings 
           value={format.quantity(handedOver)}
           unit={t('common.ofTotal', { figure: format.quantity(promised) })}
         >
-          <Meter value={Number(handedOver.value)} of={Number(promised.value)} tone="gold" />
+          <Meter value={handedOver} of={promised} tone="gold" />
         </Stat>
       )}
       <Stat
@@ -71,7 +71,7 @@ function Figures({ sale: { terms, promised, handedOver, contract, lots, savings 
         value={format.quantity(promised)}
         note={t('sale.target', { quantity: format.quantity(terms.target) })}
       >
-        {!contract && <Meter value={Number(promised.value)} of={Number(terms.target.value)} tone="gold" />}
+        {!contract && <Meter value={promised} of={terms.target} tone="gold" />}
       </Stat>
     </Stats>
   );

@@ -2,18 +2,14 @@ import Decimal from 'decimal.js';
 import { sortBy, uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { Checkbox, FieldGroup, Hidden, Input, ReasonField } from '../../components';
-import { keepsBooks, useMemberVisit, useVisit, type Visit } from '../../visit';
+import { isViewer, keepsBooks, useMemberVisit, useVisit, type Visit } from '../../visit';
 import { Exchange, Rate } from '../../parts/money/exchange';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { listMembers, sumQuantities } from './members';
 import { rankOffers } from './offers';
 import type { StaffData, StaffSale } from './staff.query';
-
-interface StepProps {
-  readonly sale: StaffSale;
-  readonly data: StaffData;
-}
+import { inGrade } from './grades';
 
 /** Deliveries that were not sent to the buyer yet. */
 function unsentDeliveries({ parts, lots }: StaffSale) {
@@ -35,7 +31,7 @@ const deliveryInWords = ({ format }: Visit, { enterprise, quantity, weighedAt }:
 function Prices({
   sale: { terms, currency: ownCurrency, item, gatePrices },
   currency = ownCurrency,
-}: StepProps & { readonly currency?: string }) {
+}: StaffData & { readonly currency?: string }) {
   const { t } = useVisit();
   return (
     <FieldGroup label={t('sale.fields.prices')}>
@@ -46,9 +42,7 @@ function Prices({
             name={`prices.${place}.unitPrice`}
             label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
             currency={currency}
-            expected={
-              currency === ownCurrency ? gatePrices.at(-1)?.prices.find((one) => one.grade === grade)?.unitPrice : null
-            }
+            expected={currency === ownCurrency ? inGrade(gatePrices.at(-1)?.prices, grade)?.unitPrice : null}
           />
         </>
       ))}
@@ -59,7 +53,7 @@ function Prices({
 /** The fields of each step. A step without fields is only a button. */
 const fields = {
   // Gate prices are those that traders pay a member that sells alone.
-  noteGatePrices: (props: StepProps) => {
+  noteGatePrices: (props: StaffData) => {
     const { t, format } = useVisit();
     return (
       <>
@@ -69,12 +63,12 @@ const fields = {
       </>
     );
   },
-  recordSaleOffer: (props: StepProps) => {
+  recordSaleOffer: (props: StaffData) => {
     const { t, address } = useVisit();
     // A buyer from abroad can offer prices in another currency, which the officer chooses with a link in `Exchange`.
     const currency = address.searchParams.get('currency') ?? props.sale.currency;
     // Buyers come first. A supplier can buy too.
-    const active = props.data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
+    const active = props.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
     return (
       <>
         <Input name="buyerId" options={sortBy(active, [({ isBuyer }) => Number(!isBuyer)])} />
@@ -86,13 +80,13 @@ const fields = {
       </>
     );
   },
-  proposeSaleContract: ({ sale: { offers } }: StepProps) => (
+  proposeSaleContract: ({ sale: { offers } }: StaffData) => (
     <>
       <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
       <ReasonField />
     </>
   ),
-  recordSaleDelivery: ({ sale, data }: StepProps) => {
+  recordSaleDelivery: ({ sale, members: current }: StaffData) => {
     const { item, contract } = sale;
     const visit = useMemberVisit();
     const { t, format, who } = visit;
@@ -112,11 +106,10 @@ const fields = {
       ]),
     );
     // A former member still hands over what it promised. Nobody records the goods of a member for which they act.
-    const members = uniqBy(
-      [...rows.flatMap(({ enterprise }) => enterprise ?? []), ...data.members],
-      ({ id }) => id,
-    ).filter(({ id }) => !isOwn(id));
-    const earlier = unsentDeliveries(sale).map((one) => [one.id, deliveryInWords(visit, one)] as const);
+    const members = uniqBy([...rows.flatMap(({ enterprise }) => enterprise ?? []), ...current], ({ id }) => id).filter(
+      ({ id }) => !isOwn(id),
+    );
+    const earlier = unsentDeliveries(sale).map((one) => ({ id: one.id, name: deliveryInWords(visit, one) }));
     return (
       <>
         <Input name="enterpriseId" options={members} value={next?.enterprise?.id} />
@@ -128,19 +121,20 @@ const fields = {
           value={next?.enterprise && expected[next.enterprise.id]}
           expected={{ by: 'enterpriseId', of: expected }}
         />
-        <Input name="weighedAt" day="start" label={t('sale.fields.deliveredOn')} value={format.now} />
+        <Input name="weighedAt" day="start" value={format.now} />
         <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
         {earlier.length > 0 && (
           <Input
             name="corrects"
             label={t('sale.fields.replacesDelivery')}
-            options={{ '': t('sale.fields.replacesNothing'), ...Object.fromEntries(earlier) }}
+            options={earlier}
+            blank={t('sale.fields.replacesNothing')}
           />
         )}
       </>
     );
   },
-  sendSaleLot: ({ sale }: StepProps) => {
+  sendSaleLot: ({ sale }: StaffData) => {
     const visit = useVisit();
     return (
       <>
@@ -156,16 +150,14 @@ const fields = {
       </>
     );
   },
-  recordSaleLotResult: ({ sale }: StepProps) => {
+  recordSaleLotResult: ({ sale }: StaffData) => {
     const { t, who } = useMemberVisit();
     const { lots, item, contract, currency: ownCurrency } = sale;
     // A contract has an exchange rate if its prices are in another currency.
     const currency = (contract?.exchange && contract.prices[0]?.unitPrice.currency) ?? ownCurrency;
     const unjudged = lots.filter(({ result }) => !result);
     // A result can be recorded again, for example at the rate at which the buyer paid.
-    const offeredLots = (unjudged.length > 0 ? unjudged : lots).filter(
-      ({ sentBy }) => sentBy?.id !== who.me?.person?.id,
-    );
+    const offeredLots = (unjudged.length > 0 ? unjudged : lots).filter(({ sentBy }) => !isViewer(who, sentBy));
     // With a choice of lots, a figure that is filled in could be that of another one.
     const onlyLot = offeredLots.length === 1 && offeredLots[0]!.deliveries.length > 0 ? offeredLots[0] : undefined;
     const sent = Object.fromEntries(
@@ -197,7 +189,7 @@ const fields = {
       </>
     );
   },
-  recordSaleCost: ({ sale: { currency }, data }: StepProps) => {
+  recordSaleCost: ({ sale: { currency }, suppliers }: StaffData) => {
     const { t } = useVisit();
     return (
       <>
@@ -206,7 +198,7 @@ const fields = {
         <Input
           name="supplierId"
           label={t('sale.fields.creditor')}
-          options={data.suppliers?.nodes ?? []}
+          options={suppliers?.nodes ?? []}
           blank={t('sale.fields.owedToUs')}
         />
         <Input name="evidence" />
@@ -229,7 +221,8 @@ const whileSelling = [
 ] as const;
 
 /** What is due to the viewer, and below it what can be added or corrected in this phase. */
-export function Steps({ sale, data }: StepProps) {
+export function Steps(data: StaffData) {
+  const { sale } = data;
   const visit = useMemberVisit();
   const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
   // An inspector does not see members' deliveries, and so can't choose those of a lot.
@@ -249,7 +242,7 @@ export function Steps({ sale, data }: StepProps) {
       values={{ saleId: sale.id, costId: '', isBuyer: 'true' }}
       fieldsOf={(step) => {
         const Fields = fields[step];
-        return <Fields sale={sale} data={data} />;
+        return <Fields {...data} />;
       }}
       textOf={(step, name) =>
         visit.t.optional(

@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Input, Notice, present } from '../../components';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../parts/approvals/decisions';
-import { useMemberVisit } from '../../visit';
+import { isViewer, useMemberVisit } from '../../visit';
 
 export const waitingFields = graphql(
   `
@@ -25,21 +25,20 @@ type Proposal = ResultOf<typeof waitingFields>;
 /** Takes back a basket that the viewer entered, such as one for the wrong member. An order by phone would bind otherwise. */
 function TakeBack({ all }: { readonly all: readonly Proposal[] }) {
   const { t, format, who } = useMemberVisit();
-  const own = all.filter(({ enterprise, proposedBy }) => enterprise && proposedBy?.id === who.me?.person?.id);
+  const own = all.filter(({ enterprise, proposedBy }) => enterprise && isViewer(who, proposedBy));
   if (own.length === 0) return null;
   const options = Object.fromEntries(own.map(({ id, enterprise }) => [id, format.name(enterprise)]));
   return (
     <RejectForm title={t('round.takeBack')} button={t('batch.takeBack')}>
-      <Input name="decisions.0.proposalId" label={t('common.member')} options={{ '': '', ...options }} required />
+      <Input name="decisions.0.proposalId" label={t('common.member')} options={options} blank="" required />
     </RejectForm>
   );
 }
 
 /** What the viewer can decide on, and whom the rest waits for. */
 export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
-  const visit = useMemberVisit();
-  const { t, format, who } = visit;
-  const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some(({ id }) => id === who.me?.person?.id);
+  const { t, format, who } = useMemberVisit();
+  const waitsForViewer = ({ waitsFor }: Proposal) => waitsFor.some((one) => isViewer(who, one));
   const forOthers = all.filter((one) => !waitsForViewer(one));
   // The notice names the people for whom the first one waits.
   const names = format.either(forOthers[0]?.waitsFor.map(format.name) ?? []);

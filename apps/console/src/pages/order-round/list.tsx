@@ -5,7 +5,6 @@ import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
 import { isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
-import { PhaseBadge } from './progress';
 import { joinWithDots } from '../../texts/join';
 
 const document = graphql(`
@@ -37,6 +36,16 @@ const document = graphql(`
 export const isCoordinator = (visit: MemberVisit): boolean =>
   isStaff(visit) && Boolean(visit.who.me?.roles.includes('COORDINATOR'));
 
+const tones = {
+  OPEN: 'good',
+  CLOSED: 'wait',
+  ORDERED: 'wait',
+  RECEIVED: 'wait',
+  BILLED: undefined,
+  CANCELLED: 'bad',
+  FAILED: 'bad',
+} as const;
+
 /** The table of all rounds, or of those under one agreement. */
 export async function roundsTable(visit: MemberVisit, agreementId?: string) {
   const { t, format, linkTo, query } = visit;
@@ -61,7 +70,7 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
         phase: {
           label: t('common.status'),
           value: (one) => t(`round.phase.${one.phase}`),
-          cell: (one) => <PhaseBadge phase={one.phase} />,
+          tone: (one) => tones[one.phase],
           place: 'key',
         },
         closesAt: { label: t('round.deadline'), day: 'closesAt', place: 'brief' },

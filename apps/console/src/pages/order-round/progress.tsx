@@ -1,23 +1,9 @@
 // Where a round stands.
-import { Badge, Notice, Steps } from '../../components';
+import { Notice, Steps } from '../../components';
 import { useVisit } from '../../visit';
 import type { Round } from './fields.query';
 
 export const isCalledOff = ({ phase }: Pick<Round, 'phase'>): boolean => phase === 'CANCELLED' || phase === 'FAILED';
-
-const tones = {
-  OPEN: 'good',
-  CLOSED: 'wait',
-  ORDERED: 'wait',
-  RECEIVED: 'wait',
-  BILLED: undefined,
-  CANCELLED: 'bad',
-  FAILED: 'bad',
-} as const;
-
-export const PhaseBadge = ({ phase }: Pick<Round, 'phase'>) => (
-  <Badge tone={tones[phase]}>{useVisit().t(`round.phase.${phase}`)}</Badge>
-);
 
 /** The steps of a round, or why it ended early. */
 export function Progress({ round }: { readonly round: Round }) {

@@ -1,12 +1,13 @@
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, Notice, showsNextRow } from '../../components';
+import { Card, FoldedForm, Form, Input, Notice, showsNextRow, SignedPaperInput } from '../../components';
 import type { Holder, Mark } from './query';
 import { useMemberVisit } from '../../visit';
+import type { Named } from '../../parts/pickers/parties';
 
 interface ApplyProps {
   readonly mark: Mark;
   /** The members for which a coordinator can apply, with their signed paper. */
-  readonly members: readonly { readonly id: string; readonly name: string | null }[];
+  readonly members: readonly Named[];
 }
 
 /** The forms by which a member applies for the mark, renews it, answers findings, or gives it up. */
@@ -56,7 +57,7 @@ export function Apply({ mark, members }: ApplyProps) {
             />
           </fieldset>
         ))}
-        {!firm && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
+        {!firm && <SignedPaperInput />}
       </FoldedForm>
       {/* Without products, the mutation withdraws the application or gives the licence up. */}
       {firm && (isHeld || holder?.application) && (

@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { Card, EmptyState, Form, Input, LinkButton, Task, Tasks } from '../../components';
+import { EmptyState, Form, Input, LinkButton, Task, TaskCard } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { mark } from './mark';
@@ -30,18 +30,17 @@ async function markList(visit: MemberVisit): Promise<PageContent> {
   );
   return withHeader(
     { title: t('qualityMark.listTitle'), actions: all.length > 0 && create },
-    <Card isFlush>
-      {all.length === 0 && (
+    <TaskCard
+      empty={
         <EmptyState icon="audit" title={t('qualityMark.empty')} action={create}>
           {t('qualityMark.help')}
         </EmptyState>
-      )}
-      <Tasks>
-        {all.map((one) => (
-          <Task icon="audit" title={one.title} href={linkTo('marks', one.id)} />
-        ))}
-      </Tasks>
-    </Card>,
+      }
+    >
+      {all.map((one) => (
+        <Task icon="audit" title={one.title} href={linkTo('marks', one.id)} />
+      ))}
+    </TaskCard>,
   );
 }
 

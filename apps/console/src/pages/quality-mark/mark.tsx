@@ -10,6 +10,7 @@ import { Apply } from './apply';
 import { Audit } from './audit';
 import { markDocument, type Holder, type Mark } from './query';
 import { withHeader } from '../../parts/page-content';
+import { nameColumn } from '../../parts/members/member-column';
 
 /** A quality mark: who has it and until when, with the forms to apply for it, to check products, and to give it up. */
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -53,7 +54,8 @@ const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefi
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
 function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t } = visit;
   return (
     <Table
       name={title}
@@ -64,8 +66,7 @@ function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
       columns={{
         member: {
-          label: t('common.member'),
-          value: (one) => format.name(one.enterprise),
+          ...nameColumn(visit),
           href: ({ code }) => code && `/marks/${code}`,
         },
         products: {

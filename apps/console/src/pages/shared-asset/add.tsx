@@ -1,8 +1,8 @@
 import { graphql } from '../../api/graphql';
 import { CheckboxList, Form, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
-import { useVisit, type MemberVisit } from '../../visit';
-import { clustersDocument } from '../../parts/pickers/clusters';
+import { isViewer, useVisit, type MemberVisit } from '../../visit';
+import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { otherRules, RulesFields, usualRules } from './rules';
 import { formPage } from '../../parts/page-content';
 
@@ -23,12 +23,12 @@ const document = graphql(`
 /** Adds a machine that members will share. */
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, who, query } = visit;
-  const [{ association }, { clusters }] = await Promise.all([query(document), query(clustersDocument)]);
+  const { association } = await query(document);
   const roles = association?.roles ?? [];
   const officers = roles.flatMap(({ person }) => person ?? []);
   // Nobody hands an asset over to their own firm. So an officer who is a member needs a second custodian.
   const custodians = roles.flatMap(({ role, person }) =>
-    person && (person.id === who.me?.person?.id || (role === 'TREASURER' && who.me?.enterprises.length)) ? person : [],
+    person && (isViewer(who, person) || (role === 'TREASURER' && who.me?.enterprises.length)) ? person : [],
   );
   const title = t('equipment.add');
   return formPage(
@@ -41,13 +41,9 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
       cancel={linkTo('equipment')}
     >
       <Input name="title" label={t('common.name')} />
-      <Input
-        name="kind"
-        label={t('common.type')}
-        options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])}
-      />
+      <Input name="kind" options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])} />
       <Input name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
-      {clusters && clusters.nodes.length > 1 && <Input name="clusterId" options={clusters.nodes} />}
+      <Cluster of={await loadClusters(visit)} />
       <CheckboxList
         name="custodians"
         label={t('equipment.custodian')}

@@ -4,7 +4,6 @@ import { fundingFields } from '../../parts/funding/query';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { stageFields } from '../../parts/money/gain';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
-import { exchangeFields } from './exchanges';
 import { dueFields } from '../../parts/tasks/due';
 
 const weekFields = graphql(`
@@ -25,6 +24,23 @@ const weekFields = graphql(`
       entries {
         of
         end
+      }
+    }
+  }
+`);
+
+/** What is shown of a booking when the asset is handed over or comes back. Both are exchanges. */
+const exchangeFields = graphql(`
+  fragment ExchangeFields on Node {
+    ... on Booking {
+      id
+      start
+      end
+      asset {
+        id
+      }
+      enterprise {
+        name
       }
     }
   }

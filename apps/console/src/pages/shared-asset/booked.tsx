@@ -1,5 +1,16 @@
 import { loadAll } from '../../api/all';
-import { EmptyState, FoldedForm, Form, Input, Row, Stack, Table, Task, TaskCard } from '../../components';
+import {
+  EmptyState,
+  FoldedForm,
+  Form,
+  Input,
+  Row,
+  SignedPaperInput,
+  Stack,
+  Table,
+  Task,
+  TaskCard,
+} from '../../components';
 import { isStaff, isCoordinator, type MemberVisit } from '../../visit';
 import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
 import { buildChoice } from './hours';
@@ -10,6 +21,7 @@ import { ExchangeInputs } from './exchanges';
 import { isOverdue } from './downtime';
 import { decidesOn } from './missed';
 import { shift } from '../../texts/moments';
+import { nameColumn } from '../../parts/members/member-column';
 
 /** The bookings that are not over. The API finds bookings by their start, and a use may have begun long ago. */
 export async function comingBookings({ query, format: { now } }: MemberVisit, { id, rules, dueBackAt }: Asset) {
@@ -52,10 +64,7 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
           cell: (one) => format.weekday(one.start),
           note: (one) => format.span(one),
         },
-        member: showsOthers && {
-          label: t('common.member'),
-          value: (one) => format.name(one.enterprise),
-        },
+        member: showsOthers && nameColumn(visit),
         status: {
           label: t('funding.status'),
           value: (one) => t(`equipment.statuses.${needsApproval(asset, one) ? 'REQUESTED' : (one.status as 'HELD')}`),
@@ -85,9 +94,8 @@ export function Booked({ asset, bookings }: AssetProps & Listed) {
 export function Displaced({ bookings }: Listed) {
   const { t, format, firm } = useAssetVisit();
   const displaced = bookings.filter(({ status }) => status === 'DISPLACED');
-  if (displaced.length === 0) return null;
   return (
-    <TaskCard title={t('equipment.displaced.title')} note={t('equipment.displaced.help')}>
+    <TaskCard title={t('equipment.displaced.title')} note={t('equipment.displaced.help')} empty={false}>
       {displaced.map(({ enterprise, ...booked }) => (
         <Task
           title={`${format.weekday(booked.start)}, ${format.span(booked)}`}
@@ -116,7 +124,7 @@ function Actions(props: BookingProps) {
       fieldsOf={() => <Input name="summary" label={t('equipment.whatIsBroken')} />}
     />
   );
-  if (status === 'IN_USE') return <>{breakdown}</>;
+  if (status === 'IN_USE') return breakdown;
   const terms =
     cutOffAt > format.now
       ? t('equipment.booking.freeCancellation', { day: format.shortDay(cutOffAt), time: format.time(cutOffAt) })
@@ -161,7 +169,7 @@ function OfficersActions({ asset, booking }: BookingProps) {
       submit={t('equipment.booking.cancel')}
       look="danger"
     >
-      <Input name="evidence" label={t('equipment.onBehalf.paper')} required />
+      <SignedPaperInput />
     </FoldedForm>
   );
 }

@@ -1,5 +1,5 @@
 import { days } from '@jointly/kernel';
-import { Card, Facts, Form, Input, LinkButton, Stack } from '../../components';
+import { Card, Facts, Form, LinkButton, SignedPaperInput, Stack } from '../../components';
 import { shift } from '../../texts/moments';
 import { withParameter, useVisit, type Firm, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
@@ -15,8 +15,7 @@ const daysShown = 7;
 interface ShownDay {
   readonly day: Day;
   readonly choices: readonly Choice[];
-  /** Nothing is free, and the choices are for the waiting list. */
-  readonly isFull: boolean;
+  /** Set if nothing is free. The choices are then for the waiting list. */
   readonly whyFull?: 'outOfOrder' | 'notReturned' | 'taken';
 }
 
@@ -29,7 +28,7 @@ function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay
   const horizon = shift(format.now, days(asset.rules.horizonDays));
   return ahead.slice(0, daysShown).flatMap((day): ShownDay | [] => {
     const choices = listChoices(day.free, freeTimes, asset);
-    if (choices.length > 0) return { day, choices, isFull: false };
+    if (choices.length > 0) return { day, choices };
     const openChoices = listChoices(openAfter(format.now, day), day.open, asset);
     const taken = day.entries.filter(({ end }) => end > format.now).map(({ of }) => of);
     // A downtime that lasts longer than expected has no end in the calendar.
@@ -39,7 +38,7 @@ function listDays({ format }: MemberVisit, asset: Asset, from: string): ShownDay
       (asset.downtime !== null && asset.downtime.expectedEndAt <= format.now);
     const canWait = (isOutOfOrder || taken.length > 0) && openChoices.length > 0 && day.span.start < horizon;
     const whyTaken = isOverdue(asset, format.now) && day.span.start <= format.now ? 'notReturned' : 'taken';
-    return canWait ? { day, choices: openChoices, isFull: true, whyFull: isOutOfOrder ? 'outOfOrder' : whyTaken } : [];
+    return canWait ? { day, choices: openChoices, whyFull: isOutOfOrder ? 'outOfOrder' : whyTaken } : [];
   });
 }
 
@@ -62,7 +61,7 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
   const refusedStart = visit.refused?.form.get('start');
   return (
     <Card
-      title={t(shown.some(({ isFull }) => !isFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
+      title={t(shown.some(({ whyFull }) => !whyFull) ? 'equipment.booking.freeTimes' : 'equipment.booking.noFreeTimes')}
       action={
         <LinkButton href={withParameter(visit, 'later', `${later + 1}`)} look="quiet">
           {t('equipment.booking.laterDays')}
@@ -87,7 +86,13 @@ export function Days({ asset, from, later, firm, isOnPaper }: DaysProps) {
                     {format.weekday(one.day.span.start)} <small>{describeTime(visit, one, choice)}</small>
                   </span>
                 </summary>
-                <Request asset={asset} choice={choice} firm={firm} isOnPaper={isOnPaper} isFull={one.isFull} />
+                <Request
+                  asset={asset}
+                  choice={choice}
+                  firm={firm}
+                  isOnPaper={isOnPaper}
+                  isFull={Boolean(one.whyFull)}
+                />
               </details>
             )),
           )}
@@ -143,7 +148,7 @@ function Request({ asset, choice, isFull, firm, isOnPaper }: RequestProps) {
       )}
     >
       <Times of={choice} />
-      {isOnPaper && <Input name="evidence" label={t('equipment.onBehalf.paper')} required />}
+      {isOnPaper && <SignedPaperInput />}
     </Form>
   );
 }

@@ -2,31 +2,22 @@ import { maySend } from '../../api/mutations';
 import { Input, Notice } from '../../components';
 import type { MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
-import type { Asset } from './asset.query';
+import type { Asset, AssetProps } from './asset.query';
 import { canSayWhen, WhenField } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
-interface DowntimeProps {
-  readonly asset: Pick<Asset, 'id' | 'viewerActions' | 'meterUnit' | 'timeZone' | 'downtime' | 'damages'>;
-}
-
-interface OutOfServiceProps {
-  readonly asset: Pick<Asset, 'downtime' | 'retiredAt' | 'dueBackAt'>;
-}
-
 /** Whether a member still has the asset after the end of its booking. */
-export const isOverdue = ({ dueBackAt }: Pick<Asset, 'dueBackAt'>, now: string): boolean =>
-  dueBackAt !== null && dueBackAt < now;
+export const isOverdue = ({ dueBackAt }: Asset, now: string): boolean => dueBackAt !== null && dueBackAt < now;
 
 /** Says to everybody that the asset can't be used, and until when or since when. */
-export function OutOfService({ asset }: OutOfServiceProps) {
+export function OutOfService({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const reason = whyUnusable(visit, asset);
   return reason ? <Notice tone={asset.retiredAt ? undefined : 'bad'} title={reason} /> : null;
 }
 
 /** Why the asset can't be used. The expected end of a downtime is named only while it lies ahead. */
-function whyUnusable({ t, format }: MemberVisit, asset: OutOfServiceProps['asset']) {
+function whyUnusable({ t, format }: MemberVisit, asset: Asset) {
   const { downtime, retiredAt, dueBackAt } = asset;
   if (retiredAt) return t('equipment.retiredSince', { day: format.day(retiredAt) });
   if (!downtime)
@@ -39,7 +30,7 @@ function whyUnusable({ t, format }: MemberVisit, asset: OutOfServiceProps['asset
 }
 
 /** Records that the asset can't be used and, later, that it works again. For its custodians and coordinators. */
-export function Downtime({ asset }: DowntimeProps) {
+export function Downtime({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const { t } = visit;
   // A member's report is confirmed by reporting the downtime, and dismissed by ending it.

@@ -6,6 +6,7 @@ import { Displaced } from './booked';
 import { Downtime, OutOfService } from './downtime';
 import { HandOversAndReturns } from './exchanges';
 import { Missed } from './missed';
+import type { Asset } from './asset.query';
 
 const subject = {
   ...{ id: 'booking_1', asset: { id: 'asset_1' }, enterprise: { id: 'mill', name: 'Mill' } },
@@ -19,7 +20,7 @@ it.each([
 ])('A return can be recorded later with its time, if times are read in the asset’s time zone: %s', (timeZone, can) => {
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
   const toDo = [{ command: 'recordReturn', subject }];
-  const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone }, toDo });
+  const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone } as Asset, toDo });
   const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
   expect([page.includes('Record return'), page.includes('name="occurredAt.at"')]).toEqual([true, can]);
 });
@@ -31,7 +32,10 @@ it.each([
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
   const start = new Date(Date.parse(visit.format.now) + minutes * 60_000).toISOString();
   const toDo = [{ command: 'recordHandOver', subject: { ...subject, start } }];
-  const children = h(HandOversAndReturns, { asset: { id: 'asset_1', meterUnit: null, timeZone: 'UTC' }, toDo });
+  const children = h(HandOversAndReturns, {
+    asset: { id: 'asset_1', meterUnit: null, timeZone: 'UTC' } as Asset,
+    toDo,
+  });
   const page = renderToString(h(VisitContext.Provider, { value: visit, children }));
   expect([page.includes('Record hand-over'), page.includes('Next step')]).toEqual([true, isNext]);
 });
@@ -59,7 +63,7 @@ describe('The list of an asset’s unused bookings', () => {
     const of = { custodians: [{ id: 'person_1' }], meterUnit: null, timeZone: 'UTC', retiredAt };
     const excused = { ...subject, id: 'booking_2', excused: { at: subject.end } };
     const asset = { ...of, missed: { nodes: [subject, excused] }, released };
-    return renderToString(h(VisitContext.Provider, { value: visit, children: h(Missed, { asset }) }));
+    return renderToString(h(VisitContext.Provider, { value: visit, children: h(Missed, { asset: asset as never }) }));
   };
 
   it('is shown only to a custodian, with a form for a forgotten hand-over and its time', () => {
@@ -91,7 +95,9 @@ it.each([
   const viewerActions = allowed.map((command) => ({ command, refusal: null }));
   const visit = visitBy([], undefined, { who: { association: { timeZone: 'UTC' } } });
   const asset = { id: 'asset_1', viewerActions, meterUnit: null, timeZone: 'UTC', downtime: null };
-  const html = renderToString(h(VisitContext.Provider, { value: visit, children: h(Downtime, { asset }) }));
+  const html = renderToString(
+    h(VisitContext.Provider, { value: visit, children: h(Downtime, { asset: asset as never }) }),
+  );
   expect([...html.matchAll(/name="do" value="(\w+)"/g)].map(([, step]) => step)).toEqual(shown);
 });
 
@@ -101,7 +107,11 @@ it('A member sees until when the asset can’t be used, and which of its booking
   const bookings = ['DISPLACED', 'CONFIRMED'].map((status) => ({ ...subject, status }));
   const show = (children: ComponentChildren) => renderToString(h(VisitContext.Provider, { value: visit, children }));
   const until = (expectedEndAt: string, retiredAt: string | null = null): string =>
-    show(h(OutOfService, { asset: { downtime: { expectedEndAt, isUnconfirmed: null }, retiredAt, dueBackAt: null } }));
+    show(
+      h(OutOfService, {
+        asset: { downtime: { expectedEndAt, isUnconfirmed: null }, retiredAt, dueBackAt: null } as Asset,
+      }),
+    );
   expect(until('2026-03-02T12:00:00Z')).toContain('Out of service until Monday, March 2, 12:00 PM.');
   expect(until('2026-03-01T07:00:00Z')).toContain('Out of service<');
   expect(until('2026-03-02T12:00:00Z', '2026-02-09T07:00:00Z')).toContain('Retired on February 9.');

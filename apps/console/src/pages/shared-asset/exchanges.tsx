@@ -1,30 +1,11 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
 import { Input } from '../../components';
 import { shift } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { useAssetVisit } from './asset-visit';
+import type { Asset, AssetData, AssetProps } from './asset.query';
 
-/** What is shown of a booking when the asset is handed over or comes back. Both are exchanges. */
-export const exchangeFields = graphql(`
-  fragment ExchangeFields on Node {
-    ... on Booking {
-      id
-      start
-      end
-      asset {
-        id
-      }
-      enterprise {
-        name
-      }
-    }
-  }
-`);
-
-interface InputsProps {
-  readonly asset: { readonly meterUnit: string | null; readonly meter?: string | null; readonly timeZone: string };
+interface InputsProps extends AssetProps {
   /** Whether the time has to be given. */
   readonly isLate?: boolean;
   /** The meter then shows its last reading. */
@@ -32,7 +13,7 @@ interface InputsProps {
 }
 
 /** Times in forms are read in the association's time zone. So they can be asked only if the asset has the same one. */
-export const canSayWhen = ({ who }: MemberVisit, { timeZone }: InputsProps['asset']): boolean =>
+export const canSayWhen = ({ who }: MemberVisit, { timeZone }: Asset): boolean =>
   timeZone === who.association?.timeZone;
 
 /** Asks when something happened that is recorded later. */
@@ -76,13 +57,9 @@ export function ExchangeInputs(props: InputsProps) {
   );
 }
 
-interface ExchangesProps extends Omit<InputsProps, 'isLate'> {
-  readonly asset: InputsProps['asset'] & { readonly id: string };
+interface ExchangesProps extends AssetProps {
   /** All tasks of the viewer. */
-  readonly toDo: readonly {
-    readonly command: string | null;
-    readonly subject: ResultOf<typeof exchangeFields> | null;
-  }[];
+  readonly toDo: NonNullable<AssetData['me']>['toDo'];
 }
 
 /**

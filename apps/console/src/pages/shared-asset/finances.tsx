@@ -76,7 +76,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
   ]);
   const { costRecovery: sums, utilisation } = statement;
   const lines = (names: typeof incomes | typeof costs) =>
-    names.map((name) => !isZero(sums[name]) && ([t(`equipment.lines.${name}`), format.money(sums[name])] as const));
+    names.map((name) => !isZero(sums[name]) && ([t(`equipment.lines.${name}`), sums[name]] as const));
   const rate = (amount: string | null, per: 'HOUR' | 'METER') =>
     amount &&
     rateInWords(

@@ -1,6 +1,6 @@
 import { maySend } from '../../api/mutations';
 import { Badge, MoreActions, Notice, PageHeader, Steps, Tabs } from '../../components';
-import { isStaff, useVisit } from '../../visit';
+import { isStaff, isViewer, useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
 import { priceWaits } from './steps';
@@ -45,7 +45,7 @@ export function Header({ asset }: AssetProps) {
     label: t(`equipment.tabs.${name}`),
   });
   const isOfficer = isStaff(visit);
-  const looksAfterIt = isOfficer || custodians.some((one) => one.id === who.me?.person?.id);
+  const looksAfterIt = isOfficer || custodians.some((one) => isViewer(who, one));
   const isSetUp = !isBeingSetUp(asset);
   const tabs = [
     isOfficer && isSetUp && tab('finances'),

@@ -2,24 +2,16 @@ import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../../api/mutations';
 import { Card, FoldedForm, ReasonField } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator, type MemberVisit } from '../../visit';
-import { type Asset, type Booking } from './asset.query';
+import { isCoordinator, isViewer, type MemberVisit } from '../../visit';
+import type { Asset, AssetProps, Booking } from './asset.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
-interface MissedProps {
-  readonly asset: Pick<Asset, 'missed' | 'used' | 'released' | 'retiredAt' | 'custodians' | 'meterUnit' | 'timeZone'>;
-}
-
 /** Custodians and coordinators decide on a booking, unless they act for its member. */
-export function decidesOn(
-  visit: MemberVisit,
-  { custodians }: Pick<Asset, 'custodians'>,
-  { enterprise }: Pick<Booking, 'enterprise'>,
-) {
-  const { me } = visit.who;
-  const isKeeper = isCoordinator(visit) || custodians.some(({ id }) => id === me?.person?.id);
-  return isKeeper && !me?.enterprises.some(({ id }) => id === enterprise?.id);
+export function decidesOn(visit: MemberVisit, { custodians }: Asset, { enterprise }: Pick<Booking, 'enterprise'>) {
+  const { who } = visit;
+  const isKeeper = isCoordinator(visit) || custodians.some((one) => isViewer(who, one));
+  return isKeeper && !who.me?.enterprises.some(({ id }) => id === enterprise?.id);
 }
 
 /**
@@ -27,7 +19,7 @@ export function decidesOn(
  * they only forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member, also for a
  * time that was billed as booked.
  */
-export function Missed({ asset }: MissedProps) {
+export function Missed({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const { missed, released, used } = asset;
   const notCollected = missed.nodes.filter(

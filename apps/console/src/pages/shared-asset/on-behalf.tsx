@@ -54,9 +54,8 @@ export function WaitingOnPaper({ asset, toDecide }: WaitingProps) {
   const waiting = asset.proposals.filter(
     ({ id, kind }) => kind === 'WORD' && !toDecide.some((proposal) => proposal.id === id),
   );
-  if (waiting.length === 0) return null;
   return (
-    <TaskCard>
+    <TaskCard empty={false}>
       {waiting.map(({ enterprise, terms }) => (
         <Task title={format.name(enterprise)} note={termsInWords(visit, terms)}>
           <Badge tone="wait">{t('equipment.statuses.REQUESTED')}</Badge>

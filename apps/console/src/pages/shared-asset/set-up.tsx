@@ -11,6 +11,7 @@ import { AssetSteps, isToBeBought, priceWaits, stepsBeforeService } from './step
 import { Prices } from './tariff';
 import type { Asset } from './asset.query';
 import { Waiting } from '../../parts/tasks/due';
+import { nameColumn } from '../../parts/members/member-column';
 
 const suppliersDocument = graphql(`
   query SuppliersOfEquipment($search: String) {
@@ -120,7 +121,8 @@ export async function fundingTab(visit: MemberVisit, asset: Asset) {
 }
 
 function Ownership({ of }: { readonly of: ResultField<typeof ownershipDocument, 'sharedAsset'> }) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const { owner, acquisition, shareCapital, shares } = of;
   return (
     <>
@@ -141,17 +143,16 @@ function Ownership({ of }: { readonly of: ResultField<typeof ownershipDocument, 
           ]}
         />
       </Card>
-      {shares.length > 0 && (
-        <Table
-          id="shares"
-          name={t('common.shares')}
-          rows={shares}
-          columns={{
-            holder: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
-            shares: { label: t('common.shares'), value: 'shares', place: 'key' },
-          }}
-        />
-      )}
+      <Table
+        id="shares"
+        name={t('common.shares')}
+        rows={shares}
+        empty={false}
+        columns={{
+          holder: nameColumn(visit),
+          shares: { label: t('common.shares'), value: 'shares', place: 'key' },
+        }}
+      />
     </>
   );
 }

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Hidden, Input, ReasonField } from '../../components';
+import { Hidden, Input, ReasonField, SignedPaperInput } from '../../components';
 import { useVisit, isCoordinator, type MemberVisit } from '../../visit';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { isOpen, offered } from '../../parts/funding/steps';
@@ -17,7 +17,7 @@ import { toForm } from '../../forms/requests';
 import { Decimal } from '@jointly/kernel';
 
 /** The phase stays `FUNDING` until the purchase, also once the funding is closed. */
-export const isToBeBought = ({ phase }: Pick<Asset, 'phase'>): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
+export const isToBeBought = ({ phase }: Asset): boolean => phase === 'PROPOSED' || phase === 'FUNDING';
 
 /** Whether the price of the asset waits for a second person. */
 export const priceWaits = (asset: Asset): boolean =>
@@ -137,7 +137,7 @@ function CorrectionFields({ uses }: CorrectionProps) {
       <Input name="bookingId" label={t('equipment.recordedUse')} options={Object.fromEntries(options)} />
       <Input name="start" label={t('equipment.missed.when')} />
       <Input name="end" label={t('equipment.returnedAt')} />
-      <Input name="evidence" label={t('equipment.onBehalf.paper')} required />
+      <SignedPaperInput />
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { Card, Facts, Hidden, Input } from '../../components';
+import { Card, Facts, Hidden, Input, present } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { shift } from '../../texts/moments';
 import { useVisit, type Visit } from '../../visit';
@@ -8,13 +8,13 @@ const fees = ['minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
 const amounts = ['nonMember', ...fees] as const;
 
 /** A new tariff replaces the whole of the last one. So the form shows all of that, and begins with its values. */
-export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }: AssetProps) {
+export function TariffFields({ asset }: AssetProps) {
   const { t, format } = useVisit();
+  const { currency, tariffs, rules } = asset;
   const lastTariff = tariffs.at(-1);
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
   // more day is added, since a price begins at the start of a day.
   const earliest = shift(format.now, (rules.cutOffHours + 48) * 3_600_000);
-  const bases = meterUnit ? (['HOUR', 'METER', 'BOOKING'] as const) : (['HOUR', 'BOOKING'] as const);
   return (
     <>
       {lastTariff && (
@@ -33,14 +33,7 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
         currency={currency}
         value={lastTariff?.member}
       />
-      <Input
-        name="basis"
-        label={t('equipment.tariffFields.basis')}
-        options={Object.fromEntries(
-          bases.map((basis) => [basis, t(`equipment.per.${basis}`, { unit: meterUnit ?? '' })]),
-        )}
-        value={lastTariff?.basis}
-      />
+      <BasisInput name="basis" asset={asset} />
       {amounts.map((name) =>
         name === 'nonMember' && !lastTariff && !rules.nonMembers ? (
           // While others can't book, their price is that of members.
@@ -59,6 +52,16 @@ export function TariffFields({ asset: { currency, meterUnit, tariffs, rules } }:
 }
 
 type Per = 'HOUR' | 'METER' | 'BOOKING';
+
+/** What a price is for. The `basis` of a tariff can be a booking, which the `per` of a price elsewhere can't. */
+function BasisInput({ name, asset: { meterUnit, tariffs } }: AssetProps & { readonly name: 'basis' | 'per' }) {
+  const { t } = useVisit();
+  const bases = present<Per>(['HOUR', meterUnit && 'METER', name === 'basis' && 'BOOKING']);
+  const options = bases.map((id) => ({ id, name: t(`equipment.per.${id}`, { unit: meterUnit ?? '' }) }));
+  return (
+    <Input name={name} label={t('equipment.tariffFields.basis')} options={options} value={tariffs.at(-1)?.basis} />
+  );
+}
 
 /** "120.00 ETB per hour" */
 export const rateInWords = (
@@ -93,7 +96,7 @@ export function Prices({ asset }: AssetProps) {
         of={[
           [t('equipment.prices.member'), memberRateInWords(visit, asset) ?? t('equipment.prices.free')],
           tariff && asset.rules.nonMembers && [t('equipment.prices.nonMember'), rate(tariff.nonMember, tariff.basis)],
-          ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name] && tariff[name]] as const),
+          ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name]] as const),
           ...coming.map(
             ({ startsAt, member, basis }) =>
               [t('equipment.priceFrom', { day: format.shortDay(startsAt) }), rate(member, basis)] as const,
@@ -109,9 +112,9 @@ export function Prices({ asset }: AssetProps) {
 }
 
 /** What hiring such an asset costs elsewhere. Members' savings are measured against it. */
-export function HirePriceFields({ asset: { currency, meterUnit, tariffs } }: AssetProps) {
+export function HirePriceFields({ asset }: AssetProps) {
   const { t, format } = useVisit();
-  const units = meterUnit ? (['HOUR', 'METER'] as const) : (['HOUR'] as const);
+  const { currency, tariffs } = asset;
   return (
     <>
       <Hidden values={{ basis: 'HIRE_RATE' }} />
@@ -122,12 +125,7 @@ export function HirePriceFields({ asset: { currency, meterUnit, tariffs } }: Ass
         expected={tariffs.at(-1)?.member}
         required
       />
-      <Input
-        name="per"
-        label={t('equipment.tariffFields.basis')}
-        value={tariffs.at(-1)?.basis}
-        options={Object.fromEntries(units.map((per) => [per, t(`equipment.per.${per}`, { unit: meterUnit ?? '' })]))}
-      />
+      <BasisInput name="per" asset={asset} />
       <Input name="source" label={t('equipment.hire.source')} />
       <Input name="quotedAt" day="start" label={t('equipment.hire.quotedAt')} value={format.now} />
       <Input name="evidence" label={t('equipment.hire.quote')} required />

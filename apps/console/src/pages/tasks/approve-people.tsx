@@ -1,14 +1,15 @@
 // What one person entered about people, for the second person to check.
 import { partition } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
-import { Form } from '../../components';
+import { Form, Hidden } from '../../components';
 import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { ApprovalCard } from '../../parts/approvals/approval-card';
 import { ApproveTogether, enteredTogether, type Proposal } from '../../parts/approvals/decisions';
 import type { Sheet } from '../../parts/approvals/approve-codes';
+import type { Named } from '../../parts/pickers/parties';
 
 type Waiting = Proposal & {
-  readonly person: { readonly id: string; readonly name: string | null } | null;
+  readonly person: Named | null;
   readonly samePaper: { readonly total: number; readonly open: number } | null;
 };
 
@@ -66,7 +67,7 @@ function CodesFirst({ all, sheets }: PeopleProps) {
   return (
     <Form mutation="prepareSignInSheet" then={linkTo('people', 'codes')} submit={t('people.codes.submit')} look="plain">
       {people.map(({ id }) => (
-        <input type="hidden" name="personIds" value={id} />
+        <Hidden values={{ personIds: id }} />
       ))}
       <small>{t(isHandover ? 'people.confirm.codeFirst' : 'people.confirm.codeNeeded', { names })}</small>
     </Form>

@@ -58,7 +58,7 @@ export async function decidedRequests(visit: MemberVisit) {
         request: {
           label: t('tasks.request'),
           value: (one) => t(`approval.question.${getQuestion(one)}`),
-          href: (one) => (getDecisionPath(one).length > 1 ? linkTo(...getDecisionPath(one)) : undefined),
+          href: (one) => getDecisionPath(one).length > 1 && linkTo(...getDecisionPath(one)),
           note: (one) => joinWithCommas(titleAbout(one), (one.person ?? one.enterprise ?? one.supplier)?.name),
         },
         by: { label: t('tasks.requestedBy'), value: (one) => format.name(one.proposedBy) },

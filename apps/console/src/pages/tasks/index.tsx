@@ -1,7 +1,7 @@
 // `/tasks`: what the viewer has to approve, their other tasks, and what others have to do.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Facts, LinkButton, Notice, PageHeader, Tabs } from '../../components';
+import { Card, Facts, LinkButton, Notice, PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../visit';
 import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
@@ -100,7 +100,7 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
       />
       {(toDos.length > 0 || all.length === 0) && (
         <Card title={all.length > 0 && t('tasks.others')} isFlush>
-          {toDos.length > 0 ? <ToDos all={toDos} /> : <EmptyState icon="check" title={t('tasks.none')} />}
+          <ToDos all={toDos} />
         </Card>
       )}
     </>

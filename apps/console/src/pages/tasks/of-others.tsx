@@ -59,7 +59,7 @@ export function OthersTasks({ all, title }: { readonly all: readonly Row[]; read
           note: (one) => joinWithCommas(one.as, one.association),
         },
         persons: { label: t('tasks.waitingFor'), cell: whom },
-        since: { label: t('tasks.since'), value: ({ beganAt }) => (beganAt ? { at: beganAt } : null) },
+        since: { label: t('tasks.since'), day: 'beganAt' },
       }}
       empty={<EmptyState icon="check" title={t('tasks.noneOfOthers')} />}
     />

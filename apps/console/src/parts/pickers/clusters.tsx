@@ -1,26 +1,16 @@
-import { graphql, type ResultField } from '../../api/graphql';
+import { graphql } from '../../api/graphql';
 import { Input } from '../../components';
 import { loadAll } from '../../api/all';
 import type { MemberVisit } from '../../visit';
+import type { Named } from './parties';
 
-export const clustersDocument = graphql(`
-  query Clusters {
-    clusters(first: 100) {
-      nodes {
-        id
-        name
-      }
-    }
-  }
-`);
-
-export type Clusters = ResultField<typeof clustersDocument, 'clusters'>['nodes'] | undefined;
+export type Clusters = readonly Named[];
 
 /** The choice of a cluster. It is shown only if there are several. */
-export const Cluster = ({ label, of = [] }: { readonly label: string; readonly of?: Clusters }) =>
+export const Cluster = ({ label, of }: { readonly label?: string; readonly of: Clusters }) =>
   of.length > 1 ? <Input name="clusterId" label={label} options={of} /> : null;
 
-const allClustersDocument = graphql(`
+const document = graphql(`
   query ClustersByName($after: String) {
     clusters(first: 100, after: $after) {
       pageInfo {
@@ -38,4 +28,4 @@ const allClustersDocument = graphql(`
 `);
 
 export const loadClusters = ({ query }: MemberVisit) =>
-  loadAll(async (after) => (await query(allClustersDocument, { after })).clusters);
+  loadAll(async (after) => (await query(document, { after })).clusters);

@@ -1,5 +1,5 @@
 // Tasks as the rows of a card.
-import { Badge, Task, Tasks } from '../../components';
+import { Badge, EmptyState, Task, Tasks } from '../../components';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
 import { useVisit } from '../../visit';
@@ -16,12 +16,15 @@ function Due({ at }: { readonly at: string }) {
   return <Badge tone={days < urgentDays ? 'bad' : undefined}>{t('tasks.due', { days, day })}</Badge>;
 }
 
-export const ToDos = ({ all }: { readonly all: readonly ToDo[] }) => (
-  <Tasks>
-    {all.map(({ due, as, title, href, go, about, icon }) => (
-      <Task title={title} href={href} icon={icon ?? 'tasks'} note={joinWithDots(about ?? go, as)}>
-        {due && <Due at={due} />}
-      </Task>
-    ))}
-  </Tasks>
-);
+export const ToDos = ({ all }: { readonly all: readonly ToDo[] }) =>
+  all.length === 0 ? (
+    <EmptyState icon="check" title={useVisit().t('tasks.none')} />
+  ) : (
+    <Tasks>
+      {all.map(({ due, as, title, href, go, about, icon }) => (
+        <Task title={title} href={href} icon={icon ?? 'tasks'} note={joinWithDots(about ?? go, as)}>
+          {due && <Due at={due} />}
+        </Task>
+      ))}
+    </Tasks>
+  );

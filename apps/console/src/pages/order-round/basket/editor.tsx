@@ -88,10 +88,7 @@ function Line({
 function Search({ editing: { place, sections, articles } }: Props) {
   const { t } = useVisit();
   const isLong = articles.pageInfo.hasNextPage || place.after || place.search || place.section;
-  const options = {
-    '': t('round.basket.allSections'),
-    ...Object.fromEntries(sections.map(({ name }) => [name, name])),
-  };
+  const options = sections.map(({ name }) => ({ id: name, name }));
   const button = { id: updateButtonId, name: 'ask', value: 'update' };
   if (!isLong)
     return (
@@ -103,7 +100,13 @@ function Search({ editing: { place, sections, articles } }: Props) {
     <div class="inline" role="search">
       <Field name="q" label={t('round.basket.search')} value={place.search} size={14} />
       {sections.length > 1 && (
-        <Field name="section" label={t('round.basket.section')} options={options} value={place.section} />
+        <Field
+          name="section"
+          label={t('round.basket.section')}
+          options={options}
+          blank={t('round.basket.allSections')}
+          value={place.section}
+        />
       )}
       <button {...button}>{t('table.search')}</button>
     </div>

@@ -4,7 +4,7 @@ import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from 
 import type { Page } from '../../../page';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
-import { less } from '../../../parts/money/amounts';
+import { subtract } from '../../../parts/money/amounts';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { describeSums, isPositive } from '../words';
@@ -132,7 +132,7 @@ function Standing({ round }: Props) {
     );
   if (basket?.status !== 'FILLED') return basket?.paperWaits ? null : <Notice>{t('round.basket.none')}</Notice>;
   const { limitWithTax, savingOnGoods, goods, isPaidAhead, credit, waived } = basket;
-  const needed = { ...limitWithTax, amount: less(limitWithTax.amount, waived?.amount ?? '0') };
+  const needed = waived ? subtract(limitWithTax, waived) : limitWithTax;
   return (
     <>
       <Stats>

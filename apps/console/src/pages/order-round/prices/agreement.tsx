@@ -1,11 +1,10 @@
 // The agreement with one supplier: the version to approve, the terms in force, and its rounds.
-import type { ResultOf } from 'gql.tada';
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
 import { Badge, Card, Columns, FormWithReason, LinkButton, Meter, Notice, Timeline } from '../../../components';
 import type { Page } from '../../../page';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { ProposalsToDecide } from '../../../parts/approvals/decisions';
+import { ProposalsToDecide, type Proposal } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { joinWithDots } from '../../../texts/join';
 import { agreementDocument, versionWith, type Agreement } from './agreement.query';
@@ -17,9 +16,6 @@ import { openPage } from './open';
 import { articlesTable } from './price-list';
 import { TermsFacts } from './terms';
 import { withHeader } from '../../../parts/page-content';
-import type { ResultField } from '../../../api/graphql';
-
-type Answer = ResultOf<typeof agreementDocument>;
 
 export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
   const { t, format } = useVisit();
@@ -32,15 +28,10 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
 }
 
 /** The version that waits, with every price that it changes, or with all articles of a first list. */
-async function proposedVersion(
-  visit: MemberVisit,
-  agreement: ResultField<typeof agreementDocument, 'supplyAgreement'>,
-  proposals: Answer['proposals'],
-) {
+async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
   const { t, format } = visit;
   const priceListId = versionWith(agreement, 'PROPOSED')?.priceList?.id;
   if (!priceListId) return null;
-  const proposal = proposals?.find(({ subject }) => subject?.id === agreement.id);
   const changes = await loadChanges(visit, priceListId);
   const title = t('round.agreement.proposed', { supplier: format.name(agreement.supplier) });
   return (
@@ -79,7 +70,7 @@ function CurrentTerms({ agreement }: AgreementProps) {
           <p>
             {t('round.agreement.used', { ordered: format.money(used.ordered), ceiling: format.money(used.ceiling) })}
           </p>
-          <Meter value={Number(used.ordered.amount)} of={Number(used.ceiling.amount)} />
+          <Meter value={used.ordered} of={used.ceiling} />
         </div>
       )}
       {maySend(agreement, 'endSupplyAgreement') && (
@@ -94,8 +85,7 @@ function CurrentTerms({ agreement }: AgreementProps) {
 }
 
 function Versions({ agreement }: AgreementProps) {
-  const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t, format, linkTo } = useMemberVisit();
   const entries = agreement.versions.map(({ version, status, priceList, evidence, approvedBy, ...one }) => ({
     at: one.proposedAt,
     text: (
@@ -125,6 +115,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
   if (!agreement) return undefined;
   if (part === 'article') return articlePage(visit, agreement);
   if (part) return part === 'open' ? openPage(visit, agreement) : undefined;
+  const proposal = unlessWithheld(() => answer.proposals)?.find(({ subject }) => subject?.id === id);
   const actions = isCoordinator(visit) && (
     <>
       <LinkButton href={`${linkTo('rounds', 'import')}?supplier=${agreement.supplier?.id}`}>
@@ -150,7 +141,7 @@ export const agreementPage: Page = async (visit, id = '', part) => {
     },
     <>
       {agreement.hasEnded && <Notice title={`${t('round.agreement.ended')}.`}>{agreement.endReason}</Notice>}
-      {await proposedVersion(visit, agreement, unlessWithheld(() => answer.proposals) ?? null)}
+      {await proposedVersion(visit, agreement, proposal)}
       <Columns>
         <CurrentTerms agreement={agreement} />
         <Versions agreement={agreement} />

@@ -23,7 +23,11 @@ const document = graphql(
 
 const mostTiers = 5;
 
-function PriceFields({ article }: { readonly article: Article | null | undefined }) {
+interface ArticleProps {
+  readonly article: Article | null | undefined;
+}
+
+function PriceFields({ article }: ArticleProps) {
   const { t, who } = useMemberVisit();
   const { currency } = who.association!;
   const [first, ...lower] = article?.tiers ?? [];
@@ -60,24 +64,22 @@ function PriceFields({ article }: { readonly article: Article | null | undefined
           currency={currency}
           value={article?.deposit}
         />
-        <Input name="article.depositTaxRate" label={t('round.oneArticle.depositTax')} value={article?.depositTaxRate} />
+        <Input name="article.depositTaxRate" value={article?.depositTaxRate} />
       </FieldGroup>
     </>
   );
 }
 
-function ArticleFields({ article }: { readonly article: Article | null | undefined }) {
+function ArticleFields({ article }: ArticleProps) {
   const { t } = useMemberVisit();
   // An article whose quantities have fewer decimals than weighed goods keeps them.
   const kinds = { 0: t('round.oneArticle.counted'), [article?.unitDecimals || 3]: t('round.oneArticle.weighed') };
   return (
     <>
-      {!article && (
-        <Input name="article.code" label={t('round.code')} hint={t('round.oneArticle.codeHint')} size={12} required />
-      )}
-      <Input name="article.name" label={t('common.name')} value={article?.name} required />
+      {!article && <Input name="article.code" hint={t('round.oneArticle.codeHint')} size={12} required />}
+      <Input name="article.name" value={article?.name} required />
       <FieldGroup label={t('common.quantity')}>
-        <Input name="article.unit" label={t('round.unit')} value={article?.unit} size={10} required />
+        <Input name="article.unit" value={article?.unit} size={10} required />
         <Input
           name="article.unitDecimals"
           label={t('common.type')}

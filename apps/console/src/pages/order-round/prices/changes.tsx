@@ -1,6 +1,6 @@
 // What a price list changes against the approved one.
 import { graphql, type ResultField } from '../../../api/graphql';
-import { BeforeAndAfter, loadPage, Table } from '../../../components';
+import { BeforeAndAfter, loadPage, Table, type Column } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
 import { joinWithDots } from '../../../texts/join';
@@ -134,10 +134,10 @@ export async function changesTable(visit: MemberVisit, id: string) {
         ?.changedArticles,
     'changes',
   );
-  const side = (label: string, name: 'before' | 'after') => ({
-    label,
-    value: (one: (typeof rows.nodes)[number]) => one[name] && getListPrice(one[name]),
-    note: (one: (typeof rows.nodes)[number]) => describeDetails(visit, one[name], one.after?.name),
+  const side = (name: 'before' | 'after'): Column<(typeof rows.nodes)[number]> => ({
+    label: t(`round.changes.${name}`),
+    value: (one) => one[name] && getListPrice(one[name]),
+    note: (one) => describeDetails(visit, one[name], one.after?.name),
   });
   const filters = t.labels('round.change', kinds);
   return (
@@ -155,8 +155,8 @@ export async function changesTable(visit: MemberVisit, id: string) {
           tone: ({ kind }) => tones[kind],
           place: 'key',
         },
-        before: side(t('round.changes.before'), 'before'),
-        after: side(t('round.changes.after'), 'after'),
+        before: side('before'),
+        after: side('after'),
       }}
     />
   );

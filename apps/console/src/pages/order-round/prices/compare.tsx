@@ -1,6 +1,6 @@
 // What the same goods cost by several price lists.
 import { graphql } from '../../../api/graphql';
-import { Badge, Card, Checkbox, Field, Notice, Row, Table } from '../../../components';
+import { Badge, Card, CheckboxList, Field, Notice, Row, Table } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { joinWithDots } from '../../../texts/join';
@@ -119,14 +119,15 @@ export const comparisonPage: Page = async (visit) => {
       {await comparison(visit, ids, roundId)}
       <Card>
         <form class="form">
-          <fieldset>
-            <legend>{t('round.prices.lists')}</legend>
-            {lists.map(({ id, supplier, importedAt }) => (
-              <Checkbox name="list" value={id} checked={ids.includes(id)}>
-                {joinWithDots(format.name(supplier), format.shortDayAndTime(importedAt))}
-              </Checkbox>
-            ))}
-          </fieldset>
+          <CheckboxList
+            name="list"
+            label={t('round.prices.lists')}
+            ticked={ids}
+            options={lists.map(({ id, supplier, importedAt }) => ({
+              id,
+              name: joinWithDots(format.name(supplier), format.shortDayAndTime(importedAt)),
+            }))}
+          />
           <Field name="round" label={t('round.compare.quantities')} options={quantities} value={roundId ?? ''} />
           <Row>
             <button class="primary">{t('common.compare')}</button>

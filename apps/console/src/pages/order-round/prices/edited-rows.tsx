@@ -22,7 +22,7 @@ const document = graphql(`
   }
 `);
 
-/** Null if nobody corrected or left out a row. */
+/** Shows nothing if nobody corrected or left out a row. */
 export async function editedRowsTable(visit: MemberVisit, id: string) {
   const { t, query } = visit;
   const rows = await loadPage(
@@ -30,12 +30,12 @@ export async function editedRowsTable(visit: MemberVisit, id: string) {
     async ({ first, after }) => (await query(document, { id, first, after })).priceList?.editedRows,
     'edited',
   );
-  if (rows.nodes.length === 0) return null;
   return (
     <Table
       id="edited"
       title={t('change.field.editedRows')}
       rows={rows}
+      empty={false}
       columns={{
         row: { label: t('change.field.row'), value: 'row' },
         inFile: { label: t('change.field.inFile'), value: 'inFile' },

@@ -9,7 +9,7 @@ import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list
 import { choicesAsInput, loadList } from '../../../parts/lists/load-list';
 import { priced } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
-import { loadActiveSuppliers } from '../../../parts/pickers/parties';
+import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties';
 import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import { allAgreements, versionWith } from './agreement.query';
@@ -21,55 +21,52 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
   const money = (amount: string) => format.exact(priced({ amount, currency }));
   const times = (amount: string, quantity: string) =>
     money(new Decimal(amount).times(quantity).toDecimalPlaces(4).toFixed());
-  const column = (label: string, value: (one: ListedArticle) => string | undefined, note?: typeof value) => ({
-    label,
-    value: (row: TakenRow<ListedArticle>) => value(row.value),
-    note: (row: TakenRow<ListedArticle>) => note?.(row.value),
-  });
+
   const priceNote = ({ tiers, deposit }: ListedArticle) =>
     joinWithDots(
       ...tiers.slice(1).map(({ from, price }) => t('round.tier', { from: format.number(from), price: money(price) })),
       deposit && t('round.import.deposit', { amount: money(deposit) }),
     );
   return {
-    name: column(
-      t('round.article'),
-      (one) => one.name,
-      (one) => joinWithDots(!one.code.startsWith(one.name.slice(0, 30)) && one.code, one.section),
-    ),
+    name: {
+      label: t('round.article'),
+      value: ({ value }) => value.name,
+      note: ({ value: { code, name, section } }) => joinWithDots(!code.startsWith(name.slice(0, 30)) && code, section),
+    },
     unit: {
-      ...column(
-        t('round.unit'),
-        (one) => one.unit,
-        ({ step }) => (step === '1' ? undefined : t('round.import.step', { step: format.number(step) })),
-      ),
+      label: t('round.unit'),
+      value: ({ value }) => value.unit,
+      note: ({ value: { step } }) => step !== '1' && t('round.import.step', { step: format.number(step) }),
       place: 'brief',
     },
-    case: { ...column(t('round.case'), (one) => format.number(one.caseSize)), place: 'brief' },
+    case: { label: t('round.case'), value: ({ value }) => format.number(value.caseSize), place: 'brief' },
     price: {
-      ...column(t('list.meanings.prices.unitPrice'), (one) => money(one.tiers[0]!.price), priceNote),
+      label: t('list.meanings.prices.unitPrice'),
+      value: ({ value }) => money(value.tiers[0]!.price),
+      note: ({ value }) => priceNote(value),
       place: 'key',
     },
     casePrice: {
-      ...column(t('list.meanings.prices.casePrice'), (one) => times(one.tiers[0]!.price, one.caseSize)),
+      label: t('list.meanings.prices.casePrice'),
+      value: ({ value }) => times(value.tiers[0]!.price, value.caseSize),
       place: 'brief',
     },
-    tax: { ...column(t('round.sum.tax'), (one) => format.percent(one.taxRate)), place: 'brief' },
-    alone: { ...column(t('round.shopPrice'), (one) => one.priceAlone && money(one.priceAlone)), place: 'brief' },
+    tax: { label: t('round.sum.tax'), value: ({ value }) => format.percent(value.taxRate), place: 'brief' },
+    alone: {
+      label: t('round.shopPrice'),
+      value: ({ value }) => value.priceAlone && money(value.priceAlone),
+      place: 'brief',
+    },
   };
 }
 
-async function importForm(visit: MemberVisit, suppliers: Awaited<ReturnType<typeof loadActiveSuppliers>>) {
+async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const { t, format, linkTo, form, address, who } = visit;
   const wanted = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
   const supplier = suppliers.find(({ id }) => id === wanted) ?? (suppliers.length === 1 ? suppliers[0] : undefined);
   const { currency } = who.association!;
   const list = supplier && (await loadList(visit, prices, { currency, isPreview: true }, { owner: supplier.id }));
   if (!supplier || typeof list !== 'object') {
-    const options = {
-      ...(!supplier && { '': '' }),
-      ...Object.fromEntries(suppliers.map((one) => [one.id, format.name(one)])),
-    };
     return (
       <ListForm
         label={t('round.import.file')}
@@ -77,7 +74,14 @@ async function importForm(visit: MemberVisit, suppliers: Awaited<ReturnType<type
         accept=",.bnn"
         fault={list as string | undefined}
       >
-        <Field name="supplierId" label={t('common.supplier')} options={options} value={supplier?.id} required />
+        <Field
+          name="supplierId"
+          label={t('common.supplier')}
+          options={suppliers}
+          blank={supplier ? undefined : ''}
+          value={supplier?.id}
+          required
+        />
       </ListForm>
     );
   }

@@ -2,7 +2,7 @@
 import { maySend } from '../../../api/mutations';
 import { Card, FormWithReason } from '../../../components';
 import type { agreementDocument } from './agreement.query';
-import { useMemberVisit } from '../../../visit';
+import { isViewer, useMemberVisit } from '../../../visit';
 import type { ResultField } from '../../../api/graphql';
 
 export interface AgreementProps {
@@ -10,8 +10,7 @@ export interface AgreementProps {
 }
 
 export function Interests({ agreement }: AgreementProps) {
-  const visit = useMemberVisit();
-  const { t, format, who } = visit;
+  const { t, format, who } = useMemberVisit();
   const { id: agreementId, interests } = agreement;
   const mayState = maySend(agreement, 'stateSupplierInterest');
   if (!mayState && interests.length === 0) return null;
@@ -22,7 +21,7 @@ export function Interests({ agreement }: AgreementProps) {
           <p>
             <b>{format.name(person)}</b> {reason}
           </p>
-          {person?.id !== who.me?.person?.id && maySend(agreement, 'endSupplierInterest') && (
+          {!isViewer(who, person) && maySend(agreement, 'endSupplierInterest') && (
             <FormWithReason
               title={t('round.interest.end')}
               mutation="endSupplierInterest"

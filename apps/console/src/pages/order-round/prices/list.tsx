@@ -39,27 +39,26 @@ export const pricesPage: Page = async (visit) => {
   const body = (
     <>
       <RoundsHeader isFirst />
-      {agreements.length > 0 && (
-        <Table
-          id="agreements"
-          title={t('round.agreement.list')}
-          rows={agreements}
-          columns={{
-            supplier: {
-              label: t('common.supplier'),
-              value: (one) => format.name(one.supplier),
-              href: (one) => linkTo('rounds', one.id),
-              note: (one) => one.code,
-            },
-            status: { label: t('common.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
-            ceiling: {
-              label: t('round.terms.ceiling'),
-              value: (one) => versionWith(one, 'CURRENT')?.terms.ceiling,
-              place: 'brief',
-            },
-          }}
-        />
-      )}
+      <Table
+        id="agreements"
+        title={t('round.agreement.list')}
+        rows={agreements}
+        empty={false}
+        columns={{
+          supplier: {
+            label: t('common.supplier'),
+            value: (one) => format.name(one.supplier),
+            href: (one) => linkTo('rounds', one.id),
+            note: (one) => one.code,
+          },
+          status: { label: t('common.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
+          ceiling: {
+            label: t('round.terms.ceiling'),
+            value: (one) => versionWith(one, 'CURRENT')?.terms.ceiling,
+            place: 'brief',
+          },
+        }}
+      />
       <Table
         title={t('round.prices.lists')}
         action={

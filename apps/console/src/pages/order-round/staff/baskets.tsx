@@ -1,20 +1,19 @@
 // The members of a round: those that have answered, and those that have not.
 import { maySend } from '../../../api/mutations';
 import { unlessWithheld } from '../../../api/withheld';
-import { Card, EmptyState, Table, type Column } from '../../../components';
+import { Card, EmptyState, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { Send } from '../../../parts/members/send';
-import { subpage, tabPage } from './head';
+import { subpage, tabPage, type RoundPage } from './head';
 import { PlaceOrder } from './place-order';
 import { loadAnswers, loadRound, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
+import { nameColumn } from '../../../parts/members/member-column';
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
-function memberColumns(
-  { t, format, linkTo }: MemberVisit,
-  round: StaffRound,
-): Record<'member' | 'status', Column<Answer>> {
+function memberColumns(visit: MemberVisit, round: StaffRound): TableColumns<Answer> {
+  const { t, linkTo } = visit;
   const statusOf = ({ status, paperWaits, isPaidAhead, waived }: Answer) => {
     if (paperWaits) return { text: t('round.answer.paper'), tone: 'wait' } as const;
     if (status === 'FILLED' && isPaidAhead !== null)
@@ -25,8 +24,7 @@ function memberColumns(
   };
   return {
     member: {
-      label: t('common.member'),
-      value: (one) => format.name(one.enterprise),
+      ...nameColumn(visit),
       href: (one) => linkTo('rounds', round.id, 'members', one.enterprise!.id),
       note: (one) => one.leftOutReason,
     },
@@ -47,16 +45,15 @@ async function previewWithout(visit: MemberVisit, round: StaffRound, ticked: rea
     round.id,
     leftOut.map(({ id }) => id),
   ))!;
-  const page = subpage(
+  return subpage(
     visit,
     round,
-    { title: visit.t('round.place.leaveOut') },
+    { title: visit.t('round.place.leaveOut'), isNarrow: true },
     <PlaceOrder round={reducedRound} leftOut={leftOut} />,
   );
-  return { ...page, isNarrow: true };
 }
 
-export async function basketsPage(visit: MemberVisit, round: StaffRound): Promise<PageContent> {
+export const basketsPage: RoundPage = async (visit, round) => {
   const { t, form } = visit;
   const rows = await loadAnswers(visit, round.id);
   const mayLeaveOut = round.phase === 'CLOSED' && maySend(round, 'changeRoundDeadline');
@@ -85,7 +82,7 @@ export async function basketsPage(visit: MemberVisit, round: StaffRound): Promis
       columns={{
         ...memberColumns(visit, round),
         goods: { label: t('round.sum.goods'), value: (one) => one.goods, total: true, place: 'key' },
-        limit: !round.orderedAt && { label: t('round.atMost'), value: (one) => one.limitWithTax, place: 'brief' },
+        limit: !round.orderedAt && { label: t('round.atMost'), value: 'limitWithTax', place: 'brief' },
         billed: seesBills && {
           label: t('round.phase.BILLED'),
           value: (one) => one.bill?.total,
@@ -96,9 +93,9 @@ export async function basketsPage(visit: MemberVisit, round: StaffRound): Promis
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />,
   );
-}
+};
 
-export async function silentPage(visit: MemberVisit, round: StaffRound): Promise<PageContent> {
+export const silentPage: RoundPage = async (visit, round) => {
   const { t, format, linkAs, address } = visit;
   const rows = await loadAnswers(visit, round.id, 'NO_ANSWER');
   const link = new URL(linkAs(undefined, 'rounds', round.id), address).href;
@@ -123,4 +120,4 @@ export async function silentPage(visit: MemberVisit, round: StaffRound): Promise
       />
     </>,
   );
-}
+};

@@ -1,10 +1,9 @@
 // What members are billed for a round, beside the supplier's invoices.
 import { maySend } from '../../../api/mutations';
 import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Stack, Table } from '../../../components';
-import type { PageContent } from '../../../frame';
-import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
-import { isViewersStep, tabPage } from './head';
-import type { StaffProps, StaffRound } from './query';
+import { keepsBooks, useMemberVisit } from '../../../visit';
+import { isViewersStep, tabPage, type RoundPage } from './head';
+import type { StaffProps } from './query';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
@@ -102,7 +101,7 @@ function SupplierInvoices({ round }: StaffProps) {
             label: t('invoices.number'),
             value: nameOf,
             note: (one) => format.name(one.supplier),
-            href: (one) => one.evidence.path ?? undefined,
+            href: (one) => one.evidence.path,
           },
           status: {
             label: t('common.status'),
@@ -125,7 +124,7 @@ function SupplierInvoices({ round }: StaffProps) {
   );
 }
 
-export const billingPage = (visit: MemberVisit, round: StaffRound): PageContent =>
+export const billingPage: RoundPage = (visit, round) =>
   tabPage(
     visit,
     round,

@@ -4,13 +4,11 @@ import { maySend } from '../../../api/mutations';
 import { Card, Checkbox, Form, Hidden, Input, Table } from '../../../components';
 import { checkBefore } from '../../../forms/checks';
 import { readText } from '../../../forms/form-text';
-import type { PageContent } from '../../../frame';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { unclear } from '../../../texts/typed';
-import type { MemberVisit } from '../../../visit';
-import { tabPage } from './head';
-import type { StaffRound } from './query';
+import { tabPage, type RoundPage } from './head';
 import { quantityColumn } from '../article-lines';
+import { nameColumn } from '../../../parts/members/member-column';
 
 const document = graphql(`
   query RoundEmpties($id: ID!) {
@@ -41,13 +39,13 @@ checkBefore('recordRoundEmpties', (form) => {
   return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
 });
 
-export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
-  const { t, format } = visit;
+export const emptiesPage: RoundPage = async (visit, round) => {
+  const { t } = visit;
   const { orderRound } = await visit.query(document, { id: round.id });
   if (!orderRound || !round.receivedAt) return undefined;
   const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
   // Those who hand out goods also take empties back.
-  const members = maySend(round, 'recordRoundHandOut') && format.namesById(await loadMembers(visit));
+  const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
   return tabPage(
     visit,
     round,
@@ -55,9 +53,9 @@ export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promis
       {members && (
         <Card title={t('invoices.line.EMPTIES')} note={t('round.empties.about')}>
           <Form mutation="recordRoundEmpties" values={{ roundId: round.id }} submit={t('round.empties.submit')}>
-            <Input name="enterpriseId" label={t('common.member')} options={{ '': '', ...members }} required />
-            <Input name="lines.0.article" label={t('round.article')} options={articles} required />
-            <Input name="lines.0.quantity" label={t('common.quantity')} size={6} required />
+            <Input name="enterpriseId" options={members} blank="" required />
+            <Input name="lines.0.article" options={articles} required />
+            <Input name="lines.0.quantity" size={6} required />
             <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
             {orderRound.empties.length > 0 && <Checkbox name="replaces">{t('round.empties.replaces')}</Checkbox>}
             {orderRound.empties.map(({ enterprise, article }) => (
@@ -70,11 +68,11 @@ export async function emptiesPage(visit: MemberVisit, round: StaffRound): Promis
         name={t('invoices.line.EMPTIES')}
         rows={orderRound.empties}
         columns={{
-          member: { label: t('common.member'), value: (one) => format.name(one.enterprise) },
+          member: nameColumn(visit),
           article: { label: t('round.article'), value: (one) => one.article.name, place: 'brief' },
           quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
         }}
       />
     </>,
   );
-}
+};

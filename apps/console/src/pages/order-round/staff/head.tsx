@@ -1,14 +1,15 @@
 // What the tabs of a round share: its title, steps and main figures.
 import type { ComponentChildren } from 'preact';
 import { maySend, type Mutation } from '../../../api/mutations';
-import { LinkButton, Menu, PageHeader, present, Stat, Stats, Tabs } from '../../../components';
+import { LinkButton, Menu, present, Stat, Stats, Tabs } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { isPositive } from '../words';
 import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { withHeader } from '../../../parts/page-content';
+import { printPage, withHeader, type Header } from '../../../parts/page-content';
+import type { Page } from '../../../page';
 
 function Figures({ round: { order, billing, orderedAt, terms, billedAt } }: StaffProps) {
   const { t, format } = useVisit();
@@ -79,6 +80,9 @@ function Actions({ round }: StaffProps) {
 
 export const leftoversOf = ({ order }: StaffRound) => order?.lines.filter(({ left }) => isPositive(left)) ?? [];
 
+/** A page of a round for officers. `part` is the next part of the path. */
+export type RoundPage = (visit: MemberVisit, round: StaffRound, part?: string) => ReturnType<Page>;
+
 export function tabPage(
   { t, format, linkTo }: MemberVisit,
   round: StaffRound,
@@ -115,16 +119,9 @@ export function tabPage(
 export function subpage(
   visit: MemberVisit,
   round: Pick<StaffRound, 'id' | 'title'>,
-  header: Omit<Parameters<typeof PageHeader>[0], 'title'> & { title: string },
+  header: Header,
   content: ComponentChildren,
 ): PageContent {
-  const body = (
-    <>
-      <div class="no-print">
-        <PageHeader back={[visit.linkTo('rounds', round.id), round.title]} {...header} />
-      </div>
-      {content}
-    </>
-  );
-  return { title: `${header.title} · ${round.title}`, body };
+  const page = printPage({ back: [visit.linkTo('rounds', round.id), round.title], ...header }, content);
+  return { ...page, title: `${header.title} · ${round.title}` };
 }

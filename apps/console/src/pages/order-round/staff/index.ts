@@ -1,5 +1,4 @@
 // The pages of one round for officers.
-import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { basketsPage, silentPage } from './baskets';
 import { billingPage } from './billing';
@@ -11,27 +10,25 @@ import { memberPage } from './member';
 import { overviewPage } from './overview';
 import { slipsPage } from './slips';
 import { purchaseOrderPage } from './purchase-order';
-import { loadRound, type StaffRound } from './query';
+import { loadRound } from './query';
 import { receiptPage } from './receipt';
-import type { MemberVisit } from '../../../visit';
+import type { RoundPage } from './head';
 
-type Shown = PageContent | undefined;
+const parts: Record<string, RoundPage> = {
+  baskets: basketsPage,
+  'no-answer': silentPage,
+  meeting: meetingPage,
+  members: memberPage,
+  order: purchaseOrderPage,
+  receipt: receiptPage,
+  slips: slipsPage,
+  leftovers: leftoversPage,
+  empties: emptiesPage,
+  invoice: invoicePage,
+  billing: billingPage,
+};
 
-const parts = new Map<string, (visit: MemberVisit, round: StaffRound, id?: string) => Shown | Promise<Shown>>([
-  ['baskets', basketsPage],
-  ['no-answer', silentPage],
-  ['meeting', meetingPage],
-  ['members', memberPage],
-  ['order', purchaseOrderPage],
-  ['receipt', receiptPage],
-  ['slips', slipsPage],
-  ['leftovers', leftoversPage],
-  ['empties', emptiesPage],
-  ['invoice', invoicePage],
-  ['billing', billingPage],
-]);
-
-export const staffPage: Page = async (visit, id = '', part, ...rest) => {
+export const staffPage: Page = async (visit, id = '', part = '', ...rest) => {
   const round = await loadRound(visit, id);
-  return round && (parts.get(part ?? '') ?? overviewPage)(visit, round, ...rest);
+  return round && (Object.hasOwn(parts, part) ? parts[part]! : overviewPage)(visit, round, ...rest);
 };

@@ -48,7 +48,7 @@ export function ArticleLines({ lines }: { readonly lines: readonly DraftLine[] }
 
 export function FreeLines({ currency }: { readonly currency: string }) {
   const { t, refused } = useVisit();
-  const bearers = { MEMBERS: t('code.borneBy.MEMBERS'), ASSOCIATION: t('code.borneBy.ASSOCIATION') };
+  const bearers = t.labels('code.borneBy', ['MEMBERS', 'ASSOCIATION']);
   const row = (at: number) => (
     <FieldGroup label={`${at + 1}.`}>
       <Input name={`freeLines.${at}.name`} label={t('invoices.description')} size={16} />

@@ -1,14 +1,13 @@
 // Records an invoice of the supplier or of somebody else, or a credit note.
 import { Card, Checkbox, CheckboxList, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
-import type { PageContent } from '../../../frame';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
-import { subpage } from './head';
+import { subpage, type RoundPage } from './head';
 import { ArticleLines, FreeLines } from './invoice-lines';
 import { draftDocument } from './invoice.query';
-import type { StaffProps, StaffRound } from './query';
-import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
+import type { StaffProps } from './query';
+import { useVisit, useMemberVisit } from '../../../visit';
 
 /** `kind` is INVOICE for an invoice of the round's supplier, and OTHER for one of somebody else. */
 type PaperProps = StaffProps & { readonly kind: 'INVOICE' | 'CREDIT_NOTE' | 'OTHER' };
@@ -75,18 +74,14 @@ export function InvoiceForm({ round }: StaffProps) {
 }
 
 /** For an invoice that differs. `paper` is "other" for another supplier's invoice, or the id of the one to credit. */
-export async function invoicePage(
-  visit: MemberVisit,
-  round: StaffRound,
-  paper?: string,
-): Promise<PageContent | undefined> {
+export const invoicePage: RoundPage = async (visit, round, paper) => {
   const { t, linkTo } = visit;
   const { id, currency } = round;
   const kind = paper === undefined ? 'INVOICE' : paper === 'other' ? 'OTHER' : 'CREDIT_NOTE';
   const credits = kind === 'CREDIT_NOTE' ? paper : undefined;
   const draft = (await visit.query(draftDocument, { id, credits: credits ?? null })).orderRound?.invoiceDraft;
   if (!draft) return undefined;
-  const suppliers = kind === 'OTHER' && visit.format.namesById(await loadActiveSuppliers(visit));
+  const suppliers = kind === 'OTHER' && (await loadActiveSuppliers(visit));
   const lines = suppliers ? draft.lines.map((line) => ({ ...line, quantity: '0' })) : draft.lines;
   const titles = {
     INVOICE: 'step.recordRoundInvoice.title',
@@ -107,7 +102,7 @@ export async function invoicePage(
         <Stack>
           {suppliers && (
             <Card>
-              <Input name="supplierId" label={t('common.supplier')} options={{ '': '', ...suppliers }} required />
+              <Input name="supplierId" options={suppliers} blank="" required />
             </Card>
           )}
           <Card title={t('round.articles')} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} isFlush>
@@ -134,4 +129,4 @@ export async function invoicePage(
       </MutationForm>
     </KeepingTyped>,
   );
-}
+};

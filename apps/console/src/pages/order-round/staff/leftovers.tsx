@@ -1,20 +1,18 @@
 // What arrived and no member takes, and the form that gives it to any member.
 import { maySend } from '../../../api/mutations';
 import { EmptyState, Input, Row, Stack, Table } from '../../../components';
-import type { PageContent } from '../../../frame';
 import { priced } from '../../../parts/money/amounts';
 import { loadMembers } from '../../../parts/pickers/parties';
-import type { MemberVisit } from '../../../visit';
-import { leftoversOf, tabPage } from './head';
-import type { OrderLine, StaffRound } from './query';
+import { leftoversOf, tabPage, type RoundPage } from './head';
+import type { OrderLine } from './query';
 import { articleColumn, LineInput, quantityColumn, SlipInput } from '../article-lines';
 
-export async function leftoversPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
-  const { t, format } = visit;
+export const leftoversPage: RoundPage = async (visit, round) => {
+  const { t } = visit;
   if (!round.receivedAt) return undefined;
   const rows = leftoversOf(round);
   const mayGive = maySend(round, 'recordRoundHandOut');
-  const members = { '': '', ...format.namesById(mayGive ? await loadMembers(visit) : []) };
+  const members = mayGive ? await loadMembers(visit) : [];
   const field = (line: OrderLine) => (
     <LineInput
       at={`members.0.lines.${rows.indexOf(line)}`}
@@ -27,7 +25,7 @@ export async function leftoversPage(visit: MemberVisit, round: StaffRound): Prom
   );
   const buttons = (
     <Stack isTight>
-      <Input name="members.0.enterpriseId" label={t('common.member')} options={members} required />
+      <Input name="members.0.enterpriseId" options={members} blank="" required />
       <SlipInput />
       <Row>
         <button class="primary">{t('round.handOut.submit')}</button>
@@ -53,4 +51,4 @@ export async function leftoversPage(visit: MemberVisit, round: StaffRound): Prom
       empty={<EmptyState icon="check" title={t('round.leftovers.none')} />}
     />,
   );
-}
+};

@@ -1,16 +1,15 @@
 // One member's part of a round, for officers: its basket from paper, or what it really took.
 import { maySend } from '../../../api/mutations';
 import { Card, EmptyState, Form } from '../../../components';
-import type { PageContent } from '../../../frame';
 import { BasketEditor } from '../basket/editor';
 import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
 import { basketFields, type Basket } from '../fields.query';
 import { isPositive } from '../words';
-import { subpage } from './head';
+import { subpage, type RoundPage } from './head';
 import { OtherArticles } from './other-articles';
-import { type StaffProps, type StaffRound } from './query';
-import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
+import type { StaffProps } from './query';
+import { keepsBooks, useMemberVisit } from '../../../visit';
 import { LineInput, SlipInput } from '../article-lines';
 import { graphql } from '../../../api/graphql';
 
@@ -57,11 +56,7 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
   );
 }
 
-export async function memberPage(
-  visit: MemberVisit,
-  round: StaffRound,
-  enterpriseId = '',
-): Promise<PageContent | undefined> {
+export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => {
   const { t, format, linkTo } = visit;
   const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
   if (!basket?.enterprise) return undefined;
@@ -81,5 +76,5 @@ export async function memberPage(
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;
-  return { ...subpage(visit, round, { title: format.name(basket.enterprise), note, back }, content), isNarrow: true };
-}
+  return subpage(visit, round, { title: format.name(basket.enterprise), note, back, isNarrow: true }, content);
+};

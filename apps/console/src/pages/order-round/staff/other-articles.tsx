@@ -14,10 +14,7 @@ interface OtherArticlesProps {
 export function OtherArticles({ title, list, start, articles }: OtherArticlesProps) {
   const { t, refused } = useVisit();
   const rows = [0, 1, 2].map((row) => `${list}.${start + row}`);
-  const options = articles && {
-    '': '',
-    ...Object.fromEntries(articles.map(({ code, name }) => [code, `${name} (${code})`])),
-  };
+  const options = articles?.map(({ code, name }) => ({ id: code, name: `${name} (${code})` }));
   if (articles?.length === 0) return null;
   return (
     <details open={rows.some((row) => refused?.form.get(`${row}.article`))}>
@@ -25,7 +22,7 @@ export function OtherArticles({ title, list, start, articles }: OtherArticlesPro
       {rows.map((row, place) => (
         <FieldGroup label={`${place + 1}.`}>
           {options ? (
-            <Input name={`${row}.article`} options={options} value="" />
+            <Input name={`${row}.article`} options={options} blank="" />
           ) : (
             <Input name={`${row}.article`} label={t('round.code')} size={10} />
           )}

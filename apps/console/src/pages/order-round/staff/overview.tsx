@@ -12,24 +12,23 @@ import {
   Table,
   Timeline,
 } from '../../../components';
-import type { PageContent } from '../../../frame';
-import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
+import { useVisit, useMemberVisit } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { RoundDecisions } from '../decisions';
 import { comesInCases, describePack, isPositive } from '../words';
 import { priced } from '../../../parts/money/amounts';
 import { BillingCard } from './billing';
-import { isViewersStep, tabPage } from './head';
+import { isViewersStep, tabPage, type RoundPage } from './head';
 import { InvoiceForm } from './invoice';
 import { PlaceOrder } from './place-order';
-import type { OrderLine, StaffProps, StaffRound } from './query';
+import type { OrderLine, StaffProps } from './query';
 import { ReceiptForm } from './receipt';
 import { articleColumn, quantityColumn } from '../article-lines';
 
 function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: OrderLine }) {
   const { t, format } = useVisit();
   const size = Number(article.caseSize);
-  if (!comesInCases(article)) return <>{t('round.cases.single')}</>;
+  if (!comesInCases(article)) return t('round.cases.single');
   return (
     <>
       {t('round.cases.full', { count: Number(cases) })}
@@ -92,8 +91,7 @@ function NextStep({ round }: StaffProps) {
 }
 
 function ChangeRound({ round }: StaffProps) {
-  const visit = useMemberVisit();
-  const { t } = visit;
+  const { t } = useVisit();
   const [mayMove, mayCancel] = [maySend(round, 'changeRoundDeadline'), maySend(round, 'cancelOrderRound')];
   const [values, isOpen] = [{ roundId: round.id }, round.phase === 'OPEN'];
   const mayChangeCollection = maySend(round, 'changeRoundCollection');
@@ -134,7 +132,7 @@ function ChangeRound({ round }: StaffProps) {
   );
 }
 
-export function overviewPage(visit: MemberVisit, round: StaffRound): PageContent {
+export const overviewPage: RoundPage = (visit, round) => {
   const isCounting = round.nextStep?.command === 'recordRoundReceipt' && isViewersStep(round, 'recordRoundReceipt');
   const rejected = round.rejectedPapers.map(({ enterprise, reason, proposedAt }) => ({
     text: visit.format.name(enterprise),
@@ -156,4 +154,4 @@ export function overviewPage(visit: MemberVisit, round: StaffRound): PageContent
       <ChangeRound round={round} />
     </>,
   );
-}
+};

@@ -2,14 +2,13 @@
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Facts, Notice, PrintSheet, Table } from '../../../components';
-import type { PageContent } from '../../../frame';
-import { type MemberVisit } from '../../../visit';
+import type { MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import { isCalledOff } from '../progress';
 import { comesInCases, describeSums, isPositive } from '../words';
 import { priced } from '../../../parts/money/amounts';
-import { subpage } from './head';
+import { subpage, type RoundPage } from './head';
 import { OrderSums } from './place-order';
 import type { OrderLine, StaffRound } from './query';
 import { articleColumn, quantityColumn } from '../article-lines';
@@ -44,7 +43,7 @@ function orderAsText(
 }
 
 /** It goes to the supplier, so it has no members, shop prices or savings. */
-export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
+export const purchaseOrderPage: RoundPage = async (visit, round) => {
   const { t, format, who } = visit;
   const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;
   if (!order || !orderedAt || isCalledOff(round)) return undefined;
@@ -109,4 +108,4 @@ export async function purchaseOrderPage(visit: MemberVisit, round: StaffRound): 
       </PrintSheet>
     </>,
   );
-}
+};

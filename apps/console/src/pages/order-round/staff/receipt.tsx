@@ -1,13 +1,12 @@
 // Counts what arrived, or corrects the count.
 import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
-import type { PageContent } from '../../../frame';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { LinesTable } from './lines-table';
 import { describePack, isPositive } from '../words';
-import { subpage } from './head';
+import { subpage, type RoundPage } from './head';
 import { OtherArticles } from './other-articles';
-import type { OrderLine, StaffProps, StaffRound } from './query';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import type { OrderLine, StaffProps } from './query';
+import { useMemberVisit } from '../../../visit';
 import { articleColumn, LineInput, quantityColumn } from '../article-lines';
 
 export function ReceiptForm({ round: { id, order, articles, receivedAt } }: StaffProps) {
@@ -64,7 +63,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
   );
 }
 
-export const receiptPage = (visit: MemberVisit, round: StaffRound): PageContent | undefined =>
+export const receiptPage: RoundPage = (visit, round) =>
   round.orderedAt
     ? subpage(visit, round, { title: visit.t('round.receipt.correct') }, <ReceiptForm round={round} />)
     : undefined;

@@ -1,12 +1,11 @@
 // The slips that are printed for a round, one for each member.
 import { LinkButton, PrintSheet, Table } from '../../../components';
-import type { PageContent } from '../../../frame';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { useMemberVisit } from '../../../visit';
 import { basketFields, type Basket } from '../fields.query';
 import { isCalledOff } from '../progress';
 import { joinWithDots } from '../../../texts/join';
-import { subpage } from './head';
-import { type StaffProps, type StaffRound } from './query';
+import { subpage, type RoundPage } from './head';
+import type { StaffProps } from './query';
 import { linkToNextPage } from '../../../api/all';
 import { articleColumn, quantityColumn } from '../article-lines';
 import { graphql } from '../../../api/graphql';
@@ -63,7 +62,7 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   );
 }
 
-export async function slipsPage(visit: MemberVisit, round: StaffRound): Promise<PageContent | undefined> {
+export const slipsPage: RoundPage = async (visit, round) => {
   const { t, linkTo, address } = visit;
   if (!round.orderedAt || isCalledOff(round)) return undefined;
   const page = (await visit.query(slipsDocument, { id: round.id, after: address.searchParams.get('after') }))
@@ -88,4 +87,4 @@ export async function slipsPage(visit: MemberVisit, round: StaffRound): Promise<
     header,
     page.nodes.map((basket) => <Slip round={round} basket={basket} />),
   );
-}
+};

@@ -46,9 +46,11 @@ export async function myDay(visit: Visit, server: Server): Promise<PageContent> 
     (await server.everywhere()).map(({ association, ask }) => loadMember({ ...server, ask }, visit, association)),
   );
   const groups = await Promise.all(
-    members.filter(takesPart).map(async (member) => {
-      return { member, name: member.who.association?.name, ...(await member.query(document, { quarter })) };
-    }),
+    members.filter(takesPart).map(async (member) => ({
+      member,
+      name: member.who.association?.name,
+      ...(await member.query(document, { quarter })),
+    })),
   );
   const ofOthers = groups.flatMap(({ member, name: association, stuck }) =>
     listOthersTasks(member, stuck).map((task) => ({ ...task, association })),

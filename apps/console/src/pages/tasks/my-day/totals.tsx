@@ -1,6 +1,7 @@
 import { sumBy } from 'es-toolkit';
 import { Card, EmptyState, Field, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
+import type { Money } from '../../../texts/formatter';
 
 /** An association with its totals; null if there are none that the person may see. */
 interface Group {
@@ -8,7 +9,7 @@ interface Group {
   readonly totals: {
     readonly members: number;
     readonly takingPart: number;
-    readonly saved: { readonly amount: string; readonly currency: string } | null;
+    readonly saved: Money | null;
   } | null;
 }
 
