@@ -1,4 +1,4 @@
-import { sortBy, sumBy, union, uniq } from 'es-toolkit';
+import { sortBy, sumBy, uniq } from 'es-toolkit';
 import type { Discharge, ObligationFact } from '@jointly/indicators';
 import {
   days,
@@ -13,11 +13,11 @@ import {
 } from '@jointly/kernel';
 import { noFacts, type FactTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
-import type { AccountEvent, Action, RecordedAccountEvent } from './events';
+import type { AccountEvent, RecordedAccountEvent } from './events';
 import { isPrepayment } from './rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getMatches } from './state/balances';
-import { differenceId, paymentOfDifference } from './state/item-ids';
+import { differenceId, ownCharges, ownersPartId, paymentOfDifference } from './state/item-ids';
 import { itemsOfAction } from './state/items';
 
 /**
@@ -26,8 +26,7 @@ import { itemsOfAction } from './state/items';
  */
 export const accountFacts: FactTable<AccountState, AccountEvent> = {
   ItemEntered: noFacts,
-  ItemPosted: (_before, { data: { standing, action }, association }, account) =>
-    factsAboutItems(account, union(idsOf(standing), prepaymentIds(account, action)), association),
+  ItemPosted: factsAboutChangedItems,
   ItemRejected: factsAboutChangedItems,
   AdvancesFreed: factsAboutChangedItems,
   ItemDisputed: factsAboutChangedItems,
@@ -37,8 +36,8 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
     factsAboutItems(account, debtsPaidBy(account, itemId), association),
   PaymentEvidenceRejected: noFacts,
   WaiverChanged: noFacts,
-  PrepaymentBilled: (_before, { data: { action }, association }, account) =>
-    factsAboutItems(account, prepaymentIds(account, action), association),
+  // The facts of the purchase say when a prepayment is billed.
+  PrepaymentBilled: noFacts,
   PaymentReported: noFacts,
   PaymentNoticeWithdrawn: noFacts,
   PaymentNoticeDismissed: noFacts,
@@ -47,26 +46,24 @@ export const accountFacts: FactTable<AccountState, AccountEvent> = {
 
 function factsAboutChangedItems(
   _before: AccountState,
-  event: RecordedAccountEvent<'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
+  event: RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>,
   account: OpenAccount,
 ) {
-  return factsAboutItems(account, idsOf(event.data.standing), event.association);
+  const ids = event.data.standing.flatMap(({ itemId }) => [itemId, ...ownCharges(account.items, itemId)]);
+  return factsAboutItems(account, uniq(ids), event.association);
 }
-
-const idsOf = (items: readonly { readonly itemId: string }[]): string[] => items.map(({ itemId }) => itemId);
 
 const factsAboutItems = (account: OpenAccount, ids: readonly string[], association: string) =>
   ids.flatMap((id) => factsAboutItem(account, getOrThrow(account.items, id), association));
-
-/** They are stated again whenever their purchase may have been billed. */
-const prepaymentIds = ({ items }: OpenAccount, action?: Action): string[] =>
-  action?.kind === 'bulkPurchase' ? idsOf(itemsOfAction(items, action)).filter(isPrepayment) : [];
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
 export const isUnbilled = ({ items, prepaidBills }: OpenAccount, { itemId, action }: Item): boolean =>
   isPrepayment(itemId) &&
   !prepaidBills?.has(action!.id) &&
   !itemsOfAction(items, action!).some((one) => one.observed && one.left > 0 && !isPrepayment(one.itemId));
+
+/** Whether it bills an owner for using its own asset. The owner earns what it pays. */
+export const isOwnUse = ({ items }: OpenAccount, { itemId }: Item): boolean => items.has(ownersPartId(itemId));
 
 /** What an item of a member's account says about the member. */
 export function factsAboutItem(account: OpenAccount, item: Item, association: string): ObligationFact[] {
@@ -88,7 +85,7 @@ export function factsAboutItem(account: OpenAccount, item: Item, association: st
       ...about,
       ...due,
       ...(unpaid > 0 && { unpaid }),
-      ...(isUnbilled(account, item) && { unbilled: true }),
+      ...((isUnbilled(account, item) || isOwnUse(account, item)) && { unbilled: true }),
     },
     ...withoutUnsigned(observedParts(account, item, due), item, dueAt).map(
       ({ minor: part, ...observation }): ObligationFact => {
@@ -142,12 +139,13 @@ function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt:
 }
 
 /** An outcome goes from 0 (not paid) to 1 (paid in time); `neutral` counts neither for nor against the member. */
-function observeCredit({ kind, payer, guaranteed, paidAt, countsFrom }: Item, { dueAt, graceDays }: Due): Observation {
+function observeCredit(credit: Item, { dueAt, graceDays }: Due): Observation {
+  const { kind, payer, guaranteed, paidAt, countsFrom, datedAt } = credit;
   if (kind === 'WRITE_OFF') return { outcome: '0', observedAt: dueAt, unpaid: true };
   if (payer ?? guaranteed) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
-  // The debt was settled with money that the association owed the member, which says nothing about the member.
-  if (kind === 'OBLIGATION') return { outcome: neutral, observedAt: dueAt };
-  const at = countsFrom ?? paidAt!;
+  const at = countsFrom ?? paidAt ?? datedAt!;
+  // Money that the association owed the member says nothing about the member. After the grace period it is a late payment.
+  if (kind === 'OBLIGATION' && at <= later(dueAt, days(graceDays))) return { outcome: neutral, observedAt: dueAt };
   return { outcome: paymentOutcome(dueAt, at, graceDays), observedAt: observedAt(dueAt, at, graceDays), paidAt: at };
 }
 

@@ -1,16 +1,21 @@
 // Ways in which a member could lift its figures of trust without paying.
 import { foldFacts, folds, recordOf, reliabilityOf } from '@jointly/indicators';
-import { days, instant, later, type Fact } from '@jointly/kernel';
+import { days, instant, later, systemActor, type Fact } from '@jointly/kernel';
+import { PostObligation } from '../accounts';
 import { WriteOff } from '../accounts/commands/correcting';
 import { computeAccountFigures } from '../accounts/lender-record/figures';
 import { computePaymentReliability } from '../accounts/member-record/payment-record';
 import { accountStream } from '../framework/streams';
+import { CompleteRun, CorrectRunCost, JoinRun, ScheduleRun } from '../kinds/shared-asset';
 import { defaultRules } from '../parties/association/rules';
 import {
   AssetStory,
   bills,
+  delegateOf,
   etb,
+  idIn,
   memberId,
+  monday,
   morning,
   PurchaseStory,
   receipt,
@@ -66,6 +71,99 @@ describe.each([
   });
 });
 
+describe('What a member kept of a booking or a run', () => {
+  const weight = (story: Story) => Number(figureOf(story).kept);
+
+  it('counts for nothing from the day on which its bill is overdue, until that is paid', () => {
+    const story = new AssetStory();
+    story.uses(1, monday('10:00'), monday('12:00'));
+    const { dueAt } = story
+      .wait(24 * 7)
+      .account(member)
+      .items.last()!.dues[0]!;
+    expect(figureOf(story.at(dueAt)).commitments).toMatchObject({ k: 2, n: 2 });
+    story.wait(1).pay(member, 1_00);
+    expect(figureOf(story).commitments).toMatchObject({ k: 0, n: 1 });
+    story.pay(member, story.owes(member));
+    expect(figureOf(story).commitments).toMatchObject({ k: 2, n: 3 });
+  });
+
+  /** It has left 4,000.00 unpaid in November, and books the machine for ten hours, which would cost 2,000.00. */
+  function booksInArrears(reading: string) {
+    const story = new AssetStory({ meterUnit: 'h', tariff: { basis: 'METER' } });
+    bills(story, member, 4_000_00, -60);
+    story.uses(1, monday('10:00'), monday('20:00'), ['100', reading]);
+    story.wait(24 * 7).world.tick(accountStream(testAssociation, member));
+    return story;
+  }
+
+  it('counts for nothing if the meter stood still, so that there is no bill', () => {
+    expect(figureOf(booksInArrears('100'))).toMatchObject({ kept: '0.000000', commitments: { k: 0, n: 1 } });
+  });
+
+  it.each([
+    ['100.1', 0.02],
+    ['105', 1],
+  ])('weighs twice its bill at most: with the reading %s, %d of the whole', (reading, share) => {
+    const story = booksInArrears(reading);
+    expect(weight(story) / weight(booksInArrears('110'))).toBeCloseTo(share, 4);
+    expect(figureOf(story).commitments).toMatchObject({ k: 2, n: 3 });
+  });
+
+  it('counts for nothing once the cost of the run is corrected to zero', () => {
+    const story = new AssetStory();
+    const [quantity, cost] = [{ value: '300', unit: 'kg' }, etb(900)];
+    const times = { joiningEndsAt: monday('12:00'), start: monday('14:00'), end: monday('18:00') };
+    const run = { title: 'Pressing', capacity: quantity, minimum: quantity, estimatedCost: cost, ...times };
+    const runId = idIn(story.does(ScheduleRun, { ...run, sharing: 'EQUAL' }), 'runId');
+    story.does(JoinRun, { runId, enterpriseId: member, quantity }, delegateOf(member));
+    story.at(times.end).does(CompleteRun, { runId, cost, absent: [] });
+    expect(weight(story)).toBeGreaterThan(0);
+    story.does(CorrectRunCost, { runId, cost: etb(0) });
+    expect([story.owes(member), weight(story)]).toEqual([0, 0]);
+  });
+});
+
+describe('An owner that is billed 2,000.00 for using its own machine', () => {
+  function usesOwn(before: (story: AssetStory) => void, associationFee = '0') {
+    const story = new AssetStory({ owner: { kind: 'ENTERPRISE', enterpriseId: member }, rules: { associationFee } });
+    before(story);
+    story.uses(1, monday('10:00'), monday('20:00'));
+    return story.wait(24 * 7);
+  }
+
+  it('clears no overdue bill with what it earns by that', () => {
+    const story = usesOwn((one) => bills(one, member, 300_00, -12));
+    expect(figureOf(story)).toMatchObject({ overdue: 1, commitments: { k: 0, n: 1 } });
+    expect(lenderFigures(story)).toMatchObject({ billed: '300.00', arrearsTo30: '300.00', daysLate: '20.0' });
+  });
+
+  it('earns nothing by paying ahead, since it gets the money back', () => {
+    const story = usesOwn((one) => one.pay(member, 2_000_00));
+    expect([story.owes(member), figureOf(story).n, lenderFigures(story).bills]).toEqual([-2_000_00, 0, []]);
+    expect(byPaymentsAlone(story).n).toBe(0);
+  });
+
+  it('still shows a lender that it owes the association’s fee', () => {
+    expect(lenderFigures(usesOwn(() => undefined, '0.1'))).toMatchObject({ billed: '200.00', owed: '200.00' });
+  });
+});
+
+describe('A credit that is set off against a bill', () => {
+  it.each([
+    [20, { k: 0, n: 0 }],
+    [200, { k: 0, n: 1 }],
+  ])('%d days after the due date leaves %j, since a miss stays on the record', (dayCount, commitments) => {
+    const story = new PurchaseStory();
+    bills(story, member, 900_00, 0);
+    story.wait(dayCount).world.tick(accountStream(testAssociation, member));
+    const credit = { itemId: 'refund', action: { kind: 'orderRound', id: 'round_2' }, amount: story.money(-900_00) };
+    story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...credit }, systemActor);
+    expect(figureOf(story)).toMatchObject({ commitments, overdue: 0, n: commitments.n });
+    expect(figureOf(story)).toEqual(byPaymentsAlone(story));
+  });
+});
+
 describe.each(['0.5', '1'])('A prepayment of the share %s', (share) => {
   it('is in no figure of trust until its purchase is billed', () => {
     const story = new PurchaseStory({ terms: { prepayment: { share, dueAt: later(morning, days(65)) } } }).commit();
@@ -75,6 +173,10 @@ describe.each(['0.5', '1'])('A prepayment of the share %s', (share) => {
     expect(lenderFigures(story, false).bills).toHaveLength(1);
     story.charge();
     expect(counted()).toEqual([1, 1, '9000.00']);
+    // Logs of early releases have no such event.
+    const oldFacts = story.world.facts(story.world.log.filter(({ type }) => type !== 'PrepaymentBilled'));
+    const old = reliabilityOf(foldFacts(folds.reliability, oldFacts as Fact[]), member, story.world.now, rules);
+    expect(old).toEqual(figureOf(story));
   });
 });
 

@@ -1,5 +1,5 @@
 // What the reliability figure knows about obligations.
-import { mapValues, sumBy } from 'es-toolkit';
+import { mapValues, pick, sumBy } from 'es-toolkit';
 import {
   ifSet,
   neutral,
@@ -27,6 +27,8 @@ interface Marks {
   readonly disputed?: boolean;
   /** The part of the joint action that has its bill, if that is not its own part. */
   readonly invoice?: string;
+  /** The minor units of its bill, if a fact has stated them. */
+  readonly billed?: number;
 }
 
 export interface Obligation extends Marks {
@@ -66,7 +68,8 @@ export const withMarks = <Its extends Marks>(
 export function noteObligation(obligations: Obligations, fact: ObligationFact): Obligations {
   if (fact.fact === 'obligationSetAside')
     return withMarks(obligations, fact.obligation, { aside: fact.aside, disputed: fact.disputed === true });
-  if (fact.fact === 'obligationInvoiced') return withMarks(obligations, fact.obligation, { invoice: fact.invoice });
+  if (fact.fact === 'obligationInvoiced')
+    return withMarks(obligations, fact.obligation, pick(fact, ['invoice', 'billed']));
   const known = obligations[fact.obligation];
   if (fact.fact === 'obligationDischarged')
     return known

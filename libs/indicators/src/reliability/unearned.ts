@@ -1,6 +1,6 @@
 // Trust is earned by paying for what one gets. Booking a machine or paying ahead earns none by itself.
 import { days, later, neutral, type Instant } from '@jointly/kernel';
-import { observedParts, type Discharge, type Obligation } from './obligations';
+import { isOverdue, observedParts, type Discharge, type Obligation } from './obligations';
 
 /** A payment that comes this late at most is late, but not missed. */
 const lateButPaid = days(90);
@@ -12,23 +12,30 @@ export const isMissedPayment = ({ of, dueAt }: Obligation, { outcome, paidAt }: 
 const billKey = ({ enterprise, action, invoice = action.part }: Obligation): string =>
   `${enterprise}/${action.id}/${invoice}`;
 
-/** Only what was broken remains, so that not paying never hides a late return. */
-const brokenShare = (part: Discharge): Discharge[] => {
+/** A booking is valued before it is used. It earns no more than twice its bill, so a long one that costs little earns little. */
+const billedShare = ({ value, billed = Infinity }: Obligation): number =>
+  value?.minor ? Math.min(1, (2 * billed) / value.minor) : 1;
+
+/** Leaves this share of what was kept. All that was broken remains, so that not paying never hides a late return. */
+function withEarnedShare(part: Discharge, earned: number): Discharge[] {
   if (part.outcome === neutral) return [part];
-  const share = Number(part.share) * (1 - Number(part.outcome));
-  return share > 0 ? [{ ...part, outcome: '0', share: share.toFixed(6) }] : [];
-};
+  const kept = Number(part.outcome) * earned;
+  const counted = 1 - Number(part.outcome) + kept;
+  return counted > 0 ? [{ ...part, outcome: String(kept / counted), share: String(Number(part.share) * counted) }] : [];
+}
 
 /**
  * The obligations, in their order, as every figure of trust counts them. A booking, its return and a run earn nothing
- * while their bill is missed. A prepayment earns nothing until its purchase is billed.
+ * while their bill is overdue or missed. A prepayment earns nothing until its purchase is billed.
  */
 export function withoutUnearned(obligations: readonly Obligation[], asOf: Instant): Obligation[] {
-  const isMissed = (one: Obligation) => observedParts(one, asOf).some((part) => isMissedPayment(one, part));
-  const missedBills = new Set(obligations.filter((one) => one.action.part && isMissed(one)).map(billKey));
+  const isUnpaid = (one: Obligation) =>
+    isOverdue(one, asOf) || observedParts(one, asOf).some((part) => isMissedPayment(one, part));
+  const unpaidBills = new Set(obligations.filter((one) => one.action.part && isUnpaid(one)).map(billKey));
   return obligations.map((one) => {
-    if (one.unbilled) return { ...one, discharges: one.discharges.filter(({ paidAt }) => !paidAt) };
-    const isUnpaidUse = one.of !== 'PAYMENT' && missedBills.has(billKey(one));
-    return isUnpaidUse ? { ...one, discharges: one.discharges.flatMap(brokenShare) } : one;
+    if (one.unbilled && !one.billed) return { ...one, discharges: one.discharges.filter(({ paidAt }) => !paidAt) };
+    const earned = unpaidBills.has(billKey(one)) ? 0 : billedShare(one);
+    if (one.of === 'PAYMENT' || earned === 1) return one;
+    return { ...one, discharges: one.discharges.flatMap((part) => withEarnedShare(part, earned)) };
   });
 }

@@ -62,15 +62,18 @@ export type FactBody =
       readonly value: Money | null;
       /** For a payment: the minor units that are open or were written off. Absent if there are none. */
       readonly unpaid?: number;
-      /** Present for a prepayment whose purchase is not billed yet. The enterprise could still get it back. */
+      /** Present if the enterprise could get the money back: a prepayment that is not billed yet, or use of its own asset. */
       readonly unbilled?: true;
     }
-  /** A booking is billed on a monthly invoice. `invoice` is the part of the joint action that this bill belongs to. */
+  /** Says how a booking, a run or a prepayment was billed. It also covers obligations whose ids begin with this one. */
   | {
       readonly fact: 'obligationInvoiced';
       readonly obligation: string;
       readonly enterprise: EnterpriseId;
-      readonly invoice: string;
+      /** For a monthly invoice: the part of the joint action that it belongs to. */
+      readonly invoice?: string;
+      /** The amount of the bill, in minor units. */
+      readonly billed?: number;
     }
   /** A debt that is in no figure, such as dues. While it is overdue, the enterprise has no good record. */
   | {

@@ -85,7 +85,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 18,
+  foldVersion: 19,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -15,7 +15,7 @@ import { obligationFields, newDebt, type Obligation } from '../rules/obligation'
 import { Postings, buildReversal } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
 import { postingDateField } from '../state/dates';
-import { isChangeByDispute, numberedId } from '../state/item-ids';
+import { isChangeByDispute, numberedId, ownCharges } from '../state/item-ids';
 import { partyAndBook } from './account-command';
 import { systemCommand } from './system-command';
 
@@ -47,7 +47,8 @@ export const PostObligation = systemCommand({
         now,
         rules,
       );
-      postings.post(debt);
+      // What an owner earns by using its own asset pays for that use, and for no older bill.
+      postings.post(debt, ownCharges(postings.account.items, debt.itemId));
       postReductions(postings, reductionsForNewBill(postings.account.items, obligation, debt));
     }
     postReductions(postings, reductionsInForceAgain(postings.account.items, obligation, amount.minor));

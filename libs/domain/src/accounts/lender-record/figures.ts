@@ -1,7 +1,7 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
 import { sortBy, sumBy } from 'es-toolkit';
 import { days, Decimal, formatMoney, later, latest, money, type Instant } from '@jointly/kernel';
-import { isUnbilled, settlingCredits } from '../facts';
+import { isOwnUse, isUnbilled, settlingCredits } from '../facts';
 import { isPrepayment } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
 import { allItems } from '../state/items';
@@ -43,7 +43,9 @@ function listBills(account: AccountState, startsAt: Instant, isStrict: boolean):
   const all = allItems(account.items).flatMap((item) => {
     const dueAt = item.minor > 0 && item.left > 0 && !item.undoes ? currentDueDate(account.items, item) : undefined;
     if (!dueAt || (isStrict && isUnbilled(account, item))) return [];
-    return { item, dueAt, parts: splitBySettlement(account, item, isStrict) };
+    const isOnlyIfUnpaid = isStrict && isOwnUse(account, item);
+    const parts = splitBySettlement(account, item, isStrict).filter(({ settledAt }) => !(isOnlyIfUnpaid && settledAt));
+    return parts.length > 0 ? { item, dueAt, parts } : [];
   });
   const listed = all.filter((bill) => latest(bill.item.datedAt!, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
   return sortBy(listed, [(one) => Date.parse(one.dueAt)]);
@@ -59,7 +61,7 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
   return {
     billedAt: item.datedAt!,
     dueAt,
-    amount: format(item.left),
+    amount: format(sumParts(parts)),
     unpaid: format(unpaidAmount(bill)),
     payments,
     daysPastDue: Math.max(0, ...parts.map(({ settledAt }) => countDaysLate(dueAt, settledAt ?? now))),
@@ -128,7 +130,7 @@ export function computeAccountFigures(
     startsAt,
     issuedAt: now,
     bills: bills.map((bill) => describeBill(bill, now, format)),
-    billed: format(sumBy(bills, ({ item }) => item.left)),
+    billed: totalOf(() => true),
     highestBalance: format(highestBalance(bills)),
     owed: openAndLateBy(0, Infinity),
     arrearsTo30: openAndLateBy(1, 30),

@@ -1,4 +1,5 @@
 import { money, type EnterpriseId, type Money, type NewFact, type Quantity, type SavingStage } from '@jointly/kernel';
+import { prepaymentPrefix } from '../../accounts/rules/waiver';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import { amountAt } from '../../framework/price';
@@ -39,7 +40,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   MemberDeliveryShared: (before, { data: { enterpriseId, quantity } }) =>
     quantity.value === '0' ? zeroSavingFacts(before, enterpriseId, 'REALISED') : [],
   CostsAllocated: tieFacts,
-  MemberCostAllocated: realisedFacts,
+  MemberCostAllocated: (before, event) => [...realisedFacts(before, event), ...prepaidFacts(event)],
   BulkPurchaseCancelled: calledOffFacts,
   ...withoutFacts(
     'BulkPurchaseOpened',
@@ -190,6 +191,15 @@ function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'
   return shared.some(({ lines }) => lines.some(({ kind }) => kind === 'GOODS'))
     ? savingFacts(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost)
     : zeroSavingFacts(purchase, data.enterpriseId, 'REALISED');
+}
+
+/** The member's prepayments for this purchase are billed. The accounts of early releases don't record that. */
+function prepaidFacts({ data }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>): NewFact[] {
+  const { enterpriseId: enterprise, prepaid } = data;
+  const obligation = prepaymentPrefix;
+  return prepaid
+    ? [purchaseFact(data, { fact: 'obligationInvoiced', obligation, enterprise, billed: prepaid.minor })]
+    : [];
 }
 
 /**

@@ -8,7 +8,7 @@ import {
   postCancellation,
   postTransfer,
 } from '../../accounts/settlement/postings';
-import { cancellationId } from '../../accounts/state/item-ids';
+import { cancellationId, ownersPartId } from '../../accounts/state/item-ids';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { priceItemOf, type SharedAssetEvent, type RecordedSharedAssetEvent } from './events';
 import { priceOf } from './rules/depreciation';
@@ -93,13 +93,13 @@ function postUseCharge(
   // Members can get back a part of the surplus in proportion to their use. What others pay is plain income.
   if (!owner) return postDebt(memberParty(enterpriseId), { ...use, against: isMember ? 'use' : 'income' });
   const earned = replaces ? subtractMoney(owner.amount, replaces.ownersAmount) : owner.amount;
-  const undoes = replaces && `${replaces.chargeId}_owner`;
+  const undoes = replaces && ownersPartId(replaces.chargeId);
   const associationsPart = subtractMoney(difference, earned);
   // In the ledger, credits are negative. So an amount that is taken from the account `reserve` increases the reserve.
   return [
     ...postDebt(memberParty(enterpriseId), use),
     ...postCredit(memberParty(owner.enterpriseId), {
-      itemId: `${chargeId}_owner`,
+      itemId: ownersPartId(chargeId),
       action,
       amount: earned,
       dueAt,

@@ -40,9 +40,10 @@ export function runCompleted(asset: Asset, { data }: RecordedSharedAssetEvent<'R
  */
 export function attendanceCounted(_asset: Asset, event: RecordedSharedAssetEvent<'RunCostShared'>): NewFact[] {
   const { runId, enterpriseId: enterprise, at, amount, attended: wasThere, replaces } = event.data;
-  // Attendance was counted with the first cost, so a corrected cost adds nothing.
-  if (replaces) return [];
   const obligation = `${runId}_${enterprise}`;
+  // Attendance was counted with the first cost. A corrected cost only limits what it earns.
+  if (replaces)
+    return [assetFact(event.data, { fact: 'obligationInvoiced', obligation, enterprise, billed: amount.minor }, runId)];
   const owing = { counterparty: event.association, dueAt: at, graceDays: 0, value: amount };
   const due = { fact: 'obligationDue' as const, obligation, of: 'CONTRIBUTION' as const, enterprise, ...owing };
   // `share` says that this settles the whole obligation, and `outcome` whether it was kept.

@@ -65,15 +65,17 @@ function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
   return isExcused ? neutral : lateOutcome(end, use.end, returnGraceHours * 3_600_000);
 }
 
-/** The saving of the use against each baseline. A corrected bill states all of it again. */
+/** The saving of the use against each baseline, and the amount of its bill. A corrected bill states both again. */
 export function saved(asset: Asset, { data, eventId }: RecordedSharedAssetEvent<'UsageBilled'>): NewFact[] {
   const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
   const earlierEventId = asset.bookings.get(bookingId)?.bill?.billedBy;
-  return data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
+  const savings = data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {
     const against = { baseline, basis, class: hireBaselineClass[basis], quantity, baselineCost };
     const ids = factIds(`saving/${basis}`, eventId, earlierEventId);
     return assetFact(data, { fact: 'saving', stage: 'REALISED', enterprise, ...against, jointCost, ...ids }, bookingId);
   });
+  const bill = { fact: 'obligationInvoiced', obligation: bookingId, enterprise, billed: jointCost.minor } as const;
+  return [...savings, assetFact(data, bill, bookingId)];
 }
 
 /** Links each booking to the monthly invoice that bills it. */
