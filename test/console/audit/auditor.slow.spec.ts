@@ -116,7 +116,7 @@ test('An auditor', async () => {
     });
     expect(await text(coordinator)).toMatch(/Selam For the donor.*waiting for approval.*Everything.*28 February/);
     await open(treasurer, 'tasks');
-    expect(await text(treasurer)).toContain('Sees everything, with the books yes');
+    expect(await text(treasurer)).toContain('What it opens Everything, with the books');
     await send(treasurer, 'Approve');
     const { auditPermits } = await village.by.treasurer.ask('{ auditPermits { person { id } } }');
     const [halves] = await codesFor(village, [auditPermits[0].person.id]);
@@ -146,7 +146,7 @@ test('An auditor', async () => {
     await open(auditor, `audit/history?about=${purchaseId}&from=2026-01-12`);
     const shown = await text(auditor);
     expect(shown).toContain('Presser 0 replaced its commitment by a new one');
-    expect(shown).toContain('Dated 10 Jan');
+    expect(shown).toContain('Dated 10 January 2026');
     expect(shown).not.toContain('made an offer');
     expect((await download(auditor, 'CSV')).text).toMatch(
       /2026-02-11 12:00,2026-01-10,Buying,.*,48000\.00,ETB,.*InvoiceRecorded/,
@@ -275,26 +275,26 @@ test('An auditor', async () => {
     const see = async (link: string, ...parts: (string | RegExp)[]) => {
       await follow(page, link);
       for (const part of parts) expect(await text(page)).toMatch(part);
-      expect(await text(page)).not.toMatch(/7,777|12,827|chairs/);
+      expect(await text(page)).not.toMatch(/7,777|12,167|13,617|chairs/);
     };
     await open(page, 'audit');
-    await see('Read the books', 'Travel', '5,050.00');
-    await see('Statement', /Expenses 5,050\.00/);
+    await see('Read the books', 'Repair of the store', 'Travel', 'Money out 5,840.00');
+    await see('Statement', /Expenses 5,090\.00/);
     await see('Journal', 'Repair of the store');
     await open(page, 'audit');
     const largestFirst = /Repair.*Approved by.*4,000\.00.*Paper used before.*Travel.*Dated over 60 days back.*Ink/;
-    await see('Review the money', '2 entries of this period are marked', largestFirst);
+    await see('Review the money', '3 entries of this period are marked', largestFirst);
     const { text: file } = await download(page, 'CSV');
     expect(file).toMatch(/Purpose,Amount \(ETB\),Marks.*\s+.*Repair of the store,4000\.00,Paper used before/);
     await see('Also in entry', '48,000.00');
     await see('Things to look at', 'Only Seed Union made an offer');
     await see('Savings');
     await see('Oilseed for spring', '12,000.00');
-    await see('Report', /1 January 2026.*31 December 2026.*12,000\.00.*Money out 5,050\.00.*review of the money \(2\)/);
+    await see('Report', /1 January 2026.*31 December 2026.*12,000\.00.*Money out 5,840\.00.*review of the money \(3\)/);
     for (const path of ['money', 'money/journal', 'money/payments', 'audit/review', 'audit/report']) {
       await open(page, `${path}?from=2026-01-01&until=2027-12-31`);
       expect(await text(page)).toContain('Travel');
-      expect(await text(page)).not.toMatch(/7,777|12,827|chairs/);
+      expect(await text(page)).not.toMatch(/7,777|12,167|13,617|chairs/);
     }
   });
 });

@@ -33,6 +33,7 @@ export const print = `
   .print { padding: 2.5rem }
   .print .table tr > :is(th, td) { padding: .4375rem .5rem; padding-inline-start: 0 }
   .print .table .lead { inline-size: 25% }
+  .print .table .lead:has(~ .end) { inline-size: 50% }
   .print .table tr > .sign { inline-size: 24%; padding-inline-end: 0; padding-inline-start: .5rem; border-inline-start: 1px solid var(--line) }
   /* A figure to write in, and room for a thumbprint. */
   .print .table tr > .sign:has(+ .sign) { inline-size: 14% }
@@ -45,7 +46,7 @@ export const print = `
   html { font-size: 15px }
   body, main { display: block; min-block-size: 0; padding: 0; background: none }
   main > * + * { margin-block-start: 1rem }
-  .shell, .as, .languages, .actions, .toolbar, .tabs, .back, .no-print { display: none !important }
+  .shell, .as, .languages, .actions, .toolbar, .tabs, .back, .no-print, .head:has(~ .print) { display: none !important }
   .card { box-shadow: none }
   .print { max-inline-size: none; margin: 0; padding: 0; box-shadow: none }
   tr, .chart { break-inside: avoid }

@@ -80,7 +80,7 @@ export const formatMoment = ({ format }: Visit, at: string): string =>
 
 /** The day that the event names, if it was recorded on another. */
 export const describeOtherDay = ({ format }: Visit, { happenedAt, recordedAt }: Entry): string | undefined =>
-  format.field(happenedAt) === format.field(recordedAt) ? undefined : format.shortDay(happenedAt);
+  format.field(happenedAt) === format.field(recordedAt) ? undefined : format.dayAndYear(happenedAt);
 
 /** "Entered by Grace · Approved by Peter". */
 export function describeDecisions(visit: Visit, { decisions, recordedBy }: Entry): string {

@@ -31,6 +31,13 @@ type Field = ResultOf<typeof recordedFields>;
 const getHeading = (visit: Visit, one: Pick<Field, 'field' | 'label'>): string =>
   visit.t.optional(`audit.field.${one.field.replace('.', '_')}`) ?? getLabel(visit, one);
 
+const cellInWords = (visit: Visit, field: string, values: readonly Value[]): string =>
+  valuesInWords(
+    visit,
+    field,
+    values.map((value) => ({ ...value, label: getHeading(visit, value) })),
+  ) || '–';
+
 /** Accounts have the names that they have in the journal. */
 function withAccountNames({ t }: Visit, one: Field): Field {
   if (one.field !== 'accounts') return one;
@@ -106,7 +113,7 @@ function Rows({ rows, total }: { readonly rows: readonly Field[]; readonly total
     value: ({ after }) => {
       const values = after.filter(({ field }) => shown.some((part) => part.field === field));
       if (values.length === 1 && shown.length === 1 && values[0]!.money) return values[0]!.money;
-      return valuesInWords(visit, shown.length === 1 ? shown[0]!.field : '', values) || '–';
+      return cellInWords(visit, shown.length === 1 ? shown[0]!.field : '', values);
     },
   });
   const columns = {
@@ -138,8 +145,7 @@ export function Differences({ of }: { readonly of: readonly Field[] }) {
   const side = (name: 'before' | 'after') => (one: Field) => {
     const balance = getAccountName(one) && one[name].find(({ money }) => money)?.money;
     if (balance) return visit.format.money(balance);
-    const values = one[name].map((value) => ({ ...value, label: getHeading(visit, value) }));
-    return valuesInWords(visit, one.field, values) || '–';
+    return cellInWords(visit, one.field, one[name]);
   };
   return (
     <Table

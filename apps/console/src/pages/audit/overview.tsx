@@ -3,6 +3,7 @@ import { Card, Facts, Task, TaskCard } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit } from '../../visit';
 import { inAuditFrame, type Access, type AuditPage } from './frame';
+import { getUsualDays } from './review';
 
 const steps = ['review', 'findings', 'savings', 'history', 'replay', 'export', 'report'] as const;
 
@@ -17,7 +18,11 @@ export const overview: AuditPage = (visit) => {
       </Card>
       <TaskCard title={t('audit.steps.title')}>
         {!access.actionCount && (
-          <Task title={t('audit.steps.books')} note={t('audit.about.books')} href={linkTo('money')} />
+          <Task
+            title={t('audit.steps.books')}
+            note={t('audit.about.books')}
+            href={`${linkTo('money')}?${new URLSearchParams(getUsualDays(visit))}`}
+          />
         )}
         {steps.slice(access.actionCount ? 1 : 0).map((step) => (
           <Task title={t(`audit.steps.${step}`)} note={t(`audit.about.${step}`)} href={linkTo('audit', step)} />

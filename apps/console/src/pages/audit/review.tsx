@@ -104,18 +104,19 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
       note: ({ entry }) =>
         joinWithDots(entry.within?.name, describeEntry(visit, entry), describeDecisions(visit, entry)),
     },
-    amount: { label: t('common.amount'), value: 'amount', place: 'key' },
+    amount: { label: t('common.amount'), value: 'amount', place: 'brief' },
     date: { label: t('common.date'), day: 'datedAt', place: 'brief' },
     marks: {
       label: t('review.marksTitle'),
       value: (line) => marksOf(line).join('; '),
-      cell: (line) => (
-        <Row>
-          {marksOf(line).map((mark) => (
-            <Badge tone="bad">{mark}</Badge>
-          ))}
-        </Row>
-      ),
+      cell: (line) =>
+        line.marks.length > 0 && (
+          <Row>
+            {marksOf(line).map((mark) => (
+              <Badge tone="bad">{mark}</Badge>
+            ))}
+          </Row>
+        ),
       note: ({ repeats }) =>
         repeats && <a href={linkToEntry(visit, repeats)}>{t('review.repeats', { sequence: repeats })}</a>,
       place: 'full',

@@ -71,6 +71,7 @@ const document = graphql(`
             n
           }
           entries {
+            kind
             result
           }
         }

@@ -61,6 +61,9 @@ const namesParty = /(person|enterprise|supplier|buyer|predecessor|holder|seller)
 
 const isDeadline = /(^|[._])(end|(ends|yearEnds|closes|expires|decidable|due|periodEnds|deliveryDue)At|decideBy)$/;
 
+/** Digits that name something are no figure: the invoice 008812 is not 8,812. */
+const isName = /(number|reference|article|code|title|name)$/i;
+
 /** Midnight stands for a whole day: the one that begins, or for a deadline the one that ends. */
 function momentInWords({ format }: Visit, field: string, at: string): string {
   if (!format.isMidnight(at)) return format.dayAndTime(at);
@@ -78,7 +81,8 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
   if (text === null) return type === 'TEXT' || namesParty.test(field) ? t('common.erasedName') : undefined;
   if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
   if (type === 'SHARE') return format.number(text, { style: 'percent' });
-  return type === 'NUMBER' ? format.number(text) : text;
+  if (field === 'expected') return format.wholePercent(text, 'floor');
+  return type === 'NUMBER' && !isName.test(field) ? format.number(text) : text;
 }
 
 /** The values of a field as one text. In a row of several values, those that don't explain themselves get a label. */

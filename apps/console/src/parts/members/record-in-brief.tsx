@@ -26,10 +26,10 @@ type Member = ResultOf<typeof recordFields>;
 export const reliabilityInWords = ({ format }: Visit, expected: string): string =>
   format.wholePercent(expected, 'floor');
 
-/** Whether each commitment was kept, the earliest first. What was excused counts neither way. */
-export const listTicks = (latestFirst: readonly { readonly result: string }[]): boolean[] =>
+/** Whether each commitment was kept, the earliest first. As in “Kept on time”, dues and what was excused are left out. */
+export const listTicks = (latestFirst: readonly Record<'kind' | 'result', string>[]): boolean[] =>
   latestFirst
-    .filter(({ result }) => result !== 'EXCUSED')
+    .filter(({ kind, result }) => kind !== 'OTHER_DEBT' && result !== 'EXCUSED')
     .map(({ result }) => result === 'KEPT')
     .reverse();
 

@@ -2,6 +2,7 @@
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
+import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
 import { lastTwelveMonths, monthNames } from '../results/months';
@@ -26,6 +27,7 @@ const document = graphql(`
         }
         keptInARow
         entries {
+          kind
           result
         }
         notKept {
@@ -95,11 +97,11 @@ export function RecordCard({ of, children }: RecordProps) {
       <Card
         id="record"
         title={t('memberRecord.title', kept)}
-        note={t('memberRecord.about')}
         action={<RecordBadge of={reliability} />}
         footer={children}
       >
         {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
+        <small>{t('memberRecord.about')}</small>
         <Facts
           of={[
             part && [t('people.members.tookPart'), t('people.members.ofActions', part)],
@@ -168,7 +170,7 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
           href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
           note: ({ action, kind }) => action && t(`memberRecord.kind.${kind}`),
         },
-        due: { label: t('memberRecord.due'), value: ({ dueAt }) => ({ at: dueAt }) },
+        due: { label: t('memberRecord.due'), value: ({ dueAt }) => ({ at: lastMomentBefore(dueAt) }) },
         result: {
           label: t('memberRecord.result'),
           cell: ({ result, daysLate }) => t(`memberRecord.results.${result}`, { days: daysLate ?? 0 }),

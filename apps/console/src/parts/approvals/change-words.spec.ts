@@ -1,0 +1,13 @@
+import { visitBy } from '../../shown-pages.fixture';
+import { valueInWords, type Value } from './change-words';
+
+it.each([
+  ['number', '008812', '008812'],
+  ['registrationNumber', '12345', '12345'],
+  ['article', '4711', '4711'],
+  ['title', '2026', '2026'],
+  ['shares', '8812', '8,812'],
+  ['expected', '0.896', '89%'],
+])('valueInWords writes the %s %s as %s', (field, text, words) => {
+  expect(valueInWords(visitBy([]), { field, type: 'NUMBER', text } as Value)).toBe(words);
+});

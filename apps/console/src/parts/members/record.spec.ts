@@ -1,0 +1,24 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { visitBy } from '../../shown-pages.fixture';
+import { VisitContext } from '../../visit';
+import { loadRecord, RecordCard } from './record';
+import { listTicks } from './record-in-brief';
+
+describe('A member’s record', () => {
+  const dues = { kind: 'OTHER_DEBT', result: 'UNPAID', dueAt: '2026-02-01T00:00:00.000Z', daysLate: 29 };
+
+  it('has a tick for each commitment that “Kept on time” counts, and none for dues', () => {
+    const bills = ['KEPT', 'EXCUSED', 'LATE'].map((result) => ({ kind: 'PAYMENT', result }));
+    expect(listTicks([dues, ...bills])).toEqual([false, true]);
+  });
+
+  it('names the last day to pay, as the bill does', async () => {
+    const record = { kept: { k: 0, n: 0 }, entries: [dues], notKept: [dues], outlook: {} };
+    const visit = visitBy([], () => ({ enterprise: { record, reliability: { overdue: 1 } } }));
+    const of = (await loadRecord(visit, 'mill', { hasTrend: false }))!;
+    expect(renderToString(h(VisitContext.Provider, { value: visit }, h(RecordCard, { of })))).toMatch(
+      /Jan\D31|31\DJan/,
+    );
+  });
+});
