@@ -81,16 +81,8 @@ async function keepBooks(): Promise<void> {
   const payments = [{ party, direction: 'IN', amount: birr(700), paidAt, reference: 'R1' }];
   let itemId = await enter('enterPayments', { payments });
   for (let times = 0; times < 2; times++) itemId = await enter('reverseItem', { itemId, reason: 'Bounced' });
-  const rent = (amount: number) => {
-    return {
-      account: 'expense:rent',
-      amount: birr(amount),
-      through: 'CASH',
-      paidAt,
-      reason: 'March',
-      reference: `V${amount}`,
-    };
-  };
+  const forMarch = { account: 'expense:rent', through: 'CASH', paidAt, reason: 'March' };
+  const rent = (amount: number) => ({ ...forMarch, amount: birr(amount), reference: `V${amount}` });
   await enter('enterIncomeOrExpense', rent(90), 'Paid before');
   const replaces = await enter('enterIncomeOrExpense', rent(50));
   await enter('enterIncomeOrExpense', { ...rent(40), replaces });
@@ -287,6 +279,8 @@ test('An auditor', async () => {
     const { text: file } = await download(page, 'CSV');
     expect(file).toMatch(/Purpose,Amount \(ETB\),Marks.*\s+.*Repair of the store,4000\.00,Paper used before/);
     await see('Also in entry', '48,000.00');
+    await see('Review of the money', 'Recorded 20 January 2027');
+    await see('Travel', 'outside your permit');
     await see('Things to look at', 'Only Seed Union made an offer');
     await see('Savings');
     await see('Oilseed for spring', '12,000.00');

@@ -1,5 +1,5 @@
 import { graphql } from '../../api/graphql';
-import { Card, Facts, LinkButton, Row } from '../../components';
+import { Card, Facts, LinkButton, Notice, Row } from '../../components';
 import {
   entryFields,
   linkToEntry,
@@ -31,10 +31,12 @@ const document = graphql(
 
 /** One event with all that it says: its people, its dates, its papers and its fields. */
 export const entryPage: AuditPage = async (visit, number = '') => {
-  const { t } = visit;
+  const { t, access } = visit;
   if (!/^[1-9]\d{0,8}$/.test(number)) return undefined;
   const { logEntry: entry } = await visit.query(document, { sequence: Number(number) });
-  if (!entry) return undefined;
+  // The review and approvals name entries that were recorded outside the period of a permit.
+  const outside = <Notice>{t('audit.entry.outside', { number })}</Notice>;
+  if (!entry) return access.isFull ? undefined : { ...inAuditFrame(visit, { tab: 'history' }, outside), status: 404 };
   const { sequence, details, detailCount, causedBy } = entry;
   const title = t('audit.entry.number', { sequence });
   return inAuditFrame(

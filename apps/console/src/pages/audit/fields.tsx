@@ -29,7 +29,7 @@ type Field = ResultOf<typeof recordedFields>;
 
 /** Approvals have labels for most fields. Those of states and books are added here. */
 const getHeading = (visit: Visit, one: Pick<Field, 'field' | 'label'>): string =>
-  visit.t.optional(`audit.field.${one.field.replace('.', '_')}`) ?? getLabel(visit, one);
+  visit.t.optional(`audit.field.${one.field.replaceAll('.', '_')}`) ?? getLabel(visit, one);
 
 const cellInWords = (visit: Visit, field: string, values: readonly Value[]): string =>
   valuesInWords(

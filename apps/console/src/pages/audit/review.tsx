@@ -5,7 +5,15 @@ import { Badge, loadPage, Notice, Row, Table, type TableColumns } from '../../co
 import { PeriodForm, readPeriod, type UsualDays } from '../../parts/pickers/period';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { describeActor, describeDecisions, describeEntry, entryFields, linkToEntry, Papers } from './entry-parts';
+import {
+  describeActor,
+  describeDecisions,
+  describeEntry,
+  describeOtherDay,
+  entryFields,
+  linkToEntry,
+  Papers,
+} from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 
 const document = graphql(
@@ -105,7 +113,13 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
         joinWithDots(entry.within?.name, describeEntry(visit, entry), describeDecisions(visit, entry)),
     },
     amount: { label: t('common.amount'), value: 'amount', place: 'brief' },
-    date: { label: t('common.date'), day: 'datedAt', place: 'brief' },
+    date: {
+      label: t('common.date'),
+      day: 'datedAt',
+      note: ({ entry }) =>
+        describeOtherDay(visit, entry) && t('review.recordedOn', { day: visit.format.dayAndYear(entry.recordedAt) }),
+      place: 'brief',
+    },
     marks: {
       label: t('review.marksTitle'),
       value: (line) => marksOf(line).join('; '),
