@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
 import type { CommandId, PersonId } from '@jointly/kernel';
-import { mapPage, readPage, type Page, type PageRequest } from '../paging';
+import { mapPage, readPage, reversed, type Page, type PageRequest } from '../paging';
 import { parseShared } from '../documents';
-import type { Reader } from '../reader';
+import { allOf, type Columns, type Reader } from '../reader';
 import type { ProposalDocument, ProposalStatus } from './documents';
 import type { proposals } from './projection';
 
@@ -40,13 +40,15 @@ export class ProposalQueries {
     return { total: await count(), open: await count('OPEN') };
   }
 
-  /** Returns the newest first. */
-  list(
-    page: PageRequest,
-    status?: readonly ProposalStatus[],
-    kind?: readonly ProposalDocument['kind'][],
-  ): Promise<Page<ProposalDocument>> {
-    return this.reader.newestFirst('proposals', page, { status, kind });
+  /** Returns the newest first. With `naming`, only those in which one of these ids occurs. */
+  async list(page: PageRequest, only: Columns, naming?: readonly string[]): Promise<Page<ProposalDocument>> {
+    const isNamed =
+      naming && sql`EXISTS (SELECT 1 FROM json_each(${JSON.stringify(naming)}) WHERE instr(document, value))`;
+    const query = this.reader
+      .from('proposals', only)
+      .select('document')
+      .where(allOf([isNamed]));
+    return mapPage(await readPage(query, reversed(page), { by: 'since' }), parseShared<ProposalDocument>);
   }
 
   /** Returns what was recorded from signed papers about a joint action and rejected by another person, the latest first. */

@@ -56,11 +56,14 @@ export const proposalList = defineField('Query', 'proposals', {
   async answer(viewer, args, models): Promise<ProposalDocument[]> {
     const [kinds, statuses] = [oneOf(args.kinds), oneOf(args.statuses)];
     const isSearch = statuses ?? args.mine;
+    // The database leaves out what can't be the viewer's, so that a short page does not read all proposals.
+    const own = await viewer.ownEnterprises(models.directory);
+    const naming = args.mine ? [viewer.person] : viewer.hasOfficeAnywhere ? undefined : [viewer.person, ...own];
     const found: ProposalDocument[] = [];
     for (let after: number | undefined, hasMore = true; hasMore && found.length < upToPage(args).first;) {
       const page = { first: maxProposals, ...ifSet({ after }) };
       const { entries, hasNextPage } = await (isSearch
-        ? models.proposals.list(page, statuses, kinds)
+        ? models.proposals.list(page, { status: statuses, kind: kinds }, naming)
         : models.proposals.openFor(viewer.person, page, kinds));
       const kept = isSearch
         ? withOwnInvolvement(await filterAsync(entries, (one) => isListed(one, args, viewer, models)), viewer, models)
@@ -105,7 +108,7 @@ export const allProposals = defineField('Query', 'allProposals', {
   waitsFor,
   async answer(viewer, args, models) {
     const list = async (page: PageArgs) =>
-      connectionOf(await models.proposals.list(pageRequest(page), oneOf(args.statuses)));
+      connectionOf(await models.proposals.list(pageRequest(page), { status: oneOf(args.statuses) }));
     const { nodes, pageInfo } = await matchingPage(list, args, (one) => isListed(one, args, viewer, models));
     return {
       ...connectionOf({ entries: await withOwnInvolvement(nodes, viewer, models), hasNextPage: false }),
