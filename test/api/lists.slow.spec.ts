@@ -1,5 +1,5 @@
 import { sortBy } from 'es-toolkit';
-import { eventually, moveClock, proposals, verdict } from '../harness/client';
+import { eventually, moveClock, proposals, verdict, type Client } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
 import { afterTest, step } from '../harness/story';
 import { demanded } from '../scenes/tender';
@@ -7,7 +7,7 @@ import { birr, evidence, found, kg, opening } from '../scenes/village';
 
 test('a client pages, sorts and filters lists', async () => {
   /** The members buy 100, 200 and 300 kg at 1 birr, and get their bills. */
-  async function billed(purchaseId: string): Promise<void> {
+  async function billed(): Promise<void> {
     const { by, members, supplierId } = village;
     const price = { tiers: [{ from: '1', unitPrice: birr(1) }], charges: [], expiresAt: '2026-03-01T00:00:00Z' };
     const { offerId } = await by.coordinator.does(
@@ -44,7 +44,8 @@ test('a client pages, sorts and filters lists', async () => {
   const { coordinator } = village.by;
   const treasurer = village.by.treasurer;
   await coordinator.doesApproved('correctEntry', { id: village.members[0]!.enterpriseId, name: 'Zebra' });
-  await billed(await demanded(village));
+  const purchaseId = await demanded(village);
+  await billed();
   for (const title of ['Évian', 'Bags']) await coordinator.does('openBulkPurchase', { ...opening(village), title });
   treasurer.token = coordinator.token;
 
@@ -104,6 +105,19 @@ test('a client pages, sorts and filters lists', async () => {
     const { endCursor } = await page('enterprises', 'first: 2', 'name');
     const rest = await page('enterprises', `first: 9, byName: true, after: "${endCursor}"`, 'name');
     expect(rest.values).toEqual(['Presser 2', 'Zebra']);
+  });
+
+  await step('gets a purchase’s participants by name, page by page, and as a member only its own', async () => {
+    const partsFor = async (client: Client, args: string) => {
+      const list = `participants(orderBy: NAME, ${args}) { nodes { enterprise { name } } pageInfo { endCursor } }`;
+      const { bulkPurchase } = await client.ask(`{ bulkPurchase(id: "${purchaseId}") { ${list} } }`);
+      const { nodes, pageInfo } = bulkPurchase.participants;
+      return [nodes.map((one: { enterprise: { name: string } }) => one.enterprise.name), pageInfo.endCursor];
+    };
+    const [names, cursor] = await partsFor(treasurer, 'first: 2');
+    expect(names).toEqual(['Presser 1', 'Presser 2']);
+    expect((await partsFor(treasurer, `first: 2, after: "${cursor}"`))[0]).toEqual(['Zebra']);
+    expect((await partsFor(village.members[0]!.by, 'first: 9'))[0]).toEqual(['Zebra']);
   });
 
   await step('finds who owes most, and who is late', async () => {

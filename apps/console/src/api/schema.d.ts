@@ -2364,6 +2364,7 @@ export type introspection_types = {
     'MemberInvoiceTax': { kind: 'OBJECT'; name: 'MemberInvoiceTax'; fields: { 'net': { name: 'net'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'rate': { name: 'rate'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'tax': { name: 'tax'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'MemberOrder': { name: 'MemberOrder'; enumValues: 'NAME'; };
     'MemberParticipation': { kind: 'OBJECT'; name: 'MemberParticipation'; fields: { 'committed': { name: 'committed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'fulfilled': { name: 'fulfilled'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };

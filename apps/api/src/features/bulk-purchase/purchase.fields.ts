@@ -19,6 +19,7 @@ import {
   directory,
   participantShape,
   purchaseDetailsShape,
+  wholeList,
   type ActionDocument,
   type ParticipantDocument,
   type PurchaseDocument,
@@ -28,6 +29,7 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
 import { PageArgs } from '../../core/fields/general.args';
+import { MemberPageArgs, pageByName } from '../../core/lists/by-member';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
@@ -115,19 +117,22 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
   description:
     'The members’ parts that the viewer may see. A delegate sees those of the enterprises that they act for.',
   type: connectionType(participantShape),
-  args: PageArgs,
+  args: MemberPageArgs,
   waitsFor: [bulkPurchases, directory],
   async answer(person, args, models): Promise<Connection<ParticipantDocument>> {
     // A purchase may belong to a consortium, whose officers have rights there.
     const viewer = await person.withRightsIn(args.id);
     const isOpenToMembers = await isDisclosed(viewer, args.id, models);
     const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
-    const page = maySeeAllParts
-      ? await models.bulkPurchases.participants(args.id, pageRequest(args))
-      : pageAmong(await ownParts(viewer, args.id, models), args);
-    return connectionOf(page, (part) =>
-      visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part),
-    );
+    const read = async (page: PageArgs) =>
+      maySeeAllParts
+        ? models.bulkPurchases.participants(args.id, pageRequest(page))
+        : pageAmong(await ownParts(viewer, args.id, models), page);
+    const show = (part: ParticipantDocument) =>
+      visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part);
+    if (!args.orderBy) return connectionOf(await read(args), show);
+    const parts = indexBy((await read({ first: wholeList.first })).entries, 'enterpriseId');
+    return connectionOf(await pageByName([...parts.keys()], args, models), ({ id }) => show(parts.get(id)!));
   },
 });
 

@@ -8,11 +8,12 @@ import { directory, enterpriseShape, orderRounds, orderRoundShape, wholeList } f
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { domainData } from '../../core/graphql/types/input';
 import { userError } from '../../core/graphql/types/mutation-payload';
-import type { IdArgs, PageArgs } from '../../core/fields/general.args';
+import type { IdArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { matchingPage } from '../../core/lists/search';
+import { pageByName } from '../../core/lists/by-member';
+import { connectionOf } from '../../core/lists/paging';
+import { orderByName, pageAmong } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { BasketsArgs, LinesArgs, MemberArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
@@ -104,11 +105,10 @@ async function listMembers(
   const isSeen = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || own.includes(member);
   if (args.status === 'NO_ANSWER') {
     const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
-    const members = async (page: PageArgs) => connectionOf(await models.directory.enterprises(pageRequest(page), only));
-    const hasNotAnswered = ({ id }: { id: string }) =>
-      isSeen(id as EnterpriseId) && !round.baskets.has(id as EnterpriseId);
-    const { nodes, pageInfo } = await matchingPage(members, args, hasNotAnswered);
-    return { ...connectionOf({ entries: nodes, hasNextPage: false }, ({ id }) => id), pageInfo };
+    const { entries } = await models.directory.enterprises(wholeList, only);
+    const silent = entries.filter(({ id }) => isSeen(id) && !round.baskets.has(id));
+    const order = args.orderBy ? await orderByName(silent, models) : undefined;
+    return connectionOf(pageAmong(silent, args, order), ({ id }) => id);
   }
   const fits = (one: Basket): boolean =>
     isSeen(one.enterpriseId) &&
@@ -118,7 +118,10 @@ async function listMembers(
     .filter(fits)
     .sortBy((one) => one.enterpriseId)
     .sortBy((one) => one.number || Infinity);
-  return pageOfAll([...sorted.keys()], args);
+  const members = [...sorted.keys()];
+  return args.orderBy
+    ? connectionOf(await pageByName(members, args, models), ({ id }) => id)
+    : pageOfAll(members, args);
 }
 
 export const baskets = defineField(orderRoundShape, 'baskets', {

@@ -6,6 +6,7 @@ import { roundPhaseSchema } from '@jointly/read-models';
 import { Arg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { nestedInputType } from '../../core/graphql/types/input';
 import { PageArgs } from '../../core/fields/general.args';
+import { MemberPageArgs } from '../../core/lists/by-member';
 import { basketStatusSchema, type BasketStatus } from './basket-shapes';
 
 const BasketLineInput = nestedInputType(basketLineSchema, 'lines');
@@ -71,7 +72,7 @@ export class MemberArgs {
 }
 
 @ArgsType()
-export class BasketsArgs extends PageArgs {
+export class BasketsArgs extends MemberPageArgs {
   @OptionalArg(
     basketStatusSchema,
     'Only those with this status. NO_ANSWER lists the members of the round’s cluster that have not answered.',

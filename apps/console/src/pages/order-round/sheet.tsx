@@ -37,7 +37,7 @@ const roundDocument = graphql(
 const basketsDocument = graphql(`
   query BasketsOfSheet($id: ID!, $after: String) {
     orderRound(id: $id) {
-      baskets(first: 100, after: $after) {
+      baskets(first: 100, after: $after, orderBy: NAME) {
         pageInfo {
           hasNextPage
           endCursor
@@ -81,8 +81,7 @@ async function loadArticles({ query, format }: MemberVisit, id: string) {
       };
     }),
   );
-  const { compare } = new Intl.Collator(format.language, { numeric: true });
-  shares.sort((one, other) => compare(one.article.name, other.article.name) || compare(one.name, other.name));
+  shares.sort((one, other) => format.compare(one.article.name, other.article.name));
   return [...groupBy(shares, ({ article }) => article.code).values()];
 }
 

@@ -4,7 +4,7 @@ import { joinWithDots } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
 import { priceToSign } from '../staff/held-back';
 import { membersCanAnswer } from '../stage';
-import { byName, loadStaffData, type Participant } from '../staff/data';
+import { loadStaffData, type Participant } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
 import { printPage } from '../../../parts/page-content';
 
@@ -14,11 +14,11 @@ import { printPage } from '../../../parts/page-content';
  */
 export async function listToSign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo, who } = visit;
-  const purchase = (await loadStaffData(visit, id))?.purchase;
+  const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
   if (!purchase) return undefined;
   const { title, item, phase } = purchase;
   const isHandOut = !membersCanAnswer(purchase);
-  const rows = byName(visit, purchase).filter(({ acceptedQuantity }) => !isHandOut || acceptedQuantity);
+  const rows = purchase.participants.filter(({ acceptedQuantity }) => !isHandOut || acceptedQuantity);
   const signedFor = ({ enterprise, acceptedQuantity, demand }: Participant): string => {
     const price = phase === 'COMMITTING' && priceToSign(purchase, enterprise?.id);
     const most = price && `${t('common.youPayAtMost')} ${format.perUnit(price, item.unit)}`;
@@ -43,7 +43,7 @@ export async function listToSign(visit: MemberVisit, id: string): Promise<PageCo
         columns={{
           name: {
             label: t('common.member'),
-            value: 'name',
+            value: ({ enterprise }) => format.name(enterprise),
             note: signedFor,
           },
           quantity: {

@@ -17,14 +17,7 @@ import { priceToAgree, priceToSign } from '../staff/held-back';
 import { readAnswers, refusedRows, readTypedRows, type PaperAnswers, type TypedRow } from './answers';
 import { PaperPreview } from './preview';
 import { membersCanAnswer } from '../stage';
-import {
-  byName,
-  loadStaffData,
-  waitingAnswers,
-  type OfPurchase,
-  type Participant,
-  type StaffPurchase,
-} from '../staff/data';
+import { loadStaffData, waitingAnswers, type OfPurchase, type Participant, type StaffPurchase } from '../staff/data';
 import { termsToNote } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
 import { listHeadings } from '../../../download-columns';
@@ -35,9 +28,8 @@ import { listHeadings } from '../../../download-columns';
  */
 export async function onPaper(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, address, form, refused } = visit;
-  const found = (await loadStaffData(visit, id))?.purchase;
-  if (!found || !membersCanAnswer(found)) return undefined;
-  const purchase = { ...found, participants: byName(visit, found) };
+  const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
+  if (!purchase || !membersCanAnswer(purchase)) return undefined;
   const typedRows = readTypedRows(form);
   const rows = refused ? refusedRows(typedRows, purchase.participants, refused.reasons) : typedRows;
   const { answers, unclear } = readAnswers(visit, purchase, rows);

@@ -1,14 +1,14 @@
-import type { MemberVisit, Visit } from '../../../visit';
+import type { MemberVisit } from '../../../visit';
 import { searchedSupplier } from '../../../parts/pickers/find-supplier';
 import { membersByName } from '../../../parts/pickers/members-by-name';
 import { loadParticipants } from './participants.query';
 import { staffDocument } from './staff.query';
 
 /** Everything that officers see of a purchase. Undefined if the purchase does not exist. */
-export async function loadStaffData(visit: MemberVisit, id: string) {
+export async function loadStaffData(visit: MemberVisit, id: string, orderBy: 'NAME' | null = null) {
   const data = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.bulkPurchase) return undefined;
-  const [participants, members] = await Promise.all([loadParticipants(visit, id), membersByName(visit)]);
+  const [participants, members] = await Promise.all([loadParticipants(visit, id, orderBy), membersByName(visit)]);
   const suppliers = data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
   return {
     ...data,
@@ -34,10 +34,3 @@ export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ 
 
 export const isHandOutWaiting = ({ waiting }: StaffPurchase): boolean =>
   waiting.some(({ kind }) => kind === 'HAND_OUT');
-
-/** The invited members in the order of their names, as on a list to sign. */
-export function byName({ format }: Visit, { participants }: StaffPurchase) {
-  return participants
-    .map((one) => ({ ...one, name: format.name(one.enterprise) }))
-    .sort((a, b) => format.compare(a.name, b.name));
-}

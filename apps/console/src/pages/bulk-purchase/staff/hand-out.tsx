@@ -3,14 +3,14 @@ import { Expected, Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, 
 import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
-import { byName, loadStaffData, type OfPurchase, type StaffPurchase, isHandOutWaiting } from './data';
+import { loadStaffData, type OfPurchase, type StaffPurchase, isHandOutWaiting } from './data';
 import { withHeader } from '../../../parts/page-content';
 import { chunk } from 'es-toolkit';
 
 /** Records what members really took, where it differs from their share. Their bills follow once it is approved. */
 export async function handOut(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo } = visit;
-  const purchase = (await loadStaffData(visit, id))?.purchase;
+  const purchase = (await loadStaffData(visit, id, 'NAME'))?.purchase;
   if (!purchase || !(maySend(purchase, 'recordHandOut') || visit.refused)) return undefined;
   const back = linkTo('purchases', id);
   return withHeader(
@@ -45,13 +45,13 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
 /** A hand-out replaces the earlier one, so the quantities of that one are filled in. */
 function buildRows(visit: MemberVisit, purchase: StaffPurchase) {
   const { form, format } = visit;
-  return byName(visit, purchase)
+  return purchase.participants
     .filter(({ acceptedQuantity }) => acceptedQuantity)
-    .map(({ name, enterprise, acceptedQuantity, isHandedOut }, place) => {
+    .map(({ enterprise, acceptedQuantity, isHandedOut }, place) => {
       const field = `members.${place}`;
       const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
       const typed = form ? readText(form, `${field}.quantity.value`) : earlier;
-      return { name, id: enterprise?.id, share: acceptedQuantity, field, typed };
+      return { name: format.name(enterprise), id: enterprise?.id, share: acceptedQuantity, field, typed };
     });
 }
 

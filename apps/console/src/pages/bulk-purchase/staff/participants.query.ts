@@ -3,9 +3,9 @@ import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
 
 const participantsDocument = graphql(`
-  query Participants($id: ID!, $after: String) {
+  query Participants($id: ID!, $after: String, $orderBy: MemberOrder) {
     bulkPurchase(id: $id) {
-      participants(first: 100, after: $after) {
+      participants(first: 100, after: $after, orderBy: $orderBy) {
         pageInfo {
           hasNextPage
           endCursor
@@ -78,5 +78,7 @@ const participantsDocument = graphql(`
  * All members that were invited to a purchase, with what officers see of their part. An allocation is a member's part
  * of the costs.
  */
-export const loadParticipants = (visit: MemberVisit, id: string) =>
-  loadAll(async (after) => (await visit.query(participantsDocument, { id, after })).bulkPurchase?.participants);
+export const loadParticipants = (visit: MemberVisit, id: string, orderBy: 'NAME' | null) =>
+  loadAll(
+    async (after) => (await visit.query(participantsDocument, { id, after, orderBy })).bulkPurchase?.participants,
+  );

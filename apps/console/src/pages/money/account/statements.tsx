@@ -1,9 +1,11 @@
 // The statements of all members, to print in one go. Each begins a new sheet.
+import { intersection, union } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
 import { EmptyState, LinkButton } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { withParameter, type MemberVisit } from '../../../visit';
+import { enterprisesByName } from '../../../parts/pickers/members-by-name';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { backToBook, StatementSheet } from './statement';
 import { readBookId, loadIssuer, linesAskedFor, loadStatement, type Statement } from './statement.query';
@@ -27,11 +29,14 @@ const mostLines = 12_000;
 /** A member without a line in the period and without a balance gets no sheet. */
 const needsSheet = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0]!.balance);
 
-/** The members that have an account in the book, also those that left. */
+/** The members that have an account in the book, also those that left, by name. */
 async function loadMembers(visit: MemberVisit): Promise<string[]> {
   const { trialBalance } = await visit.query(document, { book: readBookId(visit) });
   if (!trialBalance) throw new Withheld();
-  return trialBalance.flatMap(({ account }) => /^party:(enterprise_.+)/.exec(account)?.[1] ?? []);
+  const members = trialBalance.flatMap(({ account }) => /^party:(enterprise_.+)/.exec(account)?.[1] ?? []);
+  const byName = (await enterprisesByName(visit, { membership: null })).map(({ id }) => id);
+  // Those that the viewer can't find in the register come last.
+  return union(intersection(byName, members), members);
 }
 
 /** The statements from the member at `start` on, and the place of the first member that did not fit. */
@@ -47,7 +52,7 @@ async function loadSheets(visit: MemberVisit, members: readonly string[], start:
 }
 
 export async function statements(visit: MemberVisit): Promise<PageContent> {
-  const { t, format, address } = visit;
+  const { t, address } = visit;
   const [members, issuer] = await Promise.all([loadMembers(visit), loadIssuer(visit)]);
   const skipped = Math.max(0, Math.trunc(Number(address.searchParams.get('skip'))) || 0);
   const { sheets, end } = await loadSheets(visit, members, skipped);
@@ -62,11 +67,9 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
     <>
       <PeriodForm />
       {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
-      {sheets
-        .sort((one, other) => format.compare(one.name, other.name))
-        .map((one) => (
-          <StatementSheet of={one} issuer={issuer} />
-        ))}
+      {sheets.map((one) => (
+        <StatementSheet of={one} issuer={issuer} />
+      ))}
     </>,
   );
 }

@@ -198,9 +198,9 @@ export interface StaffProps {
 }
 
 const answersDocument = graphql(`
-  query RoundAnswers($id: ID!, $after: String, $status: BasketStatus) {
+  query RoundAnswers($id: ID!, $after: String, $status: BasketStatus, $orderBy: MemberOrder) {
     orderRound(id: $id) {
-      baskets(first: 100, after: $after, status: $status) {
+      baskets(first: 100, after: $after, status: $status, orderBy: $orderBy) {
         pageInfo {
           hasNextPage
           endCursor
@@ -238,5 +238,9 @@ const answersDocument = graphql(`
 `);
 
 /** The members that have answered, or those that have not. */
-export const loadAnswers = ({ query }: MemberVisit, id: string, status: 'NO_ANSWER' | null = null) =>
-  loadAll(async (after) => (await query(answersDocument, { id, after, status })).orderRound?.baskets);
+export const loadAnswers = (
+  { query }: MemberVisit,
+  id: string,
+  status: 'NO_ANSWER' | null = null,
+  orderBy: 'NAME' | null = null,
+) => loadAll(async (after) => (await query(answersDocument, { id, after, status, orderBy })).orderRound?.baskets);
