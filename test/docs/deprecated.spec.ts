@@ -40,6 +40,14 @@ it('No query in the manual or in its examples uses what is deprecated', () => {
   expect(uses).toEqual([]);
 });
 
+it('The manual names what is deprecated only in the notes on updates and in generated lists', () => {
+  const named = new RegExp(`\`(${deprecated.map(({ name }) => name).join('|')})[\`(]`, 'g');
+  const pages = files.filter(
+    (path) => path.endsWith('.md') && !/operations\.md|permissions\.md|reference\//.test(path),
+  );
+  expect(pages.flatMap((path) => [...read(path).matchAll(named)].map(([, name]) => `${path}: ${name}`))).toEqual([]);
+});
+
 it('Everything that is deprecated names its successor', () => {
   expect(deprecated.length).toBeGreaterThan(5);
   expect(deprecated.filter(({ deprecationReason }) => !/`\w/.test(deprecationReason!))).toEqual([]);
