@@ -1,10 +1,12 @@
 // A client that gets no answer sends its mutation again with the same key, at once or much later.
 // Many mutations are refused here, since they need a story. The journeys of the kinds repeat those, with `repeatLater`.
-import type { Client } from '../harness/client';
+import { proposals, verdict, type Client } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
 import { afterTest, step } from '../harness/story';
 import { castFor } from '../permissions/cast';
 import { requestsAbout, roles, schema } from '../permissions/requests';
+import { agreed } from '../scenes/mill';
+import { birr, evidence, found } from '../scenes/village';
 import { getNamedType, isLeafType, type GraphQLObjectType } from 'graphql';
 
 /** The ids and the refusals in the payload of a mutation. The consistency token may be a later one. */
@@ -51,4 +53,17 @@ test('A repeat of each mutation gets the first answer', async () => {
     for (const one of done) await compare(one);
   });
   expect(differences).toEqual([]);
+
+  await step('also a change of prices, which builds on the version that it has proposed itself', async () => {
+    const village = await found(server, 'mill', 1);
+    const { coordinator, approver } = village.by;
+    const { agreementId, priceListId } = await agreed(village);
+    const terms = { freight: birr(30), ceiling: birr(100_000_000), expiresAt: '2026-12-31T00:00:00Z' };
+    const pricesAlone = { quotedAt: '2025-12-01T00:00:00Z', evidence };
+    const version = { supplierId: village.supplierId, code: 'MILL', priceListId, terms, evidence, pricesAlone };
+    await approver.does('decide', verdict(await coordinator.does('proposeSupplyTerms', version, proposals)));
+    const change = { idempotencyKey: 'no salt', agreementId, withdraws: 'S1' };
+    const first = await coordinator.does('proposePriceChange', change, proposals);
+    expect((await coordinator.does('proposePriceChange', change, proposals))['proposals']).toEqual(first['proposals']);
+  });
 });

@@ -134,6 +134,8 @@ export class Client {
     if (later && !later.has(verb) && payload.userErrors.length === 0)
       later.set(verb, async (at) => {
         const again = (await this.on(at).inTurn(query, { input: whole })).body;
+        // Somebody who has left the association gets no answer at all.
+        if (again.errors?.[0].extensions.code === 'ASSOCIATION_UNKNOWN') return [];
         const isSame = lastingPartOf(again.data?.[verb]) === lastingPartOf(payload);
         return isSame ? [] : [`A repeat of ${verb} gives ${JSON.stringify(again)}, not ${lastingPartOf(payload)}.`];
       });

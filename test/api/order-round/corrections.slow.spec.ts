@@ -1,11 +1,11 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { caughtUp } from '../../harness/caught-up';
-import { Client, moveClock, proposals, verdict } from '../../harness/client';
+import { Client, moveClock, proposals, repeatLater, verdict } from '../../harness/client';
 import { expectSoundLog, jointly } from '../../harness/command-line';
 import { agreed, millPrices } from '../../scenes/mill';
 import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
+import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, giveRole, kg, opening, type Village } from '../../scenes/village';
 
 type Member = Village['members'][number];
@@ -96,6 +96,7 @@ const auditedStep = (title: string, run: () => Promise<void>): Promise<void> =>
 
 // Amounts are those of Ama, Bekele, Chaltu and Dawit.
 test('a group orders in December, corrects what went wrong, and goes on in January', async () => {
+  afterTest(repeatLater(() => server));
   await auditedStep('bills a shortage and a replacement, also to a member that left after the deadline', async () => {
     await openRound(1, '2026-12-05T00:00:00Z');
     await fills(ama, line('F1', 4));

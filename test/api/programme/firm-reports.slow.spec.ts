@@ -1,8 +1,8 @@
 import { caughtUp } from '../../harness/caught-up';
-import { moveClock, type Client } from '../../harness/client';
+import { moveClock, repeatLater, type Client } from '../../harness/client';
 import { expectSoundLog } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
+import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, giveRole } from '../../scenes/village';
 
 const up = (count: number) => Array.from({ length: count }, (_, n) => n);
@@ -25,6 +25,7 @@ const endsAt = '2030-01-01T00:00:00Z';
 const few = ['coordinator', 'treasurer'] as const;
 
 test('A cluster reports on its firms and its plan (Turkey)', async () => {
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'turkey', 3, few);
   const { clusterId } = village;
   const agent = await giveRole(server, village, 'adiyaman', { role: 'CDA', clusterIds: [clusterId] });

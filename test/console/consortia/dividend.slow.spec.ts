@@ -116,11 +116,14 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
     const [book, by] = [address.split('/').at(-1), village.members[1]!.by];
     const agenda = [{ subject: 'APPROVE_ACCOUNTS' }, { subject: 'PAY_OUT', amount: birr(300) }];
     const times = { startsAt: '2026-02-02T08:00:00Z', endsAt: '2026-02-02T10:00:00Z' };
-    await by.does('callMeeting', { consortiumId: book, title: 'Second dividend', agenda, ...times });
+    const call = { idempotencyKey: 'second', consortiumId: book, title: 'Second dividend', agenda, ...times };
+    const { meetingId } = await by.does('callMeeting', call, 'meetingId');
     await moveClock(server, times.startsAt);
     for (const page of [chair, keeper, member]) await vote(page);
     const reversal = await by.does('reverseItem', { itemId: incomeId, reason: 'It never came.' }, proposals);
     await village.members[0]!.by.does('decide', verdict(reversal));
+    // The net assets have changed, and a repeat still gets the first answer.
+    expect(await by.does('callMeeting', call, 'meetingId')).toMatchObject({ meetingId });
     await moveClock(server, times.endsAt);
     const query = `{ consortium(id: "${book}") { meetings(first: 1) { nodes { items { result { outcome } } } } } }`;
     const { consortium } = await eventually(

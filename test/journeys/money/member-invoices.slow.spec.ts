@@ -1,5 +1,5 @@
 import { cheeseDelivered } from '../../scenes/cheese';
-import { moveClock, proposals, verdict, type Client } from '../../harness/client';
+import { moveClock, proposals, repeatLater, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, kg } from '../../scenes/village';
@@ -7,6 +7,7 @@ import { birr, evidence, found, kg } from '../../scenes/village';
 test('two members buy cheese, get their invoices, and buy again', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 2);
   const purchaseId = await cheeseDelivered(server, village);
 

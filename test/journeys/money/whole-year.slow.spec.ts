@@ -1,12 +1,12 @@
 import { agreedBalances, agreedYear } from './agreed-books';
 import { caughtUp } from '../../harness/caught-up';
 import { cheeseDelivered } from '../../scenes/cheese';
-import { moveClock, proposals, verdict, type Client } from '../../harness/client';
+import { moveClock, proposals, repeatLater, verdict, type Client } from '../../harness/client';
 import { expectSoundLog } from '../../harness/command-line';
 import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
 import { agreed, millPrices } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
-import { step } from '../../harness/story';
+import { afterTest, step } from '../../harness/story';
 import { statutes } from '../../scenes/statutes';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 
@@ -100,6 +100,7 @@ async function recordOf({ by, enterpriseId }: Member) {
 
 // `owed` has the balances of Ama, Bekele and Chaltu.
 test('an association keeps its books for a year, takes entries back, and goes on in January', async () => {
+  afterTest(repeatLater(() => server));
   let [duesId, agreementId, roundId] = ['', '', ''];
   village = await found(server, 'mill', 3);
   [ama, bekele, chaltu] = village.members as [Member, Member, Member];

@@ -1,4 +1,4 @@
-import { eventually, proposals, verdict, type Client } from '../../harness/client';
+import { eventually, proposals, repeatLater, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
@@ -23,6 +23,7 @@ async function seenBy(person: Client, id: string): Promise<Record<string, string
 test('A proposal shows everything that its approval changes', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 2);
 
   const proposes = async (verb: string, input: object) => {

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
-import { verdict, type Client } from '../../harness/client';
+import { repeatLater, verdict, type Client } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
@@ -11,6 +11,7 @@ const nothing = { consistencyToken: null, userErrors: [] };
 test('a proposal', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
   const village = await found(server, 'village', 1);
   const assetId = await pressInService(village, { approval: 'REQUIRED' });
 

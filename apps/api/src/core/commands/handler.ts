@@ -86,6 +86,16 @@ export const allOrNothing =
     return steps(work, data);
   };
 
+/** Whether this request has sent the command before. A repeat gets the first answer, whatever a check would find now. */
+export const isRepeat = (work: MutationContext, command: Named, data: JsonObject): Promise<boolean> =>
+  work
+    .rehearsed()
+    .send(command, data)
+    .then(
+      ({ repeated }) => repeated,
+      () => false,
+    );
+
 export interface RunOptions {
   /** The id of the thing that the last command created. */
   readonly created?: CreatedId | undefined;

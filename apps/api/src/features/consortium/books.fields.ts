@@ -48,12 +48,11 @@ const latestBooks = defineQuery({
   answer: (_viewer, id: string, models) => readBooks(id, models),
 });
 
-/** Notes the net assets in a registered consortium's books, which limit a payout. Resolves to them. */
+/** Notes the net assets in a registered consortium's books, which limit a payout. */
 export async function noteNetAssets({ send, ask }: MutationContext, consortiumId: string) {
   const { netAssets } = (await ask(latestBooks, consortiumId)) ?? {};
   // A repeated request may find other net assets, so each figure has a key of its own.
   if (netAssets) await send(NoteNetAssets, { consortiumId, netAssets }, `${netAssets.minor}`);
-  return netAssets;
 }
 
 /** Whether a meeting of the consortium still has to decide something. */

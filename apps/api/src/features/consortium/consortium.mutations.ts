@@ -12,9 +12,8 @@ import {
   RecordMinutes,
   ReportVotes,
   WriteRulePack,
-  type Motion,
 } from '@jointly/domain';
-import { money, type AnyCommandDefinition } from '@jointly/kernel';
+import type { AnyCommandDefinition } from '@jointly/kernel';
 import { consortiumShape } from '@jointly/read-models';
 import { allOrNothing } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
@@ -31,15 +30,11 @@ const guaranteePart: Part = { field: 'guaranteeId', follows: ['consortiumId'] };
 const meetingPart: Part = { field: 'meetingId', follows: ['consortiumId'] };
 const agendaItemPart: Part = { field: 'itemId', follows: ['consortiumId'] };
 
-/** Notes the net assets in the books before the command. Accounts on an agenda that name no amount get these. */
+/** Notes the net assets in the books before the command. */
 const byTheBooks = (command: Pick<AnyCommandDefinition, 'type'>) =>
   allOrNothing(async (work, data) => {
-    const { consortiumId, agenda } = data as { consortiumId: string; agenda?: Motion[] };
-    const netAssets = await noteNetAssets(work, consortiumId);
-    if (!netAssets) return work.send(command, data);
-    const amount = money(Math.max(0, netAssets.minor), netAssets.currency);
-    const motions = agenda?.map((one) => (one.subject === 'APPROVE_ACCOUNTS' ? { amount, ...one } : one));
-    return work.send(command, { ...data, ...(motions && { agenda: motions }) });
+    await noteNetAssets(work, data['consortiumId'] as string);
+    return work.send(command, data);
   });
 
 export const consortiumMutations = [

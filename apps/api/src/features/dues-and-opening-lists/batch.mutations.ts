@@ -12,9 +12,9 @@ import {
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
-import type { CreatedId } from '../../core/commands/handler';
+import { isRepeat, type CreatedId } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
-import { defineQuery, type Ask } from '../../core/queries/query';
+import { defineQuery } from '../../core/queries/query';
 import { keepsBook } from '../accounts/book-rights';
 import { payersOfDues } from './dues-preview.fields';
 
@@ -34,7 +34,8 @@ interface List {
 const lineOfUnknownParty = defineQuery({
   waitsFor: [directory],
   latest: true,
-  async answer(viewer, { book, lines }: List, models) {
+  async answer(viewer, list: object, models) {
+    const { book, lines } = list as List;
     if (!(await keepsBook(viewer, book))) return { place: -1 };
     const ids = lines.flatMap(({ party }) => party?.id ?? []);
     const known = {
@@ -49,11 +50,8 @@ const lineOfUnknownParty = defineQuery({
   },
 });
 
-async function requireKnownParties(ask: Ask, list: object, fieldAt: (place: number) => string): Promise<void> {
-  const { place } = await ask(lineOfUnknownParty, list as List);
-  if (place >= 0)
-    throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'member or supplier', field: fieldAt(place) })]);
-}
+const unknownParty = (field: string) =>
+  new MalformedCommand([refusal('NOT_FOUND', { thing: 'member or supplier', field })]);
 
 /** Another person decides on each of these, with the mutation `decide`. */
 export const batchMutations = [
@@ -63,20 +61,22 @@ export const batchMutations = [
   }),
   mutation(ProposeCharges, {
     creates,
-    handle: async ({ send, ask }, data) => {
+    handle: async (work, data) => {
       const chosen = new Set(data['memberIds'] as string[]);
       const lines = [...chosen].map((id) => ({ party: { kind: 'MEMBER', id } }));
-      await requireKnownParties(ask, { ...data, lines }, (place) => `memberIds.${place}`);
-      const members = await ask(payersOfDues, data);
+      const { place } = await work.ask(lineOfUnknownParty, { ...data, lines });
+      if (place >= 0 && !(await isRepeat(work, ProposeCharges, data))) throw unknownParty(`memberIds.${place}`);
+      const members = await work.ask(payersOfDues, data);
       const isForAll = members.length > 0 && members.every(({ id }) => chosen.has(id));
-      return send(ProposeCharges, { ...data, isForAll });
+      return work.send(ProposeCharges, { ...data, isForAll });
     },
   }),
   mutation(ProposeOpeningList, {
     creates,
-    handle: async ({ send, ask }, data) => {
-      await requireKnownParties(ask, data, (place) => `lines.${place}.party`);
-      return send(ProposeOpeningList, data);
+    handle: async (work, data) => {
+      const { place } = await work.ask(lineOfUnknownParty, data);
+      if (place >= 0 && !(await isRepeat(work, ProposeOpeningList, data))) throw unknownParty(`lines.${place}.party`);
+      return work.send(ProposeOpeningList, data);
     },
   }),
   mutation(ReverseBatch, {

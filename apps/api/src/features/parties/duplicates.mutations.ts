@@ -38,8 +38,8 @@ export async function requireNoHistory({ ask }: MutationContext, id: string): Pr
 const join: MutationHandler = async (work, data) => {
   const id = data['duplicateId'] as string;
   const { personIds, enterpriseIds } = await work.ask(duplicateEntry, { id });
-  await work.rehearsed().send(JoinEntries, { ...data, personIds, enterpriseIds });
-  await requireNoHistory(work, id);
+  const { repeated } = await work.rehearsed().send(JoinEntries, { ...data, personIds, enterpriseIds });
+  if (!repeated) await requireNoHistory(work, id);
   return work.send(JoinEntries, { ...data, personIds, enterpriseIds });
 };
 

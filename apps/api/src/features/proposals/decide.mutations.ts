@@ -90,8 +90,8 @@ async function decideOnOne(
   }
   // The duplicate may have got a history while the proposal waited.
   if (type === ConfirmJoin.type) {
-    await work.rehearsed().send({ type }, input);
-    await requireNoHistory(work, proposal.subjectId);
+    const { repeated } = await work.rehearsed().send({ type }, input);
+    if (!repeated) await requireNoHistory(work, proposal.subjectId);
   }
   const outcome = await work.send({ type }, input);
   // An entry that is approved after the last vote still limits a payout.

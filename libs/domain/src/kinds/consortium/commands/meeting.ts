@@ -1,6 +1,6 @@
 // Meetings of a consortium's members: calling and cancelling them, and their minutes.
 import { Type } from '@sinclair/typebox';
-import { accept, ifSet, newIdOf, optional, described, type Instant, recordAs } from '@jointly/kernel';
+import { accept, ifSet, money, newIdOf, optional, described, type Instant, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { isNotClusterAgent, type AssociationLookups } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
@@ -28,12 +28,20 @@ interface Calling {
   readonly secondCallOf?: string;
 }
 
+/** Accounts that name no amount get the net assets that were last noted from the books. */
+function withNetAssets(consortium: Consortium, agenda: readonly Motion[] = []): readonly Motion[] {
+  const { bookSurplus, currency } = consortium;
+  if (bookSurplus === undefined) return agenda;
+  const amount = money(Math.max(0, bookSurplus + shareCapital(consortium).minor), currency);
+  return agenda.map((one) => (one.subject === 'APPROVE_ACCOUNTS' ? { amount, ...one } : one));
+}
+
 /** A second call has exactly the items that the first meeting could not decide for lack of a quorum. */
-const wholeAgenda = ({ meetings }: Consortium, { agenda = [], secondCallOf }: Calling): readonly Motion[] => {
-  const firstMeeting = secondCallOf === undefined ? undefined : meetings.get(secondCallOf);
+const wholeAgenda = (consortium: Consortium, { agenda, secondCallOf }: Calling): readonly Motion[] => {
+  const firstMeeting = secondCallOf === undefined ? undefined : consortium.meetings.get(secondCallOf);
   const itemsWithoutQuorum =
     firstMeeting?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
-  return [...agenda, ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
+  return [...withNetAssets(consortium, agenda), ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
 };
 
 const isTimely: ConsortiumRule<Calling, AssociationLookups> = (consortium, { data, now }, { association }) => {
@@ -54,12 +62,14 @@ const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
 };
 
 /** A payout can rest on accounts that an earlier item of the same meeting approves. */
-const canBeDecided: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] }, now }) =>
-  firstRefusalIn(agenda, (motion) => {
+const canBeDecided: ConsortiumRule<Calling> = (consortium, { data, now }) => {
+  const agenda = withNetAssets(consortium, data.agenda);
+  return firstRefusalIn(agenda, (motion) => {
     const refused = motionRefusal(consortium, motion, now);
     const accounts = agenda.slice(0, agenda.indexOf(motion)).findLast(({ subject }) => subject === 'APPROVE_ACCOUNTS');
     return refused && accounts ? motionRefusal(afterAccounts(consortium, accounts.amount!), motion, now) : refused;
   });
+};
 
 /** Refused before the members vote: on a board that is full, no candidate could get a seat. */
 const hasSeats: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] } }) => {
