@@ -1,6 +1,6 @@
-// Decorators for the properties of a class of arguments.
+// Decorators for the properties of a class of arguments. A class with one of them needs no `@ArgsType()`.
 import { applyDecorators } from '@nestjs/common';
-import { Field, ID, Int, type FieldOptions } from '@nestjs/graphql';
+import { ArgsType, Field, ID, Int, type FieldOptions } from '@nestjs/graphql';
 import { IsInt, IsOptional, Matches, Max, MaxLength, Min } from 'class-validator';
 import { toOutputType, type FieldType } from '../graphql/types/output';
 
@@ -21,6 +21,7 @@ function declareArg(type: FieldType, options: FieldOptions): PropertyDecorator {
   const checks =
     type === ID ? [Matches(/^[A-Za-z0-9_-]{1,80}$/, { message: 'must be an id as this API gave it' })] : [];
   return applyDecorators(
+    (prototype: object) => ArgsType()(prototype.constructor),
     Field(() => apiType, options),
     ...checks,
   );

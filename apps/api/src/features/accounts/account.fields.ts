@@ -25,7 +25,6 @@ const StatementOrder = enumType('StatementOrder', 'An order of the lines of an a
   DATE: 'By accounting date.',
 });
 
-@ArgsType()
 class StatementArgs extends BookPageArgs {
   @Arg(ID, 'The member enterprise or the supplier.')
   partyId!: string;

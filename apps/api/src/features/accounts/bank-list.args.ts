@@ -1,4 +1,3 @@
-import { ArgsType } from '@nestjs/graphql';
 import { MaxLength } from 'class-validator';
 import { enumSchema } from '@jointly/kernel';
 import { moneyAccountSchema, type MoneyAccount } from '@jointly/read-models';
@@ -20,7 +19,6 @@ const decimalMarkSchema = enumSchema('DecimalMark', 'The decimal mark in a list.
 
 const tooLongMessage = 'must have 20 million characters at most';
 
-@ArgsType()
 export class BankListArgs {
   @OptionalArg(
     String,
@@ -40,7 +38,6 @@ export class BankListArgs {
   choices?: object | null;
 }
 
-@ArgsType()
 export class BankRowsArgs extends BankListArgs {
   @OptionalArg(dayOrderSchema, 'Required only if the list does not show it.')
   dayOrder?: (typeof dayOrderSchema)['static'] | null;

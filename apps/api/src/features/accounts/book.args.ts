@@ -1,5 +1,5 @@
 // The arguments that choose a book and a period in it.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { associationBook } from '@jointly/domain';
 import { ifSet, type Instant } from '@jointly/kernel';
 import type { InBook } from '@jointly/read-models';
@@ -10,7 +10,6 @@ import { DateTime } from '../../core/graphql/types/scalars';
 export const BookArg = (): PropertyDecorator =>
   OptionalArg(ID, 'The book, by the id of a registered consortium. Absent for the association’s own.');
 
-@ArgsType()
 export class BookArgs {
   @BookArg()
   book?: string | null;
@@ -33,7 +32,6 @@ export const inBook = ({ book, start, end, asOf = end, periodStartsAt, periodEnd
 const endText = 'Only entries with an earlier accounting date, whenever they were recorded.';
 
 /** The state of a book at some time. */
-@ArgsType()
 export class BookStateArgs extends BookArgs {
   @OptionalArg(DateTime, 'The state at that time, regardless of later entries. Absent for now.')
   asOf?: Instant | null;
@@ -43,7 +41,6 @@ export class BookStateArgs extends BookArgs {
 }
 
 /** A page of the entries of a period. */
-@ArgsType()
 export class BookPageArgs extends PageArgs {
   @BookArg()
   book?: string | null;

@@ -18,7 +18,6 @@ import type { Viewer } from '../../core/rights/viewer';
 import { BookPageArgs, inBook } from './book.args';
 import { withinPermit } from './book-rights';
 
-@ArgsType()
 class CashBookArgs extends BookPageArgs {
   @OptionalArg(moneyAccountSchema, 'Only this account. Absent for all three.')
   account?: MoneyAccount | null;

@@ -1,5 +1,5 @@
 // What a person should know before they make an entry, or approve it.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { idSchema, paymentDirectionSchema } from '@jointly/domain';
 import { moneySchema, nullable } from '@jointly/kernel';
 import {
@@ -27,7 +27,6 @@ const doubtsShape = defineDocument('EntryDoubts', 'What speaks against an entry.
   replacesId: nullable(idSchema, 'The entry that it corrects or reverses.'),
 });
 
-@ArgsType()
 class EntryArgs extends BookArgs {
   @Arg(ID, 'The member or the supplier. For income, an expense or a transfer: the book, such as "association".')
   partyId!: string;

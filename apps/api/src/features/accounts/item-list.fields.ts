@@ -1,5 +1,5 @@
 // The list of account items, with its orders and filters.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { ifSet, type Instant } from '@jointly/kernel';
 import {
   accounts,
@@ -41,7 +41,6 @@ const itemOrders = {
 
 const ItemOrder = enumType('AccountItemOrder', 'An order of account items.', itemOrders);
 
-@ArgsType()
 class ItemsArgs extends SortedPageArgs {
   @OptionalArg(ID, 'Only those of this enterprise or supplier.')
   partyId?: string | null;

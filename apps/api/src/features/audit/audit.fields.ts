@@ -1,4 +1,4 @@
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { checkpointKey, formatNoteKey, shortCheckpoint, signCheckpoint } from '@jointly/audit';
 import { factsOfFigure } from '@jointly/indicators';
@@ -14,7 +14,6 @@ import { entriesAt } from './history';
 import { inspect } from '../../core/rights/inspect';
 import { underPermit } from './log-entry-shapes';
 
-@ArgsType()
 class HistoryArgs extends PageArgs {
   @Arg(ID, 'A joint action, an enterprise, a supplier, a person, an auditor, or a part of something.')
   id!: string;
@@ -46,7 +45,6 @@ const figureSchema = enumSchema('Figure', 'A calculated figure. docs/indicators.
   RELIABILITY: 'How well enterprises keep their commitments.',
 });
 
-@ArgsType()
 class FigureArgs extends PageArgs {
   @Arg(figureSchema, 'Which of the indicators to trace back to its events.')
   figure!: keyof typeof factsOfFigure;

@@ -1,5 +1,5 @@
 // The history of the association, of a joint action or of a member, inside the viewer's permit.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, uniq } from 'es-toolkit';
 import { actionsOf, type VisibleScope } from '@jointly/audit';
@@ -30,7 +30,6 @@ import { isJointAction, isNamedBy, loadNames } from './names';
 
 export const waitsFor = [history, directory];
 
-@ArgsType()
 class EntriesArgs extends PageArgs {
   @OptionalArg(ID, 'A joint action, a member or anything else that events name. Absent for the whole association.')
   aboutId?: string | null;
@@ -93,7 +92,6 @@ export const logEntries = defineField('Query', 'logEntries', {
   },
 });
 
-@ArgsType()
 class EntryArgs {
   @IntArg('The number of the event in the association’s log.', 1, 2 ** 31 - 1)
   sequence!: number;
@@ -139,7 +137,6 @@ const subjectsShape = defineDocument(
   },
 );
 
-@ArgsType()
 class SubjectsArgs {
   @SearchArg('Only names that contain these words.')
   search?: string | null;

@@ -1,5 +1,5 @@
 // Shows a joint action, the books or the indicators as they were at a moment, and what the last event changed.
-import { ArgsType, ID, Int } from '@nestjs/graphql';
+import { ID, Int } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { Min } from 'class-validator';
 import { instantSchema, isWithin } from '@jointly/domain';
@@ -36,7 +36,6 @@ const replayShape = defineDocument('Replay', 'Something as it was at a moment in
   next: nullable(Type.Integer(), 'The `sequence` to ask for to go one event on. Null at the last that may be seen.'),
 });
 
-@ArgsType()
 class MomentArgs {
   @OptionalArg(DateTime, 'What was recorded until then counts. Absent for now.')
   asOf?: Instant | null;
@@ -46,13 +45,11 @@ class MomentArgs {
   sequence?: number | null;
 }
 
-@ArgsType()
 class ActionArgs extends MomentArgs {
   @Arg(ID, 'The joint action.')
   actionId!: string;
 }
 
-@ArgsType()
 class IndicatorArgs extends MomentArgs {
   @OptionalArg(ID, 'Only those of this member. Absent for all members.')
   enterpriseId?: string | null;

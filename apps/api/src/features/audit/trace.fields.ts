@@ -1,5 +1,5 @@
 // Leads from the association's saving to joint actions, to members, and to the events and papers behind it.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
@@ -45,7 +45,6 @@ async function sumByComparison(lines: readonly SavingLine[], idOf: (line: Saving
   });
 }
 
-@ArgsType()
 class TraceArgs {
   @OptionalArg(ID, 'A joint action. Absent for all of them, which needs a full permit.')
   actionId?: string | null;

@@ -1,5 +1,5 @@
 // What the viewer can do in a dispute, and whether they can open one.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { dispute } from '@jointly/domain';
 import type { EnterpriseId } from '@jointly/kernel';
 import { disputeShape } from '@jointly/read-models';
@@ -27,7 +27,6 @@ export const disputeActions = defineField(disputeShape, 'viewerActions', {
   },
 });
 
-@ArgsType()
 class LineArgs extends IdArgs {
   @Arg(ID, 'The member enterprise, as the register lists it.')
   enterpriseId!: EnterpriseId;

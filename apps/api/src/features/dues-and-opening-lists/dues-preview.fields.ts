@@ -1,5 +1,4 @@
 // Finds out what a run of dues would charge each member. The preview and the proposal have the same members.
-import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { Allow } from 'class-validator';
 import {
@@ -86,7 +85,6 @@ const termsSchema = named('DuesTerms', 'The period and the amounts of a run of d
 
 const TermsInput = nestedInputType(termsSchema, 'terms');
 
-@ArgsType()
 class PreviewArgs extends BookArgs {
   @Arg(TermsInput, 'The run, as `proposeDues` takes it.')
   @Allow()

@@ -1,4 +1,4 @@
-import { ArgsType, Field, Int } from '@nestjs/graphql';
+import { Field, Int } from '@nestjs/graphql';
 import { ArrayMaxSize, ArrayMinSize, IsIn, Matches, Max, Min } from 'class-validator';
 import { allEvents } from '@jointly/domain';
 import { LogRestored } from '@jointly/kernel';
@@ -6,7 +6,6 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 
 const eventTypes = [...allEvents, LogRestored].map(({ type }) => type);
 
-@ArgsType()
 export class FeedArgs {
   @Field(() => Int, { defaultValue: 100, description: 'The most events on a page, from 1 to 100.' })
   @Min(1, { message: 'must be 1 to 100' })

@@ -1,5 +1,5 @@
 // Gives a program the names that the feed has only as ciphertext.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { ArrayMaxSize } from 'class-validator';
 import { pick } from 'es-toolkit';
 import { defineDocument, directory, enterpriseShape } from '@jointly/read-models';
@@ -15,7 +15,6 @@ const shape = defineDocument(
   pick(enterpriseShape.properties, ['id', 'name', 'memberNumber']),
 );
 
-@ArgsType()
 class PartyNamesArgs {
   @OptionalArg([ID], 'Up to 1,000 ids from events. Unknown ones are left out. Absent for all, without duplicates.')
   @ArrayMaxSize(1_000, { message: 'must be 1,000 at most' })

@@ -1,5 +1,4 @@
 // Where a book stands: the figures that Home shows, and the debts by age. Both follow the annual statement.
-import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import {
   associationBook,
@@ -97,7 +96,6 @@ export const bookSummary = defineField('Query', 'bookSummary', {
   },
 });
 
-@ArgsType()
 class DebtsArgs extends PageArgs {
   @BookArg()
   book?: string | null;

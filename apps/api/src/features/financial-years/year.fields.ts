@@ -1,5 +1,4 @@
 // The years of a book, its journal, its account numbers and its categories.
-import { ArgsType } from '@nestjs/graphql';
 import {
   accountGroups,
   associationBook,
@@ -73,7 +72,6 @@ export const journal = defineField('Query', 'journal', {
   },
 });
 
-@ArgsType()
 class OpeningBalancesArgs extends BookArgs {
   @OptionalArg(DateTime, 'The start of the period. Absent for that of the present year.')
   periodStartsAt?: Instant | null;

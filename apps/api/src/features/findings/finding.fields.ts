@@ -1,4 +1,4 @@
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
@@ -74,7 +74,6 @@ export const findingsByRule = defineField('Query', 'findings', {
   },
 });
 
-@ArgsType()
 class FindingArgs {
   @Arg(ID, 'The finding, as `findings` lists it.')
   id!: string;

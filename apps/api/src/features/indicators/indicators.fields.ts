@@ -1,5 +1,5 @@
 // Figures about participation, savings and reliability, for viewers who may see them.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import {
   participationShape,
   ratioShape,
@@ -39,7 +39,6 @@ export const participation = defineField('Query', 'participation', {
   },
 });
 
-@ArgsType()
 class RateArgs {
   @Arg(DateTime, 'The beginning of the period.')
   start!: Instant;
@@ -83,7 +82,6 @@ export const savings = defineField('Query', 'savings', {
   },
 });
 
-@ArgsType()
 class SavingsArgs {
   @OptionalArg(
     ID,
@@ -111,7 +109,6 @@ export const savingsInAction = defineField(JointAction, 'savings', {
   },
 });
 
-@ArgsType()
 class ReliabilityArgs {
   @Arg(ID, 'The enterprise, as the register lists it.')
   enterpriseId!: string;

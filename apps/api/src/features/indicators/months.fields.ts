@@ -1,5 +1,4 @@
 // The figures month by month.
-import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { participationShape, reliabilityShape, savings as savingsIndicator, savingsShape } from '@jointly/indicators';
 import { described, instantSchema, nullable, type Instant } from '@jointly/kernel';
@@ -15,7 +14,6 @@ import { SubjectArgs } from './scope.args';
 
 const maxMonths = 36;
 
-@ArgsType()
 class MonthsArgs extends SubjectArgs {
   @Arg(DateTime, 'A time in the first month.')
   start!: Instant;

@@ -1,5 +1,5 @@
 // The results of any period, for the people who may see each member's figures.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { periodResultsShape, type PeriodResults } from '@jointly/indicators';
 import type { Instant } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
@@ -14,7 +14,6 @@ import { participation } from './indicators.fields';
 
 const maxYears = 20;
 
-@ArgsType()
 class ResultsArgs {
   @Arg(DateTime, 'The beginning of the period.')
   start!: Instant;

@@ -1,10 +1,9 @@
 // What a figure is about, and for which time.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import type { Instant } from '@jointly/kernel';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 
-@ArgsType()
 export class SubjectArgs {
   @OptionalArg(ID, 'The enterprise. Absent for all enterprises together.')
   enterpriseId?: string | null;
@@ -16,7 +15,6 @@ export class SubjectArgs {
   clusterId?: string | null;
 }
 
-@ArgsType()
 export class ScopeArgs extends SubjectArgs {
   @OptionalArg(DateTime, 'The time for which the figure is computed, such as the end of a month. Absent for now.')
   asOf?: Instant | null;

@@ -1,5 +1,5 @@
 // Members' invoices are seen by the member itself and by people who keep the book, whatever a purchase discloses.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { associationBook } from '@jointly/domain';
 import {
   billingDetailsShape,
@@ -23,7 +23,6 @@ import type { Viewer } from '../../core/rights/viewer';
 import { BookArg, BookArgs } from '../accounts/book.args';
 import { requireBookkeeper } from '../accounts/book-rights';
 
-@ArgsType()
 class InvoicesArgs extends PageArgs {
   @BookArg()
   book?: string | null;

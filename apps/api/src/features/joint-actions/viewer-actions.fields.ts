@@ -1,4 +1,4 @@
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { flatMapAsync } from 'es-toolkit';
 import { described, instantSchema, nullable } from '@jointly/kernel';
@@ -19,7 +19,6 @@ export const viewerActionShape = defineDocument('ViewerAction', 'An action, and 
   refusal: nullable(userErrorShape, 'Why it would be refused now. Null if it is allowed.'),
 });
 
-@ArgsType()
 export class ViewerActionsArgs {
   @OptionalArg(ID, 'The enterprise that the viewer acts for. Members’ actions are listed only if it is given.')
   enterpriseId?: string | null;

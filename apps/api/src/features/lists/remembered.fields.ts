@@ -1,4 +1,3 @@
-import { ArgsType } from '@nestjs/graphql';
 import { associationBook, listChoicesStream, rememberedFields, type RememberedLists } from '@jointly/domain';
 import { defineDocument } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
@@ -6,7 +5,6 @@ import { defineField } from '../../core/fields/define-field';
 import { requireBookkeeper } from '../accounts/book-rights';
 import { BookArgs } from '../accounts/book.args';
 
-@ArgsType()
 class RememberedArgs extends BookArgs {
   @Arg(String, 'The kind of list and whose it is, as in `rememberListChoices`.')
   list!: string;

@@ -1,5 +1,4 @@
 // How a price list differs from the one that it replaces, by the codes of their articles.
-import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { sortBy, uniq } from 'es-toolkit';
 import { agreementIdOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
@@ -56,7 +55,6 @@ export async function findListChanges(id: string, models: ReadModels) {
   };
 }
 
-@ArgsType()
 class ChangesArgs extends PageArgs {
   @OptionalArg(changeKindSchema, 'Only changes of this kind.')
   kind?: ChangeKind | null;

@@ -1,5 +1,5 @@
 // The list of enterprises, with its orders and filters.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import {
   accounts,
   directory,
@@ -43,7 +43,6 @@ const EnterpriseFilter = enumType('EnterpriseFilter', 'What is true of some ente
 
 const EnterpriseOrder = enumType('EnterpriseOrder', 'An order of enterprises.', enterpriseOrders);
 
-@ArgsType()
 class EnterprisesArgs extends SortedPageArgs {
   @OptionalArg(EnterpriseOrder, 'The order. Absent for the order of registration.')
   orderBy?: keyof typeof enterpriseOrders | null;

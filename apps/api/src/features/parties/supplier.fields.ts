@@ -1,4 +1,3 @@
-import { ArgsType } from '@nestjs/graphql';
 import { limitedRoles } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { directory, supplierContactsShape, supplierShape, type SupplierDocument } from '@jointly/read-models';
@@ -16,7 +15,6 @@ import { enterpriseOrders } from './enterprise-list.fields';
 
 const SupplierOrder = enumType('SupplierOrder', 'An order of suppliers.', { NAME: enterpriseOrders.NAME });
 
-@ArgsType()
 class SuppliersArgs extends SortedPageArgs {
   @OptionalArg(SupplierOrder, 'The order. Absent for the order of registration.')
   orderBy?: 'NAME' | null;

@@ -1,5 +1,5 @@
 // The API of firms' reports, and of their totals.
-import { ArgsType, Int } from '@nestjs/graphql';
+import { Int } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import { clusterShape, directory, firmReportShape } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
@@ -7,7 +7,6 @@ import { defineField } from '../../core/fields/define-field';
 import { firmTotalsShape, sumFirmReports } from './firm-totals';
 import { requireCluster } from './cluster-actions';
 
-@ArgsType()
 export class YearArgs {
   @Arg(Int, 'The calendar year, such as 2025.')
   year!: number;

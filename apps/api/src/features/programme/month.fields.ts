@@ -1,5 +1,4 @@
 // A cluster month by month: its members, plans and trainings, their joint actions, and what they saved by them.
-import { ArgsType } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { actedTogether } from '@jointly/indicators';
 import { instantSchema } from '@jointly/domain';
@@ -50,7 +49,6 @@ function meetingsUntil(minutes: ClusterDocument['minutes'], asOf: Instant) {
   return { meetings: held.length, attendance };
 }
 
-@ArgsType()
 class MonthsArgs {
   @Arg(DateTime, 'The first month is that of this moment.')
   start!: Instant;

@@ -1,9 +1,7 @@
-import { ArgsType } from '@nestjs/graphql';
 import type { Instant } from '@jointly/kernel';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 
-@ArgsType()
 export class SomePeriodArgs {
   @OptionalArg(DateTime, 'Its start. Absent for all before its end.')
   start?: Instant | null;

@@ -1,5 +1,5 @@
 // The targets of a cluster's plan, with the figures so far.
-import { ArgsType, Int } from '@nestjs/graphql';
+import { Int } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { IsInt, Min } from 'class-validator';
 import { mapAsync, orderBy } from 'es-toolkit';
@@ -34,7 +34,6 @@ const targetResultShape = defineDocument('TargetResult', 'A target beside the fi
 });
 type TargetResult = Static<typeof targetResultShape>;
 
-@ArgsType()
 class TargetsArgs extends SomePeriodArgs {
   @OptionalArg(Int, 'The version of the plan. Absent for the latest, or the latest before the end of the period.')
   @IsInt({ message: 'must be a whole number' })

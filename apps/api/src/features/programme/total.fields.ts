@@ -1,5 +1,4 @@
 // An association's totals for a quarter, for people who follow several associations.
-import { ArgsType } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { actedTogether } from '@jointly/indicators';
 import { instantSchema, localTime } from '@jointly/domain';
@@ -21,7 +20,6 @@ const totalsShape = defineDocument('QuarterTotals', 'What all members did togeth
   saved: nullable(moneySchema, 'What members saved or gained. Null if fewer than three of them did.'),
 });
 
-@ArgsType()
 class QuarterArgs {
   @Arg(DateTime, 'A moment in the quarter.')
   at!: Instant;

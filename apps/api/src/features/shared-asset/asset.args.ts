@@ -1,5 +1,5 @@
 // The arguments of the API’s queries on shared assets.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Matches } from 'class-validator';
 import {
   assetKindSchema,
@@ -14,7 +14,6 @@ import { Arg, IntArg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime, LocalDate } from '../../core/graphql/types/scalars';
 import { PageArgs, SpanArgs } from '../../core/fields/general.args';
 
-@ArgsType()
 export class SharedAssetsArgs extends PageArgs {
   @OptionalArg(ID, 'Only those of this cluster.')
   clusterId?: string | null;
@@ -26,7 +25,6 @@ export class SharedAssetsArgs extends PageArgs {
   phases?: AssetPhase[] | null;
 }
 
-@ArgsType()
 export class BookingsArgs extends PageArgs {
   @OptionalArg(DateTime, 'Only those that start then or later.')
   start?: Instant | null;
@@ -38,7 +36,6 @@ export class BookingsArgs extends PageArgs {
   statuses?: BookingStatus[] | null;
 }
 
-@ArgsType()
 export class FreeSlotsArgs extends SpanArgs {
   @IntArg('The length of each in minutes.', 1, 525_600)
   minutes!: number;
@@ -47,7 +44,6 @@ export class FreeSlotsArgs extends SpanArgs {
   first!: number;
 }
 
-@ArgsType()
 export class DateArgs {
   @Arg(LocalDate, 'A date in the asset’s time zone, from 1900 to 9998: "2026-11-25".')
   @Matches(/^\d{4}-\d{2}-\d{2}$/, { message: 'must be a date, such as "2026-11-25"' })

@@ -1,5 +1,4 @@
 // Shows how a price list is understood, before it is imported.
-import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { MaxLength } from 'class-validator';
 import { described } from '@jointly/kernel';
@@ -24,7 +23,6 @@ export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. 
   rows: described(Type.Array(Type.Integer()), 'The numbers of its hidden rows. Empty if the whole sheet is hidden.'),
 });
 
-@ArgsType()
 class PriceListColumnsArgs {
   @OptionalArg(String, 'Pasted cells, or the text of a .csv file.')
   @MaxLength(mostCharacters, tooLong)

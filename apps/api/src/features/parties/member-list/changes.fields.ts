@@ -1,5 +1,4 @@
 // The API’s query that shows what a list of members would change.
-import { ArgsType } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
 import { enterpriseIdSchema } from '@jointly/domain';
@@ -40,7 +39,6 @@ const shape = defineDocument('ListedChange', 'What one row of a list of members 
   differences: described(Type.Array(difference), 'The old and the new values.'),
 });
 
-@ArgsType()
 class MemberListArgs {
   @Arg([nestedInputType(listedSchema, 'members')], 'The list, as `registerEnterprises` takes it.')
   @ArrayMaxSize(2_000, { message: 'must have 2,000 members at most' })
