@@ -24,7 +24,7 @@ import { campaignKind } from './features/campaign/kind';
 // The module registers its kind.
 import './features/campaign/campaign.module';
 import { consortiumKind } from './features/consortium/kind';
-import { unanswered } from './features/dispute/dispute.fields';
+import { findDisputesToAnswer } from './features/dispute/tasks';
 import { collectTasks } from './features/joint-actions/to-do.queries';
 import { proposalsByCommands } from './features/proposals/proposal.fields';
 import { findMarkTasks } from './features/quality-mark/tasks';
@@ -42,7 +42,7 @@ async function viewing({ world }: Story, person: PersonId, files: object) {
     load,
     clock: { now: () => world.now },
   } as unknown as ReadModels;
-  return { viewer: await Viewer.of(testAssociation, person, models.load, models.clock), models };
+  return { viewer: await Viewer.of(person, models), models };
 }
 
 it('A booking from the waitlist that needs approval waits for a custodian, and not for the member', async () => {
@@ -116,7 +116,7 @@ it('The association still has to answer a dispute after the member has made two 
     const dispute = { id, side: 'MEMBER', enterpriseId: own, openedAt, statements };
     const files = { disputes: { disputes: () => Promise.resolve([dispute]) } };
     const { viewer, models } = await viewing(story, coordinator, files);
-    return (await unanswered.answer(viewer, {}, models)).length;
+    return (await findDisputesToAnswer({ viewer, own: [], models })).length;
   };
   const delegate = delegateOf(own);
   expect([await waiting(delegate, delegate), await waiting(delegate, treasurer)]).toEqual([1, 0]);

@@ -1,5 +1,5 @@
 import { applyDecorators } from '@nestjs/common';
-import { ArgsType, ID, Int } from '@nestjs/graphql';
+import { ID, Int } from '@nestjs/graphql';
 import { Matches, Max, Min } from 'class-validator';
 import type { Instant } from '@jointly/kernel';
 import { Arg, OptionalArg } from './arg-decorators';
@@ -22,7 +22,6 @@ const CursorArg = (description: string): PropertyDecorator =>
  * A page of a list. A query reads only `first`, `after` and `backward`: `relayPage` translates `last` and `before` to
  * these.
  */
-@ArgsType()
 export class PageArgs {
   @SizeArg('The number of entries from the start, from 1 to 100. Give this or `last`.')
   first!: number;
@@ -41,7 +40,6 @@ export class PageArgs {
 }
 
 /** A page of a list that has an argument `orderBy`. */
-@ArgsType()
 export class SortedPageArgs extends PageArgs {
   @OptionalArg(
     Boolean,
@@ -51,13 +49,16 @@ export class SortedPageArgs extends PageArgs {
 }
 
 /** The arguments of a query for one thing. */
-@ArgsType()
 export class IdArgs {
   @Arg(ID, 'An opaque id that never changes.')
   id!: string;
 }
 
-@ArgsType()
+export class MemberArgs {
+  @OptionalArg(ID, 'The member. Absent for the one that the viewer acts for.')
+  enterpriseId?: string | null;
+}
+
 export class SpanArgs {
   @Arg(DateTime, 'From then on.')
   start!: Instant;

@@ -27,7 +27,7 @@ export const mayCite = defineQuery({
     if (!first) return true;
     const { stream, metadata } = eventAt(first.sequence, models).event;
     if (metadata.actor === person || (await hasHadPaper(person, sha256, models))) return true;
-    const citer = await Viewer.of(models.association, person, models.load, models.clock);
+    const citer = await Viewer.of(person, models);
     return (await withRightsAt(stream, citer)).isCoordinatorOrTreasurer;
   },
 });

@@ -1,12 +1,12 @@
 // Limits every answer to people who are in the association only for a part of it: auditors and former members.
 import { mapAsync } from 'es-toolkit';
-import { enterpriseStream, type EnterpriseState } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { facts, type EnterpriseDocument } from '@jointly/read-models';
 import type { Connection } from '../graphql/types/connection';
 import { forbidden } from '../http/fault';
 import { filterAsync } from '../queries/filter-async';
+import { loadEnterprise } from '../queries/states';
 import { actionStream } from './permit';
 import type { Viewer } from './viewer';
 
@@ -36,9 +36,9 @@ export const limitOfAuditor = (viewer: Viewer): Limit => ({
 });
 
 /** When the last of these enterprises left the association. Undefined unless all of them have left. */
-export async function findLeaving(own: readonly EnterpriseId[], { association, load }: ReadModels) {
+export async function findLeaving(own: readonly EnterpriseId[], models: ReadModels) {
   const times = await mapAsync(own, async (id) => {
-    const { state } = await load<EnterpriseState>(enterpriseStream(association, id));
+    const state = await loadEnterprise(id, models);
     return state.status !== 'ABSENT' && state.membership === 'FORMER' ? state.leftAt : undefined;
   });
   return times.every((at) => at !== undefined) ? times.reduce(latest) : undefined;

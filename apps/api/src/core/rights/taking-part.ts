@@ -1,17 +1,10 @@
 // Decides whether a person takes part in an association now. Only then do they read its data.
-import {
-  consortiumStream,
-  officeIn,
-  personStream,
-  sharedAssetStream,
-  type ConsortiumState,
-  type PersonState,
-  type SharedAssetState,
-} from '@jointly/domain';
+import { consortiumStream, officeIn, type ConsortiumState } from '@jointly/domain';
 import { consortia, directory, sharedAssets } from '@jointly/read-models';
-import type { Load, ReadModels } from '@jointly/installation';
+import type { ReadModels } from '@jointly/installation';
 import type { AssociationPerson } from '../auth/viewers.service';
 import { filterAsync } from '../queries/filter-async';
+import { loadAsset, loadPerson } from '../queries/states';
 import { findLeaving, limitOfAuditor, limitOfFormer, type Limit } from './limit';
 import { openingUnderPermit } from './permit';
 import { Viewer } from './viewer';
@@ -43,17 +36,13 @@ export async function loadReader(who: Who, models: ReadModels): Promise<Reader> 
   return loadReaderNow(who, models);
 }
 
-async function loadReaderNow(who: Who, models: ReadModels): Promise<Reader> {
-  const { association, person, signInBy, sessionId, asOf, ignoresPermit } = who;
-  const load: Load = (stream) => models.load(stream, asOf);
-  const viewer = await Viewer.of(association, person, load, models.clock, {
-    signInBy,
-    sessionId,
-    ignoresPermit,
-    opens: openingUnderPermit(models),
-  });
-  const { state } = await load<PersonState>(personStream(association, person));
-  return state.status === 'REGISTERED' ? findPart(viewer, { ...models, load }) : { viewer, takesPart: false };
+async function loadReaderNow(who: Who, current: ReadModels): Promise<Reader> {
+  const { person, signInBy, sessionId, asOf, ignoresPermit } = who;
+  const models: ReadModels = { ...current, load: (stream) => current.load(stream, asOf) };
+  const access = { signInBy, sessionId, ignoresPermit, opens: openingUnderPermit(current) };
+  const viewer = await Viewer.of(person, models, access);
+  const { status } = await loadPerson(person, models);
+  return status === 'REGISTERED' ? findPart(viewer, models) : { viewer, takesPart: false };
 }
 
 /** How far a registered person takes part in the association. */
@@ -69,14 +58,13 @@ export async function findPart(viewer: Viewer, models: ReadModels): Promise<Read
 
 /** Whether they have an office in a consortium, or the custody of an asset. */
 async function keepsSomething({ association, person }: Viewer, models: ReadModels): Promise<boolean> {
-  const { load } = models;
   // Both are found in a read model and then confirmed by the log.
   const [offices, assets] = await Promise.all([
     filterAsync(await models.consortia.naming(person), async ({ id }) =>
-      officeIn(await load<ConsortiumState>(consortiumStream(association, id)), person),
+      officeIn(await models.load<ConsortiumState>(consortiumStream(association, id)), person),
     ),
     filterAsync(await models.sharedAssets.naming(person), async ({ id }) => {
-      const { state: asset } = await load<SharedAssetState>(sharedAssetStream(association, id));
+      const asset = await loadAsset(id, models);
       return asset.status === 'SHARED' && asset.custodians.has(person);
     }),
   ]);

@@ -1,5 +1,5 @@
 import { uniq } from 'es-toolkit';
-import type { AssociationId, Clock, EnterpriseId, Instant, StreamState, PersonId } from '@jointly/kernel';
+import type { AssociationId, EnterpriseId, Instant, StreamState, PersonId } from '@jointly/kernel';
 import {
   actsFor,
   associationStream,
@@ -25,7 +25,7 @@ import {
   type Role,
   type RoleGrant,
 } from '@jointly/domain';
-import type { Load } from '@jointly/installation';
+import type { Load, ReadModels } from '@jointly/installation';
 import type { DirectoryQueries } from '@jointly/read-models';
 import { filterAsync } from '../queries/filter-async';
 import { Fault } from '../http/fault';
@@ -68,13 +68,7 @@ export class Viewer {
   ) {}
 
   /** @throws Fault ASSOCIATION_UNKNOWN for the installation itself, whose operators belong to no association */
-  static async of(
-    association: AssociationId,
-    person: PersonId,
-    load: Load,
-    clock: Clock,
-    access: Access = {},
-  ): Promise<Viewer> {
+  static async of(person: PersonId, { association, load, clock }: ReadModels, access: Access = {}): Promise<Viewer> {
     const { state } = await load<AssociationState>(associationStream(association));
     if (state.status === 'ABSENT')
       throw new Fault(

@@ -1,5 +1,7 @@
 // Hides what a viewer may not see of other members.
 import type { TProperties, TSchema } from '@sinclair/typebox';
+import { mapAsync } from 'es-toolkit';
+import type { Viewer } from './viewer';
 
 /** What a viewer may see of others in a joint action. Absent rights are not given. */
 export interface Visibility {
@@ -22,6 +24,14 @@ interface Part {
  */
 export const visiblePart = <Document>(visibility: Visibility, shape: TSchema, document: Document): Document =>
   visibility.all ? document : (hideRestricted(visibility, shape, document) as Document);
+
+/** Joint actions without the totals that the viewer may not see. A role that is limited to others does not count. */
+export const withVisibleTotals = <Action extends { readonly id: string }>(
+  viewer: Viewer,
+  shape: TSchema,
+  actions: readonly Action[],
+): Promise<Action[]> =>
+  mapAsync(actions, async (one) => visiblePart({ totals: (await viewer.within(one.id)).seesTotals }, shape, one));
 
 function hideRestricted(visibility: Visibility, shape: TSchema, value: unknown): unknown {
   if (Array.isArray(value)) return value.map((each) => hideRestricted(visibility, shape.items as TSchema, each));

@@ -1,29 +1,19 @@
 // Opens a purchase like an earlier one, and invites last time's members.
 import { chunk } from 'es-toolkit';
-import {
-  bulkPurchaseStream,
-  enterpriseStream,
-  InviteEnterprises,
-  isMember,
-  mostInvitedAtOnce,
-  OpenBulkPurchaseAgain,
-  type BulkPurchaseState,
-  type EnterpriseState,
-} from '@jointly/domain';
+import { InviteEnterprises, isMember, mostInvitedAtOnce, OpenBulkPurchaseAgain } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { MutationHandler } from '../../core/commands/handler';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
+import { loadEnterprise, loadPurchase } from '../../core/queries/states';
 
 /** The enterprises that were invited to a purchase and are still members. */
 const invitedMembers = defineQuery({
   waitsFor: [],
-  async answer({ association }, { id }: { readonly id: string }, { load }): Promise<string[]> {
-    const { state } = await load<BulkPurchaseState>(bulkPurchaseStream(association, id));
+  async answer(_viewer, { id }: { readonly id: string }, models): Promise<string[]> {
+    const state = await loadPurchase(id, models);
     const invited = state.status === 'ABSENT' ? [] : [...state.invitations.keys()].sort();
-    return filterAsync(invited, async (one) =>
-      isMember((await load<EnterpriseState>(enterpriseStream(association, one))).state),
-    );
+    return filterAsync(invited, async (one) => isMember(await loadEnterprise(one, models)));
   },
 });
 

@@ -1,5 +1,5 @@
 // What a member will pay in a bulk purchase.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Matches } from 'class-validator';
 import {
   accountStream,
@@ -12,7 +12,6 @@ import {
   quoteShape,
   computeWaiver,
   type AccountState,
-  type BulkPurchaseState,
   type Purchase,
   type Quote,
 } from '@jointly/domain';
@@ -24,11 +23,11 @@ import { DecimalText } from '../../core/graphql/types/scalars';
 import { badInput, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { loadPurchase } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { visiblePart } from '../../core/rights/visibility';
 import { seesTotals } from './purchase.fields';
 
-@ArgsType()
 class QuoteArgs {
   @Arg(ID, 'The purchase, as `bulkPurchases` lists it.')
   purchaseId!: string;
@@ -54,7 +53,7 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
   waitsFor: [bulkPurchases],
   async answer(viewer, { purchaseId, enterpriseId, quantity }, models) {
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
-    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, purchaseId));
+    const state = await loadPurchase(purchaseId, models);
     if (state.status === 'ABSENT') throw notFound('bulk purchase');
     if (state.status !== 'UNDERWAY') return null;
     const { commitments, demands, item } = state;

@@ -14,6 +14,7 @@ import type { ReadModels } from '@jointly/installation';
 import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import { refusalNow } from '../../core/queries/refusal';
+import { stateLoader } from '../../core/queries/states';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
@@ -41,8 +42,7 @@ const steps: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> =
   SETTLING: ({ invoices }) => [invoices.some(({ voided }) => !voided) ? 'enterPayments' : 'recordInvoice'],
 };
 
-const loadPurchase = async (id: string, { association, load }: ReadModels): Promise<Purchase> =>
-  (await load<Purchase>(bulkPurchaseStream(association, id))).state;
+const loadPurchase = stateLoader<Purchase>(bulkPurchaseStream);
 
 export const listPurchaseSteps = async (id: string, models: ReadModels, { phase }: ActionDocument): Promise<Steps> =>
   steps[phase]?.(await loadPurchase(id, models)) ?? [];

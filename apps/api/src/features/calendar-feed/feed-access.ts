@@ -1,14 +1,9 @@
 // Decides whether a calendar feed may still be read.
-import {
-  enterpriseStream,
-  isMandateInForce,
-  personStream,
-  type EnterpriseState,
-  type PersonState,
-} from '@jointly/domain';
+import { isMandateInForce } from '@jointly/domain';
 import { days, later, type EnterpriseId } from '@jointly/kernel';
 import type { FeedGrant } from '@jointly/privacy';
 import type { ReadModels } from '@jointly/installation';
+import { loadEnterprise, loadPerson } from '../../core/queries/states';
 import { Viewer } from '../../core/rights/viewer';
 
 /** Long enough for a season, and short enough that a forgotten address soon stops working. */
@@ -22,20 +17,19 @@ type Under = NonNullable<FeedGrant['under']>;
  * custody of the asset. A new mandate does not reactivate the address, since it may have become known to others.
  */
 export async function loadFeedViewer(grant: FeedGrant, models: ReadModels): Promise<Viewer | undefined> {
-  const { association, person, under, expiresAt } = grant;
-  const { load, clock } = models;
-  if (clock.now() >= expiresAt) return undefined;
-  const { state } = await load<PersonState>(personStream(association, person));
+  const { person, under, expiresAt } = grant;
+  if (models.clock.now() >= expiresAt) return undefined;
+  const state = await loadPerson(person, models);
   if (state.status !== 'REGISTERED') return undefined;
   // A lost phone has the addresses that were made before the person was signed out.
   if (state.signedOutAt && state.signedOutAt > later(expiresAt, -lifetime)) return undefined;
-  const viewer = await Viewer.of(association, person, load, clock);
+  const viewer = await Viewer.of(person, models);
   const isRightInForce = under ? await mandateLasts(under, models) : await officeLasts(viewer, grant, models);
   return isRightInForce ? viewer : undefined;
 }
 
 async function mandateLasts({ enterpriseId, mandateId }: Under, models: ReadModels) {
-  const { state } = await models.load<EnterpriseState>(enterpriseStream(models.association, enterpriseId));
+  const state = await loadEnterprise(enterpriseId, models);
   const mandate = state.status === 'REGISTERED' ? state.mandates.get(mandateId) : undefined;
   return mandate !== undefined && isMandateInForce(mandate, models.clock.now());
 }
@@ -50,14 +44,14 @@ async function officeLasts(viewer: Viewer, { of: shown }: FeedGrant, models: Rea
 
 /** The first valid mandate of the person for one of these enterprises. */
 export async function findMandate(
-  { association, person }: Viewer,
+  { person }: Viewer,
   enterprises: readonly EnterpriseId[],
-  { load, clock }: ReadModels,
+  models: ReadModels,
 ): Promise<Under | undefined> {
   for (const enterpriseId of enterprises) {
-    const { state } = await load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+    const state = await loadEnterprise(enterpriseId, models);
     if (state.status !== 'REGISTERED') continue;
-    const mandate = state.mandates.find((one) => one.personId === person && isMandateInForce(one, clock.now()));
+    const mandate = state.mandates.find((one) => one.personId === person && isMandateInForce(one, models.clock.now()));
     if (mandate) return { enterpriseId, mandateId: mandate.mandateId };
   }
   return undefined;

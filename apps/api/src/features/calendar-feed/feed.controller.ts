@@ -6,6 +6,14 @@ import { CalendarFeeds, feedPath } from './feeds.service';
 
 const feedFile = /^([A-Za-z0-9_-]{1,2000})\.ics$/;
 
+const feedHeaders = {
+  'cache-control': 'private, no-cache',
+  'referrer-policy': 'no-referrer',
+  'x-content-type-options': 'nosniff',
+  'x-robots-tag': 'noindex',
+  'content-disposition': 'inline; filename="calendar.ics"',
+};
+
 /** Serves calendar feeds. The secret address replaces a token, since calendar programs send none. */
 @Controller()
 export class CalendarFeedController {
@@ -14,7 +22,8 @@ export class CalendarFeedController {
   @Get(`${feedPath}/:file`)
   async read(@Param('file') file: string, @Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
     try {
-      await send(await this.textOf(file), reply);
+      const text = await this.textOf(file);
+      await reply.headers(feedHeaders).type('text/calendar; charset=utf-8').send(text);
     } catch (error) {
       sendFault(request, reply.header('cache-control', 'no-store'), error);
     }
@@ -27,17 +36,4 @@ export class CalendarFeedController {
       throw new Fault('NOT_FOUND', 'This calendar does not exist, or not any more. Ask for a new address.', 404);
     return text;
   }
-}
-
-async function send(text: string, reply: FastifyReply): Promise<void> {
-  await reply
-    .headers({
-      'cache-control': 'private, no-cache',
-      'referrer-policy': 'no-referrer',
-      'x-content-type-options': 'nosniff',
-      'x-robots-tag': 'noindex',
-      'content-disposition': 'inline; filename="calendar.ics"',
-    })
-    .type('text/calendar; charset=utf-8')
-    .send(text);
 }

@@ -1,4 +1,4 @@
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { described, instantSchema, later, type EnterpriseId } from '@jointly/kernel';
 import type { FeedGrant } from '@jointly/privacy';
@@ -12,7 +12,6 @@ import type { Viewer } from '../../core/rights/viewer';
 import { findMandate, lifetime } from './feed-access';
 import { CalendarFeeds } from './feeds.service';
 
-@ArgsType()
 class CalendarFeedArgs {
   @OptionalArg(ID, 'The asset, for the times when it is taken. Give either this or an enterprise.')
   assetId?: string | null;
@@ -50,12 +49,9 @@ async function grantOfEnterprise(viewer: Viewer, id: EnterpriseId, models: ReadM
   const grant = newGrant(viewer, { kind: 'ENTERPRISE', id }, models);
   const under = await findMandate(viewer, [id], models);
   if (under) return { ...grant, under };
-  if (!viewer.seesMembers || !(await isKnown(id, models))) throw notFound('enterprise');
+  if (!viewer.seesMembers || (await models.directory.enterprisesById([id])).length === 0) throw notFound('enterprise');
   return grant;
 }
-
-const isKnown = async (id: EnterpriseId, { directory }: ReadModels): Promise<boolean> =>
-  (await directory.enterprisesById([id])).length > 0;
 
 const newGrant = ({ association, person }: Viewer, of: FeedGrant['of'], { clock }: ReadModels): FeedGrant => ({
   association,

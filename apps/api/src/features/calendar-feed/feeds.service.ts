@@ -32,8 +32,7 @@ export class CalendarFeeds {
     const { secrets } = this.installation.keys;
     const { kind, id } = grant.of;
     // An asset's feed also shows others' bookings, whose ids a secret hides. An enterprise's feed has only its own.
-    const feed =
-      kind === 'ASSET' ? await assetFeed(viewer, id, models, secrets) : await enterpriseFeed(viewer, id, models);
+    const feed = kind === 'ASSET' ? await assetFeed(viewer, id, models, secrets) : await enterpriseFeed(id, models);
     return feed && writeCalendar(feed);
   }
 }

@@ -1,5 +1,4 @@
-import { ArgsType } from '@nestjs/graphql';
-import { mapAsync, uniq } from 'es-toolkit';
+import { flatMapAsync, mapAsync, uniq } from 'es-toolkit';
 import {
   consortia,
   consortiumShape,
@@ -14,7 +13,6 @@ import {
   type MeetingDocument,
   type RulePackDocument,
 } from '@jointly/read-models';
-import { consortiumStream, type ConsortiumState } from '@jointly/domain';
 import type { Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { OptionalArg } from '../../core/fields/arg-decorators';
@@ -26,6 +24,7 @@ import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
+import { loadConsortium } from '../../core/queries/states';
 import { visibleParts, visiblePart, type Visibility } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionFundings } from '../funding/funding.queries';
@@ -51,14 +50,16 @@ async function findVisibility(
 }
 
 /** Returns the consortia with these ids, without those that do not exist. */
-export const consortiaShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) => {
-  const found = await models.consortia.consortiaById(ids);
-  return mapAsync(found, (one) => visibleTo(viewer, one, models));
-};
+export const consortiaShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
+  visibleTo(viewer, await models.consortia.consortiaById(ids), models);
 
-/** A consortium without the fields that the viewer may not see. */
-const visibleTo = async (viewer: Viewer, one: ConsortiumDocument, models: ReadModels): Promise<ConsortiumDocument> =>
-  visiblePart(await findVisibility(viewer, one, models), consortiumShape, one);
+/** Consortia without the fields that the viewer may not see. */
+const visibleTo = (
+  viewer: Viewer,
+  found: readonly ConsortiumDocument[],
+  models: ReadModels,
+): Promise<ConsortiumDocument[]> =>
+  mapAsync(found, async (one) => visiblePart(await findVisibility(viewer, one, models), consortiumShape, one));
 
 /** `consortia` returns the oldest first. */
 const listInOrder = (order: 'consortia' | 'newest') =>
@@ -66,8 +67,7 @@ const listInOrder = (order: 'consortia' | 'newest') =>
     waitsFor,
     async answer(viewer, args: PageArgs, models): Promise<Connection<ConsortiumDocument>> {
       const page = await models.consortia[order](pageRequest(args));
-      const entries = await mapAsync(page.entries, (one) => visibleTo(viewer, one, models));
-      return connectionOf({ ...page, entries });
+      return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries, models) });
     },
   });
 
@@ -124,8 +124,8 @@ export async function meetingsShownTo(viewer: Viewer, ids: readonly string[], mo
 }
 
 /** The meetings and agenda items that commands can name. They are used to find out what the viewer can do now. */
-export async function partsOfConsortium({ association }: Viewer, id: string, models: ReadModels) {
-  const { state } = await models.load<ConsortiumState>(consortiumStream(association, id));
+export async function partsOfConsortium(_viewer: Viewer, id: string, models: ReadModels) {
+  const state = await loadConsortium(id, models);
   const all = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
   const begun = all.filter(([, { opened }]) => opened);
   const coming = all.filter(([, { opened }]) => !opened);
@@ -142,7 +142,6 @@ export async function partsOfConsortium({ association }: Viewer, id: string, mod
  */
 const meetingsChecked = 3;
 
-@ArgsType()
 class CapTableArgs {
   @OptionalArg(DateTime, 'At this time. Absent for now.')
   at?: Instant | null;
@@ -166,10 +165,10 @@ export const delegates = defineField(consortiumShape, 'delegates', {
   waitsFor,
   async answer(viewer, { id }, models) {
     const holdings = await capTable.answer(viewer, { id }, models);
-    const mandates = await mapAsync(holdings, ({ enterpriseId }) =>
+    const mandates = await flatMapAsync(holdings, ({ enterpriseId }) =>
       models.directory.mandatesOfEnterprise(enterpriseId),
     );
-    const people = mandates.flat().flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : one.personId));
+    const people = mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : one.personId));
     return peopleShownTo(viewer, uniq(people), models);
   },
 });

@@ -1,21 +1,15 @@
-import {
-  consortiumStream,
-  enterpriseIdSchema,
-  RegisterConsortium,
-  type ConsortiumState,
-  type RegisteredEnterprise,
-} from '@jointly/domain';
+import { enterpriseIdSchema, RegisterConsortium, type RegisteredEnterprise } from '@jointly/domain';
 import { ifSet, optional, type JsonObject } from '@jointly/kernel';
 import { allOrNothing, type MutationContext } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import type { PayloadField } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
+import { loadConsortium } from '../../core/queries/states';
 import { enterEnterprise } from '../parties/enter-enterprise';
 
 const stateOf = defineQuery({
   waitsFor: [],
-  answer: async ({ association }, id: string, models) =>
-    (await models.load<ConsortiumState>(consortiumStream(association, id))).state,
+  answer: (_viewer, id: string, models) => loadConsortium(id, models),
 });
 
 /** Enters the consortium as an enterprise and returns the enterprise's id. */

@@ -1,13 +1,5 @@
 import { uniq } from 'es-toolkit';
-import {
-  AddDisputeStatement,
-  ApproveDisputeOutcome,
-  disputeIdOf,
-  enterpriseStream,
-  everMandated,
-  ProposeDisputeOutcome,
-  type EnterpriseState,
-} from '@jointly/domain';
+import { ApproveDisputeOutcome, disputeIdOf, ProposeDisputeOutcome } from '@jointly/domain';
 import {
   accounts,
   directory,
@@ -96,7 +88,7 @@ export const disputesOfBatches = defineField('Query', 'batchDisputes', {
     seenBy(viewer, await models.disputes.ofBatches(), models),
 });
 
-const mayMediate = async (who: Who, one: DisputeDocument, models: ReadModels) =>
+export const mayMediate = async (who: Who, one: DisputeDocument, models: ReadModels) =>
   !(await refusalNow(ProposeDisputeOutcome, await toCommandFields(one, who, models), who, models));
 
 /** Everybody who could propose an outcome. */
@@ -111,45 +103,6 @@ export const mediators = defineField(disputeShape, 'mediators', {
     const [one] = await models.disputes.byIds([id]);
     const mayPropose = await filterAsync(uniq(officers), (person) => mayMediate({ association, person }, one!, models));
     return peopleShownTo(viewer, mayPropose, models);
-  },
-});
-
-/** Whether the side that did not open the dispute has made a statement. */
-async function isAnswered(
-  { side, enterpriseId, statements, openedAt }: DisputeDocument,
-  { association, load }: ReadModels,
-): Promise<boolean> {
-  // The first statement opened the dispute. A dispute that was opened again still has its earlier statements.
-  const [, ...later] = statements.filter(({ saidAt }) => saidAt >= openedAt);
-  if (later.length === 0) return false;
-  const { state: member } = await load<EnterpriseState>(enterpriseStream(association, enterpriseId));
-  // A statement is from the member's side if its author ever had a mandate for the member.
-  return later.some(({ saidById }) => everMandated(member, saidById) !== (side === 'MEMBER'));
-}
-
-/** Disputes in which only one side has made a statement, and the viewer could do so for the other. */
-export const unanswered = defineQuery({
-  waitsFor: [disputes, directory],
-  async answer(viewer, _args: object, models): Promise<DisputeDocument[]> {
-    const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
-    const awaitsViewer = async (one: DisputeDocument) => {
-      const { id: disputeId, side, enterpriseId } = one;
-      if (await isAnswered(one, models)) return false;
-      // `side` is the side that opened the dispute: the member or the association.
-      const isOnOpeningSide = (await viewer.actsFor(enterpriseId)) === (side === 'MEMBER');
-      return !isOnOpeningSide && !(await refusalNow(AddDisputeStatement, { disputeId, enterpriseId }, viewer, models));
-    };
-    return filterAsync(openDisputes, awaitsViewer);
-  },
-});
-
-/** Disputes that wait for a mediator, where the viewer could be the mediator. */
-export const toMediate = defineQuery({
-  waitsFor,
-  async answer(viewer, _args: object, models): Promise<DisputeDocument[]> {
-    if (!viewer.holds('MEDIATOR')) return [];
-    const openDisputes = await models.disputes.disputes({ status: 'OPENED' });
-    return filterAsync(openDisputes, (one) => mayMediate(viewer, one, models));
   },
 });
 

@@ -1,13 +1,46 @@
-import type { FindTasks } from '../joint-actions/tasks';
-import { toMediate, unanswered } from './dispute.fields';
+// What mediators and the two sides have to do in disputes.
+import { AddDisputeStatement, everMandated } from '@jointly/domain';
+import type { DisputeDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { filterAsync } from '../../core/queries/filter-async';
+import { refusalNow } from '../../core/queries/refusal';
+import { loadEnterprise } from '../../core/queries/states';
+import type { FindTasks, ToDo } from '../joint-actions/tasks';
+import { mayMediate } from './dispute.fields';
 
-const taskForEach =
-  (query: typeof toMediate, command: string): FindTasks =>
-  async ({ viewer, models }) =>
-    (await query.answer(viewer, {}, models)).map(({ id, endsAt }) => ({ command, dueAt: endsAt, subjectId: id }));
+/** A task for each open dispute that waits for the viewer. */
+async function findTasks(
+  command: string,
+  { disputes }: ReadModels,
+  awaitsViewer: (one: DisputeDocument) => Promise<boolean>,
+): Promise<ToDo[]> {
+  const waiting = await filterAsync(await disputes.disputes({ status: 'OPENED' }), awaitsViewer);
+  return waiting.map(({ id, endsAt }) => ({ command, dueAt: endsAt, subjectId: id }));
+}
 
 /** Disputes in which the viewer could propose an outcome. */
-export const findDisputesToMediate = taskForEach(toMediate, 'proposeDisputeOutcome');
+export const findDisputesToMediate: FindTasks = async ({ viewer, models }) =>
+  viewer.holds('MEDIATOR') ? findTasks('proposeDisputeOutcome', models, (one) => mayMediate(viewer, one, models)) : [];
 
 /** Disputes in which the viewer could answer for the side that has not said anything yet. */
-export const findDisputesToAnswer = taskForEach(unanswered, 'addDisputeStatement');
+export const findDisputesToAnswer: FindTasks = ({ viewer, models }) =>
+  findTasks('addDisputeStatement', models, async (one) => {
+    const { id: disputeId, side, enterpriseId } = one;
+    if (await isAnswered(one, models)) return false;
+    // `side` is the side that opened the dispute: the member or the association.
+    const isOnOpeningSide = (await viewer.actsFor(enterpriseId)) === (side === 'MEMBER');
+    return !isOnOpeningSide && !(await refusalNow(AddDisputeStatement, { disputeId, enterpriseId }, viewer, models));
+  });
+
+/** Whether the side that did not open the dispute has made a statement. */
+async function isAnswered(
+  { side, enterpriseId, statements, openedAt }: DisputeDocument,
+  models: ReadModels,
+): Promise<boolean> {
+  // The first statement opened the dispute. A dispute that was opened again still has its earlier statements.
+  const [, ...later] = statements.filter(({ saidAt }) => saidAt >= openedAt);
+  if (later.length === 0) return false;
+  const member = await loadEnterprise(enterpriseId, models);
+  // A statement is from the member's side if its author ever had a mandate for the member.
+  return later.some(({ saidById }) => everMandated(member, saidById) !== (side === 'MEMBER'));
+}

@@ -1,5 +1,5 @@
 // The annual statement of a book, and the figures by which a second person judges a closing.
-import { associationBook, type AccountClass } from '@jointly/domain';
+import { associationBook, localTime, type AccountClass } from '@jointly/domain';
 import { addUpSavings } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { earliest, instant, later, money, subtractMoney, type Instant } from '@jointly/kernel';
@@ -19,7 +19,6 @@ import {
   type ProposedClosing,
   type YearCuts,
 } from '@jointly/read-models';
-import { Temporal } from 'temporal-polyfill';
 import { partition } from 'es-toolkit';
 import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
@@ -57,7 +56,7 @@ export async function presentSections(book: Book) {
 /** Compares a count with the books. Those of a closed year are the books at its closing. */
 export async function compareCashCount(book: Book, closing: ProposedClosing & Partial<Closing>): Promise<CashCount> {
   const { countedAt, cashCounted: counted, proposedById: countedById, note, evidence, sequence = null } = closing;
-  const nextDay = Temporal.Instant.from(countedAt).toZonedDateTimeISO(book.rule.timeZone).add({ days: 1 }).startOfDay();
+  const nextDay = localTime(countedAt, book.rule.timeZone).add({ days: 1 }).startOfDay();
   const until = instant(nextDay.epochMilliseconds);
   const inBooks = money((await book.queries.posted({ until, sequence })).get('cash') ?? 0, book.currency);
   const difference = money(counted.minor - inBooks.minor, book.currency);

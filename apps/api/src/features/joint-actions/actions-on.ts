@@ -1,5 +1,5 @@
 // Finds out which commands a person may send now.
-import { mapAsync } from 'es-toolkit';
+import { compact, mapAsync } from 'es-toolkit';
 import { systemOnly } from '@jointly/domain';
 import { futureStates, type AnyCommandDefinition, type FutureState, type Instant, type Refusal } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
@@ -52,8 +52,10 @@ export async function actionsOn(
   const now = models.clock.now();
   const { stream, state } = await models.load(definition.stream(draftCommand(definition, ids, viewer, now)));
   const atDeadlines = [...futureStates(aggregate, stream, state, deadlinesChecked)];
-  const actions = candidates.map((one) => checkCandidate(one, { due: now, state }, atDeadlines, viewer, models));
-  return (await Promise.all(actions)).filter((action) => action !== undefined);
+  const actions = await mapAsync(candidates, (one) =>
+    checkCandidate(one, { due: now, state }, atDeadlines, viewer, models),
+  );
+  return compact(actions);
 }
 
 /** A command that needs ids of two different parts is left out, since there could be too many combinations. */

@@ -1,4 +1,4 @@
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
@@ -18,7 +18,7 @@ import { findPart } from '../../core/rights/taking-part';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
-import { actionStageSchema, type ActionStage, type Kind, type Listed } from './kind';
+import { actionStageSchema, type ActionStage, type Listed } from './kind';
 import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
 
 const actionOrders = {
@@ -29,7 +29,6 @@ const actionOrders = {
 
 const ActionOrder = enumType('JointActionOrder', 'An order of joint actions.', actionOrders);
 
-@ArgsType()
 class JointActionsArgs extends SortedPageArgs {
   @OptionalArg([actionStageSchema], 'Only those at one of these stages.')
   stages?: ActionStage[] | null;
@@ -56,6 +55,8 @@ class JointActionsArgs extends SortedPageArgs {
   orderBy?: keyof typeof actionOrders | null;
 }
 
+const dueAtOf = (action: Listed): Instant | null => kindOf(action.id).dueAt?.(action as never) ?? null;
+
 /** Joint actions of all kinds, the newest first unless another order is asked for. @throws Fault */
 export const jointActions = defineField('Query', 'jointActions', {
   description: 'The association’s joint actions of all kinds, the newest first.',
@@ -71,7 +72,7 @@ export const jointActions = defineField('Query', 'jointActions', {
     const all = await readToSort(read);
     const order: Order<Listed> =
       orderBy === 'DUE'
-        ? { keyOf: (action) => kindOf(action.id).dueAt?.(action as never) ?? null }
+        ? { keyOf: dueAtOf }
         : {
             keyOf: ({ title }) => title.slice(0, 100),
             nameOf: String,
@@ -87,24 +88,12 @@ async function withinLimit(viewer: Viewer, actions: readonly Listed[], models: R
   return limit ? ((await limitedTo(limit, actions, false)) as Listed[]) : actions;
 }
 
-type Supplied = Listed & { readonly suppliedBy?: string | undefined };
-
-async function withSuppliers(page: Connection<Listed>, kind: Kind, viewer: Viewer, models: ReadModels) {
-  if (!viewer.seesTotals || viewer.permit) throw forbidden('Only officers can filter by supplier.');
-  const edges = await mapAsync(page.edges, async ({ node, ...edge }) => {
-    const suppliedBy = await kind.supplierOf!(node as never, models);
-    return { ...edge, node: { ...node, suppliedBy } };
-  });
-  return { ...page, edges, nodes: edges.map(({ node }) => node) };
-}
-
 async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArgs, models: ReadModels) {
   const { stages, types, clusterId, supplierId, start, end, search } = only;
   const openedAt = (action: Listed) => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
-  const fits = (action: Supplied): boolean =>
+  const fits = (action: Listed): boolean =>
     (!stages?.length || stages.includes(stageOf(action))) &&
     (!clusterId || action.clusterId === clusterId) &&
-    (!supplierId || action.suppliedBy === supplierId) &&
     (!start || openedAt(action) >= Date.parse(start)) &&
     (!end || openedAt(action) < Date.parse(end)) &&
     matchesSearch(search, action.title);
@@ -114,11 +103,14 @@ async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArg
   const lists = await mapAsync(wanted, async (kind) => {
     const list = async (pageArgs: PageArgs) => {
       const listed = await kind.list.answer(viewer, pageArgs, models);
-      return supplierId ? withSuppliers(listed, kind, viewer, models) : listed;
+      if (supplierId && (!viewer.seesTotals || viewer.permit)) throw forbidden('Only officers can filter by supplier.');
+      return listed;
     };
+    const isWanted = async (action: Listed) =>
+      fits(action) && (!supplierId || (await kind.supplierOf!(action as never, models)) === supplierId);
     // `Infinity` removes the limit on entries read, so that each list fills the page if it can. The next page
     // begins after the last entry shown, whichever list it is from, and would skip entries that were not read.
-    const { nodes, pageInfo } = await matchingPage(list, page, fits, Infinity);
+    const { nodes, pageInfo } = await matchingPage(list, page, isWanted, Infinity);
     return {
       entries: nodes.map((action) => ({ __typename: kind.type, ...action })),
       hasNextPage: pageInfo.hasNextPage,
@@ -130,12 +122,12 @@ async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArg
 export const stage = defineField(JointAction, 'stage', {
   description: 'Its stage, which is common to all kinds.',
   type: actionStageSchema,
-  resolve: (action: Listed): ActionStage => stageOf(action),
+  resolve: stageOf,
 });
 
 export const dueAt = defineField(JointAction, 'dueAt', {
   description: 'When its stage ends by itself. Null if it has no deadline.',
   type: DateTime,
   nullable: true,
-  resolve: (action: Listed): Instant | null => kindOf(action.id).dueAt?.(action as never) ?? null,
+  resolve: dueAtOf,
 });

@@ -1,6 +1,6 @@
 // What waits for other people with a role.
 import { mapAsync, sortBy, uniq } from 'es-toolkit';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, type PersonId } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { nodesShownTo } from '../../core/entities/node.fields';
@@ -32,12 +32,12 @@ export const stuck = defineQuery({
     const tasks = await mapAsync(others.slice(0, maxPeople), (person) => findWaitingTasks(person, models));
     const visibleTasks = await filterAsync(tasks.flat(), ({ subjectId }) => isSeen(viewer, subjectId, models));
     const byTask = groupBy(visibleTasks, ({ subjectId, command }) => `${subjectId} ${command}`);
-    const found = [...byTask.values()].map(async (all) => ({
+    const found = await mapAsync([...byTask.values()], async (all) => ({
       ...all[0]!,
       beganAt: all[0]!.dueAt ?? (await findLastChange(all[0]!.subjectId, models)),
       personIds: all.map(({ personId }) => personId),
     }));
-    return sortBy(await Promise.all(found), ['beganAt']);
+    return sortBy(found, ['beganAt']);
   },
 });
 
@@ -47,8 +47,8 @@ async function isSeen(viewer: Viewer, subject: string, models: ReadModels): Prom
   return (await viewer.within(subject)).seesTotals;
 }
 
-async function findWaitingTasks(personId: string, models: ReadModels) {
-  const viewer = await Viewer.of(models.association, personId as Viewer['person'], models.load, models.clock);
+async function findWaitingTasks(personId: PersonId, models: ReadModels) {
+  const viewer = await Viewer.of(personId, models);
   const now = models.clock.now();
   return (await toDo.answer(viewer, {}, models))
     .filter(({ enterpriseId, dueAt }) => !enterpriseId && (dueAt ?? '') < now)

@@ -1,5 +1,3 @@
-import { ArgsType, ID } from '@nestjs/graphql';
-import { mapAsync } from 'es-toolkit';
 import { enterpriseIdSchema, jointSaleStream, listShares, proceedsFields, type Sale } from '@jointly/domain';
 import { described, moneySchema } from '@jointly/kernel';
 import {
@@ -14,32 +12,23 @@ import {
   type SalePartDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
-import { PageArgs } from '../../core/fields/general.args';
+import { MemberArgs, PageArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
-import { visiblePart } from '../../core/rights/visibility';
+import { visiblePart, withVisibleTotals } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
+import { stateLoader } from '../../core/queries/states';
 
 const waitsFor = [jointSales, directory];
 
-/**
- * The sales without the totals that the viewer may not see. A role that is limited to other joint actions does not
- * count.
- */
-const visibleTo = (viewer: Viewer, sales: readonly JointSaleDocument[]): Promise<JointSaleDocument[]> =>
-  mapAsync(sales, async (sale) =>
-    visiblePart({ totals: (await viewer.within(sale.id)).seesTotals }, jointSaleShape, sale),
-  );
-
 /** Returns the sales with these ids, without those that do not exist. */
 export const salesShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  visibleTo(viewer, await models.jointSales.salesById(ids));
+  withVisibleTotals(viewer, jointSaleShape, await models.jointSales.salesById(ids));
 
 export const saleList = defineField('Query', 'jointSales', {
   description: 'The joint sales of an association, the newest first.',
@@ -48,7 +37,7 @@ export const saleList = defineField('Query', 'jointSales', {
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<JointSaleDocument>> {
     const page = await models.jointSales.sales(pageRequest(args));
-    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
+    return connectionOf({ ...page, entries: await withVisibleTotals(viewer, jointSaleShape, page.entries) });
   },
 });
 
@@ -82,17 +71,11 @@ export const salePartId = defineCacheId<SalePartDocument>(salePartShape, 'part',
   one.enterpriseId,
 ]);
 
-@ArgsType()
-class SalePartArgs {
-  @OptionalArg(ID, 'The member. Absent for the one that the viewer acts for.')
-  enterpriseId?: string | null;
-}
-
 export const salePart = defineField(jointSaleShape, 'part', {
   description: 'One member’s part; by default the viewer’s own. Null if it has none, or the viewer may not see it.',
   type: salePartShape,
   nullable: true,
-  args: SalePartArgs,
+  args: MemberArgs,
   waitsFor,
   async answer(viewer, { id, enterpriseId }, models): Promise<SalePartDocument | null> {
     if (enterpriseId && !(await viewer.sees(enterpriseId))) return null;
@@ -102,8 +85,7 @@ export const salePart = defineField(jointSaleShape, 'part', {
 });
 
 /** The state of a sale that exists. */
-export const loadSale = async (id: string, { association, load }: ReadModels): Promise<Sale> =>
-  (await load<Sale>(jointSaleStream(association, id))).state;
+export const loadSale = stateLoader<Sale>(jointSaleStream);
 
 const shareShape = defineDocument('SaleShare', 'What a member gets of what the buyer has paid so far.', {
   enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),

@@ -1,16 +1,14 @@
 // A member's latest record for a lender, and its file with the proof.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
 import { checkpointKey, EventProver, formatNoteKey, signCheckpoint } from '@jointly/audit';
 import {
-  consortiumStream,
   idSchema,
   instantSchema,
   lenderRecordStream,
   nameSchema,
   paymentFiguresSchema,
-  type ConsortiumState,
   type IssuedRecord,
   type LenderRecordState,
 } from '@jointly/domain';
@@ -19,6 +17,7 @@ import { canonicalJson, described, nullable, sealedAt, type Instant } from '@joi
 import { defineDocument, directory } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
+import { loadConsortium } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 
 /** Who a record is about. The salt keeps anybody from guessing it by its hash after an erasure. */
@@ -33,7 +32,7 @@ export interface Identity {
 
 /** Whether the viewer is an officer of the consortium, or acts for one of its members. */
 async function belongsTo(viewer: Viewer, consortiumId: string, models: ReadModels): Promise<boolean> {
-  const { state } = await models.load<ConsortiumState>(consortiumStream(viewer.association, consortiumId));
+  const state = await loadConsortium(consortiumId, models);
   if (state.status === 'ABSENT') return false;
   const own = await viewer.ownEnterprises(models.directory);
   return state.officers.has(viewer.person) || own.some((enterprise) => state.shares.has(enterprise));
@@ -53,7 +52,6 @@ const keyOfLog = ({ log, signingKey }: ReadModels) => formatNoteKey(checkpointKe
 const forWhom =
   'For its delegates, people who keep the books, and the consortium that it is shown to. Null for others, and if there is none.';
 
-@ArgsType()
 class RecordArgs {
   @Arg(ID, 'The enterprise that issued it.')
   enterpriseId!: string;

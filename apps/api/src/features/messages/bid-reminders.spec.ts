@@ -40,10 +40,9 @@ async function sentAt(now: string, isClaimed = true, newerPurchases = 0): Promis
     Promise.resolve({ events: isClaimed && type === ClaimMessage.type ? [{ data: { messageId: 'message_1' } }] : [] });
   const channels = { PHONE: (to: string) => Promise.resolve(sent.push(to)) };
   const parts = {
-    models: { of: (association: string) => ({ ...models, association }) },
+    models: { of: (association: string) => ({ ...models, association, execute }) },
     channels,
     channel: 'PHONE',
-    executor: { execute },
     letters: { bidReminder: () => ({}) },
     log: { warn: fail },
   };

@@ -1,29 +1,27 @@
-import { randomUUID } from 'node:crypto';
 import { uniq } from 'es-toolkit';
 import {
-  bulkPurchaseStream,
   ClaimMessage,
   isOpen,
   isTimeForMessage,
+  localTime,
   mostInMessage,
   RecordMessageRefused,
   RecordMessageSent,
   RemindSuppliers,
   toRemind,
-  type BulkPurchaseState,
   type Contact,
 } from '@jointly/domain';
-import { ifSet, systemActor, type AssociationId, type JsonObject } from '@jointly/kernel';
-import type { ActionDocument, AssociationDocument, SupplierDocument } from '@jointly/read-models';
+import { wholeList, type AssociationDocument, type SupplierDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
-import type { Installation, ReadModels } from '@jointly/installation';
+import type { Installation } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
+import { sendAsSystem } from '../../core/commands/as-system';
+import { loadPurchase } from '../../core/queries/states';
 import { restoredWhileSealed } from '../tender/restored';
 import type { Letters } from './letters.service';
 import { contactsFor, loadMessages } from './people';
-import { localHour } from './tasks';
 
-type Parts = Pick<Installation, 'channels' | 'models' | 'executor'> & {
+type Parts = Pick<Installation, 'channels' | 'models'> & {
   readonly log: Logger;
   readonly letters: Letters;
   /** The channel that is sending. A supplier gets a message only if this is its preferred channel. */
@@ -53,8 +51,9 @@ export async function remindSuppliers(settings: AssociationDocument, parts: Part
         log.warn({ error }, 'a supplier could not be reminded'),
       );
   };
-  for (const { id: purchaseId, title } of await purchasesWithTender(models)) {
-    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, purchaseId));
+  const { entries } = await models.bulkPurchases.actions(wholeList, { phases: ['POOLED', 'TENDERING'] });
+  for (const { id: purchaseId, title } of entries) {
+    const state = await loadPurchase(purchaseId, models);
     if (state.status !== 'UNDERWAY' || !state.tender) continue;
     const { tenderId, closesAt, supplierIds } = state.tender;
     const letterWith = (more: object) => () =>
@@ -65,19 +64,10 @@ export async function remindSuppliers(settings: AssociationDocument, parts: Part
     await sendToAll(toRemind(state.tender, models.clock.now()), {
       key: tenderId,
       letter: letterWith({}),
-      onSent: (id) =>
-        record(parts, association, RemindSuppliers.type, `${tenderId}_${id}`, { purchaseId, supplierIds: [id] }),
+      onSent: (id) => sendAsSystem(RemindSuppliers, { purchaseId, supplierIds: [id] }, models, `${tenderId}_${id}`),
     });
   }
 }
-
-const record = (
-  { executor }: Parts,
-  association: AssociationId,
-  type: string,
-  idempotencyKey: string,
-  data: JsonObject,
-) => executor.execute({ type, association, actor: systemActor, idempotencyKey, data });
 
 /**
  * Sends a notice to one supplier. As with messages to people, only one server sends it, never at night, and a failed
@@ -92,7 +82,8 @@ async function sendNotice(supplier: SupplierDocument, notice: Notice, settings: 
   // Messages to suppliers are recorded like those to people, with the supplier's id as `personId`.
   const { id: personId } = supplier;
   const messages = await loadMessages(personId, models);
-  if (firstContact?.contact !== parts.channel || !isTimeForMessage(messages, now, localHour(timeZone, now))) return;
+  if (firstContact?.contact !== parts.channel || !isTimeForMessage(messages, now, localTime(now, timeZone).hour))
+    return;
   // Only the last message is known, so it also names the notices that were sent before it.
   const { last } = messages;
   if (last?.isRefused && last.about.includes(notice.key)) return;
@@ -100,31 +91,16 @@ async function sendNotice(supplier: SupplierDocument, notice: Notice, settings: 
   const sentKeys = last && isOpen(last, now) ? last.about.slice(1) : (last?.about ?? []);
   if (!notice.onSent && sentKeys.includes(notice.key)) return;
   const about = uniq([notice.key, ...sentKeys]).slice(0, mostInMessage);
-  const { events } = await record(parts, association, ClaimMessage.type, randomUUID(), { personId, about });
+  const { events } = await sendAsSystem(ClaimMessage, { personId, about }, models);
   // Without an event, another server has claimed the message.
   if (events.length === 0) return;
   const messageId = events[0]!.data['messageId'] as string;
   const { contact: channel, address } = firstContact;
   const sent = { personId, messageId, channel };
   await parts.channels[channel]!(address, messageId, notice.letter()).catch(async (error: unknown) => {
-    if (error instanceof AddressRefused) await record(parts, association, RecordMessageRefused.type, messageId, sent);
+    if (error instanceof AddressRefused) await sendAsSystem(RecordMessageRefused, sent, models, messageId);
     throw error;
   });
   await notice.onSent?.(personId);
-  await record(parts, association, RecordMessageSent.type, messageId, sent);
-}
-
-/** All purchases that may wait for bids, the newest first. They are read before the first reminder is sent. */
-async function purchasesWithTender({ bulkPurchases }: ReadModels): Promise<ActionDocument[]> {
-  const found: ActionDocument[] = [];
-  for (let isMore = true; isMore;) {
-    const after = found.at(-1)?.since;
-    const page = { first: 100, ...ifSet({ after }) };
-    const { entries, hasNextPage } = await bulkPurchases.actions(page, {
-      phases: ['POOLED', 'TENDERING'],
-    });
-    found.push(...entries);
-    isMore = hasNextPage;
-  }
-  return found;
+  await sendAsSystem(RecordMessageSent, sent, models, messageId);
 }

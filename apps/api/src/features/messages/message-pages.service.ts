@@ -2,26 +2,18 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { mapAsync } from 'es-toolkit';
-import {
-  ChooseMessages,
-  isContactConfirmed,
-  personStream,
-  SendSignInCode,
-  type MessagesState,
-  type PersonState,
-  hasValidCodes,
-  signInStream,
-  type SignInState,
-} from '@jointly/domain';
-import { systemActor, type AssociationId, type JsonObject, type PersonId } from '@jointly/kernel';
+import { ChooseMessages, isContactConfirmed, SendSignInCode, type MessagesState, hasValidCodes } from '@jointly/domain';
+import type { AssociationId, PersonId } from '@jointly/kernel';
 import { directory, type AssociationDocument, type PersonDocument } from '@jointly/read-models';
 import type { Logger } from 'pino';
 import type { Installation } from '@jointly/installation';
 import type { MessageChoice, MessageServer } from '@jointly/console-contract';
 import { AddressRefused } from '@jointly/messages';
+import { sendAsSystem } from '../../core/commands/as-system';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
 import { INSTALLATION, LOGGER } from '../../core/installation/tokens';
+import { loadPerson, loadSignIn } from '../../core/queries/states';
 import { withContacts } from '../parties/contacts';
 import { personInLink, shortId, Letters } from './letters.service';
 import { contactsFor, listPeople, loadMessages } from './people';
@@ -62,7 +54,7 @@ export class MessagePages implements MessageServer {
   async sendCodesOfSheets(): Promise<void> {
     for (const association of await this.installation.models.acrossAssociations.associationIds()) {
       const models = this.installation.models.of(association);
-      const { sheets } = (await models.load<SignInState>(signInStream(association))).state;
+      const { sheets } = await loadSignIn(models);
       for (const { sheetId, personIds } of sheets.filter((one) => !one.isOwn && hasValidCodes(one, models.clock.now())))
         for (const person of await models.directory.personsById(personIds))
           await this.sendCode(
@@ -124,18 +116,10 @@ export class MessagePages implements MessageServer {
     if (!/^[a-z][a-z\d_]{0,63}\.\w{1,80}\./.test(pageId)) return undefined;
     const [association, person] = pageId.split('.') as [AssociationId, PersonId];
     if (pageId !== (await this.letters.linksOf(association, person)).choicePage) return undefined;
-    if (change) await this.execute(ChooseMessages.type, association, person, { ...change });
-    return (await loadMessages(person, this.installation.models.of(association))).choice;
-  }
-
-  private execute(
-    type: string,
-    association: AssociationId,
-    actor: PersonId,
-    data: JsonObject,
-    idempotencyKey: string = randomUUID(),
-  ) {
-    return this.installation.executor.execute({ type, association, actor, idempotencyKey, data });
+    const models = this.installation.models.of(association);
+    const request = { type: ChooseMessages.type, association, actor: person, idempotencyKey: randomUUID() };
+    if (change) await models.execute({ ...request, data: { ...change } });
+    return (await loadMessages(person, models)).choice;
   }
 
   private async sendCode(
@@ -149,16 +133,14 @@ export class MessagePages implements MessageServer {
     const { id: association, name, locale } = associationDocument;
     const models = this.installation.models.of(association);
     const { id: personId } = person;
-    const { state } = await models.load<PersonState>(personStream(association, personId));
+    const state = await loadPerson(personId, models);
     // A person who asks for a code gets it, even if they stopped other messages.
     const all = contactsFor(person, [], models).filter(({ contact }) => isContactConfirmed(state, contact));
     // Somebody who lost their telephone types their e-mail address.
     const chosen = all.find(({ address }) => typed.includes(address)) ?? all[0];
     if (!chosen) return;
     const { contact, address } = chosen;
-    const [codeEvent] = (
-      await this.execute(SendSignInCode.type, association, systemActor, { personId, contact }, idempotencyKey)
-    ).events;
+    const [codeEvent] = (await sendAsSystem(SendSignInCode, { personId, contact }, models, idempotencyKey)).events;
     if (!codeEvent) return;
     // Each code belongs to a sheet, even if it is the only one and is not printed.
     const sheetId = codeEvent.data['sheetId'] as string;

@@ -1,5 +1,4 @@
 // Sends the messages of one channel.
-import { randomUUID } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
 import { mapAsync } from 'es-toolkit';
 import type { Logger } from 'pino';
@@ -8,6 +7,7 @@ import {
   isMessageDue,
   isOpen,
   isTimeForMessage,
+  localTime,
   nextTry,
   RecordMessageRefused,
   RecordMessageSent,
@@ -15,15 +15,16 @@ import {
   type Contact,
   type MessagesState,
 } from '@jointly/domain';
-import { systemActor, type AssociationId, type Instant, type JsonObject, type PersonId } from '@jointly/kernel';
+import type { Instant, PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument } from '@jointly/read-models';
-import type { Installation } from '@jointly/installation';
+import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused } from '@jointly/messages';
+import { sendAsSystem } from '../../core/commands/as-system';
 import { inParallel } from '../../core/commands/each';
 import { remindSuppliers } from './bid-reminders';
 import type { Letters } from './letters.service';
 import { listPeople, loadRecipient, sharedAddresses, type Recipient } from './people';
-import { localHour, topicsFor } from './tasks';
+import { topicsFor } from './tasks';
 
 /** Stands for "no retry". Times are compared as text, and "~" sorts after all of them. */
 export const never = '~';
@@ -39,6 +40,7 @@ interface Parts {
 
 /** An association during one check. */
 interface Place extends AssociationDocument {
+  readonly models: ReadModels;
   readonly hour: number;
   readonly isShared: (address: string) => boolean;
 }
@@ -74,9 +76,9 @@ export class Outbox {
   /** Records what waits now as told, without sending it. */
   async noteAll(): Promise<void> {
     for (const association of await this.associations())
-      await this.forEveryone(association, async ({ id }, { personId }) => {
-        const about = (await this.search(id, personId)).map(({ key }) => key);
-        if (about.length > 0) await this.record(id, ClaimMessage.type, randomUUID(), { personId, about, isOld: true });
+      await this.forEveryone(association, async ({ models }, { personId }) => {
+        const about = (await this.search(personId, models)).map(({ key }) => key);
+        if (about.length > 0) await sendAsSystem(ClaimMessage, { personId, about, isOld: true }, models);
       });
   }
 
@@ -90,8 +92,8 @@ export class Outbox {
   private async forEveryone(association: AssociationDocument, take: (place: Place, to: Recipient) => Promise<void>) {
     const models = this.parts.installation.models.of(association.id);
     const people = await listPeople(models);
-    const hour = localHour(association.timeZone, models.clock.now());
-    const place = { ...association, hour, isShared: sharedAddresses(people, models) };
+    const { hour } = localTime(models.clock.now(), association.timeZone);
+    const place = { ...association, models, hour, isShared: sharedAddresses(people, models) };
     const takeOne = async (person: PersonDocument): Promise<void> => {
       const recipient = await loadRecipient(association, person, models);
       if (recipient.contacts[0]?.contact === this.channel) await take(place, recipient);
@@ -105,11 +107,11 @@ export class Outbox {
   }
 
   private async writeTo(place: Place, { personId, state, contacts }: Recipient): Promise<void> {
-    const { id: association, hour, locale } = place;
-    const now = this.parts.installation.models.clock.now();
+    const { id: association, models, hour, locale } = place;
+    const now = models.clock.now();
     this.noteRetry(state, now);
     if (!isTimeForMessage(state, now, hour)) return;
-    const topics = await this.search(association, personId);
+    const topics = await this.search(personId, models);
     if (!isMessageDue(state, topics, now, hour)) return;
     await this.nextTurn();
     const { language = locale ?? 'en' } = state.choice;
@@ -123,12 +125,10 @@ export class Outbox {
       about: topics.map(({ key }) => key),
       ...(link && { link }),
       ...(!written && { isOld: true }),
+      seen: sendingMark(state),
     };
     // The key is random. If two servers used the same key, both would get the event as the result of their own command.
-    const { events } = await this.record(association, ClaimMessage.type, randomUUID(), {
-      ...claim,
-      seen: sendingMark(state),
-    });
+    const { events } = await sendAsSystem(ClaimMessage, claim, models);
     // Without an event, another server has claimed the message.
     if (written && events[0]) await this.deliver(written, place, personId, events[0].data['messageId'] as string);
   }
@@ -147,7 +147,7 @@ export class Outbox {
     messageId: string,
   ): Promise<void> {
     const { channels } = this.parts.installation;
-    const models = this.parts.installation.models.of(place.id);
+    const { models } = place;
     const [person] = await models.directory.personsById([personId]);
     const { contacts, isWarned } = await loadRecipient(place, person!, models);
     const [first, ...others] = contacts;
@@ -163,26 +163,22 @@ export class Outbox {
     } catch (error) {
       if (!(error instanceof AddressRefused)) throw error;
       // The key is random, since a message can be refused on both channels.
-      await this.record(place.id, RecordMessageRefused.type, randomUUID(), { ...sent, isFinal: true });
+      await sendAsSystem(RecordMessageRefused, { ...sent, isFinal: true }, models);
       return;
     }
-    for (const { type, data } of whenSent) await this.record(place.id, type, randomUUID(), { ...data, personId });
-    await this.record(place.id, RecordMessageSent.type, messageId, sent);
+    for (const command of whenSent) await sendAsSystem(command, { ...command.data, personId }, models);
+    await sendAsSystem(RecordMessageSent, sent, models, messageId);
   }
 
-  private async search(association: AssociationId, person: PersonId) {
+  private async search(person: PersonId, models: ReadModels) {
     await this.nextTurn();
     this.searched++;
-    return topicsFor(person, this.parts.installation.models.of(association));
+    return topicsFor(person, models);
   }
 
   /** Lets requests be answered in between, since messages to several people are written at the same time. */
   private nextTurn(): Promise<unknown> {
     return (this.lastTurn = this.lastTurn.then(() => turn()));
-  }
-
-  private record(association: AssociationId, type: string, idempotencyKey: string, data: JsonObject) {
-    return this.parts.installation.executor.execute({ type, association, actor: systemActor, idempotencyKey, data });
   }
 }
 

@@ -1,14 +1,9 @@
-import {
-  lostPhoneStatus,
-  messagesStream,
-  personStream,
-  type Contact,
-  type MessagesState,
-  type PersonState,
-} from '@jointly/domain';
-import { groupBy, type PersonId } from '@jointly/kernel';
+import { countBy, once } from 'es-toolkit';
+import { lostPhoneStatus, messagesStream, type Contact, type MessagesState } from '@jointly/domain';
+import type { PersonId } from '@jointly/kernel';
 import type { AssociationDocument, PersonDocument, SupplierDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { loadPerson, stateLoader } from '../../core/queries/states';
 
 /** The contacts to which messages for a person or supplier are sent, the preferred one first, without stopped ones. */
 export function contactsFor(
@@ -29,12 +24,11 @@ export const listPeople = async ({ directory }: ReadModels): Promise<PersonDocum
   (await directory.people()).filter(({ originalId }) => !originalId);
 
 /** The newest message to a person or a supplier, and how they want to be reached. */
-export const loadMessages = async (person: string, { association, load }: ReadModels) =>
-  (await load<MessagesState>(messagesStream(association, person))).state;
+export const loadMessages = stateLoader<MessagesState>(messagesStream);
 
 /** Whether two people say that the person has lost their phone, and the person can still object. */
 async function isPhoneReportedLost(person: PersonId, models: ReadModels) {
-  const { lostPhone } = (await models.load<PersonState>(personStream(models.association, person))).state;
+  const { lostPhone } = await loadPerson(person, models);
   return lostPhone !== undefined && lostPhoneStatus(lostPhone, models.clock.now()) === 'CONFIRMED';
 }
 
@@ -42,10 +36,10 @@ async function isPhoneReportedLost(person: PersonId, models: ReadModels) {
 export async function refusedContacts(
   person: PersonId,
   { refusedAt }: MessagesState,
-  { association, load }: ReadModels,
+  models: ReadModels,
 ): Promise<Contact[]> {
   if (!refusedAt) return [];
-  const { contacts } = (await load<PersonState>(personStream(association, person))).state;
+  const { contacts } = await loadPerson(person, models);
   return (Object.keys(refusedAt) as Contact[]).filter((one) => refusedAt[one]! >= (contacts?.known[one]?.since ?? ''));
 }
 
@@ -71,12 +65,11 @@ export async function loadRecipient(
  * contacts are decrypted at its first call.
  */
 export function sharedAddresses(people: readonly PersonDocument[], models: ReadModels): (address: string) => boolean {
-  let byAddress: ReadonlyMap<string, readonly unknown[]> | undefined;
-  return (address) => {
-    byAddress ??= groupBy(
+  const countAddresses = once(() =>
+    countBy(
       people.flatMap((person) => contactsFor(person, [], models)),
       (one) => one.address,
-    );
-    return (byAddress.get(address)?.length ?? 0) > 1;
-  };
+    ),
+  );
+  return (address) => (countAddresses()[address] ?? 0) > 1;
 }

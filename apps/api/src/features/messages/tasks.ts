@@ -2,7 +2,7 @@
 import { flatMapAsync } from 'es-toolkit';
 import type { MessageInput, News } from '@jointly/console-contract';
 import { mostInMessage, type Task } from '@jointly/domain';
-import type { EnterpriseId, Instant, PersonId } from '@jointly/kernel';
+import type { EnterpriseId, PersonId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { Viewer } from '../../core/rights/viewer';
 import { toDo } from '../joint-actions/to-do.queries';
@@ -30,8 +30,7 @@ export interface Topic extends Task {
 
 /** Everything that a person could be told now, the most important first. */
 export async function topicsFor(person: PersonId, models: ReadModels): Promise<Topic[]> {
-  const { association } = models;
-  const viewer = await Viewer.of(association, person, models.load, models.clock);
+  const viewer = await Viewer.of(person, models);
   const own = await viewer.ownEnterprises(models.directory);
   // Everybody is told of a lost phone while they can object.
   const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await loadReports(models) : [];
@@ -102,7 +101,3 @@ async function findPartInDecision(
   if (officers.includes(viewer.person)) return 'OWN';
   return officers.length === 0 ? 'STANDS_IN' : 'NONE';
 }
-
-/** The hour of the day in a time zone. In Swedish, it is written as a number from 00 to 23 and nothing else. */
-export const localHour = (timeZone: string, now: Instant): number =>
-  Number(new Date(now).toLocaleString('sv-SE', { timeZone, hour: '2-digit' }));

@@ -7,10 +7,7 @@ import {
   nameSchema,
   OpenOrderRound,
   orderedInLastYear,
-  requireExisting,
   supplyAgreement,
-  supplyAgreementStream,
-  type AgreementState,
   articleSchema,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -33,8 +30,8 @@ import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
 import { PriceListsArgs, CodeArgs } from './round.args';
-import { articlePage, countSections, loadArticles, loadPriceList, pageOfAll, seesAgreements } from './reading';
-import { articlesField, sectionsField } from './article-list';
+import { loadAgreement, loadArticles, loadPriceList, pageOfAll, seesAgreements } from './reading';
+import { defineArticleList } from './article-list';
 
 const waitsFor = [orderRounds];
 const emptyPage = connectionOf({ entries: [], hasNextPage: false });
@@ -66,11 +63,7 @@ export const priceListList = defineField('Query', 'priceLists', {
   },
 });
 
-export const listedArticles = defineField(priceListShape, 'articles', {
-  ...articlesField,
-  waitsFor: [],
-  answer: async (_viewer, args, models) => articlePage(await loadArticles(args.id, models), args),
-});
+export const listedArticles = defineArticleList(priceListShape, loadArticles);
 
 export const listedArticle = defineField(priceListShape, 'article', {
   description: 'The article with this code. Null if the list has none.',
@@ -81,12 +74,6 @@ export const listedArticle = defineField(priceListShape, 'article', {
   answer: async (_viewer, { id, code }, models) => (await loadArticles(id, models)).get(code) ?? null,
 });
 
-export const listedSections = defineField(priceListShape, 'sections', {
-  ...sectionsField,
-  waitsFor: [],
-  answer: async (_viewer, { id }, models) => countSections(await loadArticles(id, models)),
-});
-
 export const editedRows = defineField(priceListShape, 'editedRows', {
   description: 'The rows of its file that were corrected or left out.',
   type: connectionType(editedRowsSchema.items),
@@ -95,9 +82,6 @@ export const editedRows = defineField(priceListShape, 'editedRows', {
   waitsFor: [],
   answer: async (_viewer, args, models) => pageOfAll((await loadPriceList(args.id, models)).editedRows ?? [], args),
 });
-
-const agreementState = async (id: string, { association, load }: ReadModels) =>
-  requireExisting((await load<AgreementState>(supplyAgreementStream(association, id))).state);
 
 const ceilingShape = defineDocument('SupplyCeiling', 'How much of an agreement’s ceiling is used.', {
   ceiling: described(moneySchema, 'The ceiling of the newest approved version.'),
@@ -110,7 +94,7 @@ export const ceiling = defineField(supplyAgreementShape, 'ceiling', {
   nullable: true,
   waitsFor: [],
   async answer(viewer, { id }, models) {
-    const agreement = await agreementState(id, models);
+    const agreement = await loadAgreement(id, models);
     const { ceiling } = agreement.approved?.terms ?? {};
     if (!ceiling || !viewer.seesTotals) return null;
     return { ceiling, ordered: money(orderedInLastYear(agreement, models.clock.now()), ceiling.currency) };
@@ -123,7 +107,7 @@ export const agreementActions = defineField(supplyAgreementShape, 'viewerActions
   cost: 100,
   waitsFor: [],
   async answer(viewer, { id }, models) {
-    const { supplierId, conflicts } = await agreementState(id, models);
+    const { supplierId, conflicts } = await loadAgreement(id, models);
     const target = {
       aggregate: supplyAgreement,
       id: 'agreementId',

@@ -1,24 +1,43 @@
 // Price lists and order rounds both list their articles and sections.
-import { Type } from '@sinclair/typebox';
-import { articleSchema } from '@jointly/domain';
-import { described } from '@jointly/kernel';
+import type { Type as Provider } from '@nestjs/common';
+import { Type, type TObject } from '@sinclair/typebox';
+import { articleSchema, type Articles } from '@jointly/domain';
+import { described, groupBy } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
+import { defineField } from '../../core/fields/define-field';
 import { connectionType } from '../../core/graphql/types/connection';
+import { articlePage } from './reading';
 import { ArticlesArgs } from './round.args';
 
-export const articlesField = {
-  type: connectionType(articleSchema),
-  args: ArticlesArgs,
-  cost: 500,
-  description: 'Its articles, in the order of the price list.',
-};
+const articleConnection = connectionType(articleSchema);
 
 const sectionShape = defineDocument('ArticleSection', 'A heading in a price list.', {
   name: described(Type.String(), 'The name that lists and documents show.'),
   articleCount: described(Type.Integer(), 'The number of articles under it.'),
 });
-export const sectionsField = {
-  type: [sectionShape],
-  cost: 200,
-  description: 'The headings of its articles.',
-};
+
+/** Declares the fields `articles` and `sections`. */
+export const defineArticleList = (
+  parent: TObject,
+  articlesOf: (id: string, models: ReadModels) => Promise<Articles>,
+): Provider[] => [
+  defineField(parent, 'articles', {
+    description: 'Its articles, in the order of the price list.',
+    type: articleConnection,
+    args: ArticlesArgs,
+    cost: 500,
+    waitsFor: [],
+    answer: async (_viewer, args, models) => articlePage(await articlesOf(args.id, models), args),
+  }),
+  defineField(parent, 'sections', {
+    description: 'The headings of its articles.',
+    type: [sectionShape],
+    cost: 200,
+    waitsFor: [],
+    async answer(_viewer, { id }, models) {
+      const sections = groupBy((await articlesOf(id, models)).values(), ({ section = '' }) => section);
+      return [...sections].flatMap(([name, { length }]) => (name ? { name, articleCount: length } : []));
+    },
+  }),
+];

@@ -60,7 +60,7 @@ export async function priceByLists(
   const hasInSameUnit = (articles: Articles, code: string): boolean =>
     articles.has(code) && articles.get(code)!.unit === all.find((list) => list.has(code))!.get(code)!.unit;
   const common = lines.filter(({ article }) => all.every((articles) => hasInSameUnit(articles, article)));
-  const costs = lists.map(async (list, index) => {
+  return mapAsync(lists, async (list, index) => {
     const [articles, { terms }] = [all[index]!, await versionsFor(list, models)];
     const { currency } = listPriceOf(articles.first()!);
     const goods = sumBy(common, ({ article, quantity }) =>
@@ -79,7 +79,6 @@ export async function priceByLists(
       missingArticles,
     };
   });
-  return Promise.all(costs);
 }
 
 export async function findOrderedLines(

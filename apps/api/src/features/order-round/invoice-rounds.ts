@@ -1,6 +1,6 @@
 // One invoice for several rounds is recorded as a part in each of them.
 import { Type } from '@sinclair/typebox';
-import { omit, sumBy, uniq } from 'es-toolkit';
+import { mapAsync, omit, sumBy, uniq } from 'es-toolkit';
 import { grossAmountOf, idSchema, RecordRoundInvoice, roundRefusal, uninvoiced } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { money, optional, type Money } from '@jointly/kernel';
@@ -25,12 +25,11 @@ const findParts = defineQuery({
     const [main] = await models.orderRounds.roundsById([roundId]);
     const found = await models.orderRounds.roundsById(otherRoundIds);
     const others = found.filter((one) => one.id !== roundId && one.supplierId === main?.supplierId && one.receivedAt);
-    const parts = others.map(async ({ id }) => {
+    return mapAsync(others, async ({ id }) => {
       const { round, articles } = await loadRound(id, models);
       const before = { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) };
       return { roundId: id, total: money(grossAmountOf(round, uninvoiced(before, articles)), round.currency) };
     });
-    return Promise.all(parts);
   },
 });
 

@@ -13,12 +13,9 @@ import {
   orderOf,
   orderRefusal,
   receivedOf,
-  requireExisting,
-  supplyAgreementStream,
   takenInAll,
   unitPriceSchema,
   withLeftOut,
-  type AgreementState,
   type ArticleDemand,
   type Articles,
   type Round,
@@ -42,7 +39,7 @@ import { defineField } from '../../core/fields/define-field';
 import { OrderArgs } from './round.args';
 import { asMoney, savingOn } from './basket-view';
 import { invoicedFields } from './papers.fields';
-import { loadRound, seesOrder, type LoadedRound } from './reading';
+import { loadAgreement, loadRound, seesOrder, type LoadedRound } from './reading';
 
 const invoicedShape = defineDocument(
   'InvoicedArticle',
@@ -183,8 +180,8 @@ export const order = defineField(orderRoundShape, 'order', {
         ? withAllBaskets
         : withLeftOut(withAllBaskets, without as EnterpriseId[]);
     const { figures, lines } = roundUp?.length ? computeOrder(round, articles, roundUp) : plainOrder(round, articles);
-    const { state } = await models.load<AgreementState>(supplyAgreementStream(viewer.association, round.agreementId));
-    const refusal = round.order ? undefined : orderRefusal(round, figures, requireExisting(state), models.clock.now());
+    const agreement = await loadAgreement(round.agreementId, models);
+    const refusal = round.order ? undefined : orderRefusal(round, figures, agreement, models.clock.now());
     const { goods, freight, total } = figures;
     const deposits = sumMinor(depositsOn(articles, figures.lines));
     return {

@@ -1,5 +1,5 @@
 // What a member has paid ahead for a round. One credit covers one basket: that of the round that is ordered first.
-import { sortBy, sumBy } from 'es-toolkit';
+import { mapAsync, sortBy, sumBy } from 'es-toolkit';
 import {
   accountStream,
   amountPaidAhead,
@@ -25,7 +25,7 @@ async function loadEarlierRounds({ roundId }: Round, models: ReadModels): Promis
   const inTurn = sortBy(entries, [({ orderedAt }) => (orderedAt ? 0 : 1), 'closesAt', 'since']);
   const place = inTurn.findIndex(({ id }) => id === roundId);
   const earlier = inTurn.filter(({ terms }, at) => terms.paidAhead && (place < 0 || at < place));
-  return Promise.all(earlier.map(({ id }) => loadRound(id, models)));
+  return mapAsync(earlier, ({ id }) => loadRound(id, models));
 }
 
 /** The part of the member's free credit that its baskets in these rounds need, beyond their own advances and waivers. */

@@ -3,6 +3,8 @@ import {
   orderRoundStream,
   priceListStream,
   requireExisting,
+  supplyAgreementStream,
+  type AgreementState,
   type Article,
   type Articles,
   type PriceListState,
@@ -10,7 +12,7 @@ import {
   type RoundState,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { oncePerState, groupBy } from '@jointly/kernel';
+import { oncePerState } from '@jointly/kernel';
 import type { Connection } from '../../core/graphql/types/connection';
 import type { PageArgs } from '../../core/fields/general.args';
 import { connectionOf } from '../../core/lists/paging';
@@ -26,6 +28,9 @@ export interface LoadedRound {
 
 export const loadPriceList = async (id: string, { association, load }: ReadModels) =>
   requireExisting((await load<PriceListState>(priceListStream(association, id))).state);
+
+export const loadAgreement = async (id: string, { association, load }: ReadModels) =>
+  requireExisting((await load<AgreementState>(supplyAgreementStream(association, id))).state);
 
 export const loadArticles = async (id: string, models: ReadModels): Promise<Articles> =>
   (await loadPriceList(id, models)).articles;
@@ -59,9 +64,4 @@ export function articlePage(articles: Articles, { search, section, ...page }: Ar
   const fits = (article: Article): boolean =>
     (!section || article.section === section) && words.every((word) => searchedTextOf(article).includes(word));
   return pageOfAll([...articles.values()].filter(fits), page);
-}
-
-export function countSections(articles: Articles): { name: string; articleCount: number }[] {
-  const sections = groupBy(articles.values(), ({ section = '' }) => section);
-  return [...sections].flatMap(([name, { length }]) => (name ? { name, articleCount: length } : []));
 }

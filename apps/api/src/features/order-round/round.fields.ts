@@ -1,5 +1,4 @@
 // Finds rounds, and their articles.
-import { mapAsync } from 'es-toolkit';
 import { articleSchema, type Article } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { directory, orderRounds, orderRoundShape, type OrderRoundDocument } from '@jointly/read-models';
@@ -8,19 +7,13 @@ import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import type { Viewer } from '../../core/rights/viewer';
-import { visiblePart } from '../../core/rights/visibility';
+import { withVisibleTotals } from '../../core/rights/visibility';
 import { RoundsArgs } from './round.args';
-import { articlePage, countSections, loadRound } from './reading';
-import { articlesField, sectionsField } from './article-list';
-
-/** A role that is limited to other joint actions does not count. */
-const visibleTo = (viewer: Viewer, found: readonly OrderRoundDocument[]): Promise<OrderRoundDocument[]> =>
-  mapAsync(found, async (one) =>
-    visiblePart({ totals: (await viewer.within(one.id)).seesTotals }, orderRoundShape, one),
-  );
+import { loadRound } from './reading';
+import { defineArticleList } from './article-list';
 
 export const roundsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  visibleTo(viewer, await models.orderRounds.roundsById(ids));
+  withVisibleTotals(viewer, orderRoundShape, await models.orderRounds.roundsById(ids));
 
 export const roundList = defineField('Query', 'orderRounds', {
   description: 'The order rounds of an association, the newest first.',
@@ -30,21 +23,14 @@ export const roundList = defineField('Query', 'orderRounds', {
   async answer(viewer, args, models): Promise<Connection<OrderRoundDocument>> {
     const only = { agreement: args.agreementId ?? undefined, phase: args.phases?.length ? args.phases : undefined };
     const page = await models.orderRounds.rounds(pageRequest(args), only);
-    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
+    return connectionOf({ ...page, entries: await withVisibleTotals(viewer, orderRoundShape, page.entries) });
   },
 });
 
-export const roundArticles = defineField(orderRoundShape, 'articles', {
-  ...articlesField,
-  waitsFor: [],
-  answer: async (_viewer, args, models) => articlePage((await loadRound(args.id, models)).articles, args),
-});
-
-export const roundSections = defineField(orderRoundShape, 'sections', {
-  ...sectionsField,
-  waitsFor: [],
-  answer: async (_viewer, { id }, models) => countSections((await loadRound(id, models)).articles),
-});
+export const roundArticles = defineArticleList(
+  orderRoundShape,
+  async (id, models) => (await loadRound(id, models)).articles,
+);
 
 /** A price list never changes, so articles with equal fields share their id. */
 export const articleId = defineCacheId<Article>(articleSchema, 'article', (one) => [one.code, JSON.stringify(one)]);

@@ -35,7 +35,7 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
     const toReceive = toEnter.filter(({ inFavourOf }) => inFavourOf === 'ASSOCIATION');
     const open = (toReceive.length > 0 ? toReceive : toEnter).slice(0, maxItems);
     const people = await mapAsync(uniq(officers).slice(0, maxOfficers), async (personId) => {
-      const person = await Viewer.of(models.association, personId, models.load, models.clock);
+      const person = await Viewer.of(personId, models);
       const own = await keepOwnSteps(steps, id, person, models);
       const mayEnter = await mapAsync(open, ({ partyId, bookId }) => mayEnterOn(partyId, bookId, person, models));
       // The association's officers may stand in for a consortium's, but only those who keep its book are asked.

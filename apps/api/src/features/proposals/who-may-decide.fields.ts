@@ -67,6 +67,6 @@ export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: V
 
 const whoCan = (people: readonly PersonId[], proposal: ProposalDocument, models: ReadModels): Promise<PersonId[]> =>
   filterAsync(uniq(people), async (person) => {
-    const decider = await Viewer.of(models.association, person, models.load, models.clock);
+    const decider = await Viewer.of(person, models);
     return mayDecide(decider, await addInvolvement(decider, proposal, models), models);
   });

@@ -24,15 +24,16 @@ describe('people who guess sign-in codes', () => {
     const secrets = deriveSecrets(Buffer.alloc(32, 1));
     const reop = associationId('reop');
     const sheet = { sheetId: 'sheet', personIds: ['almaz', 'baraka'], handedOut: { expiresAt: '2026-03-04' } };
+    const load = async () => ({ state: { sheets: [sheet] } });
     const installation = {
       keys: { secrets },
       filesOf: () => new SharedFolder(directory),
       time: { now: () => instant('2026-03-01T00:00:00Z') },
       models: {
         acrossAssociations: { associationIds: async () => [reop] },
-        of: () => ({ directory: { association: async () => ({}) } }),
+        of: (association: string) => ({ association, load, directory: { association: async () => ({}) } }),
       },
-      executor: { load: async () => ({ state: { sheets: [sheet] } }), execute: async () => ({}) },
+      executor: { execute: async () => ({}) },
     } as never;
     const server = () => new Codes(installation, new WorkBudget(1_000), new WrongCodes(installation));
     const codeOf = (person: string) => secrets.signInCode(reop, 'sheet', person);

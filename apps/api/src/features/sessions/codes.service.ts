@@ -1,24 +1,14 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
-import { mapAsync } from 'es-toolkit';
-import type { AssociationId, Refusal } from '@jointly/kernel';
-import {
-  hasValidCodes,
-  isStillTheirs,
-  refusal,
-  personStream,
-  sheetAfterLoss,
-  SignIn,
-  signInStream,
-  type PersonState,
-  type SignInSheet,
-  type SignInState,
-} from '@jointly/domain';
+import { flatMapAsync, mapAsync } from 'es-toolkit';
+import type { Clock, Refusal } from '@jointly/kernel';
+import { hasValidCodes, isStillTheirs, refusal, sheetAfterLoss, SignIn, type SignInSheet } from '@jointly/domain';
 import type { SessionGrant } from '@jointly/privacy';
-import { codeIssuer, type Installation } from '@jointly/installation';
+import { codeIssuer, type Installation, type ReadModels } from '@jointly/installation';
 import { costOfMillisecond } from '../../core/graphql/limits/cost';
 import { WorkBudget, anonymousHolder } from '../../core/graphql/limits/work-budget';
 import { INSTALLATION } from '../../core/installation/tokens';
+import { loadPerson, loadSignIn } from '../../core/queries/states';
 import { WrongCodes } from './wrong-codes.service';
 
 /** A session, apart from the cookie or the token that carries it. */
@@ -47,7 +37,7 @@ export class Codes {
     const halves = splitHalves(typed);
     const found = halves && (await this.findPerson(halves));
     if (!found) return refusal('CODE_NOT_GOOD');
-    const { executor, keys, time, clock } = this.installation;
+    const { executor, keys, models, time, clock } = this.installation;
     const { association, person, sheet } = found;
     const subject = `${sheet.sheetId}.${person}`;
     const id = deriveSessionId(subject, key);
@@ -62,7 +52,8 @@ export class Codes {
     // Only demonstrations have a clock that can be moved. There, a code can be used again.
     if (refused && !(clock && refused.code === 'CODE_USED')) return refused;
     // A repeated command is not decided again, and the person may have been signed out everywhere since.
-    if (repeated && !isStillTheirs(sheet, await this.loadPerson(association, person))) return refusal('CODE_NOT_GOOD');
+    if (repeated && !isStillTheirs(sheet, await loadPerson(person, models.of(association))))
+      return refusal('CODE_NOT_GOOD');
     return { id, association, person, subject, since: time.now() };
   }
 
@@ -71,11 +62,11 @@ export class Codes {
    * by the half that was right and not by address, since a whole village may share one address.
    */
   private async findPerson(halves: readonly string[]) {
-    const { keys, models } = this.installation;
+    const { keys, models, time } = this.installation;
     const rightHalves = new Set<string>();
     for (const association of await models.acrossAssociations.associationIds()) {
       // A sheet lists people for whom codes were requested together.
-      for (const sheet of await this.validSheets(association))
+      for (const sheet of await validSheets(models.of(association), time))
         for (const person of sheet.personIds) {
           const code = keys.secrets.signInCode(association, sheet.sheetId, person);
           if (code.every((half) => halves.includes(half))) {
@@ -89,20 +80,15 @@ export class Codes {
     await mapAsync([...rightHalves], (half) => this.wrongCodes.add(half));
     return undefined;
   }
+}
 
-  private async validSheets(association: AssociationId): Promise<SignInSheet[]> {
-    const { executor, time, models } = this.installation;
-    const { state } = await executor.load<SignInState>(signInStream(association));
-    const { lostPhoneIds = [] } = (await models.of(association).directory.association()) ?? {};
-    const afterLoss = lostPhoneIds.map(async (id) =>
-      sheetAfterLoss(id, await this.loadPerson(association, id), time.now()),
-    );
-    return [...state.sheets, ...(await Promise.all(afterLoss)).flat()].filter((one) => hasValidCodes(one, time.now()));
-  }
-
-  private async loadPerson(association: AssociationId, person: Session['person']): Promise<PersonState> {
-    return (await this.installation.executor.load<PersonState>(personStream(association, person))).state;
-  }
+async function validSheets(models: ReadModels, time: Clock): Promise<SignInSheet[]> {
+  const { sheets } = await loadSignIn(models);
+  const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
+  const afterLoss = await flatMapAsync(lostPhoneIds, async (id) =>
+    sheetAfterLoss(id, await loadPerson(id, models), time.now()),
+  );
+  return [...sheets, ...afterLoss].filter((one) => hasValidCodes(one, time.now()));
 }
 
 /** Codes contain neither O, I nor L, since people confuse them with digits. */

@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
-import { EndCopiedSession, EndSession, hasSessionEnded, personStream, type PersonState } from '@jointly/domain';
-import { days, later, systemActor, type Instant } from '@jointly/kernel';
+import { EndCopiedSession, EndSession, hasSessionEnded, type PersonState } from '@jointly/domain';
+import { days, later, type Instant } from '@jointly/kernel';
 import type { Installation } from '@jointly/installation';
+import { sendAsSystem } from '../../core/commands/as-system';
 import { INSTALLATION } from '../../core/installation/tokens';
+import { loadPerson } from '../../core/queries/states';
 import type { Session } from './codes.service';
 import type { Device } from './device';
 import { SessionFiles, type ListedSession, type Owner } from './session-files.service';
@@ -75,8 +77,7 @@ export class Sessions {
     if (!found) return 'ENDED';
     if (!usedNewerToken(found)) return 'ROTATED';
     const { association, person: personId, id: sessionId } = session;
-    const request = { association, actor: systemActor, idempotencyKey: randomUUID(), data: { personId, sessionId } };
-    await this.installation.executor.execute({ type: EndCopiedSession.type, ...request });
+    await sendAsSystem(EndCopiedSession, { personId, sessionId }, this.installation.models.of(association));
     return 'COPIED';
   }
 
@@ -99,7 +100,7 @@ export class Sessions {
     return (session) => now < idleUntil(session.usedAt) && !hasSessionEnded(person, session);
   }
 
-  private async loadPerson({ association, person }: Owner): Promise<PersonState> {
-    return (await this.installation.executor.load<PersonState>(personStream(association, person))).state;
+  private loadPerson({ association, person }: Owner): Promise<PersonState> {
+    return loadPerson(person, this.installation.models.of(association));
   }
 }

@@ -1,4 +1,4 @@
-import { mapAsync } from 'es-toolkit';
+import { flatMapAsync, mapAsync } from 'es-toolkit';
 import type { CommandId, EnterpriseId, Instant } from '@jointly/kernel';
 import {
   assetShape,
@@ -35,14 +35,12 @@ interface Series extends SeriesDocument {
 }
 
 /** The series with these ids that the viewer may see. */
-export async function seriesShownTo(viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Series[]> {
-  const found = await mapAsync(ids, async (id) => {
+export const seriesShownTo = (viewer: Viewer, ids: readonly string[], models: ReadModels): Promise<Series[]> =>
+  flatMapAsync(ids, async (id) => {
     const series = await models.bookings.series(id);
     if (!series || !(await maySee(viewer, series, models))) return [];
     return [{ ...series, bookings: await models.bookings.bookingsOfSeries(id) }];
   });
-  return found.flat();
-}
 
 const Bookings = connectionType(bookingShape);
 
@@ -86,14 +84,8 @@ export const assetWaitlist = defineField(assetShape, 'waitlist', {
   type: [waitlistPlaceShape],
   waitsFor,
   async answer(viewer, { id }, models) {
-    const visibility = await assetVisibility(viewer, id, models);
-    const waitingBookings = await models.bookings.waitlist(id);
-    const places = new Map(waitingBookings.map(({ booking, place }) => [booking.id, place]));
-    const visible = visibleParts(
-      waitingBookings.map(({ booking }) => booking),
-      visibility,
-    );
-    return visible.map((booking) => ({ place: places.get(booking.id)!, booking }));
+    const { all, own } = await assetVisibility(viewer, id, models);
+    return (await models.bookings.waitlist(id)).filter(({ booking }) => all || own.includes(booking.enterpriseId));
   },
 });
 

@@ -1,9 +1,10 @@
 import type { Static } from '@sinclair/typebox';
-import { CorrectUse, sharedAssetStream, useToCorrect, type SharedAssetState } from '@jointly/domain';
+import { CorrectUse, useToCorrect } from '@jointly/domain';
 import { described, instantSchema, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, proposalShape, type ProposalDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { loadAsset } from '../../core/queries/states';
 
 const correctedUseShape = defineDocument('CorrectedUse', 'A use whose times somebody wants to correct.', {
   start: described(instantSchema, 'When the asset was handed over, as it is recorded now.'),
@@ -17,11 +18,11 @@ const correctedUse = defineQuery({
   // The state is loaded from the log, so no read model has to catch up.
   waitsFor: [],
   async answer(
-    { association },
+    _viewer,
     { assetId, wordId }: { readonly assetId: string; readonly wordId: string },
     models,
   ): Promise<Static<typeof correctedUseShape> | null> {
-    const { state } = await models.load<SharedAssetState>(sharedAssetStream(association, assetId));
+    const state = await loadAsset(assetId, models);
     return state.status === 'ABSENT' ? null : (useToCorrect(state, wordId, models.clock.now()) ?? null);
   },
 });

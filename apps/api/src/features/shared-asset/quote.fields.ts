@@ -1,17 +1,6 @@
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
-import {
-  enterpriseStream,
-  expectedCharge,
-  isMember,
-  nextFreeSlots,
-  RequestBooking,
-  sharedAssetStream,
-  slotSchema,
-  tariffAt,
-  type EnterpriseState,
-  type SharedAssetState,
-} from '@jointly/domain';
+import { expectedCharge, isMember, nextFreeSlots, RequestBooking, slotSchema, tariffAt } from '@jointly/domain';
 import { instantSchema, later, moneySchema, nullable, described } from '@jointly/kernel';
 import { assetShape, defineDocument } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
@@ -20,8 +9,8 @@ import { notFound } from '../../core/http/fault';
 import { refusalNow } from '../../core/queries/refusal';
 import { SpanArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
+import { loadAsset, loadEnterprise } from '../../core/queries/states';
 
-@ArgsType()
 class QuoteArgs extends SpanArgs {
   @Arg(ID, 'The enterprise that would book.')
   enterpriseId!: string;
@@ -50,10 +39,9 @@ export const bookingQuote = defineField(assetShape, 'quote', {
   async answer(viewer, { id: assetId, ...wish }, models): Promise<Static<typeof bookingQuoteShape>> {
     const { enterpriseId, start, end } = wish;
     if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
-    const { association } = viewer;
-    const { state } = await models.load<SharedAssetState>(sharedAssetStream(association, assetId));
+    const state = await loadAsset(assetId, models);
     if (state.status === 'ABSENT') throw notFound('shared asset');
-    const { state: enterprise } = await models.load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+    const enterprise = await loadEnterprise(enterpriseId, models);
     const refusal = await refusalNow(RequestBooking, { assetId, ...wish }, viewer, models);
     const tariff = tariffAt(state, start);
     return {

@@ -1,6 +1,6 @@
 // The reports of lost phones. Every member reads them, so that anybody can object to a wrong one.
 import { Type } from '@sinclair/typebox';
-import { mapAsync } from 'es-toolkit';
+import { flatMapAsync, mapAsync } from 'es-toolkit';
 import {
   CancelLostPhone,
   codePeriodAfter,
@@ -9,10 +9,8 @@ import {
   instantSchema,
   lostPhoneStatus,
   personIdSchema,
-  personStream,
   type LostPhone,
   type LostPhoneStatus,
-  type PersonState,
 } from '@jointly/domain';
 import { described, enumSchema, nullable, type PersonId } from '@jointly/kernel';
 import { defineDocument, directory } from '@jointly/read-models';
@@ -21,6 +19,7 @@ import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import { refusalNow } from '../../core/queries/refusal';
+import { loadPerson } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 
 const statusSchema = enumSchema('LostPhoneStatus', 'How far the report of a lost phone has come.', {
@@ -50,11 +49,10 @@ type Report = LostPhone & { readonly personId: PersonId; readonly status: LostPh
 /** The reports that are not cancelled. They are found in a read model and then read from the log. */
 export async function loadReports(models: ReadModels): Promise<Report[]> {
   const { lostPhoneIds = [] } = (await models.directory.association()) ?? {};
-  const found = lostPhoneIds.map(async (personId) => {
-    const { lostPhone } = (await models.load<PersonState>(personStream(models.association, personId))).state;
+  return flatMapAsync(lostPhoneIds, async (personId) => {
+    const { lostPhone } = await loadPerson(personId, models);
     return lostPhone ? [{ ...lostPhone, personId, status: lostPhoneStatus(lostPhone, models.clock.now()) }] : [];
   });
-  return (await Promise.all(found)).flat();
 }
 
 interface Decision {

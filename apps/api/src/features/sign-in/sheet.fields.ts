@@ -1,23 +1,20 @@
 // The query for sheets of one-time codes, by which people sign in who have no other login.
 import { Type } from '@sinclair/typebox';
-import { mapAsync, uniq } from 'es-toolkit';
+import { difference, mapAsync, uniq } from 'es-toolkit';
 import {
   idSchema,
   instantSchema,
   hasValidCodes,
   mayApproveSheets,
   personIdSchema,
-  signInStream,
   type SignInSheet,
-  type SignInState,
   isContactConfirmed,
-  personStream,
-  type PersonState,
 } from '@jointly/domain';
-import { nullable, described } from '@jointly/kernel';
+import { described, latest, nullable } from '@jointly/kernel';
 import { defineDocument, directory, mandateShape, proposalOn, type MandateDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
+import { loadPerson, loadSignIn } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { hasEnded } from '../parties/has-ended';
 
@@ -49,11 +46,11 @@ export const sheetShape = defineDocument('SignInSheet', 'A sheet of one-time cod
 
 /** The sheets that the viewer may see. */
 async function sheetsFor(viewer: Viewer, models: ReadModels): Promise<SignInSheet[]> {
-  const { association, person } = viewer;
+  const { person } = viewer;
   const mayApprove = viewer.holds(...mayApproveSheets);
-  const { state } = await models.load<SignInState>(signInStream(association));
+  const { sheets } = await loadSignIn(models);
   return (
-    state.sheets
+    sheets
       .filter((sheet) => !sheet.handedOut || hasValidCodes(sheet, models.clock.now()))
       // `isOwn` marks a code that somebody requested for themselves. A session is not shown these: with them, an
       // access token that is valid for minutes could begin another session that lasts for months.
@@ -104,26 +101,19 @@ export const expiredSignInCodes = defineField('Query', 'expiredSignInCodes', {
   type: expiredCodesShape,
   waitsFor: [directory],
   async answer(viewer, _args, models) {
-    const { association } = viewer;
     if (!viewer.isCoordinatorOrTreasurer) return null;
-    const { state } = await models.load<SignInState>(signInStream(association));
-    const isExpired = ({ handedOut }: SignInSheet) =>
-      handedOut !== undefined && handedOut.expiresAt <= models.clock.now();
-    const expired = state.sheets.filter(isExpired);
+    const { sheets } = await loadSignIn(models);
+    const expired = sheets.filter(({ handedOut }) => handedOut && handedOut.expiresAt <= models.clock.now());
     if (expired.length === 0) return null;
-    const usedCodes = await models.directory.usedCodes(state.sheets);
-    const needNoCode = new Set(usedCodes.map(({ personId }) => personId));
-    for (const { personIds } of state.sheets.filter((sheet) => !isExpired(sheet)))
-      for (const id of personIds) needNoCode.add(id);
+    const usedCodes = await models.directory.usedCodes(sheets);
+    const withNewerCode = difference(sheets, expired).flatMap(({ personIds }) => personIds);
+    const needNoCode = new Set([...usedCodes.map(({ personId }) => personId), ...withNewerCode]);
     const mandates = await models.directory.mandates();
     const delegates = new Set(mandates.flatMap((one) => (hasEnded(one, models.clock.now()) ? [] : [one.personId])));
     const personIds = uniq(expired.flatMap((sheet) => sheet.personIds)).filter(
       (id) => delegates.has(id) && !needNoCode.has(id),
     );
-    const expiredAt = expired
-      .map(({ handedOut }) => handedOut!.expiresAt)
-      .toSorted()
-      .at(-1)!;
+    const expiredAt = expired.map(({ handedOut }) => handedOut!.expiresAt).reduce(latest);
     return personIds.length > 0 ? { personIds, expiredAt } : null;
   },
 });
@@ -148,7 +138,7 @@ async function codesOn(sheet: SignInSheet, viewer: Viewer, models: ReadModels) {
   const usedCodes = await models.directory.usedCodes([sheet]);
   const signedIn = new Set(usedCodes.map(({ personId }) => personId));
   return mapAsync(personIds, async (personId) => {
-    const { state } = await models.load<PersonState>(personStream(association, personId));
+    const state = await loadPerson(personId, models);
     const isSent = !isOwn && models.contacts.some((contact) => isContactConfirmed(state, contact));
     const [first, second] = models.signInCode(association, sheetId, personId);
     const half = isOwn ? first + second : person === preparedBy ? first : second;

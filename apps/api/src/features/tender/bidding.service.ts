@@ -55,7 +55,7 @@ export class Bidding {
   async invitation(link: SentLink): Promise<Invitation | undefined> {
     const found = await this.find(link);
     if (!found) return undefined;
-    const { association, purchase, tender } = found;
+    const { association, purchase, tender, supplierId } = found;
     const file = await this.fileOf(found);
     // Each visit sets the time of the supplier's file. Otherwise a new time would show that the supplier has bid.
     if (file) await this.models.bids.touch(file);
@@ -67,7 +67,7 @@ export class Bidding {
     const about = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const wanted = { ...tender, title, item, currency, about, packSize: terms.packSize, takes };
     const restoredAt = restoredWhileSealed(tender, this.models.of(association));
-    return { association: name, timeZone, restoredAt, ...wanted, ...resultFor(found) };
+    return { association: name, timeZone, restoredAt, ...wanted, ...resultFor(purchase, supplierId) };
   }
 
   /**

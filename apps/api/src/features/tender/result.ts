@@ -5,13 +5,7 @@ import type { Invitation } from '@jointly/console-contract';
  * The result as a supplier sees it, with the winning price per unit if the invitation promised to publish it. "OVER"
  * means that the purchase ended without a winner.
  */
-export function resultFor({
-  purchase,
-  supplierId,
-}: {
-  readonly purchase: Purchase;
-  readonly supplierId: string;
-}): Pick<Invitation, 'result' | 'winningPrice'> {
+export function resultFor(purchase: Purchase, supplierId: string): Pick<Invitation, 'result' | 'winningPrice'> {
   const { tender, status } = purchase;
   if (areBidsSealed(tender)) return { result: status === 'UNDERWAY' ? 'SEALED' : 'OVER' };
   const winner = awardedOffer(purchase);

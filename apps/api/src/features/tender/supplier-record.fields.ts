@@ -1,25 +1,19 @@
 import { mapAsync } from 'es-toolkit';
-import {
-  bulkPurchaseStream,
-  supplierRecord,
-  supplierRecordShape,
-  type BulkPurchaseState,
-  type Purchase,
-} from '@jointly/domain';
+import { supplierRecord, supplierRecordShape, type Purchase } from '@jointly/domain';
 import { bulkPurchases, supplierShape, facts } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
-import type { Viewer } from '../../core/rights/viewer';
+import { loadPurchase } from '../../core/queries/states';
 
 /** The phases after the delivery is complete. */
 const phases = ['SETTLING', 'CLOSED'] as const;
 const maxPurchases = 100;
 
 /** The last purchases whose delivery is complete. They are read once for all suppliers of a request. */
-async function loadDelivered({ association }: Viewer, { bulkPurchases: list, load }: ReadModels): Promise<Purchase[]> {
-  const { entries } = await list.actions({ first: maxPurchases }, { phases });
-  const all = await mapAsync(entries, ({ id }) => load<BulkPurchaseState>(bulkPurchaseStream(association, id)));
-  return all.flatMap(({ state }) => (state.status !== 'ABSENT' && state.confirmation ? [state] : []));
+async function loadDelivered(models: ReadModels): Promise<Purchase[]> {
+  const { entries } = await models.bulkPurchases.actions({ first: maxPurchases }, { phases });
+  const all = await mapAsync(entries, ({ id }) => loadPurchase(id, models));
+  return all.flatMap((state) => (state.status !== 'ABSENT' && state.confirmation ? state : []));
 }
 
 export const record = defineField(supplierShape, 'record', {
@@ -32,7 +26,7 @@ export const record = defineField(supplierShape, 'record', {
   async answer(viewer, { id }, models) {
     if (!viewer.seesTotals) return null;
     // The texts are the keys of the answers, which are the same for all suppliers.
-    const all = await viewer.once(loadDelivered, '', () => loadDelivered(viewer, models));
+    const all = await viewer.once(loadDelivered, '', () => loadDelivered(models));
     const orders = all.filter(({ confirmation }) => confirmation!.supplierId === id);
     const rounds = await viewer.once(loadDelivered, 'rounds', () =>
       models.associationRecord.latestRounds(maxPurchases),

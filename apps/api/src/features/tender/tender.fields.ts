@@ -2,14 +2,12 @@ import { Type } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
 import {
   answerFields,
-  bulkPurchaseStream,
   idSchema,
   instantSchema,
   invitationFields,
   areBidsSealed,
   linkHolders,
   linksAwaitedFrom,
-  type BulkPurchaseState,
   type OpenedBid,
 } from '@jointly/domain';
 import { optional, nullable, described } from '@jointly/kernel';
@@ -19,6 +17,7 @@ import { bidFiles, requireAll } from '@jointly/papers';
 import { storeEvidence } from '@jointly/papers';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { loadPurchase } from '../../core/queries/states';
 import { restoredWhileSealed } from './restored';
 
 const { supplierIds: _, ...invitation } = invitationFields;
@@ -54,8 +53,8 @@ const tenderShape = defineDocument('Tender', 'An invitation of suppliers to seal
   isSealed: described(Type.Boolean(), 'Whether the bids are still sealed.'),
 });
 
-async function loadTender(id: string, { association, load }: ReadModels) {
-  const { state } = await load<BulkPurchaseState>(bulkPurchaseStream(association, id));
+async function loadTender(id: string, models: ReadModels) {
+  const state = await loadPurchase(id, models);
   return state.status === 'ABSENT' ? undefined : state.tender;
 }
 

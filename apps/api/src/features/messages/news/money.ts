@@ -1,5 +1,5 @@
 // Tells a member of money that was received from it, credited to it, paid out or written off, and of new invoices.
-import { sumBy } from 'es-toolkit';
+import { mapAsync, sumBy } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { formatMoney, money, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { MemberInvoiceDocument } from '@jointly/read-models';
@@ -34,28 +34,28 @@ export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => 
     // Of corrections, only what a funding gives back is told here.
     .filter(({ kind, id, inFavourOf }) => kind !== 'CORRECTION' || (id.startsWith('return_') && inFavourOf === 'PARTY'))
     // The write-off of a credit is itself in the association's favour.
-    .filter(({ kind, inFavourOf }) => kind !== 'WRITE_OFF' || inFavourOf === 'ASSOCIATION')
-    .map(async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
-      subjectId,
-      title: purpose ?? (await titleOf(actionId, viewer, models)),
-      became: newsOfKind[kind as keyof typeof newsOfKind],
-      amount: formatAmount(amount),
-      at: paidAt ?? recordedAt,
-    }));
-  return Promise.all(found);
+    .filter(({ kind, inFavourOf }) => kind !== 'WRITE_OFF' || inFavourOf === 'ASSOCIATION');
+  return mapAsync(found, async ({ id: subjectId, kind, actionId, purpose, amount, paidAt, recordedAt }) => ({
+    subjectId,
+    title: purpose ?? (await titleOf(actionId, viewer, models)),
+    became: newsOfKind[kind as keyof typeof newsOfKind],
+    amount: formatAmount(amount),
+    at: paidAt ?? recordedAt,
+  }));
 };
 
 export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => {
   const { entries } = await models.memberInvoices.list({ first: pageSize }, { enterpriseId });
-  const found = entries
-    .filter(({ issuedAt }) => isRecent(issuedAt, models))
-    .map(async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
+  const recent = entries.filter(({ issuedAt }) => isRecent(issuedAt, models));
+  return mapAsync(
+    recent,
+    async ({ id: subjectId, kind: became, number, actionId, total, dueAt }): Promise<FoundNews> => {
       const ofSameAction = entries.filter((one) => one.actionId === actionId);
       const title = await titleOf(actionId, viewer, models);
       const isPaid = await arePaid(ofSameAction, enterpriseId, models);
       return { subjectId, title, became, number, amount: formatAmount(total), ...(!isPaid && { dueAt }) };
-    });
-  return Promise.all(found);
+    },
+  );
 };
 
 /** The charge may reach the account a moment after its invoice. Until then, the invoice does not count as paid. */

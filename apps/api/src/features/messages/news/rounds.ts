@@ -42,7 +42,7 @@ export const newsOfCollection: FindNews = async (enterpriseId, models) =>
 export const newsOfRounds: FindNews = async (member, models) => {
   const rounds = await findRoundsOf(member, models);
   const recent = rounds.filter((one) => isRecent(one.receivedAt ?? one.orderedAt, models));
-  return await flatMapAsync(recent, (round) => newsFor(member, round, models));
+  return flatMapAsync(recent, (round) => newsFor(member, round, models));
 };
 
 async function newsFor(
@@ -88,7 +88,7 @@ async function newsFor(
 export const newsOfHandOuts: FindNews = async (enterpriseId, models) => {
   const { entries } = await models.orderRounds.memberHandOuts(enterpriseId, newest);
   const recent = entries.filter(({ at }) => isRecent(at, models));
-  return await mapAsync(recent, async ({ roundId: subjectId, since }): Promise<FoundNews> => {
+  return mapAsync(recent, async ({ roundId: subjectId, since }): Promise<FoundNews> => {
     const { round, articles } = await loadRound(subjectId, models);
     const wanted = indexBy(round.baskets.get(enterpriseId)!.lines, 'article');
     const lines = [...round.handOuts.get(enterpriseId)!].map(([code, { quantity }]) => {

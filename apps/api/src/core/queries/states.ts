@@ -1,0 +1,32 @@
+// Loads present states from the log. No read model has to catch up for them, and no rights are checked.
+import {
+  bulkPurchaseStream,
+  consortiumStream,
+  enterpriseStream,
+  personStream,
+  sharedAssetStream,
+  signInStream,
+  type BulkPurchaseState,
+  type ConsortiumState,
+  type EnterpriseState,
+  type PersonState,
+  type SharedAssetState,
+  type SignInState,
+} from '@jointly/domain';
+import type { AssociationId, PersonId, StreamId } from '@jointly/kernel';
+import type { ReadModels } from '@jointly/installation';
+
+/** Makes the function that loads the state of a thing by its id. */
+export const stateLoader =
+  <State, Id = string>(streamOf: (association: AssociationId, id: Id) => StreamId) =>
+  async (id: Id, { association, load }: ReadModels): Promise<State> =>
+    (await load<State>(streamOf(association, id))).state;
+
+export const loadPerson = stateLoader<PersonState, PersonId>(personStream);
+export const loadEnterprise = stateLoader<EnterpriseState>(enterpriseStream);
+export const loadPurchase = stateLoader<BulkPurchaseState>(bulkPurchaseStream);
+export const loadConsortium = stateLoader<ConsortiumState>(consortiumStream);
+export const loadAsset = stateLoader<SharedAssetState>(sharedAssetStream);
+
+export const loadSignIn = async ({ association, load }: ReadModels): Promise<SignInState> =>
+  (await load<SignInState>(signInStream(association))).state;
