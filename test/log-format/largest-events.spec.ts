@@ -77,7 +77,8 @@ const textOf = (length: number): string =>
     .slice(0, length);
 
 function stringOf({ maxLength, pattern = '', format }: Schema): string {
-  if (maxLength) return textOf(maxLength);
+  // A short text may be a code, which has no words.
+  if (maxLength) return maxLength <= 40 ? noise(maxLength).toString('base64').slice(0, maxLength) : textOf(maxLength);
   if (format === 'instant') return new Date(noise(4).readUInt32BE() * 1_000).toISOString();
   if (/A-Za-z0-9_-|a-f/.test(pattern)) return noise(20).toString('hex');
   return pattern.includes('\\d') ? String(noise(2).readUInt16BE() / 100) : 'ETB';

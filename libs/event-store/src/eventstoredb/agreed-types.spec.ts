@@ -2,7 +2,9 @@ import type { StoredEvent } from '@jointly/kernel';
 import { NotReadableYet } from '../errors';
 import { AgreedTypes, type TypesRecord, type TypesRecords } from './agreed-types';
 
-const eventOf = (type: string) => ({ type, schemaVersion: 1 }) as StoredEvent;
+const place = { association: 'a', stream: 's', revision: 0, eventId: 'e', occurredAt: 'then', recordedAt: 'now' };
+const eventOf = (type: string, note = '') =>
+  ({ ...place, type, schemaVersion: 1, data: { note }, metadata: {} }) as unknown as StoredEvent;
 
 /** The stream beside the log, in memory, with running servers that can't read some types. */
 class Stream implements TypesRecords {
@@ -53,6 +55,14 @@ it('a server that can’t read an event type blocks writing that type, and no ot
   await expect(types.require([eventOf('New')])).rejects.toThrow(NotReadableYet);
   // Repeated commands do not ask again each time.
   expect(stream.records).toHaveLength(3);
+});
+
+it('an append that would be compressed is refused while a server runs that can’t read it', async () => {
+  const long = [eventOf('Old', 'x'.repeat(1_000_000))];
+  const types = await open(new Stream(['compression']), 60_000);
+  await expect(types.require(long)).rejects.toThrow(NotReadableYet);
+  await types.require([eventOf('Old')]);
+  await (await open(new Stream(), 20)).require(long);
 });
 
 it('types that are proposed after the start are agreed once the last server that can’t read them has ended', async () => {

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { StoredEvent } from '@jointly/kernel';
+import { sumBy } from 'es-toolkit';
+import { leafBody, type StoredEvent } from '@jointly/kernel';
+import { appendLimit } from '../append-size';
 import { LogStopped, NotReadableYet } from '../errors';
 
 /**
@@ -17,6 +19,9 @@ export interface TypesRecords {
   /** Resolves to false if another server has written the record with this number. */
   append(next: number, record: TypesRecord): Promise<boolean>;
 }
+
+/** Earlier versions can't read a compressed append, so servers agree on this name as on a type. */
+export const compression = 'compression';
 
 /** The milliseconds between two looks at an open proposal. */
 const pause = 200;
@@ -51,6 +56,8 @@ export class AgreedTypes {
   /** Undefined if the types of these events are agreed already. @throws NotReadableYet */
   require(events: readonly StoredEvent[]): Promise<void> | undefined {
     const names = events.map(({ type, schemaVersion }) => `${type}.v${schemaVersion}`);
+    if (!this.agreed.has(compression) && sumBy(events, (event) => Buffer.byteLength(leafBody(event))) > appendLimit)
+      names.push(compression);
     return this.missing(names).length === 0 ? undefined : this.propose(names);
   }
 

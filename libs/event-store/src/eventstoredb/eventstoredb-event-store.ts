@@ -26,7 +26,7 @@ import type {
 import { holdLock } from '../sqlite/log-file';
 import { LogReader } from '../sqlite/log-reader';
 import { commitChannel } from '../sqlite/messages';
-import { AgreedTypes, type TypesRecords } from './agreed-types';
+import { AgreedTypes, compression, type TypesRecords } from './agreed-types';
 import { Appends } from './appends';
 import { ClientThread } from './client-thread';
 import { checkConnectionString } from './client/connection-string';
@@ -234,7 +234,8 @@ const typesRecords = (client: ClientThread, patience: Patience): TypesRecords =>
  */
 export async function openEventStoreDb(given: EventStoreDbOptions): Promise<EventStoreDbLog> {
   const options = { ...defaults, ...given, url: checkConnectionString(given.url) };
-  const { url, clock, mustExist, restored, directory, namespace, callTimeout, quiet, eventTypes } = options;
+  const { url, clock, mustExist, restored, directory, namespace, callTimeout, quiet } = options;
+  const eventTypes = options.eventTypes && [...options.eventTypes, compression];
   const client = new ClientThread({ url, namespace, callTimeout, quiet, eventTypes }, options);
   // If a clock is given, a missing log is created with it.
   const identify = (newLogClock?: ClockKind): Promise<LogIdentity | undefined> =>

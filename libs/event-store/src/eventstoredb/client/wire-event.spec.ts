@@ -1,5 +1,7 @@
+import { sum } from 'es-toolkit';
 import fc from 'fast-check';
 import { leafBody, type JsonObject, type StoredEvent } from '@jointly/kernel';
+import { appendLimit } from '../../append-size';
 import { ForeignEvent } from '../errors';
 import { fromWire, isOurs, toWire, wireId, type Recorded } from './wire-event';
 
@@ -81,6 +83,14 @@ test('only an append that the server would refuse is compressed, and it comes ba
   const [long, tooLong] = [event({ note: 'ቡና'.repeat(150_000) }), event({ note: 'ቡና'.repeat(160_000) })];
   expect([recorded(long).isJson, recorded(tooLong).isJson]).toEqual([true, false]);
   expect(fromWire(recorded(tooLong))).toEqual(tooLong);
+});
+
+test('metadata is compressed too, since newer servers count it and an append is limited by its compressed size', () => {
+  const authority = Array.from({ length: 20 }, (_, revision) => ({ stream: event({}).stream, revision }));
+  const body = leafBody(event({}, { metadata: { ...event({}).metadata, authority } }));
+  const sent = toWire(Array.from({ length: 1_000 }, () => body));
+  const sizes = sent.map(({ data, metadata }) => (data as Buffer).length + JSON.stringify(metadata).length);
+  expect(sum(sizes)).toBeLessThan(appendLimit);
 });
 
 test('toWire stores the correlation and causation ids under EventStoreDB’s own metadata keys', () => {

@@ -41,7 +41,7 @@ const namespace = '0d0c4b8e-6a53-5f6e-9b7c-1f3f6f0a2c45';
 export const wireId = (body: string): string => uuidV5(Buffer.from(body), namespace);
 
 /**
- * The events of an append. Their data is compressed only if the server would not take them otherwise.
+ * The events of an append. They are compressed only if the server would not take them otherwise.
  * @param bodies the canonical texts of the events; they contain no BigInt
  */
 export function toWire(bodies: readonly string[]): EventData[] {
@@ -49,15 +49,17 @@ export function toWire(bodies: readonly string[]): EventData[] {
   return bodies.map((body) => (isTooLong ? compressed(asJson(body)) : asJson(body)));
 }
 
-const compressed = (event: EventData): EventData => ({
+/** The metadata is compressed with the data, since servers from 24.10.4 on count it too. */
+const compressed = ({ data, metadata, ...event }: EventData): EventData => ({
   ...event,
   contentType: 'application/octet-stream',
-  data: deflateRawSync(JSON.stringify(event.data)),
+  data: deflateRawSync(JSON.stringify({ data, metadata })),
+  metadata: {},
 });
 
-/** Null for bytes that are no compressed JSON. */
-const decompressed = (data: Uint8Array): unknown =>
-  attempt(() => JSON.parse(inflateRawSync(data, { maxOutputLength: textLimit }).toString()))[1];
+/** Empty for bytes that are no compressed JSON. */
+const decompressed = (bytes: Uint8Array): { readonly data?: unknown; readonly metadata?: unknown } =>
+  attempt(() => JSON.parse(inflateRawSync(bytes, { maxOutputLength: textLimit }).toString()))[1] ?? {};
 
 function asJson(body: string): EventData {
   const { eventId, type, schemaVersion, occurredAt, recordedAt, data, metadata } = readLeafBody(body);
@@ -89,8 +91,9 @@ export function isOurs(stream: string): boolean {
 }
 
 /** Returns the event exactly as it was appended, so that its hash stays the same. @throws ForeignEvent */
-export function fromWire({ streamId, revision, type, data: stored, metadata, isJson }: Recorded): StoredEvent {
-  const data = isJson ? stored : decompressed(stored);
+export function fromWire(recorded: Recorded): StoredEvent {
+  const { streamId, revision, type } = recorded;
+  const { data, metadata } = recorded.isJson ? recorded : decompressed(recorded.data);
   const foreign = (why: string): never => {
     throw new ForeignEvent(streamId, revision, why);
   };
