@@ -52,13 +52,6 @@ export async function storeEvidence(files: SharedFiles, association: Association
 /** The type of a paper that is neither a PDF nor a photo. */
 export const listType = 'text/plain; charset=utf-8';
 
-/** Stores a file of any type that the server has read, such as a price list. */
-export async function storeFile(files: SharedFiles, association: AssociationId, bytes: Buffer): Promise<Evidence> {
-  const sha256 = createHash('sha256').update(bytes).digest('hex');
-  await files.write(paperFileName(association, sha256), bytes);
-  return { uri: `${paperScheme}${sha256}`, sha256 };
-}
-
 /** The ending under which a stored workbook is downloaded; undefined for other papers. */
 export function workbookEndingOf(bytes: Buffer): string | undefined {
   const start = bytes.toString('latin1', 0, 100);

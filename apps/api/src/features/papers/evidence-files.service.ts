@@ -12,7 +12,6 @@ import {
   paperScheme,
   paperTypeOf,
   storeEvidence,
-  storeFile,
 } from '@jointly/papers';
 import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import type { Viewer } from '../../core/rights/viewer';
@@ -81,13 +80,17 @@ export class EvidenceFiles {
   }
 
   /**
-   * Stores a price list or a bank's list as it came. The same list comes with every 50 payments, and is charged once.
+   * Stores a price list or a bank's list as it came. The same list comes with every 50 payments, and is stored and charged once.
    * @throws Fault RATE_LIMITED
    */
   async keepFile(holder: TokenHolder, association: AssociationId, bytes: Buffer): Promise<Evidence> {
-    if (!(await this.files.has(paperFileName(association, hash('sha256', bytes)))))
+    const sha256 = hash('sha256', bytes);
+    const name = paperFileName(association, sha256);
+    if (!(await this.files.has(name))) {
       this.budget.spend(holder, uploadCost(bytes));
-    return storeFile(this.files, association, bytes);
+      await this.files.write(name, bytes);
+    }
+    return { uri: `${paperScheme}${sha256}`, sha256 };
   }
 
   /** Whether it was recorded as a list about many members. */
