@@ -44,6 +44,10 @@
     const [shell, nextShell] = [document.querySelector('.shell'), page.querySelector('.shell')];
     // If only one of the pages has a shell, as after signing out, the browser loads the whole page.
     if (!before || !after || !shell !== !nextShell) return location.assign(response.url);
+    // After an update of the server, the page needs the new style sheet.
+    const [sheet, nextSheet] = [document, page].map((one) => one.querySelector<HTMLLinkElement>('[rel=stylesheet]'));
+    if (sheet && nextSheet && sheet.href !== nextSheet.href)
+      sheet.replaceWith(Object.assign(nextSheet, { media: 'all' }));
     shell?.replaceWith(nextShell!);
     const focused = document.activeElement?.id;
     if (before.innerHTML !== after.innerHTML) before.replaceWith(after);

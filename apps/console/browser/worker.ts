@@ -10,12 +10,12 @@
   const mayChangePerson = (request: Request, response: Response): boolean =>
     response.status === 401 || /\/(enter|leave)\b/.test(new URL(request.url).pathname);
 
-  /** Only pages are kept. Papers get a new address every hour, so their copies would fill the phone. */
+  /** Only pages and their style sheet are kept. Papers get a new address every hour, so their copies would fill the phone. */
   const isKept = (request: Request, response: Response): boolean =>
     request.method === 'GET' &&
     response.ok &&
     !response.redirected &&
-    !!response.headers.get('content-type')?.startsWith('text/html');
+    /^text\/(html|css)/.test(response.headers.get('content-type') ?? '');
 
   /** If the storage is full, all kept pages are deleted. The answer is still shown. */
   const makeRoom = async (): Promise<void> => void (await caches.delete(cacheName));
@@ -40,9 +40,10 @@
   worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
   worker.addEventListener('fetch', (event) => {
     const { pathname, origin } = new URL(event.request.url);
-    // `/look` has the icon and the scripts.
+    // `/look` has the icon and the scripts. Without its style sheet, a kept page would not say that it is old.
     const isPage =
-      origin === worker.location.origin && !/^\/(look|graphql|graphiql|calendar|health|metrics|demo)\b/.test(pathname);
+      origin === worker.location.origin &&
+      !/^\/(look(?!\/style)|graphql|graphiql|calendar|health|metrics|demo)\b/.test(pathname);
     if (isPage) event.respondWith(answer(event.request));
   });
 }

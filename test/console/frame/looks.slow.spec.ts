@@ -143,6 +143,8 @@ describeInBrowser('The console', () => {
     );
     await page.goto(`${server.url}${purchase}`);
     await page.reload();
+    // A phone that is short of space clears the browser's cache first.
+    await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
     await page.context().setOffline(true);
     await page.reload();
     await page.getByText(/^No connection. This is how it was on 5 January/).waitFor();

@@ -56,5 +56,9 @@ const verifier = (): Response =>
     },
   });
 
+/** While servers are updated, a page can ask for the style sheet of another version. It gets this one, for once. */
+const otherStyle = (path: string): Response | undefined =>
+  path.startsWith('/look/style-') ? new Response(style, { headers: { 'content-type': files.style[1] } }) : undefined;
+
 export const asset = (path: string): Response | undefined =>
-  path === verifierPath ? verifier() : byPath.get(path)?.clone();
+  path === verifierPath ? verifier() : (byPath.get(path)?.clone() ?? otherStyle(path));
