@@ -13,6 +13,13 @@ describe('A link that changes the language', () => {
   });
 });
 
+test('a page of another version gets the present style sheet, and not for keeping', async () => {
+  const { headers } = await respond(new Request('http://localhost/look/style-00000000.css'), {
+    now: '2026-03-01T08:00:00Z',
+  } as Server);
+  expect(Object.fromEntries(headers)).toEqual({ 'content-type': 'text/css; charset=utf-8' });
+});
+
 describe('A refusal by the work budget', () => {
   const fault = Object.assign(new Error('Too much.'), { status: 429, extensions: { retryAfter: 7 } });
   const refuse = () => Promise.reject(fault);
@@ -32,6 +39,13 @@ describe('A refusal by the work budget', () => {
   it.each(['/village/money', '/enter'])('of a form at %s keeps what was typed', async (path) => {
     const page = await answerTo(path, { method: 'POST', body: new URLSearchParams({ code: 'ABCDE' }) });
     expect(await page.text()).toMatch(/id="again".*value="ABCDE".*Send again/);
+  });
+
+  it('of a preview has the key of its long list, and not the list', async () => {
+    const fields = { 'kept.file': 'its-key', file: 'x'.repeat(1_000_000) };
+    const page = await (await answerTo('/village/money', { method: 'POST', body: new URLSearchParams(fields) })).text();
+    expect(page).toContain(fields['kept.file']);
+    expect(page.length).toBeLessThan(100_000);
   });
 
   it('is a page too if the form was not read yet', async () => {

@@ -58,15 +58,16 @@ export function waitingPage(visit: Visit & Sent, { isLate, percent, retryAfter, 
  */
 function SendAgain({ form }: { readonly form: FormData }) {
   const { t } = useVisit();
-  const values = [...form.values()];
+  // A long list that the server keeps is sent by its key alone.
+  const fields = [...form].filter(([name]) => !form.has(`kept.${name}`));
   // A form that was refused before it was read has no values.
-  const needsReload = values.length === 0 || values.some((value) => typeof value !== 'string' && value.size > 0);
+  const needsReload = fields.length === 0 || fields.some(([, value]) => typeof value !== 'string' && value.size > 0);
   return (
     <form id="again" method="post" encType="multipart/form-data" class="form">
       <Notice tone="wait" role="alert">
         {t('waiting.sendAgainSoon')}
       </Notice>
-      {[...form].map(([name, value]) => typeof value === 'string' && <input type="hidden" {...{ name, value }} />)}
+      {fields.map(([name, value]) => typeof value === 'string' && <input type="hidden" {...{ name, value }} />)}
       {needsReload ? (
         <p>{t('waiting.reloadToSend')}</p>
       ) : (
