@@ -212,6 +212,11 @@ test('an auditor', async () => {
       journal: { totalCount: 1 },
       ...{ opening: balances('8000.00'), recorded: balances('8000.00'), closing: balances('8230.00') },
     });
+    const { body } = await ofWeek.send(`{ trialBalance(periodEndsAt: ${late}) { account } }`);
+    expect(body.extensions.permittedPeriod).toEqual({
+      start: '2026-01-08T00:00:00.000Z',
+      end: '2026-01-11T00:00:00.000Z',
+    });
   });
 
   await step('gets ASSOCIATION_UNKNOWN once the permit has expired', async () => {

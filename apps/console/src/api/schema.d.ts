@@ -3928,6 +3928,7 @@ export type introspection_types = {
     'ReviewLine': { kind: 'OBJECT'; name: 'ReviewLine'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'datedAt': { name: 'datedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'entry': { name: 'entry'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; }; } };
+      'isReversed': { name: 'isReversed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewKind'; ofType: null; }; } };
       'marks': { name: 'marks'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewMark'; ofType: null; }; }; }; } };
       'purpose': { name: 'purpose'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };

@@ -25,7 +25,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

@@ -4,7 +4,7 @@ import { compact } from 'es-toolkit';
 import { documents, type Writers } from '@jointly/projections';
 import type { Finding, FindingRule } from './documents';
 import { withStep, type Found, type Observation, type Step } from './observed';
-import type { Entry } from './review/documents';
+import { isOfSupplier, type Entry } from './review/documents';
 import type { Prices } from './review/prices';
 import { conflictingUses } from './rules/papers';
 import { addUp } from './rules/rule';
@@ -12,10 +12,13 @@ import { addUp } from './rules/rule';
 /** A finding with its notes, as it was at the last of them. `sequence` is the number of that event. */
 type Noted = Finding & { readonly sequence: number };
 
+/** Bills, suppliers' payments and price lists are compared with those of all years. */
+const isCompared = (entry: Entry): boolean => !entry.isWaiting && (entry.comparedAs === 'BILL' || isOfSupplier(entry));
+
 /** Most payments are like no earlier one and have no mark, so no review has to read them. */
 const mayBeListed = (entry: Entry): boolean =>
-  !entry.isWaiting &&
-  (entry.kind !== 'OTHER' || (entry.amount !== undefined && entry.marks.length + entry.earlierIds!.length > 0));
+  isCompared(entry) ||
+  (!entry.isWaiting && Boolean(entry.kind !== 'OTHER' || (entry.amount && entry.marks[0]) || entry.earlierId));
 
 export const tables = {
   /** Queries read the rows that have a `kind`. Most papers have one use, so they have none. */
@@ -24,23 +27,23 @@ export const tables = {
     indexes: [['association', 'kind', 'sequence']],
   }),
   notes: documents<Noted>({ indexes: [['association']] }),
-  entries: documents<Entry, 'at' | 'datedAt' | 'hasRise'>({
+  entries: documents<Entry, 'at' | 'datedAt' | 'isCompared'>({
     columns: {
       at: (entry) => (mayBeListed(entry) ? entry.at : null),
-      datedAt: (entry) => (mayBeListed(entry) && entry.datedAt !== entry.at ? entry.datedAt : null),
-      hasRise: ({ rise }) => (rise ? 1 : 0),
+      datedAt: (entry) => (mayBeListed(entry) ? entry.datedAt : null),
+      isCompared: (entry) => Number(isCompared(entry)),
     },
     indexes: [
       ['association', 'at'],
       ['association', 'datedAt'],
-      ['association', 'hasRise'],
+      ['association', 'isCompared'],
     ],
   }),
   // Only the fold reads the other tables.
   associations: documents<{ readonly rules: AssociationRules; readonly grants: readonly RoleGrant[] }>(),
   /** The ids of the observations of each kind. */
   observedIds: documents<{ readonly ids: readonly string[] }>(),
-  /** The latest entry with each paper, and with each amount. */
+  /** The latest payment of each party with each amount. */
   latest: documents<{ readonly id: string }>(),
   /** For a bill or an account: what its member reported as paid and nobody entered, in minor units, and whether a payment was reversed. */
   bills: documents<{ readonly unentered?: number; readonly wasReversed?: true }>(),

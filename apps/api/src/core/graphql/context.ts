@@ -1,4 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { Permit } from '@jointly/domain';
 import type { Position } from '@jointly/event-store';
 import type { TokenHolder } from '@jointly/installation';
 import type { AssociationPerson } from '../auth/viewers.service';
@@ -25,6 +26,8 @@ export interface RequestContext {
   written?: Position;
   /** Set once a command of this request is recorded. Returns the consistency token for all that is recorded so far. */
   tokenOfRecorded?: () => string;
+  /** Set for an auditor: the scope of their permit. */
+  permitted?: Permit['scope'] | undefined;
   /** Set for each answer of a subscription. One that sends a list page by page has the `cursor` of its last page. */
   readonly live?: { readonly cursor: string | undefined };
   /** Set by the resolver of such a list. */

@@ -140,6 +140,7 @@ export class Queries {
     // Another server may have written after this one found the person. Their rights must include that too.
     const isBehind = atLeast !== undefined && who.asOf !== undefined && who.asOf < atLeast;
     const reader = await loadReader(isBehind ? { ...who, asOf: atLeast } : who, this.models.of(who.association));
+    context.permitted = reader.viewer.permit?.scope;
     return { ...reader, atLeast, recorded };
   }
 

@@ -20,21 +20,19 @@ export const access = defineField('Query', 'auditAccess', {
     'How much of the log the viewer may read. Null unless they are a coordinator, a treasurer or an auditor.',
   type: accessShape,
   waitsFor: [],
-  answer(viewer) {
+  async answer(viewer) {
     const scope = findVisibleScope(viewer);
-    if (!scope) return Promise.resolve(null);
+    if (!scope) return null;
     const isRecorded = !viewer.isCoordinatorOrTreasurer;
-    const { start, end, actions } = scope;
     const expiresAt = isRecorded ? viewer.permit?.end : null;
     // The fields on it answer with the rights in the association's book.
-    return Promise.resolve({
+    return {
+      ...scope,
       id: associationBook,
       isFull: isFull(scope),
       isRecorded,
-      start,
-      end,
-      actionCount: actions?.length,
+      actionCount: scope.actions?.length,
       expiresAt,
-    });
+    };
   },
 });

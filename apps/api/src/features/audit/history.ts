@@ -1,6 +1,6 @@
 import type { VisibleScope } from '@jointly/audit';
 import { isWithin } from '@jointly/domain';
-import { systemActor } from '@jointly/kernel';
+import { groupBy, systemActor } from '@jointly/kernel';
 import { describeEvent, type HistoryEntry } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { eventAt, type NumberedEvent } from '../../core/queries/event-at';
@@ -67,13 +67,10 @@ const outsidePermit = {
 };
 
 /** The events with these ids ("EVENT"), or the events that they caused ("CAUSE"), by these ids. */
-async function loadLinkedEvents(
-  as: 'EVENT' | 'CAUSE',
-  ids: readonly string[],
-  models: ReadModels,
-): Promise<Map<string, NumberedEvent[]>> {
-  const found = new Map<string, NumberedEvent[]>();
-  for (const { id, sequence } of await models.history.mentions(as, ids))
-    found.set(id, [...(found.get(id) ?? []), eventAt(sequence, models)]);
-  return found;
+async function loadLinkedEvents(as: 'EVENT' | 'CAUSE', ids: readonly string[], models: ReadModels) {
+  const mentions = await models.history.mentions(as, ids);
+  return groupBy(
+    mentions.map(({ id, sequence }) => ({ id, ...eventAt(sequence, models) })),
+    ({ id }) => id,
+  );
 }

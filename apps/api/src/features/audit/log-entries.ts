@@ -47,7 +47,7 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
     .filter(({ event }) => isCovered(event, scope));
   const causeIds = events.map(({ event }) => event.metadata.causationId);
   const causes = await models.history.mentions('EVENT', causeIds);
-  const withSteps = await mapAsync(events, async (one) => ({ ...one, steps: await findSteps(one, log) }));
+  const withSteps = await mapAsync(events, async (one) => ({ ...one, steps: await findSteps(one, models) }));
   const surroundings = await loadSurroundings([...events, ...withSteps.flatMap(({ steps }) => steps)], log);
   return mapAsync(withSteps, async ({ sequence, event, steps }) => {
     const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
@@ -59,7 +59,10 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
       summary,
       values: showValues(values, ({ value }) => ({ text: value })),
       ...(await findCountedAmounts(event, steps, models)),
-      decisions: steps.map(describeStep),
+      // The system books an approved cost. That is no second approval.
+      decisions: steps
+        .filter((step) => step.event.type !== 'ItemPosted' || personWhoActed(step.event))
+        .map(describeStep),
       papers: listPapers([event, ...proposals]),
       // An event that follows from a deadline names itself as its cause.
       causedBy:
@@ -119,10 +122,9 @@ const stepNames = {
   ENDS: 'REJECTED',
 } as const;
 
-const findSteps = async (numbered: NumberedEvent, { scope, models }: VisibleLog): Promise<Step[]> =>
-  (await decisionsAround(numbered, models))
-    .map((step) => ({ ...step, event: eventNumbered(step.sequence, models)! }))
-    .filter(({ event }) => isCovered(event, scope));
+/** A decision is shown whole, also if its approval came after the permit's period. */
+const findSteps = async (numbered: NumberedEvent, models: ReadModels): Promise<Step[]> =>
+  (await decisionsAround(numbered, models)).map((step) => ({ ...step, event: eventNumbered(step.sequence, models)! }));
 
 const describeStep = ({ as, sequence, event }: Step) => ({
   step: stepNames[as],

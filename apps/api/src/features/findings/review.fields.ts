@@ -49,10 +49,12 @@ export const review = defineField(accessShape, 'review', {
     const sequences = pageAmong(lines, args, largestFirst).entries.map(({ since }) => since);
     // An entry that is dated in the permit's period is in its books, also if it was entered later.
     const entries = indexBy(await logEntriesAt(sequences, { scope: {}, models }), 'since');
-    return sortedPage(
-      lines.map((line) => ({ ...line, entry: entries.get(line.since) })),
-      largestFirst,
-      args,
-    );
+    const withEntry = (line: ReviewLine) => {
+      const entry = entries.get(line.since);
+      // A correction has the paper of the entry that it replaces.
+      if (line.paper && entry?.papers.length === 0) Object.assign(entry, { papers: [line.paper] });
+      return { ...line, entry, purpose: line.purpose ?? entry?.within?.name ?? null };
+    };
+    return sortedPage(lines.map(withEntry), largestFirst, args);
   },
 });

@@ -11,5 +11,5 @@ export interface Section {
   readonly also?: readonly string[];
   readonly isUnused?: boolean;
   /** Set if the viewer's audit permit covers only a period or some joint actions. */
-  readonly isLimited?: boolean;
+  readonly limits?: false | Readonly<Record<'start' | 'end', string | null>>;
 }

@@ -54,6 +54,8 @@ const permitDocument = graphql(`
     auditAccess {
       isFull
       actionCount
+      start
+      end
     }
   }
 `);
@@ -108,9 +110,9 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
     )
     .map((section) => ({
       ...section,
-      isLimited: access?.isFull === false,
+      limits: access?.isFull === false && access,
       isUnused: hasNone(section.page) && !(isNew && section.page === 'rounds'),
     }));
 }
 
-export const hasLimitedPermit = ({ sections }: MemberVisit): boolean => sections?.[0]?.isLimited === true;
+export const hasLimitedPermit = ({ sections }: MemberVisit): boolean => Boolean(sections?.[0]?.limits);

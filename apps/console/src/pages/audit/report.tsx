@@ -1,6 +1,5 @@
 // The report to print, for a period: what was verified, totals, the marks of the review, findings, and the checkpoint.
 import type { ResultOf } from 'gql.tada';
-import { compact } from 'es-toolkit';
 import type { JSX } from 'preact';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
@@ -150,9 +149,7 @@ export const report: AuditPage = async (visit) => {
       <PeriodForm usual={usual} />,
       sheet ?? <Notice>{t('report.choosePeriod')}</Notice>,
     ]);
-  const asked = readPeriod(visit, usual);
-  // The report must not name days that the permit hides.
-  const [start, end] = [compact([asked.start, access.start]).sort().at(-1), compact([asked.end, access.end]).sort()[0]];
+  const { start, end } = readPeriod(visit, usual);
   if (!start || !end || end <= start) return inFrame();
   const totals = await (access.actionCount ? loadSavingsOfActions(visit) : loadMoney(visit, start, end));
   const found = await listFindings(visit, ({ firstAt, lastAt }) => start <= lastAt && firstAt < end);

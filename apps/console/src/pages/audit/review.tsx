@@ -35,6 +35,7 @@ const document = graphql(
             datedAt
             purpose
             marks
+            isReversed
             repeats
             entry {
               ...EntryFields
@@ -107,7 +108,8 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
   return {
     what: {
       label: t('audit.history.what'),
-      value: ({ kind, purpose }) => joinWithDots(t(`review.kinds.${kind}`), purpose),
+      value: ({ kind, purpose, isReversed }) =>
+        joinWithDots(t(`review.kinds.${kind}`), purpose, isReversed && t('money.status.reversed')),
       href: ({ entry }) => linkToEntry(visit, entry.sequence),
       note: ({ entry }) =>
         joinWithDots(entry.within?.name, describeEntry(visit, entry), describeDecisions(visit, entry)),

@@ -1,16 +1,29 @@
 // The days that a printed page covers. They are part of its address.
 import { Field, Hidden, Alert, type WithChildren } from '../../components';
+import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 
 /** The days, such as "2026-11-01", of a page whose address names none. */
 export type UsualDays = Readonly<Partial<Record<'from' | 'until', string>>>;
 
-/** The two days as they were typed, and their moments. A day that can't be read has a refusal instead of a moment. */
-function typedPeriod({ address: { searchParams }, format }: MemberVisit, usual: UsualDays) {
-  const named = searchParams.has('from') || searchParams.has('until');
-  const { from, until } = named
-    ? { from: searchParams.get('from') ?? '', until: searchParams.get('until') ?? '' }
-    : { from: '', until: '', ...usual };
+/** The period of an audit permit, on the pages of books and reports. An auditor's own account is not limited. */
+const findLimits = ({ address: { pathname }, sections, who }: MemberVisit) =>
+  /^\/[^/]+\/(money|print|audit)/.test(pathname) &&
+  !who.me?.enterprises.some(({ id }) => pathname.includes(id)) &&
+  sections?.[0]?.limits;
+
+/**
+ * The two days as they were typed, and their moments. A day that can't be read has a refusal instead of a moment. Days
+ * outside an audit permit are moved into it, so that a page names the days that its figures are for.
+ */
+function typedPeriod(visit: MemberVisit, usual: UsualDays) {
+  const { address, format } = visit;
+  const asked = Object.fromEntries(address.searchParams);
+  const typed = 'from' in asked || 'until' in asked ? asked : usual;
+  const { start, end } = findLimits(visit) || {};
+  const [first, last] = [start ? format.field(start) : '', end ? format.field(lastMomentBefore(end)) : undefined];
+  // Sorting puts a missing day last.
+  const [from = '', until = ''] = [typed.from ?? '', typed.until || last].map((day) => [first, day, last].sort()[1]);
   return { from, until, moments: [from && format.moment(from, 'start'), until && format.moment(until, 'end')] };
 }
 

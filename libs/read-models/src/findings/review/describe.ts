@@ -39,7 +39,7 @@ function classifyInvoice({ lines, freeLines }: Partial<Record<string, Lines>>): 
 function classify({ type, data }: Recorded, opened: Proposal | undefined): Partial<Entry> | undefined {
   if (type === 'ItemEntered') return classifyItem(data as Item);
   if (type.endsWith('InvoiceRecorded')) return classifyInvoice(data as never);
-  if (type.endsWith('CostRecorded')) return { kind: 'EXPENSE', comparedAs: 'BILL' };
+  if (/Cost(Recorded|Stated)$/.test(type)) return { kind: 'EXPENSE', comparedAs: 'BILL' };
   if (/(Invoice|Cost)Voided$|BatchReversalProposed/.test(type)) return { kind: 'REVERSAL' };
   if (opened?.kind === 'CREDITS' || (data['byDispute'] && (data as Item).amount.minor < 0)) return { kind: 'CREDIT' };
   if (type === 'SupplyTermsProposed') return { kind: 'PURCHASE', amount: undefined };
@@ -54,28 +54,29 @@ export function describeEntry(event: Recorded, opened: Proposal | undefined, { e
   const firstOf = <Value = string>(...fields: string[]) =>
     withSealPlaces(fields.map((field) => event.data[field]).find(Boolean), event) as Value | undefined;
   const ownId = firstOf('invoiceId', 'costId', 'itemId', 'roundId')!;
-  // A correction keeps the paper of the wrong entry, and is not late if that was in time.
-  const wrong = entries.get(`${firstOf('replaces')}`);
+  // A correction keeps the paper of the wrong entry.
   const entry: Entry = {
     ...toStep(event),
     id: opened?.id ?? ownId,
     kind: 'OTHER',
     by: opened?.proposedById ?? event.metadata.actor,
     isWaiting: opened !== undefined,
-    amount: firstOf<Money>('amount', 'total') ?? opened?.amount,
+    amount: firstOf<Money>('amount', 'total', 'cost') ?? opened?.amount,
     datedAt: firstOf<Instant>('datedAt', 'paidAt', 'invoicedAt', 'incurredAt') ?? event.recordedAt,
     partyId: firstOf('supplierId', 'partyId'),
     purpose: firstOf('reason', 'title', 'what', 'line'),
-    paper: firstOf<Entry['paper']>('evidence') ?? wrong?.paper,
+    paper: firstOf<Entry['paper']>('evidence') ?? entries.get(`${firstOf('replaces', 'costId')}`)?.paper,
     reference: firstOf('reference', 'number'),
     undoes: firstOf('undoes'),
     priceListId: firstOf('priceListId'),
+    wholeId: event.type === 'RoundInvoiceRecorded' ? event.metadata.correlationId : undefined,
     marks: [],
     ...classified,
   };
   if (event.type.endsWith('Voided')) return { ...entry, id: event.eventId, undoes: ownId, datedAt: entry.at };
-  const lacksPaper = !entry.paper && (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL');
-  const isBackdated = later(entry.datedAt, days(backdatedAfterDays)) < (wrong ?? entry).at;
+  // The cost of a joint run can't be entered with a paper.
+  const lacksPaper = !entry.paper && !firstOf('runId') && (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL');
+  const isBackdated = later(entry.datedAt, days(backdatedAfterDays)) < entry.at;
   const mayBeOld = opened?.kind === 'OPENING_LIST' || opened?.kind === 'PAYMENT_EVIDENCE';
   return { ...entry, marks: compact([lacksPaper && 'NO_PAPER', isBackdated && !mayBeOld && 'BACKDATED'] as const) };
 }

@@ -1,11 +1,11 @@
 // The review of the money: one list of what people entered, with marks on what deserves a look.
 import { Type, type TObject } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
-import { described, enumSchema, moneySchema, nullable, type Money, type SealedAt } from '@jointly/kernel';
+import { described, enumSchema, moneySchema, nullable, type Instant, type Money, type SealedAt } from '@jointly/kernel';
 import type { DocumentOf } from '../../document';
 import type { Step } from '../observed';
 
-const kindSchema = enumSchema('ReviewKind', 'What a line of the review is.', {
+const kindSchema = enumSchema('ReviewKind', 'What happened to the money, such as an expense or a write-off.', {
   EXPENSE: 'An expense of a book, income that it paid back, or a cost of an asset, a sale or a campaign.',
   SHORTFALL: 'Money that was missing, or was taken out of the books by a transfer.',
   WRITE_OFF: 'An amount that was written off.',
@@ -18,8 +18,8 @@ const kindSchema = enumSchema('ReviewKind', 'What a line of the review is.', {
 
 const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a look. None is an accusation.', {
   NO_PAPER: 'An expense or a shortfall has no paper.',
-  PAPER_REUSED: 'An earlier bill, or an earlier payment with the same party and amount, has the same paper.',
-  REFERENCE_REUSED: 'An earlier bill, or an earlier payment with the same party and amount, has the same reference.',
+  PAPER_REUSED: 'An earlier bill or payment has the same paper.',
+  REFERENCE_REUSED: 'An earlier bill or payment has the same reference.',
   BACKDATED: 'It is dated more than 60 days before its entry.',
   BEFORE_DUE: 'It was written off before it was due.',
   AFTER_REVERSAL: 'It was written off after a payment of it was reversed.',
@@ -38,14 +38,16 @@ export const reviewLineFields = {
   datedAt: described(instantSchema, 'The date that it names, or else the time of its entry.'),
   purpose: nullable(
     Type.String(),
-    'What it is for, or the reason that was given. Null if there is none, or if it was erased.',
+    'What it is for, the reason that was given, or else the name of its joint action. Null if there is none.',
   ),
-  marks: described(Type.Array(markSchema), 'Why it deserves a look. Empty for most lines, and once it is reversed.'),
+  marks: described(Type.Array(markSchema), 'Why it deserves a look. Empty for most lines, and if it is reversed.'),
+  isReversed: described(Type.Boolean(), 'Whether it was reversed, corrected or voided by the end of the period.'),
   repeats: nullable(Type.Integer(), 'The number of the earlier event with the same paper or reference.'),
 };
 
 /** `since` is the number of the event that entered it. */
-export type ReviewLine = DocumentOf<TObject<typeof reviewLineFields>> & { readonly since: number };
+export type ReviewLine = DocumentOf<TObject<typeof reviewLineFields>> &
+  Pick<Entry, 'paper'> & { readonly since: number };
 
 /** A mark that follows from comparing the entry of this event with others. */
 export interface Marked {
@@ -63,13 +65,16 @@ export interface Rise {
   readonly usual: number;
 }
 
+export const isOfSupplier = ({ partyId }: Entry): boolean => partyId?.startsWith('supplier_') === true;
+
 /** Something that a person entered or proposed. The rules on approvals read these too. */
 export interface Entry extends Step, Pick<ReviewLine, 'kind' | 'datedAt' | 'marks'> {
   readonly id: string;
   readonly by: string;
   /** It waits for a second person, or was rejected. */
   readonly isWaiting: boolean;
-  readonly isUndone?: boolean;
+  /** The accounting date of its reversal. */
+  readonly undoneAt?: Instant | undefined;
   /** Above zero if the money goes out. */
   readonly amount?: Money | undefined;
   readonly partyId?: string | undefined;
@@ -80,8 +85,10 @@ export interface Entry extends Step, Pick<ReviewLine, 'kind' | 'datedAt' | 'mark
   readonly reference?: SealedAt | string | undefined;
   /** The entry that it reverses. */
   readonly undoes?: string | undefined;
-  /** The latest entries before it that have its paper or its amount, however old they are. */
-  readonly earlierIds?: readonly string[];
+  /** For a payment: the latest one before it with its party and its amount, however old it is. */
+  readonly earlierId?: string | undefined;
+  /** The same for all parts of an invoice that covers several rounds. */
+  readonly wholeId?: string | undefined;
   readonly priceListId?: string | undefined;
   readonly rise?: Rise | undefined;
 }

@@ -1,6 +1,6 @@
 // Keeps the entries of the review, with the marks that are known when they take effect.
 import type { AccountEvent, Proposal } from '@jointly/domain';
-import { indexBy } from '@jointly/kernel';
+import { indexBy, type Instant } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { compact, sumBy, union, unionBy } from 'es-toolkit';
 import type { Tables } from '../tables';
@@ -14,7 +14,7 @@ export function noteEntry(event: Recorded, opened: Proposal | undefined, tables:
   if (event.type.endsWith('Voided')) {
     // Voiding what still waits is a rejection.
     if (tables.entries.get(entry.undoes!)?.isWaiting) return;
-    undo(entry.undoes, tables);
+    undo(entry.undoes, entry.at, tables);
   }
   tables.entries.put(entry.id, entry);
   if (!opened) letCount(entry, tables);
@@ -24,18 +24,14 @@ export const addMarks = (id: string, marks: readonly (ReviewMark | false | undef
   entries.update(id, (entry) => ({ marks: union(entry.marks, compact(marks)) }));
 
 /** The entry takes effect. From now on, later ones are compared with it. */
-export function letCount({ id, comparedAs, amount, partyId, paper, priceListId }: Entry, tables: Tables): void {
-  const groups = comparedAs === 'BILL' ? [amount!.minor, paper?.sha256] : [comparedAs && `${partyId} ${amount!.minor}`];
-  const earlierIds = compact(groups).flatMap((group) => {
-    const earlier = tables.latest.get(`${group}`);
-    tables.latest.put(`${group}`, { id });
-    return earlier?.id ?? [];
-  });
+export function letCount({ id, comparedAs, amount, partyId, priceListId }: Entry, tables: Tables): void {
+  const group = `${partyId} ${amount?.minor}`;
   tables.entries.update(id, {
     isWaiting: false,
-    earlierIds,
+    earlierId: tables.latest.get(group)?.id,
     rise: priceListId ? replacePrices(priceListId, partyId!, tables) : undefined,
   });
+  if (comparedAs === 'PAYMENT') tables.latest.put(group, { id });
 }
 
 /** Compares an approved price list with the supplier's prices so far, article by article. */
@@ -47,26 +43,27 @@ function replacePrices(priceListId: string, supplierId: string, { articles }: Ta
 }
 
 /** Reversing a reversal brings back what that had undone. */
-function undo(id: string | undefined, tables: Tables): void {
+function undo(id: string | undefined, at: Instant, tables: Tables): void {
   const entry = id && tables.entries.get(id);
   if (!entry) return;
-  tables.entries.update(id, { isUndone: !entry.isUndone });
-  undo(entry.undoes, tables);
+  tables.entries.update(id, { undoneAt: entry.undoneAt ? undefined : at });
+  undo(entry.undoes, at, tables);
 }
 
 /** Follows what is said about the payment of each bill, and marks the write-off of a bill whose payment is in doubt. */
-export function followBills({ type, data, stream }: Recorded<AccountEvent>, tables: Tables): void {
+export function followBills({ type, data, stream, recordedAt }: Recorded<AccountEvent>, tables: Tables): void {
   const { bills, entries } = tables;
   const note = (id: string, change: object) => bills.put(id, { ...bills.get(id), ...change });
-  if (type === 'PaymentReported') note(data.itemId, { unentered: data.amount.minor });
+  const unenteredOf = ({ itemId }: { readonly itemId: string }) => bills.get(itemId)?.unentered ?? 0;
+  if (type === 'PaymentReported') note(data.itemId, { unentered: unenteredOf(data) + data.amount.minor });
   if (type === 'PaymentNoticeWithdrawn') note(data.itemId, { unentered: 0 });
   if (type !== 'ItemPosted') return;
-  const { itemId, kind, undoes, standing, amount, action } = data;
+  const { itemId, kind, undoes, standing, amount, action, datedAt = recordedAt } = data;
   // What a joint action takes back follows from its own events.
-  if (kind !== 'OBLIGATION' || !action) undo(undoes, tables);
+  if (kind !== 'OBLIGATION' || !action) undo(undoes, datedAt, tables);
   if (kind === 'PAYMENT') {
     // The payment may also go to other bills than the one that the member named.
-    const reported = sumBy(standing, (one) => bills.get(one.itemId)?.unentered ?? 0);
+    const reported = sumBy(standing, unenteredOf);
     for (const { itemId: id, open } of standing)
       if (undoes && open > 0) note(id, { wasReversed: true });
       else if (reported > 0) note(id, { unentered: open && Math.max(0, reported + amount.minor) });

@@ -1,7 +1,7 @@
 // Puts the review of a period together.
 import { absoluteAmount } from '@jointly/domain';
 import { groupBy, type Instant } from '@jointly/kernel';
-import { union, unionBy } from 'es-toolkit';
+import { union } from 'es-toolkit';
 import { sql } from 'kysely';
 import type { Reader } from '../../reader';
 import type { Observed } from '../observed';
@@ -19,42 +19,44 @@ export async function listReview(
   observed: Observed,
   unseal: Unseal,
 ): Promise<ReviewLine[]> {
-  const readBy = (column: string) =>
-    reader.find(
-      'entries',
-      {},
-      sql`AND ${sql.ref(column)} >= ${periodStartsAt ?? ''} AND ${sql.ref(column)} < ${periodEndsAt ?? 'z'}`,
-    );
-  const entries = unionBy(await readBy('at'), await readBy('datedAt'), getId);
+  const [start, end] = [periodStartsAt ?? '', periodEndsAt ?? 'z'];
+  const entries = await reader.find(
+    'entries',
+    {},
+    sql`AND (at >= ${start} AND at < ${end} OR datedAt >= ${start} AND datedAt < ${end})`,
+  );
   const earlier = await reader.byIds(
     'entries',
-    entries.flatMap(({ earlierIds }) => earlierIds!),
+    entries.flatMap(({ earlierId }) => earlierId ?? []),
   );
-  const priceLists = await reader.find('entries', { hasRise: 1 });
+  // What is reversed after the period is still in its books.
+  const stands = ({ undoneAt }: Entry) => !undoneAt || end <= undoneAt;
+  const compared = await reader.find('entries', { isCompared: 1 });
   const marked = groupBy(
-    [...markRepeats(unionBy(entries, earlier, getId), unseal), ...markPurchases(observed, priceLists)],
+    [
+      ...markRepeats([...entries, ...earlier, ...compared].filter(stands), unseal),
+      ...markPurchases(observed, compared),
+    ],
     ({ sequence }) => `${sequence}`,
   );
-  return entries.flatMap(({ kind, amount, datedAt, sequence: since, ...entry }) => {
+  return entries.flatMap((entry) => {
+    const { kind, amount, sequence: since } = entry;
     const found = marked.get(`${since}`) ?? [];
-    const marks = entry.isUndone
-      ? []
-      : union(
+    const marks = stands(entry)
+      ? union(
           entry.marks,
           found.map(({ mark }) => mark),
-        );
+        )
+      : [];
     if (marks.length === 0 && (kind === 'OTHER' || kind === 'PURCHASE')) return [];
-    const purpose = unseal(entry.purpose) || null;
     return {
+      ...entry,
       since,
-      kind,
-      datedAt,
       marks,
-      purpose,
+      isReversed: !stands(entry),
+      purpose: unseal(entry.purpose) || null,
       amount: amount ? absoluteAmount(amount) : null,
       repeats: found[0]?.repeats ?? null,
     };
   });
 }
-
-const getId = ({ id }: Entry): string => id;

@@ -29,7 +29,7 @@ const findJumps = (all: readonly (Step & { readonly rise: Rise; readonly source:
     return rise.most > jump.factor * Math.max(1, median(others.map((one) => one.rise.usual)) || 1);
   });
 
-export function markPurchases(observed: Observed, priceLists: readonly Entry[]): Marked[] {
+export function markPurchases(observed: Observed, entries: readonly Entry[]): Marked[] {
   const awards = listAwards(observed).map((award) => ({
     ...award,
     source: `${sameGoods(award.goods)}/${sameGoods(award.unit)}`,
@@ -44,10 +44,10 @@ export function markPurchases(observed: Observed, priceLists: readonly Entry[]):
       return { ...award, isSole, rise: findRise([[earlier.at(-1)?.prices, prices]])! };
     }),
   );
-  const lists = priceLists.map((list) => ({ ...list, rise: list.rise!, source: list.partyId }));
+  const lists = entries.map((list) => ({ ...list, rise: list.rise!, source: list.partyId }));
   const withMark = (mark: ReviewMark, steps: readonly Step[]) => steps.map((step) => ({ ...step, mark }));
   return [
-    ...withMark('PRICE_JUMP', findJumps([...compared.filter(({ rise }) => rise), ...lists])),
+    ...withMark('PRICE_JUMP', findJumps([...compared, ...lists].filter(({ rise }) => rise))),
     ...withMark(
       'SPLIT',
       splitBySupplier(observed).flatMap(({ steps }) => steps),

@@ -1,7 +1,9 @@
 // Reads the review of a story, for tests.
-import type { Story } from '@jointly/domain/testing';
+import * as domain from '@jointly/domain';
+import { etb, idIn, treasurer, type Story } from '@jointly/domain/testing';
 import type { Instant } from '@jointly/kernel';
 import { lookAt } from '../../testing/look-at';
+import { newPaper } from '../findings.fixture';
 import type { Unseal } from './documents';
 
 const unseal: Unseal = (text) => (typeof text === 'string' ? text : (text?.field.ciphertext ?? null));
@@ -19,4 +21,27 @@ export async function review(
 export const linesOf = async (...asked: Parameters<typeof review>) =>
   (await review(...asked)).map(({ kind, amount, marks }) =>
     [kind, ...(amount ? [amount.minor / 100] : []), ...marks].join(' '),
+  );
+
+export function spend(story: Story, birr: number, more: object = { evidence: newPaper() }): string {
+  const expense = {
+    category: 'OFFICE',
+    amount: etb(birr),
+    paidAt: story.world.now,
+    reason: 'Paper and ink.',
+    ...more,
+  } as const;
+  return idIn(story.confirm(story.does(domain.EnterExpense, expense, treasurer)), 'itemId');
+}
+
+export const reverseOwn = (story: Story, itemId: string) =>
+  idIn(
+    story.confirm(
+      story.does(
+        domain.ReverseItem,
+        { party: { kind: 'BOOK', id: 'association' }, itemId, reason: 'Wrong.' },
+        treasurer,
+      ),
+    ),
+    'itemId',
   );

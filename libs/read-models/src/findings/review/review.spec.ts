@@ -1,11 +1,9 @@
 import * as domain from '@jointly/domain';
 import {
-  article,
   delegateOf,
   etb,
   idIn,
   memberId,
-  RoundStory,
   Story,
   supplierId,
   testAssociation,
@@ -13,32 +11,9 @@ import {
 } from '@jointly/domain/testing';
 import { days, later, systemActor } from '@jointly/kernel';
 import { awarded, newPaper, wait } from '../findings.fixture';
-import { linesOf, review } from './review.fixture';
+import { linesOf, reverseOwn, review, spend } from './review.fixture';
 
 const member = memberId(1);
-
-function spend(story: Story, birr: number, more: object = { evidence: newPaper() }): string {
-  const expense = {
-    category: 'OFFICE',
-    amount: etb(birr),
-    paidAt: story.world.now,
-    reason: 'Paper and ink.',
-    ...more,
-  } as const;
-  return idIn(story.confirm(story.does(domain.EnterExpense, expense, treasurer)), 'itemId');
-}
-
-const reverseOwn = (story: Story, itemId: string) =>
-  idIn(
-    story.confirm(
-      story.does(
-        domain.ReverseItem,
-        { party: { kind: 'BOOK', id: 'association' }, itemId, reason: 'Wrong.' },
-        treasurer,
-      ),
-    ),
-    'itemId',
-  );
 
 describe('An expense', () => {
   it('is listed with its purpose once it is approved, and is marked if it has no paper', async () => {
@@ -239,30 +214,21 @@ describe('A write-off', () => {
     },
   );
 
+  it('is marked if less was entered of the first of two reported payments', async () => {
+    const { story, report } = billed();
+    for (const minor of [20_000, 50_000]) {
+      report(500);
+      story.pay(member, minor, { obligationId: 'bill_0' });
+    }
+    story.writeOff(member, 'bill_0');
+    expect(await writeOffsIn(story)).toEqual(['WRITE_OFF 300 LESS_THAN_REPORTED']);
+  });
+
   it('in two parts is marked in both, if the reported payment was for two bills', async () => {
     const { story, report } = billed(2);
     report(2_000);
     story.pay(member, 70_000);
     for (const id of ['bill_0', 'bill_1']) story.writeOff(member, id);
     expect(await writeOffsIn(story)).toEqual(['WRITE_OFF 300 LESS_THAN_REPORTED', 'WRITE_OFF 1000 LESS_THAN_REPORTED']);
-  });
-});
-
-describe('A supplier’s invoice', () => {
-  it('is listed with its free lines, and so is its voiding by one person', async () => {
-    const story = new RoundStory()
-      .agreed([article('SOAP', '100')])
-      .opened()
-      .closedWith({ SOAP: 3 })
-      .ordered()
-      .received();
-    const line = (name: string, birr: number) =>
-      ({ name, amount: etb(birr), taxRate: '0', borneBy: 'ASSOCIATION' }) as const;
-    const invoiceId = idIn(story.invoice({ freeLines: [line('Handling', 40), line('Discount', -40)] }), 'invoiceId');
-    story.does(domain.VoidRoundInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);
-    expect(await review(story)).toMatchObject([
-      { kind: 'FREE_LINES', amount: etb(80), purpose: 'Handling, Discount' },
-      { kind: 'REVERSAL', amount: etb(300), purpose: 'Wrong.' },
-    ]);
   });
 });

@@ -2,7 +2,7 @@ import type { MercuriusDriverConfig } from '@nestjs/mercurius';
 import { GraphQLError, Location, type DocumentNode } from 'graphql';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { preValidationHookHandler } from 'mercurius';
-import { sumBy } from 'es-toolkit';
+import { merge, sumBy } from 'es-toolkit';
 import { Fault } from '../../http/fault';
 import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
 import { requestContext, type RequestContext } from '../context';
@@ -60,7 +60,12 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
       const cost = costOfDocument(document) + costOfList(totalTextLength(request.sent.variables));
       budget.spend(request.holder, cost, request.isPage);
     },
-    onResolution: keepPayload,
+    onResolution(execution, context) {
+      // The books answer for the permit's period, whichever dates are asked for.
+      const { start, end } = (context as unknown as RequestContext).permitted ?? {};
+      if (start ?? end) merge(execution, { extensions: { permittedPeriod: { start, end } } });
+      return keepPayload(execution, context);
+    },
   },
   context: requestContext,
   errorFormatter: formatErrors,
