@@ -1,5 +1,4 @@
 // Lists with one entry for each member, in the order of the members' names.
-import { ArgsType } from '@nestjs/graphql';
 import type { ReadModels } from '@jointly/installation';
 import type { EnterpriseDocument, Page } from '@jointly/read-models';
 import { OptionalArg } from '../fields/arg-decorators';
@@ -11,7 +10,6 @@ const MemberOrder = enumType('MemberOrder', 'An order of a list with one entry f
   NAME: 'By the member’s name, in the alphabet of the association’s language.',
 });
 
-@ArgsType()
 export class MemberPageArgs extends PageArgs {
   @OptionalArg(MemberOrder, 'The order. Absent for the list’s own.')
   orderBy?: 'NAME' | null;

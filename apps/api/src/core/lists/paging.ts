@@ -51,3 +51,10 @@ export const connectionOf = <Entry extends { readonly since: number }, Node = En
   ...connection(entries, hasNextPage, ({ since }) => encodeCursor([since]), nodeOf),
   totalCount: total,
 });
+
+/** The same page with other nodes, one for each of its own. */
+export const withNodes = <Node>(page: Connection<unknown>, nodes: readonly Node[]): Connection<Node> => ({
+  ...page,
+  nodes,
+  edges: page.edges.map(({ cursor }, index) => ({ cursor, node: nodes[index]! })),
+});

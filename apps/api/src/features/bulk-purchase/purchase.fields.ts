@@ -1,15 +1,13 @@
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import { indexBy, type EnterpriseId } from '@jointly/kernel';
 import {
   bulkPurchasePhase,
-  bulkPurchaseStream,
   compareOffers,
   offerComparisonShape,
   orderPrices as orderPricesOf,
   orderPriceShape,
   type BulkPurchasePhase,
-  type BulkPurchaseState,
   type OfferComparison,
   type OrderPrice,
 } from '@jointly/domain';
@@ -28,14 +26,15 @@ import type { ReadModels } from '@jointly/installation';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { notFound } from '../../core/http/fault';
-import { PageArgs } from '../../core/fields/general.args';
+import { MemberArgs, PageArgs } from '../../core/fields/general.args';
 import { MemberPageArgs, pageByName } from '../../core/lists/by-member';
 import { defineField } from '../../core/fields/define-field';
 import { defineFields } from '../../core/fields/define-fields';
-import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { connectionOf, pageRequest, withNodes } from '../../core/lists/paging';
 import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
+import { loadPurchase } from '../../core/queries/states';
 
 const waitsFor = [bulkPurchases];
 
@@ -57,7 +56,6 @@ async function isDisclosed(viewer: Viewer, id: string, models: ReadModels): Prom
   return action?.disclosure === 'OPEN';
 }
 
-@ArgsType()
 class BulkPurchasesArgs extends PageArgs {
   @OptionalArg(ID, 'Only those of this cluster.')
   clusterId?: string | null;
@@ -90,9 +88,10 @@ export const purchaseList = defineField('Query', 'bulkPurchases', {
       .map(({ id }) => id);
     if (toCheck.length === 0) return page;
     const checked = indexBy(await purchasesShownTo(viewer, toCheck, models), 'id');
-    const asVisible = (action: ActionDocument): ActionDocument => checked.get(action.id) ?? action;
-    const edges = page.edges.map((edge) => ({ ...edge, node: asVisible(edge.node) }));
-    return { ...page, edges, nodes: page.nodes.map(asVisible) };
+    return withNodes(
+      page,
+      page.nodes.map((action) => checked.get(action.id) ?? action),
+    );
   },
 });
 
@@ -136,17 +135,11 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
   },
 });
 
-@ArgsType()
-class PartArgs {
-  @OptionalArg(ID, 'The member. Absent for the one that the viewer acts for.')
-  enterpriseId?: string | null;
-}
-
 export const participant = defineField(bulkPurchaseShape, 'part', {
   description: 'One member’s part; by default the viewer’s own. Null if it has none, or the viewer may not see it.',
   type: participantShape,
   nullable: true,
-  args: PartArgs,
+  args: MemberArgs,
   waitsFor: [bulkPurchases, directory],
   async answer(person, { id, enterpriseId }, models): Promise<ParticipantDocument | null> {
     const viewer = await person.withRightsIn(id);
@@ -174,7 +167,7 @@ export const offerComparison = defineField(bulkPurchaseShape, 'offerComparison',
   cost: 300,
   waitsFor,
   async answer(viewer, { id }, models): Promise<OfferComparison | null> {
-    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
+    const state = await loadPurchase(id, models);
     if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return null;
     return compareOffers(state) ?? null;
   },
@@ -189,7 +182,7 @@ export const orderPrices = defineField(bulkPurchaseShape, 'orderPrices', {
   cost: 300,
   waitsFor,
   async answer(viewer, { id }, models): Promise<OrderPrice[] | null> {
-    const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(viewer.association, id));
+    const state = await loadPurchase(id, models);
     if (state.status === 'ABSENT') return null;
     const { seesMembers } = await viewer.withRightsIn(id);
     return seesMembers || state.disclosure === 'OPEN' ? orderPricesOf(state) : null;
@@ -199,8 +192,8 @@ export const orderPrices = defineField(bulkPurchaseShape, 'orderPrices', {
 const maxSuppliers = 100;
 
 /** The ids that commands on a purchase can name, by the field for them. */
-export async function partsOfPurchase({ association }: Viewer, id: string, models: ReadModels) {
-  const { state } = await models.load<BulkPurchaseState>(bulkPurchaseStream(association, id));
+export async function partsOfPurchase(id: string, models: ReadModels) {
+  const state = await loadPurchase(id, models);
   const suppliers = await models.directory.suppliers({ first: maxSuppliers });
   const supplierId = suppliers.entries.filter(({ status }) => status === 'ACTIVE').map(({ id }) => id);
   if (state.status === 'ABSENT') return { supplierId };

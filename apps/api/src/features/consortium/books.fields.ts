@@ -1,18 +1,12 @@
 // What a consortium's books show, for its meetings.
-import {
-  afterAccounts,
-  consortiumStream,
-  freeSurplus,
-  NoteNetAssets,
-  type Consortium,
-  type ConsortiumState,
-} from '@jointly/domain';
+import { afterAccounts, consortiumStream, freeSurplus, NoteNetAssets, type Consortium } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, moneySchema, subtractMoney } from '@jointly/kernel';
 import { accounts, consortia, consortiumShape, defineDocument, directory, sectionShape } from '@jointly/read-models';
 import type { MutationContext } from '../../core/commands/handler';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
+import { loadConsortium } from '../../core/queries/states';
 import { presentSections } from '../financial-years/annual-statement.fields';
 import { readBook } from '../financial-years/book-years';
 import { consortiumVisibility } from './consortium.fields';
@@ -26,7 +20,7 @@ const booksShape = defineDocument('ConsortiumBooks', 'What a consortium owns and
 
 /** Null until the consortium is registered. */
 async function readBooks(book: string, models: ReadModels) {
-  const { state } = await models.load<ConsortiumState>(consortiumStream(models.association, book));
+  const state = await loadConsortium(book, models);
   if (state.status === 'ABSENT' || !state.enterpriseId) return null;
   const { assets, liabilities } = await presentSections(await readBook(book, models));
   const netAssets = subtractMoney(assets.total, liabilities.total);

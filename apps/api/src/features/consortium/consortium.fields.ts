@@ -124,7 +124,7 @@ export async function meetingsShownTo(viewer: Viewer, ids: readonly string[], mo
 }
 
 /** The meetings and agenda items that commands can name. They are used to find out what the viewer can do now. */
-export async function partsOfConsortium(_viewer: Viewer, id: string, models: ReadModels) {
+export async function partsOfConsortium(id: string, models: ReadModels) {
   const state = await loadConsortium(id, models);
   const all = state.status === 'ABSENT' ? [] : [...state.meetings.sortBy(({ endsAt }) => endsAt)];
   const begun = all.filter(([, { opened }]) => opened);

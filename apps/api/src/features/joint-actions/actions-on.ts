@@ -40,7 +40,7 @@ export async function actionsOn(
   models: ReadModels,
   only?: readonly string[],
 ): Promise<ViewerAction[]> {
-  const partIds = (await parts?.(viewer, ids[idField] as string, models)) ?? {};
+  const partIds = (await parts?.(ids[idField] as string, models, viewer)) ?? {};
   const candidates = aggregate.commands
     .filter(({ type, policies }) => isOffered(type) && !policies.includes(systemOnly))
     .filter(({ type }) => !only || only.includes(fieldName(type)))

@@ -38,9 +38,9 @@ export interface CommandTarget {
   readonly id: string;
   /** The parts that its commands can name, such as a delivery or an offer, by field. */
   readonly parts?: (
-    viewer: Viewer,
     id: string,
     models: ReadModels,
+    viewer: Viewer,
   ) => Promise<Readonly<Record<string, Iterable<string>>>>;
 }
 

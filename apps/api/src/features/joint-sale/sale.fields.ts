@@ -106,7 +106,7 @@ export const saleShares = defineField(jointSaleShape, 'shares', {
  * The ids that commands on a sale can name, to find out which commands are possible. For deliveries there are two
  * members, since an officer can't weigh the goods of a member that they act for.
  */
-export async function partsOfSale({ seesTotals }: Viewer, id: string, models: ReadModels) {
+export async function partsOfSale(id: string, models: ReadModels, { seesTotals }: Viewer) {
   const state = await loadSale(id, models);
   const { entries } = await models.directory.suppliers({ first: 100 });
   const unjudged = state.lots.filter(({ result }) => !result);

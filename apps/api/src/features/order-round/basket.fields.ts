@@ -8,14 +8,14 @@ import { directory, enterpriseShape, orderRounds, orderRoundShape, wholeList } f
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { domainData } from '../../core/graphql/types/input';
 import { userError } from '../../core/graphql/types/mutation-payload';
-import type { IdArgs } from '../../core/fields/general.args';
+import { MemberArgs, type IdArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
 import { defineField } from '../../core/fields/define-field';
 import { pageByName } from '../../core/lists/by-member';
-import { connectionOf } from '../../core/lists/paging';
+import { connectionOf, withNodes } from '../../core/lists/paging';
 import { orderByName, pageAmong } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
-import { BasketsArgs, LinesArgs, MemberArgs } from './round.args';
+import { BasketsArgs, LinesArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
 import { basketContents, basketStatus, draftBasket, shownSums } from './basket-view';
 import { nothingAhead, paidAheadIn } from './paid-ahead';
@@ -30,7 +30,7 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
   const paidAhead = await paidAheadIn(round, models);
   const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
-  const shown = members.map(async (enterpriseId) => {
+  return mapAsync(members, async (enterpriseId) => {
     const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
     const [content, bill] = [contentOf(basket), seesAccount && round.bills.get(enterpriseId)];
     const ahead = seesAccount ? await paidAhead(enterpriseId, content.limitWithTax) : nothingAhead;
@@ -46,7 +46,6 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
       bill: bill ? shownSums(bill.sums, round.currency) : null,
     };
   });
-  return Promise.all(shown);
 }
 
 type OfMember = IdArgs & MemberArgs;
@@ -133,8 +132,7 @@ export const baskets = defineField(orderRoundShape, 'baskets', {
   async answer(viewer, args, models): Promise<Connection<object>> {
     const loaded = await loadRound(args.id, models);
     const page = await listMembers(loaded, args, viewer, models);
-    const nodes = await shownBaskets(loaded, page.nodes, viewer, models);
-    return { ...page, nodes, edges: page.edges.map(({ cursor }, index) => ({ cursor, node: nodes[index]! })) };
+    return withNodes(page, await shownBaskets(loaded, page.nodes, viewer, models));
   },
 });
 

@@ -1,5 +1,5 @@
 // The arguments of queries on price lists and order rounds.
-import { ArgsType, ID } from '@nestjs/graphql';
+import { ID } from '@nestjs/graphql';
 import { ArrayMaxSize, ArrayMinSize, Matches } from 'class-validator';
 import { basketLineSchema } from '@jointly/domain';
 import { roundPhaseSchema } from '@jointly/read-models';
@@ -13,7 +13,6 @@ const BasketLineInput = nestedInputType(basketLineSchema, 'lines');
 const AreIds = () => Matches(/^[A-Za-z0-9_-]{1,80}$/, { each: true, message: 'must be ids as this API gave them' });
 const AtMost = (most: number) => ArrayMaxSize(most, { message: `must have ${most} entries at most` });
 
-@ArgsType()
 export class ArticlesArgs extends PageArgs {
   @SearchArg('Only those with all these words in their code, name or section, whatever the case and the accents.')
   search?: string | null;
@@ -22,19 +21,16 @@ export class ArticlesArgs extends PageArgs {
   section?: string | null;
 }
 
-@ArgsType()
 export class CodeArgs {
   @Arg(String, 'As the supplier writes it, such as "F1".')
   code!: string;
 }
 
-@ArgsType()
 export class PriceListsArgs extends PageArgs {
   @OptionalArg(ID, 'Only those of this supplier.')
   supplierId?: string | null;
 }
 
-@ArgsType()
 export class ComparisonArgs {
   @Arg([ID], 'The lists, 5 at most.')
   @ArrayMinSize(1, { message: 'must name a list' })
@@ -50,13 +46,11 @@ export class ComparisonArgs {
   roundId?: string | null;
 }
 
-@ArgsType()
 export class DraftArgs {
   @OptionalArg(ID, 'For a credit note: the invoice that it reduces.')
   credits?: string | null;
 }
 
-@ArgsType()
 export class RoundsArgs extends PageArgs {
   @OptionalArg(ID, 'Only those of this supply agreement.')
   agreementId?: string | null;
@@ -65,13 +59,6 @@ export class RoundsArgs extends PageArgs {
   phases?: string[] | null;
 }
 
-@ArgsType()
-export class MemberArgs {
-  @OptionalArg(ID, 'The member. Absent for the one that the viewer acts for.')
-  enterpriseId?: string | null;
-}
-
-@ArgsType()
 export class BasketsArgs extends MemberPageArgs {
   @OptionalArg(
     basketStatusSchema,
@@ -83,14 +70,12 @@ export class BasketsArgs extends MemberPageArgs {
   withHandOut?: boolean | null;
 }
 
-@ArgsType()
 export class LinesArgs {
   @Arg([BasketLineInput], 'The lines, 200 at most.')
   @AtMost(200)
   lines!: object[];
 }
 
-@ArgsType()
 export class OrderArgs {
   @OptionalArg([ID], 'Before the order: as if the baskets of these members were left out.')
   @AtMost(300)

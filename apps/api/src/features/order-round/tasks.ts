@@ -11,7 +11,7 @@ import { wholeList } from '@jointly/read-models';
 export const roundCommands: CommandTarget = {
   aggregate: orderRound,
   id: 'roundId',
-  parts: async (_viewer, id, models) => {
+  parts: async (id, models) => {
     const papers = standingPapers((await loadRound(id, models)).round);
     return { invoiceId: [...papers.values()].map(({ owed }) => owed.invoiceId) };
   },

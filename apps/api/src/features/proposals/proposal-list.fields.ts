@@ -1,5 +1,4 @@
 // The list of proposals: those that wait for the viewer, or all that they may see.
-import { ArgsType } from '@nestjs/graphql';
 import { uniq } from 'es-toolkit';
 import { proposalKindSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -9,14 +8,13 @@ import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
-import { connectionOf, pageRequest, upToPage, type ListPage } from '../../core/lists/paging';
+import { connectionOf, pageRequest, upToPage, withNodes, type ListPage } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
 import type { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, maySee, withOwnInvolvement } from './rights';
 
-@ArgsType()
 class ProposalsArgs implements ListPage {
   first?: number | null;
 
@@ -30,7 +28,6 @@ class ProposalsArgs implements ListPage {
   mine?: boolean | null;
 }
 
-@ArgsType()
 class AllProposalsArgs extends PageArgs {
   @OptionalArg([proposalStatusSchema], 'Only those with one of these statuses.')
   statuses?: ProposalStatus[] | null;
@@ -109,10 +106,7 @@ export const allProposals = defineField('Query', 'allProposals', {
   async answer(viewer, args, models) {
     const list = async (page: PageArgs) =>
       connectionOf(await models.proposals.list(pageRequest(page), { status: oneOf(args.statuses) }));
-    const { nodes, pageInfo } = await matchingPage(list, args, (one) => isListed(one, args, viewer, models));
-    return {
-      ...connectionOf({ entries: await withOwnInvolvement(nodes, viewer, models), hasNextPage: false }),
-      pageInfo,
-    };
+    const page = await matchingPage(list, args, (one) => isListed(one, args, viewer, models));
+    return withNodes(page, await withOwnInvolvement(page.nodes, viewer, models));
   },
 });

@@ -54,7 +54,7 @@ const target: CommandTarget = {
   aggregate: qualityMark,
   id: 'markId',
   /** The members that an audit can be about: those that applied or have a licence. */
-  parts: async (_viewer, id, models) => {
+  parts: async (id, models) => {
     const { entries } = await models.qualityMarks.holders(id, { first: searchLimit });
     return { enterpriseId: entries.map(({ enterpriseId }) => enterpriseId) };
   },
