@@ -1,5 +1,6 @@
+import threads from 'node:worker_threads';
 import readSheet from 'read-excel-file/node';
-import { downloadResponse, flatMapInTurns, writeFile, type Sheet } from './download';
+import { downloadResponse, flatMapInTurns, type Sheet } from './download';
 
 const names = ['=1+1', '+251 911', '-5', '@sum', 'Élan "Oil", Ltd'];
 const table: Sheet = { name: 'Membres', head: ['Name', 'Owes'], rows: names.map((name) => [name, -12.5]) };
@@ -48,9 +49,17 @@ describe('A long download', () => {
     expect([await rows, rowsBefore]).toEqual([numbers, 500]);
   });
 
-  it('is the same file when a thread writes it', async () => {
+  it('is written by one thread at a time, if it is a workbook', async () => {
     const sheet = { name: 'List', head: ['Number', 'Amount'], rows: numbers.map((n) => [n, { amount: `${n}.50` }]) };
-    const file = await (await downloadResponse(sheet, 'csv', 'fr')).arrayBuffer();
-    expect(Buffer.from(file)).toEqual(await writeFile(sheet, 'csv', 'fr'));
+    const [{ Worker }, steps] = [threads, [] as string[]];
+    jest.spyOn(threads, 'Worker').mockImplementation((file, options) => {
+      steps.push('started');
+      return new Worker(file, options).once('message', () => steps.push('written'));
+    });
+    const [, second] = await Promise.all([1, 2].map(() => downloadResponse(sheet, 'xlsx', 'fr')));
+    jest.restoreAllMocks();
+    expect(steps).toEqual(['started', 'written', 'started', 'written']);
+    const [written] = await readSheet(Buffer.from(await second!.arrayBuffer()));
+    expect(written!.data.slice(1)).toEqual(numbers.map((n) => [n, n + 0.5]));
   });
 });

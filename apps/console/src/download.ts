@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import { chunk } from 'es-toolkit';
+import { chunk, limitAsync } from 'es-toolkit';
 import writeSheet from 'write-excel-file/node';
 
 /**
@@ -32,7 +32,7 @@ const formula = /^[=+\-@\t\r]/;
  * Excel separates cells by the mark that belongs to the country: a semicolon where decimals have a comma. Otherwise it
  * puts each row into one cell, and reads 12.5 as a day.
  */
-function writeCsv({ head, rows }: Sheet, locale: string): Buffer {
+async function writeCsv({ head, rows }: Sheet, locale: string): Promise<Buffer> {
   const decimalMark = new Intl.NumberFormat(locale, { numberingSystem: 'latn' }).format(0.5)[1]!;
   const separator = decimalMark === ',' ? ';' : ',';
   const cellOf = (cell: SheetCell): string => {
@@ -43,7 +43,7 @@ function writeCsv({ head, rows }: Sheet, locale: string): Buffer {
     const text = (cell ?? '').replace(formula, "'$&");
     return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };
-  const lines = [head, ...rows].map((row) => row.map(cellOf).join(separator));
+  const lines = await flatMapInTurns([head, ...rows], (row) => row.map(cellOf).join(separator));
   // Without the byte-order mark, Excel misreads accents.
   return Buffer.from(`\uFEFF${lines.join('\r\n')}\r\n`);
 }
@@ -60,7 +60,7 @@ function workbookCell(cell: SheetCell) {
   return { value: Number(cell.amount), type: Number, format: decimals ? `#,##0.${decimals}` : '#,##0' };
 }
 
-async function writeWorkbook({ head, rows }: Sheet): Promise<Buffer> {
+export async function writeWorkbook({ head, rows }: Sheet): Promise<Buffer> {
   const titles = head.map((value) => ({ value, fontWeight: 'bold' as const }));
   const cells = rows.map((row) => row.map(workbookCell));
   return writeSheet([titles, ...cells], { columns: head.map(() => ({ width: 20 })), stickyRowsCount: 1 }).toBuffer();
@@ -83,9 +83,6 @@ export function fileResponse(name: string, extension: string, type: string, cont
   });
 }
 
-export const writeFile = async (table: Sheet, format: Format, locale: string): Promise<Buffer> =>
-  format === 'xlsx' ? writeWorkbook(table) : writeCsv(table, locale);
-
 /** More rows than these would keep other people waiting. */
 const rowsInTurn = 500;
 
@@ -96,11 +93,14 @@ export async function flatMapInTurns<Row, Mapped>(rows: readonly Row[], map: (ro
   return mapped;
 }
 
-/** The list as a file. A long one is written in a thread of its own. @param locale of the reader, such as "es-MX" */
+/** A thread needs much memory for a long workbook, so only one runs at a time. */
+const writeInThread = limitAsync(async (workerData: Sheet): Promise<Buffer> => {
+  const [file] = await once(new Worker(`${__dirname}/download.worker.js`, { workerData }), 'message');
+  return file;
+}, 1);
+
+/** The list as a file. @param locale of the reader, such as "es-MX" */
 export async function downloadResponse(table: Sheet, format: Format, locale: string): Promise<Response> {
-  const [file] =
-    table.rows.length > rowsInTurn
-      ? await once(new Worker(`${__dirname}/download.worker.js`, { workerData: [table, format, locale] }), 'message')
-      : [await writeFile(table, format, locale)];
-  return fileResponse(table.name, format, types[format], file);
+  const write = format === 'csv' ? writeCsv : table.rows.length > rowsInTurn ? writeInThread : writeWorkbook;
+  return fileResponse(table.name, format, types[format], await write(table, locale));
 }

@@ -1,4 +1,4 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { writeFile } from './download';
+import { writeWorkbook, type Sheet } from './download';
 
-void writeFile(...(workerData as Parameters<typeof writeFile>)).then((file) => parentPort!.postMessage(file));
+void writeWorkbook(workerData as Sheet).then((file) => parentPort!.postMessage(file));
