@@ -33,7 +33,7 @@ export function backToBook(visit: MemberVisit) {
   return [visit.linkTo('money', ...(book ? [book] : [])), visit.t('money.title')] as const;
 }
 
-export function StatementSheet({ of, issuer }: { of: Statement; issuer: Issuer }) {
+export function StatementSheet({ of, issuer, isLater }: { of: Statement; issuer: Issuer; isLater?: boolean }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const { start, end } = readPeriod(visit);
@@ -50,7 +50,7 @@ export function StatementSheet({ of, issuer }: { of: Statement; issuer: Issuer }
           <p>{period}</p>
         </>
       }
-      footer={issuer.checkpoint && <Seal checkpoint={issuer.checkpoint} />}
+      footer={issuer.checkpoint && <Seal checkpoint={issuer.checkpoint} isCopy={isLater} />}
     >
       <Table
         name={title}
