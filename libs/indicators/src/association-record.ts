@@ -5,7 +5,7 @@ import { count, ratio, ratioShape, type Ratio } from './figure';
 import type { Period } from './participation/membership';
 
 /** A ratio that involves fewer members would tell competitors about one of them. */
-const leastMembers = 3;
+export const leastMembers = 3;
 
 const measure = (text: string) => nullable(ratioShape, `${text} Null unless it involves three members.`);
 

@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit';
 import { Temporal } from 'temporal-polyfill';
 import { days } from '@jointly/kernel';
 import { writtenDay } from '@jointly/tables';
@@ -110,10 +111,10 @@ export class DateFormatter {
   }
 
   /** A date in the form that a date field needs. */
-  field(at: string): string {
-    // In Swedish, a date is written as in 2026-02-09.
-    return cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone }).format(new Date(at));
-  }
+  readonly field = memoize((at: string): string =>
+    // In Swedish, a date is written as in 2026-02-09. A long list has the same moments many times.
+    cachedFormat(Intl.DateTimeFormat, 'sv-SE', { timeZone: this.timeZone }).format(new Date(at)),
+  );
 
   /** The day that is so many days from now, for a date field. */
   fieldInDays(count: number): string {

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import Database from 'better-sqlite3';
 import type { CompiledQuery, DatabaseConnection, QueryResult } from 'kysely';
 import { LRUCache } from 'lru-cache';
@@ -10,6 +11,9 @@ export type Repairs = Pick<ProjectionStatus, 'position' | 'isReadable' | 'waitFo
 const keptStatements = 500;
 
 const maxWaitMs = 2_000;
+
+/** After a query that took longer, other requests are answered first. */
+const slowQueryMs = 10;
 
 /** The number of characters that are kept of a file's answers, and of one answer. A longer one is always read again. */
 const keptAnswers = { maxSize: 1_000_000, maxEntrySize: 100_000 };
@@ -54,8 +58,10 @@ export class ReadModelFile implements DatabaseConnection {
       const question = JSON.stringify([sql, parameters]);
       const keptAnswer = this.answers.get(question);
       if (keptAnswer && keptAnswer.version === version) return { rows: keptAnswer.rows as Row[] };
+      const startedAt = performance.now();
       const rows = this.prepared(sql).all(...parameters) as Row[];
       this.answers.set(question, { version, rows });
+      if (performance.now() - startedAt > slowQueryMs) await nextTurn();
       return { rows };
     } catch (error) {
       if (isDamage(error)) this.repairs?.reportDamage(this.projection);

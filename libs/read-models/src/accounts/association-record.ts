@@ -14,15 +14,20 @@ export type ObservedItem = Omit<Observed, 'members'> & Pick<ItemDocument, 'party
 const daysToPay = 30;
 const daysToRecord = 7;
 
-const isReceived = ({ kind }: ItemDocument): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
+/** A year has thousands of payments, so only these of their fields are read. */
+const fields = ['id', 'kind', 'partyId', 'actionId', 'settlesId', 'disputeId', 'isReserved'] as const;
+const times = ['datedAt', 'dueAt', 'openedAt', 'paidAt', 'recordedAt', 'settledAt'] as const;
+type Item = Pick<ItemDocument, (typeof fields | typeof times)[number]>;
+
+const isReceived = ({ kind }: Item): boolean => kind === 'PAYMENT_IN' || kind === 'DEPOSIT';
 
 /** Since when the association owes an item to a member. A payment becomes a refund when its bill is taken back. */
-function owedSince(item: ItemDocument): Instant | undefined {
+function owedSince(item: Item): Instant | undefined {
   if (item.kind === 'CREDIT') return item.dueAt ?? item.datedAt;
   return isReceived(item) && !item.isReserved && item.openedAt > item.datedAt ? item.openedAt : undefined;
 }
 
-function* listCases(item: ItemDocument, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
+function* listCases(item: Item, isWrittenOff: boolean): Generator<Omit<Observed, 'members'>> {
   const { kind, dueAt, settledAt, paidAt, recordedAt, disputeId } = item;
   const caseDueAt = (at: Instant) => ({ at, counts: settledAt !== null && settledAt <= at && !isWrittenOff });
   const since = owedSince(item);
@@ -40,15 +45,16 @@ export class PromptnessQueries {
     const field = (name: string) => sql`coalesce(${itemField(name)}, '')`;
     // An item can be a case of the period only if its latest time is at most 30 days before the period begins.
     const lastTime = sql<Instant>`max(${sql.join(['recordedAt', 'openedAt', 'dueAt'].map(field))})`;
+    const pairs = [...fields, ...times].map((name) => sql`${name}, document -> ${name}`);
     const found = await this.reader
       .from('items', { status: 'POSTED', book: null })
-      .select('document')
-      .where(field('kind'), 'in', ['CREDIT', 'INVOICE', 'PAYMENT_IN', 'DEPOSIT', 'WRITE_OFF'])
-      .where(sql<boolean>`document ->> '$.amount.minor' > 0`)
+      .select(sql<string>`json_object(${sql.join(pairs)})`.as('document'))
+      .where('kind', 'in', ['CREDIT', 'INVOICE', 'PAYMENT_IN', 'DEPOSIT', 'WRITE_OFF'])
+      .where('minor', '>', 0)
       .where(lastTime, '>=', later(from, -days(daysToPay)))
-      .where(sql<boolean>`(${field('datedAt')} < ${until} OR ${field('kind')} = 'WRITE_OFF')`)
+      .where(sql<boolean>`("datedAt" < ${until} OR kind = 'WRITE_OFF')`)
       .execute();
-    const items = found.map(parseDocument<ItemDocument>);
+    const items = found.map(parseDocument<Item>);
     const writtenOff = new Set(items.filter(({ kind }) => kind === 'WRITE_OFF').map(({ settlesId }) => settlesId));
     return items.flatMap((item) => {
       const { id, partyId, actionId } = item;

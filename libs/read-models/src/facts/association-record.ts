@@ -1,11 +1,11 @@
 // The cases from which the association's own record is counted, as far as they come from joint actions.
-import { uniq } from 'es-toolkit';
-import { isLeftOut, type Observed, type ParticipationState, type Period, type Stake } from '@jointly/indicators';
-import { groupBy, type Fact } from '@jointly/kernel';
+import { flatMapAsync, uniq } from 'es-toolkit';
+import { isLeftOut, leastMembers, type Observed, type Period, type Stake } from '@jointly/indicators';
+import type { Fact } from '@jointly/kernel';
 import { sql, type RawBuilder } from 'kysely';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
-import type { OutcomeDocument, PartDocument } from './documents';
+import type { OutcomeDocument } from './documents';
 import type { facts } from './projection';
 
 type FactNamed<Name> = Extract<Fact, { fact: Name }>;
@@ -14,14 +14,23 @@ type FactNamed<Name> = Extract<Fact, { fact: Name }>;
 export class AssociationRecordQueries {
   constructor(private readonly reader: Reader<typeof facts>) {}
 
-  /** The members that are committed in each of these joint actions. */
-  async committedMembers(actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
-    const found = await this.selectParts(actionIds)
-      .select(['actionId', 'enterprise'])
-      .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
-      .execute();
-    const byAction = groupBy(found, ({ actionId }) => String(actionId));
-    return (actionId) => byAction.get(actionId)?.map(({ enterprise }) => String(enterprise)) ?? [];
+  /** Members that are committed in each of these joint actions: as many as a ratio needs to be shown. */
+  async someCommitted(actionIds: readonly string[]): Promise<(actionId: string) => string[]> {
+    const members = new Map<string, string[]>();
+    for (const actionId of uniq(actionIds)) {
+      const found = await this.reader
+        .from('participation', { actionId })
+        .select(sql<string>`enterprise`.as('id'))
+        .distinct()
+        .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
+        .limit(leastMembers)
+        .execute();
+      members.set(
+        actionId,
+        found.map(({ id }) => id),
+      );
+    }
+    return (actionId) => members.get(actionId) ?? [];
   }
 
   /** The outcomes of the latest order rounds, two of each round that was billed. */
@@ -45,7 +54,7 @@ export class AssociationRecordQueries {
       .where('at', '<', until)
       .execute();
     const outcomes = found.map(parseDocument<OutcomeDocument>);
-    const membersOf = await this.committedMembers(outcomes.map(({ actionId }) => actionId));
+    const membersOf = await this.someCommitted(outcomes.map(({ actionId }) => actionId));
     return outcomes.flatMap(({ of, at, isKept, actionId }) =>
       isKept === null ? [] : { of, at, counts: isKept, members: membersOf(actionId) },
     );
@@ -55,12 +64,10 @@ export class AssociationRecordQueries {
   async betweenMembers({ from, until }: Period): Promise<Observed[]> {
     const stated = await this.latestFacts('obligationDue', sql`1`, sql`body ->> 'obligation'`, 'betweenMembers');
     const due = stated.filter(({ dueAt }) => dueAt >= from && dueAt < until);
-    const parts = await this.selectParts(due.map(({ action }) => action.id))
-      .select('document')
-      .execute();
-    const involvements = parts.flatMap((row) =>
-      Object.values(parseDocument<PartDocument<ParticipationState>>(row).state),
+    const parts = await flatMapAsync(uniq(due.map(({ action }) => action.id)), (actionId) =>
+      this.reader.find('participation', { actionId }),
     );
+    const involvements = parts.flatMap(({ state }) => Object.values(state));
     const duties = new Map(involvements.flatMap(({ obligations }) => Object.entries(obligations)));
     return due.flatMap(({ obligation, dueAt: at, enterprise, counterparty }) => {
       const duty = duties.get(obligation);
@@ -86,11 +93,6 @@ export class AssociationRecordQueries {
     return commitments
       .filter(({ binding }) => binding)
       .map(({ enterprise: member, occurredAt: at, value }) => ({ member, at, minor: value?.minor ?? 0 }));
-  }
-
-  private selectParts(actionIds: readonly string[]) {
-    const ids = sql<string>`(SELECT value FROM json_each(${JSON.stringify(uniq(actionIds))}))`;
-    return this.reader.from('participation').where('actionId', 'in', ids);
   }
 
   /** The last fact of a kind about each member in each joint action, or in each `part` of it. */

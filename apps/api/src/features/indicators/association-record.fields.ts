@@ -39,7 +39,7 @@ async function findCases(period: Period, models: ReadModels): Promise<Observed[]
   const { associationRecord, promptness } = models;
   const items = await promptness.cases(period);
   const invoices = items.filter(({ of }) => of === 'suppliersPaid');
-  const membersOf = await associationRecord.committedMembers(invoices.flatMap(({ actionId }) => actionId ?? []));
+  const membersOf = await associationRecord.someCommitted(invoices.flatMap(({ actionId }) => actionId ?? []));
   const parties = uniq(items.map(({ partyId }) => partyId));
   const members = new Set<string>((await models.directory.enterprisesById(parties)).map((one) => one.id));
   return [

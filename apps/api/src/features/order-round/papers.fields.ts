@@ -11,8 +11,10 @@ import {
   standingPapers,
   uninvoiced,
   unitPriceSchema,
+  type Articles,
+  type Round,
 } from '@jointly/domain';
-import { described, indexBy, money, moneySchema, quantityValueSchema } from '@jointly/kernel';
+import { described, indexBy, money, moneySchema, oncePerState, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, orderRounds, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { DraftArgs } from './round.args';
@@ -39,6 +41,27 @@ const draftShape = defineDocument('InvoiceDraft', 'What `recordRoundInvoice` ass
   total: described(moneySchema, 'Lines, deposits and freight with tax.'),
 });
 
+function buildDraft(round: Round, articles: Articles, credits?: string) {
+  const draft = credits ? standingPapers(round).get(credits) : uninvoiced(round, articles);
+  if (!draft) return null;
+  const others = credits
+    ? []
+    : deliveredArticles(round, articles).map((one) => ({ ...agreedLine(round, one), quantity: '0' }));
+  const lines = indexBy([...others, ...draft.lines], 'article');
+  return {
+    lines: [...lines].map(([code, line]) => ({
+      ...line,
+      article: articles.get(code),
+      received: receivedOf(round, code),
+    })),
+    freight: money(draft.freight, round.currency),
+    total: money(grossAmountOf(round, draft), round.currency),
+  };
+}
+
+/** Every page of a round asks for its total. */
+const nextDraft = oncePerState(buildDraft);
+
 export const invoiceDraft = defineField(orderRoundShape, 'invoiceDraft', {
   description: 'The supplier’s next invoice, or an invoice as it stands. Null before the receipt, and for members.',
   type: draftShape,
@@ -49,21 +72,7 @@ export const invoiceDraft = defineField(orderRoundShape, 'invoiceDraft', {
   async answer(viewer, { id, credits }, models) {
     const { round, articles } = await loadRound(id, models);
     if (!viewer.seesTotals || !round.receipt) return null;
-    const draft = credits ? standingPapers(round).get(credits) : uninvoiced(round, articles);
-    if (!draft) return null;
-    const others = credits
-      ? []
-      : deliveredArticles(round, articles).map((one) => ({ ...agreedLine(round, one), quantity: '0' }));
-    const lines = indexBy([...others, ...draft.lines], 'article');
-    return {
-      lines: [...lines].map(([code, line]) => ({
-        ...line,
-        article: articles.get(code),
-        received: receivedOf(round, code),
-      })),
-      freight: money(draft.freight, round.currency),
-      total: money(grossAmountOf(round, draft), round.currency),
-    };
+    return credits ? buildDraft(round, articles, credits) : nextDraft(round, articles);
   },
 });
 

@@ -55,6 +55,14 @@ describe('A plain list', () => {
 });
 
 describe('The id of a part', () => {
+  it('leaves a costly field of the part to be computed when it is asked for', async () => {
+    const price = jest.fn(() => 7);
+    const things = [thing('a', { terms: Object.defineProperty({}, 'price', { get: price, enumerable: true }) })];
+    await idsIn('{ things { terms { id } } }', things);
+    expect(price).not.toHaveBeenCalled();
+    expect((await ask('{ things { terms { price } } }', things)).data).toEqual({ things: [{ terms: { price: 7 } }] });
+  });
+
   it('differs by owner, field, arguments and key, also where keys are hidden', async () => {
     const parts =
       'terms { id } draft: terms(draft: true, like: { price: 1 }) { id } proposed { id } notice { id } shares { id }';

@@ -65,6 +65,9 @@ const idField = {
   resolve: (part: Values) => (part[makeId] as () => string)(),
 } as unknown as Field;
 
+/** A getter computes a costly field only if it is asked for. Spreading would call it. */
+const copyWithGetters = (part: Values): Values => Object.defineProperties({}, Object.getOwnPropertyDescriptors(part));
+
 /** The id of a part follows from its owner, the field with its arguments, and its keys. */
 function placeParts(field: Field, keys: readonly string[], ownerId: Field | undefined): void {
   const idOf = (owner: Values, context: RequestContext) =>
@@ -75,15 +78,16 @@ function placeParts(field: Field, keys: readonly string[], ownerId: Field | unde
   changeResult<Values & readonly Values[]>(field, (result, args, owner, context) => {
     const parts = isMany ? result : [result];
     const listKeys = once(() => parts.map((part) => JSON.stringify(keys.map((key) => part[key]))));
-    const placed = parts.map((part, index) => ({
-      ...part,
-      [makeId]() {
-        const [key, asked] = [listKeys()[index]!, sortBy(Object.entries(ifSet(omit(args, ['first', 'skip']))), [0])];
-        // Entries with equal keys, such as those of members that the viewer may not know, are told apart by their place.
-        const place = listKeys().indexOf(key) < index && index;
-        return partId('part', String(idOf(owner, context)), JSON.stringify([field.name, asked, key, place]));
-      },
-    }));
+    const placed = parts.map((part, index) =>
+      Object.assign(isMany ? { ...part } : copyWithGetters(part), {
+        [makeId]() {
+          const [key, asked] = [listKeys()[index]!, sortBy(Object.entries(ifSet(omit(args, ['first', 'skip']))), [0])];
+          // Entries with equal keys, such as those of members that the viewer may not know, are told apart by their place.
+          const place = listKeys().indexOf(key) < index && index;
+          return partId('part', String(idOf(owner, context)), JSON.stringify([field.name, asked, key, place]));
+        },
+      }),
+    );
     return isMany ? placed : placed[0];
   });
 }

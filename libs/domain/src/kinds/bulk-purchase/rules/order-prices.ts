@@ -1,6 +1,6 @@
 // The maximum prices that members have to agree to, so that their orders count once the threshold is reached.
 import { Type, type Static } from '@sinclair/typebox';
-import { Decimal, described, named, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, described, named, oncePerState, quantityToDecimal, type EnterpriseId } from '@jointly/kernel';
 import { pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
 import { aboveMaximum, outlookOf } from './outlook';
@@ -26,7 +26,7 @@ export const orderPriceShape = named(
 export type OrderPrice = Static<typeof orderPriceShape>;
 
 /** One price for each invited member. Empty as long as no offer is awarded. */
-export function orderPrices(purchase: Purchase): OrderPrice[] {
+export const orderPrices = oncePerState((purchase: Purchase): OrderPrice[] => {
   const offer = awardedOffer(purchase);
   if (!offer) return [];
   const { terms, invitations, commitments, demands, currency } = purchase;
@@ -42,7 +42,7 @@ export function orderPrices(purchase: Purchase): OrderPrice[] {
     );
     return { enterpriseId, unitPrice: pricePerUnit(share, taken, currency), holdsBack: tooLow.has(enterpriseId) };
   });
-}
+});
 
 /**
  * The members whose maximum is below the present price, if all orders together reach the threshold and the purchase
