@@ -113,11 +113,6 @@ const moreDocument = graphql(
   [pageFields],
 );
 
-/**
- * How many lines the API charges for a statement of this length: 20 for the first request, and 80 for each further one.
- */
-export const linesAskedFor = (lines: number): number => 20 + 80 * Math.ceil(Math.max(0, lines - 20) / 80);
-
 type StatementLine = ResultOf<typeof pageFields>['nodes'][number];
 
 /** The first row has only the balance brought forward. */

@@ -1,4 +1,4 @@
-// The statements of all members, to print in one go. Each begins a new sheet.
+// The statements of all members, to print in parts. Each begins a new sheet.
 import { intersection, union } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
 import { Withheld } from '../../../api/withheld';
@@ -8,7 +8,7 @@ import { withParameter, type MemberVisit } from '../../../visit';
 import { enterprisesByName } from '../../../parts/pickers/members-by-name';
 import { PeriodForm } from '../../../parts/pickers/period';
 import { backToBook, StatementSheet } from './statement';
-import { readBookId, loadIssuer, linesAskedFor, loadStatement, type Statement } from './statement.query';
+import { readBookId, loadIssuer, loadStatement, type Statement } from './statement.query';
 import { printPage } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
 
@@ -20,11 +20,11 @@ const document = graphql(`
   }
 `);
 
-/**
- * The lines that one print may ask for: 600 members with 20 lines each, and two thirds of the work budget that a person
- * can save up. A link leads to the next members.
- */
-const mostLines = 12_000;
+/** A print has about so many lines, which keeps it below 500 kB. A link leads to the next members. */
+const mostLines = 1_200;
+
+/** The head and the foot of a sheet are as large as these many lines. */
+const linesAround = 5;
 
 /** A member without a line in the period and without a balance gets no sheet. */
 const needsSheet = ({ nodes }: Statement): boolean => nodes.length > 1 || !isZero(nodes[0]!.balance);
@@ -45,7 +45,7 @@ async function loadSheets(visit: MemberVisit, members: readonly string[], start:
   let end = start;
   for (let lines = 0; end < members.length && lines < mostLines; end++) {
     const found = await loadStatement(visit, members[end]!);
-    lines += linesAskedFor((found?.nodes.length ?? 1) - 1);
+    lines += (found?.nodes.length ?? 0) + linesAround;
     if (found && needsSheet(found)) sheets.push(found);
   }
   return { sheets, end };
@@ -62,13 +62,13 @@ export async function statements(visit: MemberVisit): Promise<PageContent> {
       back: backToBook(visit),
       title: t('print.allStatements'),
       note: t('print.statementCount', { count: sheets.length }),
-      actions: next && <LinkButton href={next}>{t('print.nextMembers')}</LinkButton>,
+      actions: next && <LinkButton href={next}>{t('print.nextMembers', { count: members.length - end })}</LinkButton>,
     },
     <>
       <PeriodForm />
       {sheets.length === 0 && <EmptyState title={t('table.empty')} />}
-      {sheets.map((one) => (
-        <StatementSheet of={one} issuer={issuer} />
+      {sheets.map((one, place) => (
+        <StatementSheet of={one} issuer={issuer} isLater={place > 0} />
       ))}
     </>,
   );

@@ -29,6 +29,6 @@ const parts: Record<string, RoundPage> = {
 };
 
 export const staffPage: Page = async (visit, id = '', part = '', ...rest) => {
-  const round = await loadRound(visit, id);
+  const round = await loadRound(visit, id, null, part === 'invoice' || part === 'slips' ? 1 : null);
   return round && (Object.hasOwn(parts, part) ? parts[part]! : overviewPage)(visit, round, ...rest);
 };

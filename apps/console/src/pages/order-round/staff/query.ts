@@ -8,7 +8,7 @@ import { paperFields } from './invoice.query';
 
 const document = graphql(
   `
-    query RoundOfStaff($id: ID!, $without: [ID!], $roundUp: [String!]) {
+    query RoundOfStaff($id: ID!, $without: [ID!], $roundUp: [String!], $mostLines: Int) {
       orderRound(id: $id) {
         ...RoundFields
         supplier {
@@ -88,7 +88,7 @@ const document = graphql(
             amount
             currency
           }
-          lines {
+          lines(first: $mostLines) {
             wanted
             accepted
             quantity
@@ -183,10 +183,15 @@ export const readRoundUp = ({ address }: MemberVisit): string[] =>
 
 /**
  * Loads a round for officers. Fields that the viewer may not see become null instead of throwing `Withheld`. `without`
- * are members whose baskets the order leaves out.
+ * are members whose baskets the order leaves out. `mostLines` cuts the order short, for a page that does not show it.
  */
-export async function loadRound(visit: MemberVisit, id: string, without: string[] | null = null) {
-  const round = (await visit.query(document, { id, without, roundUp: readRoundUp(visit) })).orderRound;
+export async function loadRound(
+  visit: MemberVisit,
+  id: string,
+  without: string[] | null = null,
+  mostLines: number | null = null,
+) {
+  const round = (await visit.query(document, { id, without, roundUp: readRoundUp(visit), mostLines })).orderRound;
   if (!round) return undefined;
   return Object.fromEntries(
     Object.keys(round).map((name) => [name, unlessWithheld(() => round[name as keyof Answer]) ?? null]),
