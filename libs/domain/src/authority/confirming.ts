@@ -4,7 +4,7 @@ import type { Command, PersonId, Policy } from '@jointly/kernel';
 import type { ByEnterprise } from '../framework/lookups';
 import { refusal } from '../framework/refusals';
 import { holdsRole, type Place, type Role } from '../parties/association/roles';
-import type { AssociationState } from '../parties/association/state';
+import { grantsIn, type AssociationState } from '../parties/association/state';
 import { actsFor, everMandated, isMember, type EnterpriseState } from '../parties/enterprise/state';
 import {
   hasThisLogin,
@@ -32,7 +32,7 @@ export const offices: readonly Role[] = [
  * `place` includes it.
  */
 export const holdsOffice = (association: AssociationState, { actor, now }: ActorAndTime, place?: Place): boolean =>
-  association.status === 'ACTIVE' && holdsRole(association.grants, actor, offices, now, place);
+  holdsRole(grantsIn(association), actor, offices, now, place);
 
 /** Whether the actor is a delegate of this member, and the proposer never acted for it. */
 export const isDelegateOfAnother = (member: EnterpriseState, { actor, now }: ActorAndTime, proposer?: PersonId) =>

@@ -34,14 +34,8 @@ export type PolicyOn<Lookups> = Policy<unknown, unknown, Lookups>;
 
 /** The refusal for an enterprise that does not exist or was erased. */
 export function enterpriseRefusal({ status }: EnterpriseState): Refusal | undefined {
-  switch (status) {
-    case 'ABSENT':
-      return noSuch('enterprise', 'enterpriseId');
-    case 'ERASED':
-      return refusal('ENTERPRISE_ERASED');
-    case 'REGISTERED':
-      return undefined;
-  }
+  if (status === 'ABSENT') return noSuch('enterprise', 'enterpriseId');
+  return status === 'REGISTERED' ? undefined : refusal('ENTERPRISE_ERASED');
 }
 
 export const clusterExists: PolicyOn<ClusterLookups> = (_command, _state, { cluster }) =>
@@ -81,13 +75,6 @@ export const hasThisLogin: Policy<{ readonly identity: string }, unknown, Person
 
 /** The supplier must be registered and active. */
 export const supplierIsActive: PolicyOn<SupplierLookups> = (_command, _state, { supplier }) => {
-  switch (supplier.state.status) {
-    case 'ACTIVE':
-      return undefined;
-    case 'ABSENT':
-      return noSuch('supplier', 'supplierId');
-    case 'INACTIVE':
-    case 'ERASED':
-      return refusal('SUPPLIER_INACTIVE');
-  }
+  if (supplier.state.status === 'ABSENT') return noSuch('supplier', 'supplierId');
+  return supplier.state.status === 'ACTIVE' ? undefined : refusal('SUPPLIER_INACTIVE');
 };

@@ -1,7 +1,7 @@
 // Rules about the roles of the association's officers, and about the offices of consortia that replace them.
 import { systemActor, type Command, type StreamState, type PersonId, type Refusal } from '@jointly/kernel';
 import { doesWorkOf, holdsRole, type Place, type Role } from '../parties/association/roles';
-import type { AssociationState } from '../parties/association/state';
+import { grantsIn, type AssociationState } from '../parties/association/state';
 import type { PlatformState } from '../parties/platform/state';
 import { refusal, noSuch } from '../framework/refusals';
 import type { BookOwnerState } from '../book-owner/state';
@@ -59,13 +59,12 @@ export function hasRoleOrOffice(
   roles: readonly Role[],
   place?: Place,
 ): boolean {
-  const state = association.state;
   const office = officeIn(owner, actor);
   // After the end of a consortium, the association's officers help to close its accounts, since the last members may
   // not handle payments to their own firm.
   const hasOfficers = owner && owner.state.status !== 'DISSOLVED';
   const applicableRoles = hasOfficers ? roles.filter((role) => !officesByRole[role]) : roles;
-  const hasRole = state.status === 'ACTIVE' && doesWorkOf(state.grants, actor, applicableRoles, now, place);
+  const hasRole = doesWorkOf(grantsIn(association.state), actor, applicableRoles, now, place);
   return hasRole || (office !== undefined && roles.some((role) => officesByRole[role]?.includes(office)));
 }
 
@@ -106,7 +105,7 @@ export const requiresRole =
   };
 
 export const isClusterAgent = (association: AssociationState, { actor, now }: ActorAndTime): boolean =>
-  association.status === 'ACTIVE' && holdsRole(association.grants, actor, ['CDA'], now, 'ANYWHERE');
+  holdsRole(grantsIn(association), actor, ['CDA'], now, 'ANYWHERE');
 
 /** The actor must not be a cluster development agent, who has to be impartial. */
 export const isNotClusterAgent: PolicyOn<AssociationLookups> = (command, _state, { association }) =>
@@ -135,6 +134,10 @@ export const administersPeople =
     association.state.status === 'ABSENT'
       ? operatorRefusal(platform.state, command)
       : roleRefusal(association.state, command, ['COORDINATOR'], others);
+
+/** For commands that a cluster development agent may not send, whatever other role they have. */
+export const coordinatorsOnly = [requiresRole('COORDINATOR'), isNotClusterAgent];
+export const coordinatorsAndTreasurers = [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent];
 
 export const isBookkeeper = requiresRole('TREASURER', 'COORDINATOR');
 

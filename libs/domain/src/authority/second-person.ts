@@ -6,6 +6,7 @@ import {
   ifSet,
   newIdOf,
   optional,
+  recordAs,
   type AnyCommandDefinition,
   type Command,
   type CommandDefinition,
@@ -98,7 +99,7 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefiniti
     reject: {
       type: `Reject${type}`,
       description: 'Another person rejects a proposed change, or its proposer takes it back.',
-      decide: ({ data }) => accept({ type: 'ChangeRejected', data }),
+      decide: recordAs('ChangeRejected'),
     },
   });
 }

@@ -134,24 +134,9 @@ export const noWithdrawalWaits = ({ words: unconfirmed }: HasUnconfirmedCommands
 export const isOnlyUnconfirmed = (state: unknown, command: CommandId): boolean =>
   (state as Partial<HasUnconfirmedCommands>).words?.has(newWordId(command)) ?? false;
 
-type Folds = {
-  readonly [Type in PaperEvent['type']]: (
-    unconfirmed: UnconfirmedCommands,
-    event: RecordedEvent<never>,
-  ) => UnconfirmedCommands;
-};
-
-const folds: Folds = {
-  WordRecorded: (unconfirmed, { data, metadata }: RecordedEvent<EventOf<typeof WordRecorded>>) => {
-    const { wordId, enterpriseId, command, said } = data;
-    return unconfirmed.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
-  },
-  WordTurnedDown: (unconfirmed, { data }: RecordedEvent<EventOf<typeof WordTurnedDown>>) =>
-    unconfirmed.delete(data.wordId),
-};
-
 /** Whether an event is only about confirmation, and changes nothing that people look at. */
-export const isAboutConfirmation = ({ type }: DomainEvent): boolean => type in folds;
+export const isAboutConfirmation = ({ type }: DomainEvent): boolean =>
+  type === 'WordRecorded' || type === 'WordTurnedDown';
 
 /** Extends the fold of a joint action by the commands that wait for confirmation. */
 export const withUnconfirmedCommands =
@@ -159,14 +144,17 @@ export const withUnconfirmedCommands =
     fold: (state: State, event: RecordedEvent<E>) => Action,
   ) =>
   (state: State, event: RecordedEvent<E>): Action => {
-    const isConfirmationEvent = isAboutConfirmation(event);
-    const action = isConfirmationEvent ? (state as unknown as Action) : fold(state, event);
-    const unconfirmed = isConfirmationEvent
-      ? folds[event.type as PaperEvent['type']](action.words, event as never)
-      : withoutConfirmed(action.words, event.data['consent'] as Consent | undefined);
+    const action = isAboutConfirmation(event) ? (state as unknown as Action) : fold(state, event);
+    const unconfirmed = evolveUnconfirmed(action.words, event);
     return unconfirmed === action.words ? action : { ...action, words: unconfirmed };
   };
 
-/** Removes a command that was confirmed and has taken effect. */
-const withoutConfirmed = (unconfirmed: UnconfirmedCommands, consent: Consent | undefined): UnconfirmedCommands =>
-  consent?.how === 'CONFIRMED_ON_BEHALF' ? unconfirmed.delete(consent.wordId) : unconfirmed;
+function evolveUnconfirmed(unconfirmed: UnconfirmedCommands, { type, data, metadata }: RecordedEvent) {
+  const { wordId, enterpriseId, command, said } = data as EventOf<typeof WordRecorded>['data'];
+  if (type === 'WordRecorded')
+    return unconfirmed.set(wordId, { wordId, enterpriseId, command, said, recordedBy: metadata.actor });
+  if (type === 'WordTurnedDown') return unconfirmed.delete(wordId);
+  // A command that was confirmed has taken effect with this event.
+  const consent = data['consent'] as Consent | undefined;
+  return consent?.how === 'CONFIRMED_ON_BEHALF' ? unconfirmed.delete(consent.wordId) : unconfirmed;
+}

@@ -3,6 +3,7 @@ import type { Map, OrderedMap } from 'immutable';
 import type { Currency, EnterpriseId, Money, PersonId } from '@jointly/kernel';
 import type { ForeignCurrency } from '../parts/exchange';
 import type { Office, Rule } from './schemas';
+import type { Absent } from '../framework/existing';
 
 export interface Officer {
   readonly office: Office;
@@ -32,4 +33,4 @@ export interface BookOwner extends Statutes {
   readonly officers: Map<PersonId, Officer>;
 }
 
-export type BookOwnerState = { readonly status: 'ABSENT' } | BookOwner;
+export type BookOwnerState = Absent | BookOwner;

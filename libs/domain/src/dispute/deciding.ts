@@ -1,5 +1,5 @@
 // How a dispute is decided: a mediator proposes an outcome, and another person agrees or not.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import {
   accept,
@@ -10,8 +10,8 @@ import {
   optional,
   described,
   streamId,
-  type AssociationId,
   type StreamState,
+  type Command,
 } from '@jointly/kernel';
 import { isJointAction } from '../accounts/chart';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
@@ -20,7 +20,7 @@ import { officeIn, requiresRole, getRules, type AccountLookups, type MemberLooku
 import { isDelegate, type Delegates } from '../authority/delegates';
 import { bookOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
+import { enterpriseIdSchema, idSchema, reasonSchema, type FieldValues } from '../framework/schemas';
 import { accountStream } from '../framework/streams';
 import { everMandated } from '../parties/enterprise/state';
 import { moneyRefusal } from '../parts/amounts';
@@ -38,14 +38,14 @@ const matterFields = {
   ),
   recorded: optional(Type.Literal(true), 'Set if the person recorded something of the disputed matter.'),
 };
-type Matter = Static<TObject<typeof matterFields>>;
+type Matter = FieldValues<typeof matterFields>;
 
 /** Joint actions that bind members keep the people who acted for them in `delegates`. */
 type MatterLookups = MemberLookups & {
   readonly action: StreamState<{ readonly delegates?: Delegates; readonly shared?: { readonly isFinal: boolean } }>;
 };
 
-const withMatter = ({ association, data }: { readonly association: AssociationId; readonly data: Matter }) => ({
+const withMatter = ({ association, data }: Pick<Command<Matter>, 'association' | 'data'>) => ({
   ...withEnterprise({ association, data }),
   action: isJointAction(data.action)
     ? streamId(data.action.kind, association, data.action.id)
@@ -70,7 +70,7 @@ const isNotErased: DisputeRule<unknown, MemberLookups> = (_dispute, _command, { 
 /** A proposal can't be replaced while it waits, so that a person who agrees to it agrees to what they read. */
 const noOutcomeWaits: DisputeRule = ({ proposed }) => (proposed ? refusal('OUTCOME_WAITS') : undefined);
 
-const isPossibleAmount: DisputeRule<Static<TObject<typeof outcomeFields>>, MatterLookups> = (
+const isPossibleAmount: DisputeRule<FieldValues<typeof outcomeFields>, MatterLookups> = (
   { amount: disputed, side, of: disputeIds },
   { data: { amount } },
   { action },
@@ -138,11 +138,10 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
       account: accountStream(association, data.enterpriseId, bookOfCommand(data)),
     }),
     rules: [isNotErased, isOwed],
-    decide: ({ now }, { of: disputeIds, proposed, outcomeId: earlierOutcomeId }, { association }) => {
+    decide: ({ now }, { of: disputeIds, proposed, outcomeId: replaces }, { association }) => {
       const outcome = omit(proposed!, ['by']);
       const dueAt = later(now, days(getRules(association).paymentDueDays));
-      const replaces = earlierOutcomeId !== undefined && { replaces: earlierOutcomeId };
-      return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...replaces, dueAt } });
+      return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...ifSet({ replaces }), dueAt } });
     },
   },
   reject: {

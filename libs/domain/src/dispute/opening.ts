@@ -10,12 +10,11 @@ import {
   money,
   optional,
   described,
-  type StreamState,
   type Policy,
 } from '@jointly/kernel';
-import { findItem, type AccountState } from '../accounts/state/account';
+import { findItem } from '../accounts/state/account';
 import { signedAmountLeft } from '../accounts/state/items';
-import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf } from '../authority';
+import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf, type AccountLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -70,7 +69,7 @@ const opening = objectSchema({
   line: optional(foundLine, 'What the log has about it.'),
 });
 type Opening = Static<typeof opening>;
-type Lookups = MemberLookups & { readonly account: StreamState<AccountState> };
+type Lookups = MemberLookups & AccountLookups;
 type Rule = Policy<Opening, DisputeState, Lookups>;
 
 const scopes = Object.keys(mandateScopeSchema.words) as MandateScope[];

@@ -1,27 +1,23 @@
 import { ifSet } from '@jointly/kernel';
 import type { ProposalsOf } from '../framework/proposals';
-import type { DisputeEvent } from './events';
+import type { DisputeEvent, outcomeFields } from './events';
 import type { Dispute } from './state';
+import type { FieldValues } from '../framework/schemas';
 
-const outcomeCode = ({
-  amount,
-  excused,
-}: {
-  readonly amount?: object | undefined;
-  readonly excused?: boolean | undefined;
-}) => (excused ? 'EXCUSED' : amount ? 'CORRECTED' : 'STANDS');
+const outcomeCode = ({ amount, excused }: FieldValues<typeof outcomeFields>) =>
+  excused ? 'EXCUSED' : amount ? 'CORRECTED' : 'STANDS';
 
 /** What a second person decides on in a dispute. */
 export const disputeProposals: ProposalsOf<DisputeEvent, Dispute> = {
   opened: {
     // There is one proposal for each dispute, and a later one replaces it.
-    DisputeOutcomeProposed: ({ disputeId, enterpriseId, action, outcomeId, amount, excused }) => ({
+    DisputeOutcomeProposed: ({ disputeId, enterpriseId, action, outcomeId, ...outcome }) => ({
       id: disputeId,
       kind: 'DISPUTE',
       subjectId: disputeId,
       enterpriseId,
-      ...ifSet({ amount }),
-      terms: [{ field: 'outcome', value: outcomeCode({ amount, excused }) }],
+      ...ifSet({ amount: outcome.amount }),
+      terms: [{ field: 'outcome', value: outcomeCode(outcome) }],
       approve: 'ApproveDisputeOutcome',
       reject: 'TurnDownDisputeOutcome',
       data: { disputeId, enterpriseId, action, outcomeId },

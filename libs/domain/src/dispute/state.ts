@@ -3,6 +3,7 @@ import { Set } from 'immutable';
 import { ifSet, type Instant, type Money, type PersonId } from '@jointly/kernel';
 import { evolveByType } from '../framework/fold-table';
 import type { DisputeEvent, RecordedDisputeEvent } from './events';
+import type { Absent } from '../framework/existing';
 
 type Opened = RecordedDisputeEvent<'DisputeOpened'>['data'];
 type Proposed = RecordedDisputeEvent<'DisputeOutcomeProposed'>['data'];
@@ -26,7 +27,7 @@ export interface Dispute {
   readonly excused?: true | undefined;
 }
 
-export type DisputeState = { readonly status: 'ABSENT' } | Dispute;
+export type DisputeState = Absent | Dispute;
 
 export const evolveDispute = evolveByType<DisputeState, DisputeEvent>({
   DisputeOpened: {

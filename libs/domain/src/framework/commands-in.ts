@@ -1,6 +1,6 @@
 // Defines commands that have the same stream, lookups and rights, such as those on an account. Commands on a joint
 // action have more in common; see `commandsOn`.
-import type { Static, TObject, TProperties } from '@sinclair/typebox';
+import type { TObject, TProperties } from '@sinclair/typebox';
 import {
   defineCommand,
   type CommandDefinition,
@@ -10,7 +10,7 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { splitApproval, type Approval } from './approval';
-import { objectSchema } from './schemas';
+import { objectSchema, type FieldValues } from './schemas';
 
 type NoFields = Record<never, never>;
 
@@ -30,7 +30,7 @@ export function commandsIn<
   /** Adds the common fields to a command's own. */
   readonly input?: (fields: TProperties) => TObject;
 }) {
-  type Data<Fields extends TProperties> = Static<TObject<Fields>> & Common;
+  type Data<Fields extends TProperties> = FieldValues<Fields> & Common;
 
   interface Options<Fields, Input, Known extends Lookups = Lookups> extends Pick<
     CommandDefinition<Input, State, Known, E>,

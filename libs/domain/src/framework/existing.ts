@@ -9,8 +9,11 @@ export class ImpossibleHistory extends NamedError {
   }
 }
 
+/** The state of something that no event has created yet. */
+export type Absent = { readonly status: 'ABSENT' };
+
 /** The state of something that exists. */
-export type Existing<State> = Exclude<State, { readonly status: 'ABSENT' }>;
+export type Existing<State> = Exclude<State, Absent>;
 
 /**
  * The state of something that must exist, because an earlier event created it or a rule checked it.

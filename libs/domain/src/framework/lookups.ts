@@ -1,5 +1,5 @@
 // The other streams that commands read before they are decided. The rules in `authority` know them by these names.
-import { optional, type AssociationId, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { optional, type AssociationId, type EnterpriseId, type PersonId, type Command } from '@jointly/kernel';
 import { idSchema } from './schemas';
 import {
   associationStream,
@@ -79,6 +79,8 @@ export const withCluster = ({ association, data }: Request<{ readonly clusterId:
 export const lookUpPerson = ({ association, data }: Request<{ readonly personId: PersonId }>) => ({
   person: personStream(association, data.personId),
 });
+
+export const lookUpActor = ({ association, actor }: Command<unknown>) => ({ person: personStream(association, actor) });
 
 export const withPerson = ({ association, data }: Request<{ readonly personId: PersonId }>) => ({
   ...withAssociation({ association, data }),

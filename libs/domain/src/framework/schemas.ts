@@ -1,5 +1,5 @@
 // Schemas of single fields, which commands and events of all kinds share.
-import { FormatRegistry, Type, type TProperties } from '@sinclair/typebox';
+import { FormatRegistry, Type, type TProperties, type Static, type TObject } from '@sinclair/typebox';
 import { emailPattern, moneySchema, type EnterpriseId, type PersonId } from '@jointly/kernel';
 
 export { instantSchema } from '@jointly/kernel';
@@ -7,6 +7,9 @@ export { instantSchema } from '@jointly/kernel';
 /** An object with exactly these fields. Fields that are not declared are never recorded. */
 export const objectSchema = <Properties extends TProperties>(properties: Properties) =>
   Type.Object(properties, { additionalProperties: false });
+
+/** The values of an object with these fields, such as the input of a command. */
+export type FieldValues<Fields extends TProperties> = Static<TObject<Fields>>;
 
 /** One of these words. */
 export const oneOfSchema = <const Words extends readonly string[]>(words: Words) =>

@@ -12,12 +12,12 @@ import * as opening from './opening';
 import * as payments from './payments';
 import * as pledges from './pledges';
 import { currentFunding } from './rules';
-import { evolveFund, noFund, type FundingHistory, type FundingState } from './state';
+import { evolveFund, type FundingHistory, type FundingState } from './state';
 
 /** The funding of a joint action of any kind: target, grants, pledges, calls, and money that is returned. */
 export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
   category: 'funding',
-  initial: noFund,
+  initial: { status: 'ABSENT' },
   evolve: evolveFund,
   commands: [
     ...collectCommands({ ...cancelling, ...grants, ...opening, ...payments, ...pledges }, [

@@ -13,7 +13,7 @@ import {
   type StreamState,
   type Money,
 } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../authority';
+import { coordinatorsAndTreasurers, type AssociationLookups } from '../authority';
 import { rejectLapsedPapers, type PaperEvent } from '../authority/unconfirmed-commands';
 import { getOrThrow } from '../framework/get-or-throw';
 import { withAssociation } from '../framework/lookups';
@@ -94,27 +94,27 @@ function endingEvents(
   return [event, ...returnEvents(fund, funding, terms)];
 }
 
-const anyFunding = optional(idSchema, 'The attempt to fund it. Absent for the latest.');
-const reason = described(reasonSchema, 'What happened.');
-
 /**
  * A funding can be cancelled before or after money came in. Members who have paid get a credit, which is paid out like
  * any other. Members who have not paid owe less.
  */
-export const CancelFunding = fundingCommand<PoolLookups, { fundingId: typeof anyFunding; reason: typeof reason }>({
+export const CancelFunding = fundingCommand({
   type: 'CancelFunding',
   description:
     'A coordinator or treasurer records that the funded plan is given up. Grants and members’ contributions go back in the grants’ order of repayment, each less its part of the loss. The loss follows from the books: costs that were paid, and advances that were written off. Recording this again corrects the loss. One person is enough: the amounts follow from the books, and each payment takes two people.',
-  fields: { fundingId: anyFunding, reason },
+  fields: {
+    fundingId: optional(idSchema, 'The attempt to fund it. Absent for the latest.'),
+    reason: described(reasonSchema, 'What happened.'),
+  },
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
     pool: sharingOutStream(association, data.actionId),
     asset: sharedAssetStream(association, data.actionId),
   }),
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [canBeCancelled, isNotInAsset],
   allowedWhenClosed: true,
-  decide: (command, fund, known) => {
+  decide: (command, fund, known: PoolLookups) => {
     const { reason, ...data } = command.data;
     const funding = namedFunding(fund, data)!;
     const lost = unsharedLoss(fund, funding, known);

@@ -1,10 +1,10 @@
 // Members commit themselves by pledges. Each event about money replaces the earlier commitment.
-import { money, type ActionRef, type EnterpriseId, type EventId, type Money, type NewFact } from '@jointly/kernel';
+import { money, type EnterpriseId, type EventId, type Money, type NewFact } from '@jointly/kernel';
 import { getOrThrow } from '../framework/get-or-throw';
 import { requireExisting } from '../framework/existing';
 import { withoutFacts, type FactTable } from '../framework/fact-table';
 import type { FundingEvent, RecordedFundingEvent } from './events';
-import { amountsToCall } from './rules';
+import { amountsToCall, partOfAction, type OfFunding } from './rules';
 import type { Funding, FundingState } from './state';
 
 /** The facts of a funding: who commits to how much, and who raises money together. */
@@ -48,12 +48,8 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
   ),
 };
 
-type OfFunding = Pick<FundingEvent['data'], 'action' | 'fundingId'>;
-
 const getFunding = (state: FundingState, { fundingId }: OfFunding): Funding =>
   getOrThrow(requireExisting(state).fundings, fundingId);
-
-const partOfAction = ({ action, fundingId: part }: OfFunding): ActionRef => ({ ...action, part });
 
 /** A commitment by the event `by`. It replaces the one by the event `earlier`. Nothing secures the amount. */
 function commitmentFacts(

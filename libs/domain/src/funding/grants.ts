@@ -19,7 +19,14 @@ import type { Party } from '../accounts/events';
 import { memberParty, supplierParty } from '../accounts/settlement/postings';
 import type { AccountState } from '../accounts/state/account';
 import { getMatches } from '../accounts/state/balances';
-import { isWithinMandate, isNotClusterAgent, requiresRole, type AssociationLookups, type PolicyOn } from '../authority';
+import {
+  isWithinMandate,
+  isNotClusterAgent,
+  requiresRole,
+  coordinatorsAndTreasurers,
+  type AssociationLookups,
+  type PolicyOn,
+} from '../authority';
 import { getOrThrow } from '../framework/get-or-throw';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -67,7 +74,7 @@ export const RecordGrant = fundingCommand({
     evidence: described(evidenceSchema, 'The letter or contract.'),
   },
   lookups: (command) => withGrantor(command, command.data.grantorId),
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
   decide: ({ id, data }, fund) => {
     const { grantorId, ...grant } = omit(data, ['actionId']);
@@ -123,7 +130,7 @@ export const WithdrawGrant = fundingCommand({
     ...withAssociation({ association, data }),
     own: ownAccountStream(association, bookOf(data.actionId)),
   }),
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [mayStillFail, nothingCameIn],
   allowedWhenClosed: true,
   decide: ({ id, now: dueAt, data: { grantId, reason } }, fund, _known: OwnLookups) => {

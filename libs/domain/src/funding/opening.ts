@@ -1,6 +1,14 @@
 // Opens a funding, and closes it once the target is reached.
+import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, newIdOf, described, systemActor, type Policy } from '@jointly/kernel';
-import { isNotClusterAgent, noWithdrawalWaits, requiresRole, getRules, type AssociationLookups } from '../authority';
+import {
+  isNotClusterAgent,
+  noWithdrawalWaits,
+  requiresRole,
+  getRules,
+  coordinatorsOnly,
+  type AssociationLookups,
+} from '../authority';
 import { requireExisting } from '../framework/existing';
 import { bookOfCommand, withAssociation } from '../framework/lookups';
 import { idSchema, objectSchema } from '../framework/schemas';
@@ -18,7 +26,7 @@ export const newFundingId = newIdOf('funding');
 const { target, closesAt } = FundingOpened.schema.properties;
 const input = objectSchema({ actionId: described(idSchema, whatIsFunded), target, closesAt });
 type Lookups = AssociationLookups & ActionsLookups;
-type Rule = Policy<(typeof input)['static'], FundingState, Lookups>;
+type Rule = Policy<Static<typeof input>, FundingState, Lookups>;
 
 const isToBeFunded: Rule = (_command, _state, known) => (canBeFunded(known) ? undefined : refusal('NOTHING_TO_FUND'));
 
@@ -52,7 +60,7 @@ const endsInTheFuture: Rule = ({ data, now }) =>
 const targetIsAnAmount: Rule = (command, _state, { association }) =>
   isAnAmount('target')(requireExisting(association.state), command, {});
 
-export const OpenFunding = defineCommand<(typeof input)['static'], FundingState, Lookups, FundingEvent>({
+export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Lookups, FundingEvent>({
   type: 'OpenFunding',
   description:
     'A coordinator opens the funding of a joint action. Members can then pledge. Below the target, nobody owes anything. One person is enough: it binds no member that does not agree.',
@@ -77,7 +85,7 @@ export const CloseFunding = fundingCommand({
   type: 'CloseFunding',
   description:
     'A coordinator closes a funding that has reached its target. Members then owe what is needed of their pledges. One person is enough: it carries out what members agreed to.',
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [noWithdrawalWaits, targetIsReached],
   decide: ({ now }, fund) => accept(...closingEvents(fund, 'COORDINATOR', now)),
 });

@@ -1,6 +1,6 @@
 // Calculates what each giver has to pay, gets back, or bears of a loss.
 import { sumBy } from 'es-toolkit';
-import { addMoney, allocate, Decimal, money, sumMoney, type EnterpriseId, type Money } from '@jointly/kernel';
+import { addMoney, allocate, Decimal, money, sumMoney, sumMinor, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { FundingHistory, Funding, FundingState, Grant } from './state';
 
 /** The most pledges and the most grants of a funding, since all of them are recorded in one append. */
@@ -35,10 +35,7 @@ function shareInProportion<Id extends string>(
   given: Given<Id>,
 ): Map<Id, Money> {
   const weights = [...given].map(([id, amount]) => ({ id, minor: amount?.minor ?? 0 }));
-  const total = Math.min(
-    minor,
-    sumBy(weights, (weight) => weight.minor),
-  );
+  const total = Math.min(minor, sumMinor(weights));
   if (total <= 0) return new Map();
   const shares = weights.map((weight) => ({ id: weight.id, weight: new Decimal(weight.minor) }));
   // The last argument decides which of several equal claims gets a leftover cent.
@@ -93,6 +90,11 @@ export function shareLoss(all: readonly Funding[], lost: Money, { isSpent = fals
     }
   return parts;
 }
+
+export type OfFunding = ReturnType<typeof fundingIds>;
+
+/** Accounts and facts name a funding as a part of its joint action. */
+export const partOfAction = ({ action, fundingId: part }: OfFunding) => ({ ...action, part });
 
 export const fundingIds = ({ action }: FundingHistory, { fundingId }: Funding) => ({ action, fundingId });
 

@@ -1,8 +1,10 @@
-import type { AccountEvent, Party } from '../accounts/events';
+import type { AccountEvent } from '../accounts/events';
 import { creditor, memberParty, itemsWithNewStatus, postDebt, postCancellation } from '../accounts/settlement/postings';
 import { cancellationId } from '../accounts/state/item-ids';
 import { defineProcessManager } from '../framework/process-manager';
 import type { FundingEvent } from './events';
+import { partOfAction, type OfFunding } from './rules';
+import type { Grant } from './state';
 
 /**
  * Connects fundings with accounts, as a table of reactions without state: members owe what is called, and grantors with
@@ -12,49 +14,41 @@ import type { FundingEvent } from './events';
 export const fundingSettlementProcess = defineProcessManager<FundingEvent | AccountEvent>(
   'funding-settlement',
   {
-    GrantRecorded: ({ data }) => {
-      const { party, grantId: itemId, amount, dueAt } = data;
-      return postDebt(grantor(data, party), {
+    // If the grantor has no account, the book itself owes the grant.
+    GrantRecorded: ({ data: { party, grantId: itemId, amount, dueAt, ...ids } }) =>
+      postDebt(party ?? creditor(ids.action), { itemId, action: partOfAction(ids), amount, dueAt, against: 'grant' }),
+    GrantReturned: ({ data: { party, grantId: undoes, itemId, difference: amount, dueAt, ...ids } }) =>
+      postDebt(party ?? creditor(ids.action), {
         itemId,
-        action: actionWithFunding(data),
+        action: partOfAction(ids),
+        against: 'grant',
+        corrects: true,
         amount,
         dueAt,
-        against: 'grant',
-      });
-    },
-    GrantReturned: ({ data }) => {
-      const { party, grantId: undoes, itemId, difference: amount, dueAt } = data;
-      const correction = { action: actionWithFunding(data), against: 'grant', corrects: true as const };
-      return postDebt(grantor(data, party), { itemId, ...correction, amount, dueAt, undoes });
-    },
+        undoes,
+      }),
     GrantBridged: ({ data }) => {
       const { bridge, replaces, amount, dueAt } = data;
-      const action = actionWithFunding(data);
+      const action = partOfAction(data);
       return [
         ...(replaces ? cancelBridge(data, replaces) : []),
         ...(bridge ? postDebt(bridge.party, { itemId: bridge.itemId, action, amount, dueAt }) : []),
       ];
     },
     GrantWithdrawn: ({ data }) => (data.bridge ? cancelBridge(data, data.bridge) : []),
-    GrantSettlementRecorded: ({ data }) => {
-      const { bridge } = data;
-      return bridge ? postCancellation(bridge.party, { ...bridge, action: actionWithFunding(data) }) : [];
-    },
-    ContributionCalled: ({ data }) => {
-      const { enterpriseId, chargeId: itemId, amount, dueAt } = data;
-      return postDebt(memberParty(enterpriseId), {
+    GrantSettlementRecorded: ({ data: { bridge, ...ids } }) =>
+      bridge ? postCancellation(bridge.party, { ...bridge, action: partOfAction(ids) }) : [],
+    ContributionCalled: ({ data: { enterpriseId, chargeId: itemId, amount, dueAt, ...ids } }) =>
+      postDebt(memberParty(enterpriseId), { itemId, action: partOfAction(ids), amount, dueAt, against: 'capital' }),
+    ContributionReturned: ({ data: { enterpriseId, itemId, difference: amount, dueAt, ...ids } }) =>
+      postDebt(memberParty(enterpriseId), {
         itemId,
-        action: actionWithFunding(data),
+        action: partOfAction(ids),
+        against: 'capital',
+        corrects: true,
         amount,
         dueAt,
-        against: 'capital',
-      });
-    },
-    ContributionReturned: ({ data }) => {
-      const { enterpriseId, itemId, difference: amount, dueAt } = data;
-      const correction = { action: actionWithFunding(data), against: 'capital', corrects: true as const };
-      return postDebt(memberParty(enterpriseId), { itemId, ...correction, amount, dueAt });
-    },
+      }),
   },
   // Tells the funding which contributions and grants were paid, or are open again.
   (event) =>
@@ -66,13 +60,5 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
       })),
 );
 
-/** The party that owes the grant: the grantor, or the book itself if the grantor has no account. */
-const grantor = ({ action }: FundingEvent['data'], party = creditor(action)): Party => party;
-
-const cancelBridge = (
-  data: FundingEvent['data'],
-  { party, itemId }: { readonly party: Party; readonly itemId: string },
-) => postCancellation(party, { itemId: cancellationId(itemId), action: actionWithFunding(data), undoes: itemId });
-
-/** Accounts record a contribution under the joint action, with the funding as a part of it. */
-const actionWithFunding = ({ action, fundingId: part }: FundingEvent['data']) => ({ ...action, part });
+const cancelBridge = (data: OfFunding, { party, itemId }: NonNullable<Grant['bridge']>) =>
+  postCancellation(party, { itemId: cancellationId(itemId), action: partOfAction(data), undoes: itemId });

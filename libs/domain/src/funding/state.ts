@@ -15,6 +15,7 @@ import { withUnconfirmedCommands, type UnconfirmedCommands } from '../authority/
 import { updateOrThrow, getOrThrow } from '../framework/get-or-throw';
 import { evolveByType } from '../framework/fold-table';
 import type { FundingEvent, RecordedFundingEvent } from './events';
+import type { Absent } from '../framework/existing';
 
 interface Contribution {
   readonly pledgeId: string;
@@ -69,9 +70,7 @@ export interface FundingHistory {
   readonly words: UnconfirmedCommands;
 }
 
-export type FundingState = { readonly status: 'ABSENT' } | FundingHistory;
-
-export const noFund: FundingState = { status: 'ABSENT' };
+export type FundingState = Absent | FundingHistory;
 
 const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   FundingOpened: {

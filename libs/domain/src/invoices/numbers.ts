@@ -1,5 +1,4 @@
 // The numbers of members' invoices. Each book has one stream, so that no number is left out or used twice.
-import type { Static, TObject } from '@sinclair/typebox';
 import type { Set } from 'immutable';
 import { accept, ifSet, logStream, streamId, type Command, type StreamState } from '@jointly/kernel';
 import { bookOf } from '../framework/streams';
@@ -7,8 +6,9 @@ import { systemOnly } from '../framework/system-only';
 import { billingFields, type InvoicesNumberedEvent, type InvoiceBookEvent } from './events';
 import type { Restores } from './restores';
 import { commandsIn } from '../framework/commands-in';
+import type { FieldValues } from '../framework/schemas';
 
-type Billing = Static<TObject<typeof billingFields>>;
+type Billing = FieldValues<typeof billingFields>;
 
 export type LogLookups = { readonly log: StreamState<Restores> };
 export const withLog = ({ association }: Command<unknown>) => ({ log: logStream(association) });

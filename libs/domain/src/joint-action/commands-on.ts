@@ -1,5 +1,5 @@
 // Defines the commands on a joint action, so that each one states only what is special about it.
-import type { Static, TObject, TProperties } from '@sinclair/typebox';
+import type { TProperties } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
@@ -33,9 +33,9 @@ import {
   type PaperEvent,
 } from '../authority';
 import { splitApproval, type Approval } from '../framework/approval';
-import { requireExisting } from '../framework/existing';
+import { requireExisting, type Absent } from '../framework/existing';
 import { enterpriseOfCommand, withAssociation, withEnterprise } from '../framework/lookups';
-import { enterpriseIdSchema, idSchema, objectSchema } from '../framework/schemas';
+import { enterpriseIdSchema, idSchema, objectSchema, type FieldValues } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
 import type { Role } from '../parties/association/roles';
 import { evidenceSchema, type Consent } from '../parts/evidence';
@@ -126,7 +126,7 @@ const byMember = {
   ),
   evidence: optional(evidenceSchema, 'The enterprise’s signed paper, if a coordinator records this on its behalf.'),
 };
-type ByMember = Static<TObject<typeof byMember>>;
+type ByMember = FieldValues<typeof byMember>;
 
 /**
  * Defines the commands of one kind of joint action. Refusals come in this order: the input is malformed; the person may
@@ -139,9 +139,9 @@ export function commandsOn<
   Id extends string,
   Named = unknown,
 >(kind: Kind<Action, Id>) {
-  type State = Action | { readonly status: 'ABSENT' };
+  type State = Action | Absent;
   type ItsId = Readonly<Record<Id, string>>;
-  type DataOf<Fields extends TProperties> = Static<TObject<Fields>> & ItsId;
+  type DataOf<Fields extends TProperties> = FieldValues<Fields> & ItsId;
 
   const asPolicy =
     <Data, Lookups>(rule: ActionRule<Action, Data, Lookups>): Policy<Data, State, Lookups> =>

@@ -1,4 +1,3 @@
-import type { Static, TObject } from '@sinclair/typebox';
 import {
   accept,
   firstRefusal,
@@ -13,7 +12,7 @@ import { mayConfirmRecorded, type MemberLookups, type PaperEvent, type Unconfirm
 import { getOrThrow } from '../framework/get-or-throw';
 import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { enterpriseIdSchema, idSchema, reasonSchema } from '../framework/schemas';
+import { enterpriseIdSchema, idSchema, reasonSchema, type FieldValues } from '../framework/schemas';
 import type { commandsOn, ActionRule } from './commands-on';
 
 /** Names of events and fields call a command that was recorded from a signed paper a "word". */
@@ -24,7 +23,7 @@ const recordFields = {
     'The enterprise on whose behalf this is done. A delegate needs its mandate.',
   ),
 };
-type OfRecord = Static<TObject<typeof recordFields>>;
+type OfRecord = FieldValues<typeof recordFields>;
 
 interface HasUnconfirmedCommands {
   readonly status: string;

@@ -16,12 +16,16 @@ const createClusterInput = objectSchema({
   territory: described(nameSchema, 'Where its enterprises are.'),
   stage: clusterStageSchema,
 });
-type CreateClusterInput = Static<typeof createClusterInput>;
 
 /** The id of the cluster that this command creates. */
 export const newClusterId = newIdOf('cluster');
 
-export const CreateCluster = defineCommand<CreateClusterInput, ClusterState, AssociationLookups, ClusterEvent>({
+export const CreateCluster = defineCommand<
+  Static<typeof createClusterInput>,
+  ClusterState,
+  AssociationLookups,
+  ClusterEvent
+>({
   type: 'CreateCluster',
   description:
     'A coordinator enters a cluster: a territory and a sector. One person is enough: it changes no money, rights or evidence.',

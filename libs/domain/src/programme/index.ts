@@ -8,7 +8,7 @@ import * as twinning from './partners/twinning-commands';
 import * as plan from './plan/commands';
 import * as readiness from './plan/readiness';
 import * as stage from './stage';
-import { evolveCluster, noCluster, type ClusterEvent, type ClusterState } from './state';
+import { evolveCluster, type ClusterEvent, type ClusterState } from './state';
 import * as trainings from './trainings/commands';
 
 export * from './bodies/commands';
@@ -35,7 +35,7 @@ export * from './partners/twinning-commands';
 
 export const cluster: Aggregate<ClusterState, ClusterEvent> = {
   category: 'cluster',
-  initial: noCluster,
+  initial: { status: 'ABSENT' },
   evolve: evolveCluster,
   commands: collectCommands({
     ...bodies,

@@ -1,11 +1,11 @@
 // What the catalogue needs to know about a programme over many clusters, and about the reports of firms.
-import { noFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
 import { firmReportEvents } from './firm-reports/events';
 import { firmReports } from './firm-reports/commands';
 import { programmeRefusals } from './refusals';
 import { programme } from './selection/commands';
 import { programmeEvents } from './selection/events';
+import { withoutFacts } from '../framework/fact-table';
 
 const events = [...programmeEvents, ...firmReportEvents];
 
@@ -13,5 +13,5 @@ export const programmeKind: Kind = {
   refusals: ['Programmes', programmeRefusals],
   aggregates: [programme, firmReports],
   events,
-  facts: Object.fromEntries(events.map(({ type }) => [type, noFacts])),
+  facts: withoutFacts(...events.map(({ type }) => type)),
 };

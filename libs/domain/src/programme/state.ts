@@ -12,6 +12,7 @@ import { twinningEvents } from './partners/twinning-events';
 import { ClusterStudied } from './plan/study';
 import * as stageEvents from './events';
 import type { ClusterStage } from './events';
+import type { Absent } from '../framework/existing';
 import * as trainingEvents from './trainings/events';
 
 export const clusterEvents = collectEvents(
@@ -47,7 +48,7 @@ export interface Cluster {
   readonly ready: Set<string>;
 }
 
-export type ClusterState = { readonly status: 'ABSENT' } | Cluster;
+export type ClusterState = Absent | Cluster;
 
 interface Readiness {
   readonly enterpriseId: string;
@@ -59,8 +60,6 @@ export const publishedYear = (year: number): string => `year_${year}`;
 
 const withRecord = (cluster: Cluster, id: string): Cluster => ({ ...cluster, records: cluster.records.add(id) });
 const withoutRecord = (cluster: Cluster, id: string): Cluster => ({ ...cluster, records: cluster.records.delete(id) });
-
-export const noCluster: ClusterState = { status: 'ABSENT' };
 
 export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
   ClusterCreated: {

@@ -1,5 +1,5 @@
 // The events by which a joint action's surplus is calculated and shared.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import {
   defineEvent,
   moneySchema,
@@ -19,6 +19,7 @@ import {
   personIdSchema,
   objectSchema,
   shareSchema,
+  type FieldValues,
 } from '../framework/schemas';
 
 const ofAction = { action: wholeActionSchema };
@@ -53,7 +54,7 @@ export const sharingTerms = {
   ),
   rest: described(sharingMethodSchema, 'The method for what is left after the agreed deductions.'),
 };
-export type SharingTerms = Static<TObject<typeof sharingTerms>>;
+export type SharingTerms = FieldValues<typeof sharingTerms>;
 
 export const SharingAgreed = defineEvent(
   'SharingAgreed',

@@ -5,6 +5,7 @@ import type { Currency, EnterpriseId, Instant } from '@jointly/kernel';
 import type { Party, TakingKind } from '../accounts/events';
 import { evolveByType, unchanged } from '../framework/fold-table';
 import type { SharingOutEvent, RecordedSharingOutEvent, SharingTerms } from './events';
+import type { Absent } from '../framework/existing';
 
 export type Distribution = RecordedSharingOutEvent<'DistributionProposed'>['data'];
 
@@ -48,9 +49,7 @@ export interface Pool {
   readonly distributions: readonly { readonly distribution: Distribution; readonly before: Closing }[];
 }
 
-export type SharingOutState = { readonly status: 'ABSENT' } | Pool;
-
-export const noPool: SharingOutState = { status: 'ABSENT' };
+export type SharingOutState = Absent | Pool;
 
 /** If nothing else was agreed, all of the surplus is shared in proportion to what each member has paid for use. */
 const defaultTerms: SharingTerms = { reserves: [], rest: 'USE' };

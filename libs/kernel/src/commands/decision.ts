@@ -51,6 +51,17 @@ export const recordAs =
   <const Type extends string>(type: Type) =>
   <Data>({ data }: { readonly data: Data }) => ({ events: [{ type, data }] });
 
+/** The same for a command that makes something new. The event gets its id in `field`. */
+export const recordWithId =
+  <const Type extends string, const Field extends string, Id>(
+    type: Type,
+    field: Field,
+    idFrom: (command: CommandId) => Id,
+  ) =>
+  <Data>({ id, data }: { readonly id: CommandId; readonly data: Data }) => ({
+    events: [{ type, data: { [field]: idFrom(id), ...data } as Record<Field, Id> & Data }],
+  });
+
 export const refuse = (refusal: Refusal): Decision<never> => ({ events: [], refusal });
 
 /** Another folded stream that the decision may read, with the revision at which it was read. */

@@ -1,5 +1,4 @@
 // What all commands on accounts by people have in common: who may give them, and for which party.
-import type { Static, TObject } from '@sinclair/typebox';
 import {
   named,
   described,
@@ -16,7 +15,7 @@ import { isBookkeeper, isNotClusterAgent, type AssociationLookups, listOfficers 
 import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
-import { idSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import {
   accountStream,
   associationStream,
@@ -58,7 +57,7 @@ export const paidPartySchema = named(
 );
 
 const ofParty = { party: described(paidPartySchema, 'The party whose account it is on.'), ...bookField };
-type OfParty = Static<TObject<typeof ofParty>>;
+type OfParty = FieldValues<typeof ofParty>;
 
 /** The party and the book, as events of an account contain them. */
 export function partyAndBook(data: OfParty): Whose {

@@ -1,6 +1,6 @@
 // The book's own income and expenses, such as rent, a bank fee or a donation. Each is a transfer between a place of
 // money and the account of its category, or, if it is not paid yet, a bill or a claim.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import {
   accept,
@@ -21,7 +21,14 @@ import { spendingRefusal } from '../../book-owner/spending';
 import { commandsIn } from '../../framework/commands-in';
 import { bookField, bookOfCommand } from '../../framework/lookups';
 import { noSuch, refusal } from '../../framework/refusals';
-import { instantSchema, nameSchema, objectSchema, reasonSchema, supplierIdSchema } from '../../framework/schemas';
+import {
+  instantSchema,
+  nameSchema,
+  objectSchema,
+  reasonSchema,
+  supplierIdSchema,
+  type FieldValues,
+} from '../../framework/schemas';
 import { accountStream, supplierStream } from '../../framework/streams';
 import type { SupplierState } from '../../parties/supplier/state';
 import { evidenceSchema } from '../../parts/evidence';
@@ -66,8 +73,8 @@ const anyCategoryFields = {
 };
 
 /** `EnterIncome` and `EnterExpense` have a standard `category` in place of `account`. */
-type Entry = Static<TObject<typeof entryFields>> &
-  Partial<Static<TObject<typeof anyCategoryFields>>> & { readonly category?: string };
+type Entry = FieldValues<typeof entryFields> &
+  Partial<FieldValues<typeof anyCategoryFields>> & { readonly category?: string };
 type Lookups = CategoryLookups & { readonly supplier?: StreamState<SupplierState> };
 type Rule = Policy<Entry, AccountState, Lookups>;
 

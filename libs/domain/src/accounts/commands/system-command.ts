@@ -1,8 +1,7 @@
 // Commands on accounts that the system gives because something happened in a joint action.
-import type { Static, TObject } from '@sinclair/typebox';
 import { optional } from '@jointly/kernel';
 import { commandsIn } from '../../framework/commands-in';
-import { idSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { systemOnly } from '../../framework/system-only';
 import { actionSchema, partySchema, type AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
@@ -19,7 +18,7 @@ export const { command: systemCommand } = commandsIn<
   AccountState,
   AccountEvent,
   Record<never, never>,
-  Static<TObject<typeof ofAction>>
+  FieldValues<typeof ofAction>
 >({
   stream: accountOfCommand,
   input: (fields) => objectSchema({ ...fields, ...ofAction }),

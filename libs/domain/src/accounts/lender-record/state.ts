@@ -13,6 +13,7 @@ import {
 import { evolveByType } from '../../framework/fold-table';
 import { enterpriseIdSchema, idSchema } from '../../framework/schemas';
 import { paymentFiguresSchema } from './schema';
+import type { Absent } from '../../framework/existing';
 
 export const lenderRecordCategory = 'paymentRecord';
 
@@ -51,7 +52,7 @@ export type LenderRecordEvent = EventOf<typeof lenderRecordEvents>;
 export type IssuedRecord = RecordedEvent<EventOf<typeof PaymentRecordIssued>>;
 
 export type LenderRecordState =
-  | { readonly status: 'ABSENT' }
+  | Absent
   | { readonly status: 'ISSUED'; readonly issued: IssuedRecord; readonly shownTo?: string | undefined };
 
 /** A new record is shown to nobody. */

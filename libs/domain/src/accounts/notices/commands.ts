@@ -1,12 +1,18 @@
 // A member reports a payment or takes the notice back, and an officer dismisses it.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, days, described, later, moneySchema, optional, type Policy } from '@jointly/kernel';
 import type { MemberLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { bookField, withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import {
+  idSchema,
+  instantSchema,
+  nameSchema,
+  objectSchema,
+  reasonSchema,
+  type FieldValues,
+} from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
 import { evidenceSchema } from '../../parts/evidence';
@@ -23,7 +29,7 @@ const daysOfPause = 14;
 
 const itemId = described(idSchema, 'The open bill that the notice is about, from `Enterprise.bills`.');
 const ofBill = { party: paidPartySchema, ...bookField, itemId };
-type OfBill = Static<TObject<typeof ofBill>>;
+type OfBill = FieldValues<typeof ofBill>;
 type Rule<Data = unknown> = Policy<Data & OfBill, AccountState, MemberLookups>;
 
 const isDelegate: Rule = ({ actor, now, data }, _account, { enterprise }) =>

@@ -1,7 +1,7 @@
 // What a joint action asks an account to post, and the debt that results.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { ifSet, optional, moneySchema, instantSchema, later, days, type Money, type Instant } from '@jointly/kernel';
-import { idSchema, nameSchema, amountSchema } from '../../framework/schemas';
+import { idSchema, nameSchema, amountSchema, type FieldValues } from '../../framework/schemas';
 import type { AssociationRules } from '../../parties/association/rules';
 import { isJointAction } from '../chart';
 import type { NewItem } from '../events';
@@ -49,7 +49,7 @@ export const obligationFields = {
   ...dateField,
 };
 
-export type Obligation = Static<TObject<typeof obligationFields>> & {
+export type Obligation = FieldValues<typeof obligationFields> & {
   readonly party: Party;
   readonly book?: string;
   readonly action: Action;

@@ -8,6 +8,7 @@ import type { PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
 import { isSmallDifference } from './item-ids';
 import { isOfAction, itemsOfAction, type Item, type Items } from './items';
+import type { Absent } from '../../framework/existing';
 
 export { isOfAction, type Item, type Items, type Posting };
 
@@ -65,7 +66,7 @@ export interface OpenAccount {
   readonly notices?: OrderedMap<string, Notice>;
 }
 
-export type AccountState = { readonly status: 'ABSENT' } | OpenAccount;
+export type AccountState = Absent | OpenAccount;
 
 export const noAccount: AccountState = { status: 'ABSENT' };
 

@@ -1,5 +1,4 @@
 // The categories of a book's own income and expenses. Each is an account, so a new name changes no entry.
-import type { Static, TObject } from '@sinclair/typebox';
 import { ifSet, inputRefusal, recordAs, type Command, type Policy, type StreamState } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
@@ -9,10 +8,11 @@ import { categoryFields } from './events';
 import { refusal } from './refusals';
 import type { YearsState } from './state';
 import { yearCommand, yearsOfCommand } from './year-command';
+import type { FieldValues } from '../../framework/schemas';
 
 const mostCategories = 200;
 
-type Category = Static<TObject<typeof categoryFields>>;
+type Category = FieldValues<typeof categoryFields>;
 
 /** A standard category has a name already. Income and expenses may have the same. */
 const hasOwnName: Policy<Category, YearsState, unknown> = ({ data: { account, name } }, { categories = {} }) => {

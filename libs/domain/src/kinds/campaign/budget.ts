@@ -14,6 +14,7 @@ import {
   clusterExists,
   isNotClusterAgent,
   requiresRole,
+  coordinatorsAndTreasurers,
   type AssociationLookups,
   type ClusterLookups,
 } from '../../authority';
@@ -119,7 +120,7 @@ export const ProposeCampaignBudget = campaignCommand<
     ...withAssociation({ association, data }),
     ...Object.fromEntries(data.assetIds.map((id) => [id, sharedAssetStream(association, id)])),
   }),
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [hasValidLines, keepsWhatWasSpentOn, assetsExist],
   decide: ({ id, data }, { currency, proposed }) => {
     const replaces = proposed && { replaces: proposed.budgetId };

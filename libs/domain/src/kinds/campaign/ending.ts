@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { accept, Decimal, inputRefusal, money, optional, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
-import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../authority';
+import { coordinatorsAndTreasurers, type AssociationLookups } from '../../authority';
 import { shareLoss, openOrRaisedFundings, maxContributions } from '../../funding/rules';
 import type { Funding, FundingLookups } from '../../funding/state';
 import { withAssociation } from '../../framework/lookups';
@@ -91,7 +91,7 @@ export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
     funding: fundingStream(association, data.campaignId),
     pool: sharingOutStream(association, data.campaignId),
   }),
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [nothingWaits, repeatsTheReason, haveContributed],
   decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
     // The accounts know more, such as lost advances, but learn of a cost later than the campaign does.

@@ -7,6 +7,7 @@ import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
 import type { JudgedCost } from '../../parts/cost';
 import type { BudgetLine, CampaignEvent, CampaignData } from './events';
 import { withCorrectedTitle } from '../../parts/title';
+import type { Absent } from '../../framework/existing';
 
 type Proposal = CampaignData<'CampaignBudgetProposed'>;
 type Ending = CampaignData<'CampaignEnded'>;
@@ -37,7 +38,7 @@ export interface Campaign {
   readonly delegates: Delegates;
 }
 
-export type CampaignState = { readonly status: 'ABSENT' } | Campaign;
+export type CampaignState = Absent | Campaign;
 
 /** How each event type changes a campaign. */
 const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({

@@ -5,7 +5,7 @@ import * as commands from './commands';
 import { consortiumApproval } from './commands/consortium-command';
 import { consortiumDeadlines, passConsortiumDeadline } from './deadlines';
 import type { ConsortiumEvent } from './events';
-import { noConsortium, type Consortium, type ConsortiumState } from './state/consortium';
+import type { Consortium, ConsortiumState } from './state/consortium';
 import { evolveConsortium } from './state/evolve';
 
 /**
@@ -14,7 +14,7 @@ import { evolveConsortium } from './state/evolve';
  */
 export const consortium: Aggregate<ConsortiumState, ConsortiumEvent> = {
   category: 'consortium',
-  initial: noConsortium,
+  initial: { status: 'ABSENT' },
   evolve: evolveConsortium,
   commands: [
     ...collectCommands(commands, [

@@ -1,4 +1,4 @@
-import { ifSet, money, partId, type RecordedEvent, type JsonObject, type Money } from '@jointly/kernel';
+import { ifSet, partId, negateMoney, type JsonObject, type Money } from '@jointly/kernel';
 import type { AccountEvent, Action } from '../../accounts/events';
 import {
   creditor,
@@ -36,7 +36,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       // A funding has already charged the member for these shares. Only the rest, which makes no whole share, is
       // deducted.
       const { rest, fundingId } = called!;
-      const deduction = { amount: money(-rest.minor, rest.currency), corrects: true as const };
+      const deduction = { amount: negateMoney(rest), corrects: true as const };
       const action = { ...consortiumAction(data), part: fundingId };
       return postDebt(memberParty(enterpriseId), { ...capitalItem, itemId: `${itemId}_rest`, action, ...deduction });
     },
@@ -56,25 +56,16 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
         ),
       ];
     },
-    RedemptionCorrected: ({ data }) => {
-      const { enterpriseId, correctionId: itemId, difference: amount } = data;
-      return postCredit(memberParty(enterpriseId), {
+    RedemptionCorrected: ({ data: { enterpriseId, correctionId: itemId, difference: amount, ...ids } }) =>
+      postCredit(memberParty(enterpriseId), { itemId, action: consortiumAction(ids), against: 'capital', amount }),
+    DividendShared: ({ data: { enterpriseId, itemId, amount, dueAt, ...ids } }) =>
+      postCredit(memberParty(enterpriseId), {
         itemId,
-        action: consortiumAction(data),
-        against: 'capital',
-        amount,
-      });
-    },
-    DividendShared: ({ data }) => {
-      const { enterpriseId, itemId, amount, dueAt } = data;
-      return postCredit(memberParty(enterpriseId), {
-        itemId,
-        action: consortiumAction(data),
+        action: consortiumAction(ids),
         against: 'surplus',
         amount,
         ...ifSet({ dueAt }),
-      });
-    },
+      }),
     LoanReceived: (event) => {
       const { loanId, supplierId, amount, dueAt } = event.data;
       const itemId = partId('due', event.eventId, loanId);
@@ -177,7 +168,7 @@ function postCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['
   ];
 }
 
-type OfOfficer = Extract<RecordedEvent<ConsortiumEvent>, { type: 'OfficerElected' | 'OfficerDismissed' }>;
+type OfOfficer = RecordedConsortiumEvent<'OfficerElected' | 'OfficerDismissed'>;
 
 /** Before the registration, there is no legal person that an officer could act for. */
 function changeMandates({ type, data, occurredAt: start }: OfOfficer): readonly Reaction[] {

@@ -20,6 +20,7 @@ import { withChangedPart, noProgress, withToldProgress, type Progress } from '..
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { JointSaleEvent, LotResult, PriceList, Promised, SaleData } from './events';
 import { withCorrectedTitle } from '../../parts/title';
+import type { Absent } from '../../framework/existing';
 
 type Offer = Omit<SaleData<'SaleOfferRecorded'>, 'evidence'>;
 type Proposal = SaleData<'SaleContractProposed'>;
@@ -109,7 +110,7 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly open: Map<string, number>;
 }
 
-export type JointSaleState = { readonly status: 'ABSENT' } | Sale;
+export type JointSaleState = Absent | Sale;
 
 const ofBuyer = 'buyer';
 export const ofMembers = 'members';

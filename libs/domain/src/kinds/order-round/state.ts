@@ -9,6 +9,7 @@ import type { Progress } from '../../parts/progress';
 import type { RoundData } from './events';
 import type { FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
 import type { BasketLine, OrderLine } from './events/ordering';
+import type { Absent } from '../../framework/existing';
 
 export type RoundPhase = 'OPEN' | 'CLOSED' | 'ORDERED' | 'RECEIVED' | 'BILLED' | 'CANCELLED' | 'FAILED';
 
@@ -107,7 +108,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** Whether the receipt, a hand-out or an invoice has changed since the last billing. */
   readonly isUnbilled: boolean;
 }
-export type RoundState = Round | { readonly status: 'ABSENT' };
+export type RoundState = Round | Absent;
 
 /** The baskets that count, in the order of their numbers. */
 export const basketsIn = ({ baskets }: Pick<Round, 'baskets'>): Basket[] =>

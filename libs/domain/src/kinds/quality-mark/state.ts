@@ -12,6 +12,7 @@ import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType } from '../../framework/fold-table';
 import type { ByEnterprise } from '../../framework/lookups';
 import type { MarkDecision, MarkSubject, QualityMarkEvent } from './events';
+import type { Absent } from '../../framework/existing';
 
 export const markStanding = enumSchema('MarkStanding', 'The standing of a licence.', {
   VALID: 'Its holder may use the mark for these products.',
@@ -64,7 +65,7 @@ export interface QualityMark {
   readonly delegates: Delegates;
 }
 
-export type QualityMarkState = { readonly status: 'ABSENT' } | QualityMark;
+export type QualityMarkState = Absent | QualityMark;
 
 const emptyHolder: MarkHolder = { pending: Map(), licences: [] };
 

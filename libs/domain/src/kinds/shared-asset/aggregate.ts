@@ -8,11 +8,11 @@ import { assetDeadlines, passAssetDeadline } from './deadlines';
 import type { SharedAssetEvent } from './events';
 import { evolveSharedAsset } from './state/evolve';
 import { snapshot } from './state/snapshot';
-import { noAsset, type Asset, type SharedAssetState } from './state/asset';
+import type { Asset, SharedAssetState } from './state/asset';
 
 export const sharedAsset: Aggregate<SharedAssetState, SharedAssetEvent> = {
   category: 'sharedAsset',
-  initial: noAsset,
+  initial: { status: 'ABSENT' },
   evolve: evolveSharedAsset,
   commands: [
     ...collectCommands(commands, [

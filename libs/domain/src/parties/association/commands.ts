@@ -1,21 +1,20 @@
 // Creates an association.
-import { Type, type Static } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import {
   accept,
   currencyDigits,
-  InvalidMoney,
   optional,
   platform,
   described,
+  isCurrency,
   type Aggregate,
   type StreamState,
   type Policy,
-  type Refusal,
   type StreamId,
 } from '@jointly/kernel';
 import { personIsKnown, requiresOperator, type PersonLookups, type PlatformLookups } from '../../authority';
 import { refusal, noSuch } from '../../framework/refusals';
-import { currencySchema, nameSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { currencySchema, nameSchema, personIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { personStream, platformStream } from '../../framework/streams';
 import { timeZoneRefusal } from '../../parts/time-zone';
 import type { PersonState } from '../person/state';
@@ -25,53 +24,37 @@ import { ConfirmPaymentAccount, ProposePaymentAccount, RejectPaymentAccount } fr
 import { roleField } from './roles';
 import { ChangeRules, ConfirmRules, RejectRules } from './rule-changes';
 import { foundingRules, foreignAmount, someRulesSchema } from './rules';
-import { evolveAssociation, noAssociation, type AssociationState } from './state';
-import type { AssociationEvent } from './events';
+import { evolveAssociation, type AssociationState } from './state';
+import { localeSchema, type AssociationEvent } from './events';
 import { associationCommand } from './define';
 
-const createAssociationInput = objectSchema({
+const createAssociationFields = {
   name: nameSchema,
   currency: described(currencySchema, 'The currency it keeps its books in, ISO 4217: ETB, XOF.'),
   timeZone: described(
     Type.String({ minLength: 1, maxLength: 64 }),
     'Its time zone, as IANA names it: Africa/Addis_Ababa.',
   ),
-  locale: optional(Type.String({ minLength: 2, maxLength: 35 }), 'Its language, as a tag of BCP 47: am-ET, fr-SN.'),
+  locale: optional(localeSchema, 'Its language, as a tag of BCP 47: am-ET, fr-SN.'),
   personId: described(personIdSchema, 'Its first coordinator.'),
   officers: described(
     Type.Array(objectSchema({ personId: personIdSchema, role: roleField }), { minItems: 1, maxItems: 20 }),
     'The other officers from the first day. At least one is needed, because every later role takes two people.',
   ),
   rules: optional(someRulesSchema, 'Its rules. Rules that are left out get their default values.'),
-});
-type CreateAssociationInput = Static<typeof createAssociationInput>;
+};
 type Lookups = PlatformLookups & PersonLookups & Readonly<Record<`officer:${string}`, StreamState<PersonState>>>;
-type CreateAssociationRule = Policy<CreateAssociationInput, AssociationState, Lookups>;
+type CreateAssociationRule = Policy<FieldValues<typeof createAssociationFields>, AssociationState, Lookups>;
 
 const idIsFree: CreateAssociationRule = ({ association }, { status }) =>
   status === 'ACTIVE' || association === platform ? refusal('ASSOCIATION_EXISTS') : undefined;
 
-/** The refusal if the currency, time zone or language does not exist, or if a rule is in another currency. */
-const profileRefusal = ({
-  currency,
-  timeZone,
-  locale = 'en',
-  rules,
-}: Omit<CreateAssociationInput, 'personId' | 'officers'>): Refusal | undefined =>
-  currencyRefusal(currency) ??
+/** The currency, time zone and language must exist, and no rule may be in another currency. */
+const profileIsValid: CreateAssociationRule = ({ data: { currency, timeZone, locale = 'en', rules } }) =>
+  (isCurrency(currency) ? undefined : refusal('UNKNOWN_CURRENCY')) ??
   timeZoneRefusal(timeZone) ??
   localeRefusal(locale) ??
   (rules && foreignAmount(rules, currency, 'rules.'));
-
-function currencyRefusal(currency: string): Refusal | undefined {
-  try {
-    currencyDigits(currency);
-    return undefined;
-  } catch (error) {
-    if (error instanceof InvalidMoney) return refusal('UNKNOWN_CURRENCY');
-    throw error;
-  }
-}
 
 const officersAreKnown: CreateAssociationRule = ({ data }, _state, known) => {
   const unknownIndex = data.officers.findIndex(
@@ -101,15 +84,8 @@ export const CreateAssociation = associationCommand({
     person: personStream(association, data.personId),
     ...Object.fromEntries(data.officers.map(({ personId: id }) => [`officer:${id}`, personStream(association, id)])),
   }),
-  fields: createAssociationInput.properties,
-  rules: [
-    requiresOperator,
-    idIsFree,
-    ({ data }) => profileRefusal(data),
-    personIsKnown,
-    officersAreKnown,
-    officersAreSeparatePeople,
-  ],
+  fields: createAssociationFields,
+  rules: [requiresOperator, idIsFree, profileIsValid, personIsKnown, officersAreKnown, officersAreSeparatePeople],
   decide: ({ data: { personId, officers, rules, ...profile } }) =>
     accept<AssociationEvent>(
       {
@@ -127,7 +103,7 @@ export const CreateAssociation = associationCommand({
 
 export const association: Aggregate<AssociationState, AssociationEvent> = {
   category: 'association',
-  initial: noAssociation,
+  initial: { status: 'ABSENT' },
   evolve: evolveAssociation,
   commands: [
     CreateAssociation,

@@ -1,5 +1,5 @@
 // The events of an association: its rules, its officers and its account for payments.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, personal, described, type EventOf } from '@jointly/kernel';
 import {
   currencySchema,
@@ -8,10 +8,13 @@ import {
   nameSchema,
   personIdSchema,
   reasonSchema,
+  type FieldValues,
 } from '../../framework/schemas';
 import type { TitleEvent } from '../entry/events';
 import { grantedScopeSchema, limitFields, roleSchema } from './roles';
 import { rulesSchema, someRulesSchema } from './rules';
+
+export const localeSchema = Type.String({ minLength: 2, maxLength: 35 });
 
 export const AssociationFounded = defineEvent(
   'AssociationFounded',
@@ -22,13 +25,13 @@ export const AssociationFounded = defineEvent(
     /** The number of decimals of the currency, so that readers of the log need no list of currencies. */
     currencyDigits: Type.Integer({ minimum: 0, maximum: 4 }),
     timeZone: Type.String({ minLength: 1, maxLength: 64 }),
-    locale: optional(Type.String({ minLength: 2, maxLength: 35 })),
+    locale: optional(localeSchema),
     rules: rulesSchema,
   },
 );
 
 export const LanguageChanged = defineEvent('LanguageChanged', 'A coordinator changed the association’s language.', {
-  locale: Type.String({ minLength: 2, maxLength: 35 }),
+  locale: localeSchema,
 });
 
 export const RulesChanged = defineEvent('RulesChanged', 'A coordinator changed the association’s rules.', {
@@ -82,7 +85,7 @@ export const paymentAccountFields = {
   holder: described(nameSchema, 'In whose name it is.'),
 };
 
-export type AccountDetails = Static<TObject<typeof paymentAccountFields>>;
+export type AccountDetails = FieldValues<typeof paymentAccountFields>;
 
 export const PaymentAccountProposed = defineEvent(
   'PaymentAccountProposed',

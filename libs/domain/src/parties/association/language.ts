@@ -1,9 +1,9 @@
 // The language of an association. People who have chosen none get their messages in it.
-import { Type } from '@sinclair/typebox';
 import { described, recordAs, type Refusal } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
 import { byCoordinator } from './officers';
 import { associationCommand } from './define';
+import { localeSchema } from './events';
 
 export function localeRefusal(locale: string): Refusal | undefined {
   try {
@@ -20,7 +20,7 @@ export const ChangeLanguage = associationCommand({
   description:
     'A coordinator changes the association’s language. Suppliers, and people who have chosen no language, get their messages in it. One person is enough: it changes no money, rights or evidence.',
   fields: {
-    locale: described(Type.String({ minLength: 2, maxLength: 35 }), 'Its language, as a tag of BCP 47: am-ET, fr-SN.'),
+    locale: described(localeSchema, 'Its language, as a tag of BCP 47: am-ET, fr-SN.'),
   },
   rules: [byCoordinator, ({ data }) => localeRefusal(data.locale)],
   decide: recordAs('LanguageChanged'),

@@ -1,5 +1,4 @@
 // Roles in an association. A coordinator grants a role, and it takes effect once another person has confirmed it.
-import type { Static } from '@sinclair/typebox';
 import { accept, optional, recordAs, type Command, type PersonId, type Policy } from '@jointly/kernel';
 import {
   holdsOffice,
@@ -18,7 +17,7 @@ import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { lookUpPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
-import { instantSchema, personIdSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { instantSchema, personIdSchema, reasonSchema, type FieldValues } from '../../framework/schemas';
 import { enterpriseStream } from '../../framework/streams';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
 import {
@@ -52,7 +51,7 @@ function isLastCoordinator(grants: readonly RoleGrant[], person: PersonId): bool
   return lastingCoordinators.length > 0 && lastingCoordinators.every(({ personId }) => personId === person);
 }
 
-const grantRoleInput = objectSchema({
+const grantRoleFields = {
   personId: personIdSchema,
   role: roleField,
   scope: optional(auditScopeSchema, 'What an auditor may look at.'),
@@ -62,8 +61,8 @@ const grantRoleInput = objectSchema({
     personIdSchema,
     'The person who hands this role over, such as a development agent who leaves. Their role ends when the new one takes effect.',
   ),
-});
-type GrantRoleInput = Static<typeof grantRoleInput>;
+};
+type GrantRoleInput = FieldValues<typeof grantRoleFields>;
 type GrantRoleRule = Policy<GrantRoleInput, AssociationState, PersonLookups>;
 
 const limitsFitTheRole: GrantRoleRule = ({ data: { role, scope, end, ...limits } }) => {
@@ -118,7 +117,7 @@ export const GrantRole = associationCommand({
   description:
     'A coordinator gives a person a role, or gives it again with another end or scope. It takes effect once another person has confirmed it.',
   lookups: lookUpPerson,
-  fields: grantRoleInput.properties,
+  fields: grantRoleFields,
   rules: [
     byCoordinator,
     personIsKnown,
@@ -137,15 +136,14 @@ export const lookUpMember = ({ association, data }: Pick<Command<{ memberId?: st
   enterprise: enterpriseStream(association, data.memberId ?? 'none'),
 });
 
-const confirmRoleInput = objectSchema({
+const confirmRoleFields = {
   personId: personIdSchema,
   role: roleField,
   identity: loginHashField,
   ...memberIdField,
-});
-type ConfirmRoleInput = Static<typeof confirmRoleInput>;
+};
 type ConfirmRoleLookups = PersonLookups & EnterpriseLookups;
-type ConfirmRoleRule = Policy<ConfirmRoleInput, AssociationState, ConfirmRoleLookups>;
+type ConfirmRoleRule = Policy<FieldValues<typeof confirmRoleFields>, AssociationState, ConfirmRoleLookups>;
 
 /**
  * The second person has a role, or is the delegate of a member for which the person who granted the role never acted.
@@ -175,7 +173,7 @@ export const ConfirmRole = associationCommand({
   description:
     'Another person confirms a role that a coordinator gave, and the identity of its holder. The role takes effect.',
   lookups: (command) => ({ ...lookUpPerson(command), ...lookUpMember(command) }),
-  fields: confirmRoleInput.properties,
+  fields: confirmRoleFields,
   rules: [
     isSecondPerson,
     isProposedByAnother,
@@ -188,13 +186,13 @@ export const ConfirmRole = associationCommand({
   decide: ({ data: { personId, role } }) => accept({ type: 'RoleConfirmed', data: { personId, role } }),
 });
 
-const revokeRoleInput = objectSchema({
+const revokeRoleFields = {
   personId: personIdSchema,
   role: roleField,
   onlyProposed,
   reason: optional(reasonSchema, 'Why the role is revoked. Stored encrypted.'),
-});
-type RevokeRoleInput = Static<typeof revokeRoleInput>;
+};
+type RevokeRoleInput = FieldValues<typeof revokeRoleFields>;
 type RevokeRoleRule = Policy<RevokeRoleInput, AssociationState, PersonLookups>;
 
 /** Whether the person would lose a role that is in force, and not only one that is proposed. */
@@ -232,7 +230,7 @@ export const RevokeRole = needsSecondPerson(
     type: 'RevokeRole',
     description: 'A coordinator revokes a role, or its holder resigns. It takes two people unless the holder resigns.',
     lookups: lookUpPerson,
-    fields: revokeRoleInput.properties,
+    fields: revokeRoleFields,
     rules: [mayRevoke, roleIsHeld, anotherCoordinatorStays, reasonCanBeKept],
     decide: recordAs('RoleRevoked'),
   }),

@@ -1,6 +1,6 @@
 // The account that members pay to. A person who could change it alone could receive all payments, so each change needs
 // a second person.
-import { accept, newIdOf, described, recordAs, type Policy } from '@jointly/kernel';
+import { newIdOf, described, recordAs, recordWithId, type Policy } from '@jointly/kernel';
 import { roleRefusal } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
@@ -21,8 +21,7 @@ export const ProposePaymentAccount = associationCommand({
     'A coordinator or treasurer proposes the account to which members pay. Members see it once another person has confirmed it.',
   fields: paymentAccountFields,
   rules: [keepsBooks],
-  decide: ({ id, data }) =>
-    accept({ type: 'PaymentAccountProposed', data: { paymentAccountId: newPaymentAccountId(id), ...data } }),
+  decide: recordWithId('PaymentAccountProposed', 'paymentAccountId', newPaymentAccountId),
 });
 
 export const [ConfirmPaymentAccount, RejectPaymentAccount] = associationApproval({
@@ -35,7 +34,7 @@ export const [ConfirmPaymentAccount, RejectPaymentAccount] = associationApproval
   approve: {
     type: 'ConfirmPaymentAccount',
     description: 'Another person confirms the account that members pay to.',
-    decide: ({ data: { paymentAccountId } }) => accept({ type: 'PaymentAccountConfirmed', data: { paymentAccountId } }),
+    decide: recordAs('PaymentAccountConfirmed'),
   },
   reject: {
     type: 'RejectPaymentAccount',

@@ -1,7 +1,7 @@
 // The roles that people can have in an association, and when a role is in force.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, personal, described, enumSchema, type Instant, type PersonId } from '@jointly/kernel';
-import { idSchema, instantSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, reasonSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 
 export const roleSchema = enumSchema('Role', 'What a person may do in an association.', {
   COORDINATOR: 'Opens and steers joint actions. Never approves an award alone.',
@@ -48,7 +48,7 @@ export const limitFields = {
   ),
   actionIds: optional(someIds, 'The joint actions that the role is limited to, besides those of these clusters.'),
 };
-type Limits = Static<TObject<typeof limitFields>>;
+type Limits = FieldValues<typeof limitFields>;
 
 /** Roles that can be limited. */
 export const limitedRoles: readonly Role[] = ['COORDINATOR', 'CDA'];

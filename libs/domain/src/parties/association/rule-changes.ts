@@ -1,13 +1,12 @@
 // Changes of an association's rules. Somebody who could loosen a rule alone could act under it and tighten it again, so
 // a change needs a second person unless it is stricter or declared harmless here.
 import { pick } from 'es-toolkit';
-import type { Static } from '@sinclair/typebox';
 import { accept, canonicalJson, Decimal, defineCommand, ifSet, newIdOf, optional, type Policy } from '@jointly/kernel';
 import { officerOrDelegateRefusal, roleRefusal, type EnterpriseLookups, memberIdField } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { noSuch } from '../../framework/refusals';
-import { idSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, type FieldValues } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
 import { byCoordinator, lookUpMember } from './officers';
 import { isInForce, isLimited, type Role } from './roles';
@@ -57,7 +56,7 @@ function rulesChangedEvent({ rules: before }: ActiveAssociation, data: SomeRules
   return { type: 'RulesChanged', data: { rules, ...ifSet({ confirmed }) } };
 }
 
-const inItsCurrency: Policy<SomeRules, AssociationState, Record<never, never>> = ({ data }, association) =>
+const inItsCurrency: Policy<SomeRules, AssociationState, unknown> = ({ data }, association) =>
   foreignAmount(data, requireExisting(association).currency);
 
 export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<never, never>, AssociationEvent>({
@@ -82,8 +81,8 @@ export const ChangeRules = defineCommand<SomeRules, AssociationState, Record<nev
   },
 });
 
-const thisChange = objectSchema({ ruleChangeId: optional(idSchema, 'The proposed change.'), ...memberIdField });
-type Decision = Static<typeof thisChange>;
+const thisChangeFields = { ruleChangeId: optional(idSchema, 'The proposed change.'), ...memberIdField };
+type Decision = FieldValues<typeof thisChangeFields>;
 type DecisionRule = Policy<Decision, AssociationState, EnterpriseLookups>;
 
 const decidingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE'];
@@ -118,7 +117,7 @@ const { approval } = commandsIn<AssociationState, AssociationEvent, EnterpriseLo
 });
 
 export const [ConfirmRules, RejectRules] = approval({
-  fields: thisChange.properties,
+  fields: thisChangeFields,
   findProposal: (association, data) => waitingChange(association, data) ?? noSuch('proposal'),
   proposerMayReject: true,
   approve: {

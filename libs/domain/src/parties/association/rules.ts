@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { ifSet, money, named, optional, described, enumSchema, type Currency, type Refusal } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
-import { amountSchema, objectSchema, shareSchema } from '../../framework/schemas';
+import { amountSchema, objectSchema, shareSchema, type FieldValues } from '../../framework/schemas';
 
 const disclosureSchema = enumSchema('Disclosure', 'What members see of each other.', {
   BANDED: 'Only how full the pool is, in coarse steps.',
@@ -116,7 +116,7 @@ const {
 } = statedRulesSchema.properties;
 
 /** The rules of an association. A change makes a new version, and earlier decisions keep the version that they used. */
-const ruleSettingsSchema = objectSchema({
+const ruleSettingsSchemaFields = {
   ...others,
   reliability: objectSchema({
     halfLifeDays: reliabilityHalfLifeDays,
@@ -124,11 +124,11 @@ const ruleSettingsSchema = objectSchema({
     minimumMonths: reliabilityMinimumMonths,
   }),
   participation: objectSchema({ minimumMembershipShare }),
-});
+};
 
-export const rulesSchema = objectSchema({ version: Type.Integer({ minimum: 1 }), ...ruleSettingsSchema.properties });
+export const rulesSchema = objectSchema({ version: Type.Integer({ minimum: 1 }), ...ruleSettingsSchemaFields });
 
-export type RuleSettings = Static<typeof ruleSettingsSchema>;
+export type RuleSettings = FieldValues<typeof ruleSettingsSchemaFields>;
 export type AssociationRules = Static<typeof rulesSchema>;
 
 /** Converts rules that somebody entered to the groups that the log stores. */

@@ -5,6 +5,7 @@ import { withGrants, type WithGrants } from './leaving-office';
 import { withConfirmedRole, withRole, withoutRole, type RoleGrant } from './roles';
 import type { AssociationRules, SomeRules } from './rules';
 import type { AccountDetails, AssociationEvent } from './events';
+import type { Absent } from '../../framework/existing';
 
 export interface ActiveAssociation {
   readonly status: 'ACTIVE';
@@ -27,9 +28,11 @@ export interface ActiveAssociation {
   readonly paymentAccount?: AccountDetails;
 }
 
-export type AssociationState = { readonly status: 'ABSENT' } | ActiveAssociation;
+export type AssociationState = Absent | ActiveAssociation;
 
-export const noAssociation: AssociationState = { status: 'ABSENT' };
+/** Nobody has a role before the association is founded. */
+export const grantsIn = (association: AssociationState): readonly RoleGrant[] =>
+  association.status === 'ABSENT' ? [] : association.grants;
 
 /** The rules that were in force at that time. */
 export const rulesAt = ({ rules, formerRules }: ActiveAssociation, at: Instant): AssociationRules =>

@@ -7,7 +7,9 @@ import { refusal } from '../../framework/refusals';
 import { objectSchema } from '../../framework/schemas';
 import { auditPermitStream } from '../../framework/streams';
 import { permitOf } from '../association/roles';
-import { evolveAuditPermit, lookFields, type AuditPermitEvent, type AuditPermitState } from './state';
+import { lookFields, type AuditPermitEvent, type AuditPermitState } from './state';
+import { grantsIn } from '../association/state';
+import { unchanged } from '../../framework/fold-table';
 
 const input = objectSchema(lookFields);
 type Input = Static<typeof input>;
@@ -15,7 +17,7 @@ type Input = Static<typeof input>;
 const limitedViews: readonly Input['view'][] = ['FINDINGS', 'EXPORT', 'REPORT'];
 
 const isPermitted: Policy<Input, AuditPermitState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
-  const permit = association.state.status === 'ACTIVE' && permitOf(association.state.grants, actor, now);
+  const permit = permitOf(grantsIn(association.state), actor, now);
   if (!permit) return refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });
   // A permit can be limited to some joint actions. What the auditor looks at (`about`) must then be one of them.
   const { actions } = permit.scope;
@@ -41,6 +43,6 @@ export const InspectLog = defineCommand<Input, AuditPermitState, AssociationLook
 export const auditPermit: Aggregate<AuditPermitState, AuditPermitEvent> = {
   category: 'auditPermit',
   initial: {},
-  evolve: evolveAuditPermit,
+  evolve: unchanged,
   commands: [InspectLog],
 };

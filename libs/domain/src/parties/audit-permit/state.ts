@@ -1,6 +1,5 @@
 // Records each look of an auditor at the log. Every auditor has one such stream.
 import { defineEvent, optional, described, enumSchema, type EventOf } from '@jointly/kernel';
-import { evolveByType, unchanged } from '../../framework/fold-table';
 import { idSchema, personIdSchema } from '../../framework/schemas';
 
 export const auditViewSchema = enumSchema('AuditView', 'The way in which an auditor looks at a part of the log.', {
@@ -37,5 +36,3 @@ export type AuditPermitEvent = EventOf<typeof auditPermitEvents>;
 
 /** The permit itself is in the association's stream. This stream only records its use. */
 export type AuditPermitState = Record<never, never>;
-
-export const evolveAuditPermit = evolveByType<AuditPermitState, AuditPermitEvent>({ LogInspected: unchanged });

@@ -1,9 +1,8 @@
 // A second person confirms or rejects the telephone numbers and e-mail addresses to which sign-in codes are sent.
-import type { Static } from '@sinclair/typebox';
 import { accept, newIdOf, described, recordAs, type Policy } from '@jointly/kernel';
 import { requiresOffice, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';
-import { idSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
 import type { PersonState } from '../person/state';
 import type { Contact } from './state';
 import { contactSchema } from './events';
@@ -12,12 +11,12 @@ import { personCommand, personApproval } from '../person/define';
 /** The id of a new telephone number or e-mail address, from the id of the command that proposes it. */
 export const newContactId = newIdOf('contact');
 
-const thisContact = objectSchema({
+const thisContactFields = {
   personId: personIdSchema,
   contact: described(contactSchema, 'Which of the two.'),
   contactId: described(idSchema, 'What was proposed.'),
-});
-type Decision = Static<typeof thisContact>;
+};
+type Decision = FieldValues<typeof thisContactFields>;
 
 /**
  * If people enter their own contact, the person who recorded their login can't confirm it. That person could have
@@ -30,7 +29,7 @@ const deciderDidNotRecordLogin: Policy<Decision, PersonState, AssociationLookups
 
 export const [ConfirmContact, RejectContact] = personApproval({
   rules: [requiresOffice],
-  fields: thisContact.properties,
+  fields: thisContactFields,
   findProposal: ({ contacts }, data) => {
     const proposed = contacts?.proposed[data.contact];
     return proposed?.contactId === data.contactId ? proposed : noSuch('proposal');

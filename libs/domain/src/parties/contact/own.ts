@@ -8,6 +8,7 @@ import type { PersonState } from '../person/state';
 import type { PersonEvent } from '../person/events';
 import { newContactId } from './commands';
 import { contactSchema, type ContactEvent } from './events';
+import { lookUpActor } from '../../framework/lookups';
 
 const input = objectSchema({
   phone: optional(phoneSchema, 'Their new telephone number.'),
@@ -37,7 +38,7 @@ export const ChangeOwnContacts = defineCommand<ContactChanges, PersonState, Pers
   description:
     'A person enters their own telephone number or e-mail address. It replaces the old one once an officer has confirmed it. A removal applies at once. It takes two people unless it only removes a contact.',
   stream: ({ association, actor }) => personStream(association, actor),
-  lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
+  lookups: lookUpActor,
   input,
   policies: [personIsKnown],
   decide: ({ id, actor, data }) => accept(...removedContacts(actor, data), ...proposedContacts(actor, data, id)),

@@ -24,6 +24,7 @@ import { duplicateIdSchema, joinFields, type Join, type JoinEvent } from './even
 import { refusal } from './refusals';
 import type { MayBeDuplicate } from './state';
 import { commandsIn } from '../../framework/commands-in';
+import { grantsIn } from '../association/state';
 
 type Entry = PersonState | EnterpriseState;
 type Lookups = AssociationLookups & {
@@ -67,8 +68,7 @@ const areJoinable: Policy<Pair, Entry, Lookups> = ({ data: { duplicateId, origin
  * the log for joint actions that name it.
  */
 const hasNoAccountOrRole: Policy<Pair, Entry, Lookups> = ({ data }, _duplicate, { account, association }) => {
-  const grants = association.state.status === 'ABSENT' ? [] : association.state.grants;
-  const hasRole = grants.some(({ personId }) => personId === data.duplicateId);
+  const hasRole = grantsIn(association.state).some(({ personId }) => personId === data.duplicateId);
   return hasRole || account.state.status !== 'ABSENT' ? refusal('ENTRY_HAS_HISTORY') : undefined;
 };
 
@@ -123,7 +123,7 @@ export const JoinEntries = joinCommand({
   decide: ({ id, data }) => accept({ type: 'JoinProposed', data: { joinId: newIdOf('join')(id), ...data } }),
 });
 
-const rejection = objectSchema({ joinId: idSchema, duplicateId: duplicateIdSchema });
+const rejectionFields = { joinId: idSchema, duplicateId: duplicateIdSchema };
 
 function findWaitingJoin(duplicate: Entry, joinId: string) {
   const join = findJoin(duplicate);
@@ -147,7 +147,7 @@ export const ConfirmJoin = joinCommand({
   description: 'Another officer confirms that two entries are one enterprise or person.',
   isStep: true,
   lookups,
-  fields: { ...rejection.properties, originalId: joinFields.originalId },
+  fields: { ...rejectionFields, originalId: joinFields.originalId },
   rules: [
     requiresOffice,
     ({ actor, data }, duplicate) => {
@@ -168,7 +168,7 @@ export const RejectJoin = joinCommand({
   type: 'RejectJoin',
   description:
     'An officer rejects the joining of two entries, or its proposer takes it back. One person is enough: it stops something that has no effect yet.',
-  fields: rejection.properties,
+  fields: rejectionFields,
   rules: [
     requiresOffice,
     ({ data }, duplicate) => (findWaitingJoin(duplicate, data.joinId) ? undefined : noSuch('proposal')),

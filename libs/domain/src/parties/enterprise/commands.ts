@@ -1,5 +1,4 @@
 // Enters enterprises, admits them as members, and ends memberships.
-import type { Static } from '@sinclair/typebox';
 import { accept, optional, described, recordAs, type Aggregate, type StreamState, type Policy } from '@jointly/kernel';
 import {
   clusterExists,
@@ -17,9 +16,9 @@ import {
   keyedHashSchema,
   nameSchema,
   reasonSchema,
-  objectSchema,
+  type FieldValues,
 } from '../../framework/schemas';
-import { associationStream, clusterStream, legalIdentityStream } from '../../framework/streams';
+import { legalIdentityStream } from '../../framework/streams';
 import { MoveMandate } from '../duplicates/mandates';
 import type { LegalIdentityState } from '../legal-identity/state';
 import { GiveMandate, TakeMandateBack } from './elected';
@@ -28,8 +27,9 @@ import { LocatePlot } from './plots';
 import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from './state';
 import { enterpriseKindSchema, enterpriseSizeSchema, memberNumberSchema, type EnterpriseEvent } from './events';
 import { enterpriseCommand } from './define';
+import { withCluster } from '../../framework/lookups';
 
-const registerEnterpriseInput = objectSchema({
+const registerEnterpriseFields = {
   enterpriseId: described(enterpriseIdSchema, 'The enterprise record that owns the reserved registration number.'),
   legalIdentity: described(keyedHashSchema, 'The keyed hash of its registration number.'),
   name: described(nameSchema, 'Its name. Stored encrypted, because an artisan’s is a personal name.'),
@@ -42,11 +42,14 @@ const registerEnterpriseInput = objectSchema({
     memberNumberSchema,
     'The number that the association gives it if it has no registration number.',
   ),
-});
-type RegisterEnterpriseInput = Static<typeof registerEnterpriseInput>;
+};
 type RegisterEnterpriseLookups = AssociationLookups &
   ClusterLookups & { readonly legalIdentity: StreamState<LegalIdentityState> };
-type RegisterEnterpriseRule = Policy<RegisterEnterpriseInput, EnterpriseState, RegisterEnterpriseLookups>;
+type RegisterEnterpriseRule = Policy<
+  FieldValues<typeof registerEnterpriseFields>,
+  EnterpriseState,
+  RegisterEnterpriseLookups
+>;
 
 /** A role that is limited to the enterprise's cluster is not enough. */
 const mustCoordinateAllClusters: RegisterEnterpriseRule = (command, _state, { association }) =>
@@ -67,11 +70,10 @@ export const RegisterEnterprise = enterpriseCommand({
   description:
     'A coordinator enters an enterprise. Only a keyed hash of its registration number is stored. One person is enough: an entry can’t act or be paid until another person confirms that.',
   lookups: ({ association, data }) => ({
-    association: associationStream(association),
-    cluster: clusterStream(association, data.clusterId),
+    ...withCluster({ association, data }),
     legalIdentity: legalIdentityStream(association, data.legalIdentity),
   }),
-  fields: registerEnterpriseInput.properties,
+  fields: registerEnterpriseFields,
   rules: [mustCoordinateAllClusters, clusterExists, mustOwnLegalIdentity, mustNotBeRegistered],
   // The event needs no hash, since the stream of the legal identity is named after it.
   decide: ({ data: { legalIdentity: _hash, ...data } }) => accept({ type: 'EnterpriseRegistered', data }),

@@ -1,6 +1,5 @@
 // Who may act for an enterprise. The enterprise decides this itself, through a delegate or on a paper that a second
 // person confirmed.
-import type { Static } from '@sinclair/typebox';
 import {
   accept,
   newIdOf,
@@ -30,7 +29,7 @@ import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { withPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
-import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isMandateInForce, type EnterpriseState, everMandated } from './state';
@@ -41,7 +40,7 @@ import { enterpriseCommand } from './define';
 export const isRegistered: Policy<unknown, EnterpriseState, unknown> = (_command, enterprise) =>
   enterpriseRefusal(enterprise) ?? duplicateRefusal(enterprise);
 
-const appointDelegateInput = objectSchema({
+const appointDelegateFields = {
   enterpriseId: enterpriseIdSchema,
   personId: personIdSchema,
   identity: loginHashField,
@@ -52,8 +51,8 @@ const appointDelegateInput = objectSchema({
     evidenceSchema,
     'The mandate that the enterprise signed, if a coordinator records it. One signed list can serve for several enterprises.',
   ),
-});
-type AppointDelegateInput = Static<typeof appointDelegateInput>;
+};
+type AppointDelegateInput = FieldValues<typeof appointDelegateFields>;
 type AppointDelegateLookups = AssociationLookups & PersonLookups;
 type AppointDelegateRule = Policy<AppointDelegateInput, EnterpriseState, AppointDelegateLookups>;
 
@@ -97,7 +96,7 @@ export const AppointDelegate = enterpriseCommand({
   description:
     'An enterprise’s delegate passes the mandate on, or a coordinator records a mandate that the enterprise signed. The signed one takes effect once another person has confirmed it. It takes two people unless the enterprise’s own delegate does it.',
   lookups: withPerson,
-  fields: appointDelegateInput.properties,
+  fields: appointDelegateFields,
   rules: [isRegistered, isAuthorised, personIsKnown, personIsNoDuplicate, isNoAgent, endsInTheFuture],
   decide: (command, enterprise) => {
     const { identity: _, evidence, ...mandate } = command.data;
@@ -110,14 +109,13 @@ export const AppointDelegate = enterpriseCommand({
   },
 });
 
-const confirmMandateInput = objectSchema({
+const confirmMandateFields = {
   enterpriseId: enterpriseIdSchema,
   mandateId: described(idSchema, 'The mandate, as `Enterprise.mandates` lists it.'),
   personId: personIdSchema,
   identity: loginHashField,
-});
-type ConfirmMandateInput = Static<typeof confirmMandateInput>;
-type ConfirmMandateRule = Policy<ConfirmMandateInput, EnterpriseState, AppointDelegateLookups>;
+};
+type ConfirmMandateRule = Policy<FieldValues<typeof confirmMandateFields>, EnterpriseState, AppointDelegateLookups>;
 
 const isProposedByAnother: ConfirmMandateRule = ({ actor, now, data }, enterprise, known) => {
   const mandate = requireExisting(enterprise).mandates.get(data.mandateId);
@@ -138,7 +136,7 @@ export const ConfirmMandate = enterpriseCommand({
   description:
     'Another person confirms that the enterprise signed a mandate, and the identity of its holder. The mandate takes effect.',
   lookups: withPerson,
-  fields: confirmMandateInput.properties,
+  fields: confirmMandateFields,
   rules: [
     isRegistered,
     (command, enterprise, { association }) => confirmingRefusal(association.state, enterprise, command),
@@ -153,12 +151,11 @@ export const ConfirmMandate = enterpriseCommand({
   }),
 });
 
-const endMandateInput = objectSchema({
+const endMandateFields = {
   enterpriseId: enterpriseIdSchema,
   mandateId: described(idSchema, 'The mandate, as `Enterprise.mandates` lists it.'),
-});
-type EndMandateInput = Static<typeof endMandateInput>;
-type EndMandateRule = Policy<EndMandateInput, EnterpriseState, AssociationLookups>;
+};
+type EndMandateRule = Policy<FieldValues<typeof endMandateFields>, EnterpriseState, AssociationLookups>;
 
 /** Its holder or a coordinator ends a mandate. Everybody who could confirm an unconfirmed one can reject it. */
 const mayEndMandate: EndMandateRule = (command, enterprise, known) => {
@@ -178,7 +175,7 @@ export const EndMandate = enterpriseCommand({
   type: 'EndMandate',
   description:
     'A coordinator or its holder ends a mandate. What was done under it stays valid. One person is enough: protection can’t wait, and the enterprise keeps all its own rights.',
-  fields: endMandateInput.properties,
+  fields: endMandateFields,
   rules: [isRegistered, mayEndMandate, hasNotEnded],
   decide: recordAs('MandateEnded'),
 });

@@ -1,23 +1,22 @@
 // Where the plots of an enterprise are, so that a buyer can see where a harvest grew.
-import type { Static } from '@sinclair/typebox';
 import { accept, optional, described, type Policy } from '@jointly/kernel';
 import { roleRefusal, type AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
-import { enterpriseIdSchema, plotSchema, objectSchema, textSchema } from '../../framework/schemas';
+import { enterpriseIdSchema, plotSchema, textSchema, type FieldValues } from '../../framework/schemas';
 import { isRegistered } from './mandates';
 import { actsFor, type EnterpriseState } from './state';
 import { enterpriseCommand } from './define';
 
 const degreesSchema = textSchema(40);
 
-const locating = objectSchema({
+const locatingFields = {
   enterpriseId: enterpriseIdSchema,
   plot: described(plotSchema, 'The code of the plot, as deliveries name it.'),
   latitude: optional(degreesSchema, 'Its latitude in degrees, such as "13.7412" or "13,7412". Absent to remove it.'),
   longitude: optional(degreesSchema, 'Its longitude, such as "-84.4531".'),
-});
-type Rule = Policy<Static<typeof locating>, EnterpriseState, AssociationLookups>;
+};
+type Rule = Policy<FieldValues<typeof locatingFields>, EnterpriseState, AssociationLookups>;
 
 /** Degrees with a point and an ordinary minus. Undefined if the text is no number up to `maxDegrees`. */
 function readDegrees(text: string, maxDegrees: number): string | undefined {
@@ -41,7 +40,7 @@ export const LocatePlot = enterpriseCommand({
   type: 'LocatePlot',
   description:
     'A delegate, a coordinator or an inspector records where a plot of an enterprise is. Recording it again replaces the earlier place. Stored encrypted. One person is enough: it changes no money, rights or evidence.',
-  fields: locating.properties,
+  fields: locatingFields,
   rules: [isRegistered, mayLocate, isOnEarth],
   decide: ({ data: { latitude, longitude, ...plotIds } }) => {
     const place = latitude !== undefined && {

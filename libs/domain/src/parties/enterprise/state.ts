@@ -7,6 +7,7 @@ import { evolveByType, unchanged } from '../../framework/fold-table';
 import { joinFolds, type MayBeDuplicate } from '../duplicates/state';
 import type { MandateScope, EnterpriseKind, EnterpriseEvent } from './events';
 import { correctionFolds, type HasCorrections } from '../entry/corrections';
+import type { Absent } from '../../framework/existing';
 
 export interface Mandate {
   readonly mandateId: string;
@@ -45,7 +46,7 @@ export interface RegisteredEnterprise extends MayBeDuplicate, HasCorrections {
   readonly mandates: Map<string, Mandate>;
 }
 
-export type EnterpriseState = { readonly status: 'ABSENT' } | RegisteredEnterprise;
+export type EnterpriseState = Absent | RegisteredEnterprise;
 
 export const noEnterprise: EnterpriseState = { status: 'ABSENT' };
 

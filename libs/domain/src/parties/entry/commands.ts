@@ -39,6 +39,7 @@ import { contactSchema, type ContactEvent } from '../contact/events';
 import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
 import { proposedContacts, removedContacts } from '../contact/own';
+import { grantsIn } from '../association/state';
 
 type Entry = PersonState | EnterpriseState | SupplierState;
 interface OfEntry {
@@ -178,9 +179,7 @@ const hasLeft: ErasureRule = (_command, entry) => {
 
 /** Otherwise the association could depend on somebody who can no longer sign in. */
 const holdsNoRole: ErasureRule = ({ data, now }, _entry, { association }) => {
-  // People are registered before the association is founded, and have no roles until then.
-  if (association.state.status === 'ABSENT') return undefined;
-  const heldGrants = association.state.grants.filter((grant) => grant.personId === data.id && isInForce(grant, now));
+  const heldGrants = grantsIn(association.state).filter((grant) => grant.personId === data.id && isInForce(grant, now));
   if (heldGrants.length === 0) return undefined;
   const roles = heldGrants.map(({ role }) => role.toLowerCase().replaceAll('_', ' ')).join(', ');
   return refusal('HOLDS_ROLES', { roles });

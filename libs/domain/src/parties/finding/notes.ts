@@ -2,7 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, defineEvent, described, personal, type Aggregate, type EventOf } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
-import { evolveByType, unchanged } from '../../framework/fold-table';
+import { unchanged } from '../../framework/fold-table';
 import { withAssociation } from '../../framework/lookups';
 import { idSchema, objectSchema, personIdSchema, reasonSchema } from '../../framework/schemas';
 import { findingStream } from '../../framework/streams';
@@ -36,6 +36,6 @@ export const AnswerFinding = defineCommand<Static<typeof input>, FindingState, A
 export const finding: Aggregate<FindingState, FindingEvent> = {
   category: 'finding',
   initial: {},
-  evolve: evolveByType<FindingState, FindingEvent>({ FindingAnswered: unchanged }),
+  evolve: unchanged,
   commands: [AnswerFinding],
 };

@@ -26,13 +26,12 @@ const input = objectSchema({
   identity: described(keyedHashSchema, 'The keyed hash of the login’s issuer and subject.'),
   personId: personIdSchema,
 });
-type Input = Static<typeof input>;
 
 /**
  * The system sends this command when a person's login changes, so no permission is checked. A login can belong to
  * another person only after it was released.
  */
-export const LinkIdentity = defineCommand<Input, IdentityState, PersonLookups, IdentityEvent>({
+export const LinkIdentity = defineCommand<Static<typeof input>, IdentityState, PersonLookups, IdentityEvent>({
   type: 'LinkIdentity',
   description:
     'The system connects a login to the person that it is recorded for, and disconnects it from anybody else.',

@@ -5,19 +5,23 @@ import { requiresRole, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import { enterpriseIdSchema, keyedHashSchema, objectSchema } from '../../framework/schemas';
 import { legalIdentityStream } from '../../framework/streams';
-import { evolveLegalIdentity, unreserved, type LegalIdentityEvent, type LegalIdentityState } from './state';
+import type { LegalIdentityEvent, LegalIdentityState } from './state';
 
 const input = objectSchema({
   legalIdentity: described(keyedHashSchema, 'The keyed hash of the registration number.'),
   enterpriseId: enterpriseIdSchema,
 });
-type Input = Static<typeof input>;
 
 /**
  * The first step of a registration. A number that is reserved already is not refused: the state names the record that
  * owns it, and the caller continues with that record. So an interrupted registration can be completed.
  */
-export const ReserveLegalIdentity = defineCommand<Input, LegalIdentityState, AssociationLookups, LegalIdentityEvent>({
+export const ReserveLegalIdentity = defineCommand<
+  Static<typeof input>,
+  LegalIdentityState,
+  AssociationLookups,
+  LegalIdentityEvent
+>({
   type: 'ReserveLegalIdentity',
   description:
     'A coordinator reserves a registration number for one enterprise record. One person is enough: an entry can’t act or be paid until another person confirms that.',
@@ -31,7 +35,7 @@ export const ReserveLegalIdentity = defineCommand<Input, LegalIdentityState, Ass
 
 export const legalIdentity: Aggregate<LegalIdentityState, LegalIdentityEvent> = {
   category: 'legalIdentity',
-  initial: unreserved,
-  evolve: evolveLegalIdentity,
+  initial: {},
+  evolve: (_unreserved, { data: { enterpriseId } }) => ({ enterpriseId }),
   commands: [ReserveLegalIdentity],
 };

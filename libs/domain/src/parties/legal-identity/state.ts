@@ -1,6 +1,5 @@
 // The events and the state of a registration number: the enterprise that has it.
 import { defineEvent, type EnterpriseId, type EventOf } from '@jointly/kernel';
-import { evolveByType } from '../../framework/fold-table';
 import { enterpriseIdSchema } from '../../framework/schemas';
 
 export const LegalIdentityReserved = defineEvent(
@@ -17,9 +16,3 @@ export interface LegalIdentityState {
   /** The record for which the number is reserved. */
   readonly enterpriseId?: EnterpriseId;
 }
-
-export const unreserved: LegalIdentityState = {};
-
-export const evolveLegalIdentity = evolveByType<LegalIdentityState, LegalIdentityEvent>({
-  LegalIdentityReserved: (_unreserved, { data: { enterpriseId } }) => ({ enterpriseId }),
-});

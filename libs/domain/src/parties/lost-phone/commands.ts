@@ -1,11 +1,10 @@
 // Two people sign out somebody who has lost their phone. In an association with two officers, the second person is a
 // member's delegate.
-import type { Static } from '@sinclair/typebox';
 import { accept, described, newIdOf, optional, type Command, type Policy } from '@jointly/kernel';
 import { officerOrDelegateRefusal, requiresRole, type MemberLookups } from '../../authority';
 import { secondPersonRefusal } from '../../framework/approval';
 import { noSuch, refusal } from '../../framework/refusals';
-import { enterpriseIdSchema, idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
+import { enterpriseIdSchema, idSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
 import { noEnterprise } from '../enterprise/state';
 import { signedOutEverywhere } from '../person/sessions';
@@ -18,10 +17,10 @@ import { lookUpMember } from '../association/officers';
 
 export const newReportId = newIdOf('report');
 
-const reportInput = objectSchema({
+const reportFields = {
   personId: described(personIdSchema, 'The person whose sessions and contacts can no longer be trusted.'),
-});
-type OfPerson = Static<typeof reportInput>;
+};
+type OfPerson = FieldValues<typeof reportFields>;
 
 /** Whoever has the lost phone could be acting in the name of its owner. */
 const isNotThePhoneOwner: Policy<OfPerson, PersonState, unknown> = ({ actor, data }) =>
@@ -34,7 +33,7 @@ export const ReportLostPhone = personCommand({
   type: 'ReportLostPhone',
   description:
     'An officer reports that another person has lost their phone. The person is signed out on all devices at once. Another officer or a member’s delegate has three days to confirm the report. One person is enough: protection can’t wait.',
-  fields: reportInput.properties,
+  fields: reportFields,
   rules: [requiresRole(...mayApproveSheets), isNotThePhoneOwner, isRegistered],
   decide: ({ id, data: { personId } }, person) =>
     accept<PersonEvent>(
@@ -43,12 +42,12 @@ export const ReportLostPhone = personCommand({
     ),
 });
 
-const decisionInput = objectSchema({
-  ...reportInput.properties,
+const decisionFields = {
+  ...reportFields,
   reportId: described(idSchema, 'The report, as `lostPhones` lists it.'),
   memberId: optional(enterpriseIdSchema, 'The member that the sender acts for, if they hold no role.'),
-});
-type Decision = Static<typeof decisionInput>;
+};
+type Decision = FieldValues<typeof decisionFields>;
 type Rule = Policy<Decision, PersonState, MemberLookups>;
 
 const lookups = (command: Command<Decision>) => ({
@@ -72,7 +71,7 @@ export const ConfirmLostPhone = personCommand({
   foundByServer: ['memberId'],
   description:
     'Another officer or a member’s delegate confirms that a person has lost their phone. The person is signed out again, no codes are sent to their contacts, and all members are told. A day later, the two each get one half of a new code.',
-  fields: decisionInput.properties,
+  fields: decisionFields,
   lookups,
   rules: [isSecondPerson, isNotThePhoneOwner, isProposedByAnother],
   decide: ({ data: { personId, reportId } }, person) =>
@@ -101,7 +100,7 @@ export const CancelLostPhone = personCommand({
   foundByServer: ['memberId'],
   description:
     'An officer, a member’s delegate or the person cancels the report of a lost phone, because it is wrong or the person has their number again. Its code is not valid, and codes are sent to their contacts again. One person is enough: it gives nobody a new way to sign in.',
-  fields: decisionInput.properties,
+  fields: decisionFields,
   lookups,
   rules: [mayCancel, isReported],
   decide: ({ data: { personId, reportId } }) => accept({ type: 'LostPhoneCancelled', data: { personId, reportId } }),

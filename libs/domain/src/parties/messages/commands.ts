@@ -1,51 +1,30 @@
 // The commands about messages: a server sends them, and each person chooses how to get them.
-import { Type, type Static, type TProperties } from '@sinclair/typebox';
-import {
-  accept,
-  canonicalJson,
-  defineCommand,
-  newIdOf,
-  optional,
-  recordAs,
-  type Aggregate,
-  type Command,
-  type Decision,
-  type CommandDescription,
-} from '@jointly/kernel';
+import { Type, type Static } from '@sinclair/typebox';
+import { accept, canonicalJson, defineCommand, newIdOf, optional, recordAs, type Aggregate } from '@jointly/kernel';
 import { personIsKnown, type PersonLookups } from '../../authority';
 import { objectSchema } from '../../framework/schemas';
-import { messagesStream, personStream } from '../../framework/streams';
+import { messagesStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { evolveMessages, isOpen, nextTry, noMessages, type MessagesState } from './state';
 import { MessageClaimed, MessageRefused, MessagesBegun, MessageSent, messageChoice, type MessageEvent } from './events';
+import { lookUpActor } from '../../framework/lookups';
+import { commandsIn } from '../../framework/commands-in';
 
 const newMessageId = newIdOf('message');
 
-type DataOf<Event extends MessageEvent['type']> = Extract<MessageEvent, { type: Event }>['data'];
-
 /** A command of the servers that send. It is decided on the stream of the person, or on that of the installation. */
-const serverCommand = <Data extends object>(
-  type: string,
-  description: CommandDescription,
-  fields: TProperties,
-  decide: (command: Command<Data>, state: MessagesState) => Decision<MessageEvent>,
-) =>
-  defineCommand<Data, MessagesState, Record<string, never>, MessageEvent>({
-    type,
-    description,
-    stream: ({ association, data }) =>
-      messagesStream(association, (data as { readonly personId?: string }).personId ?? 'main'),
-    input: objectSchema(fields),
-    policies: [systemOnly],
-    decide,
-  });
+const { command: serverCommand } = commandsIn<MessagesState, MessageEvent, Record<never, never>>({
+  stream: ({ association, data }) =>
+    messagesStream(association, (data as { readonly personId?: string }).personId ?? 'main'),
+  allowed: [systemOnly],
+});
 
-export const BeginMessages = serverCommand<DataOf<'MessagesBegun'>>(
-  'BeginMessages',
-  'The system begins to send messages.',
-  MessagesBegun.schema.properties,
-  recordAs('MessagesBegun'),
-);
+export const BeginMessages = serverCommand({
+  type: 'BeginMessages',
+  description: 'The system begins to send messages.',
+  fields: MessagesBegun.schema.properties,
+  decide: recordAs('MessagesBegun'),
+});
 
 const { messageId: _, ...claimFields } = MessageClaimed.schema.properties;
 
@@ -57,11 +36,11 @@ export const sendingMark = ({ last }: MessagesState): string =>
  * If several servers claim the same message, only one of them gets an event and sends it. `seen` is the mark of the
  * state for which the message was written. Another server may have claimed and sent it since.
  */
-export const ClaimMessage = serverCommand<Omit<DataOf<'MessageClaimed'>, 'messageId'> & { readonly seen?: string }>(
-  'ClaimMessage',
-  'The system takes over sending a message to a person.',
-  { ...claimFields, seen: optional(Type.String({ maxLength: 200 })) },
-  ({ id, data: { seen, ...data }, now }, state) => {
+export const ClaimMessage = serverCommand({
+  type: 'ClaimMessage',
+  description: 'The system takes over sending a message to a person.',
+  fields: { ...claimFields, seen: optional(Type.String({ maxLength: 200 })) },
+  decide: ({ id, data: { seen, ...data }, now }, state) => {
     // Another server was faster. Accepting without an event tells this one not to send.
     if (seen !== undefined && seen !== sendingMark(state)) return accept();
     const { last } = state;
@@ -69,21 +48,21 @@ export const ClaimMessage = serverCommand<Omit<DataOf<'MessageClaimed'>, 'messag
     if (openMessage && now < nextTry(openMessage)) return accept();
     return accept({ type: 'MessageClaimed', data: { ...data, messageId: openMessage?.messageId ?? newMessageId(id) } });
   },
-);
+});
 
-export const RecordMessageSent = serverCommand<DataOf<'MessageSent'>>(
-  'RecordMessageSent',
-  'The system records that a message was accepted for delivery.',
-  MessageSent.schema.properties,
-  recordAs('MessageSent'),
-);
+export const RecordMessageSent = serverCommand({
+  type: 'RecordMessageSent',
+  description: 'The system records that a message was accepted for delivery.',
+  fields: MessageSent.schema.properties,
+  decide: recordAs('MessageSent'),
+});
 
-export const RecordMessageRefused = serverCommand<DataOf<'MessageRefused'>>(
-  'RecordMessageRefused',
-  'The system records that a person’s address does not exist.',
-  MessageRefused.schema.properties,
-  recordAs('MessageRefused'),
-);
+export const RecordMessageRefused = serverCommand({
+  type: 'RecordMessageRefused',
+  description: 'The system records that a person’s address does not exist.',
+  fields: MessageRefused.schema.properties,
+  decide: recordAs('MessageRefused'),
+});
 
 const choice = objectSchema(messageChoice);
 
@@ -92,7 +71,7 @@ export const ChooseMessages = defineCommand<Static<typeof choice>, MessagesState
   description:
     'A person chooses how messages reach them, at which hour, and in which language. An hour or a language that is left out stays as it is. One person is enough: it is their own affair.',
   stream: ({ association, actor }) => messagesStream(association, actor),
-  lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
+  lookups: lookUpActor,
   input: choice,
   policies: [personIsKnown],
   decide: ({ actor: personId, data }, state) => {

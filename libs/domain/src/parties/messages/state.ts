@@ -1,9 +1,9 @@
 // The messages that a person got, and how the person wants to get them.
-import type { Static, TObject } from '@sinclair/typebox';
 import { days, ifSet, later, type Instant } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import type { Contact } from '../contact/state';
 import { messageChoice, type MessageEvent } from './events';
+import type { FieldValues } from '../../framework/schemas';
 
 /** The newest message to a person. */
 export interface Message {
@@ -30,7 +30,7 @@ export interface MessagesState {
   readonly refusedAt?: { readonly [Which in Contact]?: Instant };
   /** The short links of the newest text messages. */
   readonly links?: readonly { readonly code: string; readonly path: string }[];
-  readonly choice: Static<TObject<typeof messageChoice>>;
+  readonly choice: FieldValues<typeof messageChoice>;
 }
 
 export const noMessages: MessagesState = { choice: { stopped: [] } };

@@ -1,5 +1,5 @@
 // Networks of enterprises that act through an elected leader.
-import type { Static, TObject } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
@@ -8,6 +8,7 @@ import {
   newIdOf,
   optional,
   described,
+  recordWithId,
   type Aggregate,
   type EnterpriseId,
   type Policy,
@@ -30,13 +31,13 @@ import { secondPersonRefusal } from '../../framework/approval';
 import { requireExisting } from '../../framework/existing';
 import { withAssociation, withPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
-import { idSchema, nameSchema, personIdSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, nameSchema, personIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { networkStream, personStream } from '../../framework/streams';
 import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../parts/amounts';
 import { evidenceSchema } from '../../parts/evidence';
 import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
-import { evolveNetwork, noNetwork, type Network, type NetworkState } from './state';
+import { evolveNetwork, type Network, type NetworkState } from './state';
 import { leadershipFields, maxEnterprisesOfLeader, type Leadership, type NetworkEvent } from './events';
 
 const formNetworkInput = objectSchema({
@@ -64,7 +65,7 @@ export const FormNetwork = defineCommand<Static<typeof formNetworkInput>, Networ
     ({ data }, _state, { parent }) =>
       data.parentId !== undefined && parent.state.status === 'ABSENT' ? noSuch('network', 'parentId') : undefined,
   ],
-  decide: ({ id, data }) => accept({ type: 'NetworkFormed', data: { networkId: newNetworkId(id), ...data } }),
+  decide: recordWithId('NetworkFormed', 'networkId', newNetworkId),
 });
 
 const { command: networkCommand, memberCommand: memberNetworkCommand } = commandsOn<Network, NetworkEvent, 'networkId'>(
@@ -175,7 +176,7 @@ const confirmationFields = {
   personId: optional(personIdSchema, 'Whom it elected, if that is confirmed too.'),
   identity: loginHashField,
 };
-type Confirming = Static<TObject<typeof confirmationFields>>;
+type Confirming = FieldValues<typeof confirmationFields>;
 
 /**
  * What a confirmation covers: what was recorded from signed lists, and the election only if its leader is named. An
@@ -224,7 +225,7 @@ export const ConfirmNetwork = networkCommand({
       ...(isElection ? enterprises.subtract(unconfirmed) : enterprises.filter((id) => waitingLists.has(id))),
     ];
     const othersWait = unconfirmed.size > 0 && { othersWait: true as const };
-    const leader = leadership && { leadership };
+    const leader = ifSet({ leadership });
     const confirmation = { networkId, enterpriseIds, ...parentIdField(network), ...leader, ...othersWait };
     return accept<NetworkEvent>(
       ...(isElection ? dismissalEvents(network, network.previous) : []),
@@ -275,7 +276,7 @@ export const DismissLeader = needsSecondPerson(
 
 export const network: Aggregate<NetworkState, NetworkEvent> = {
   category: 'network',
-  initial: noNetwork,
+  initial: { status: 'ABSENT' },
   evolve: evolveNetwork,
   commands: [FormNetwork, JoinNetwork, LeaveNetwork, ElectLeader, ConfirmNetwork, DismissLeader, FollowBranch],
 };

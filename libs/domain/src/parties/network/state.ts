@@ -1,13 +1,11 @@
 import { Map, Set } from 'immutable';
-import { ifSet, type EnterpriseId, type EventOf, type RecordedEvent, type PersonId } from '@jointly/kernel';
+import { ifSet, type EnterpriseId, type EventOf, type PersonId } from '@jointly/kernel';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { BranchFollowed, type Leadership, type NetworkEvent } from './events';
+import type { Absent } from '../../framework/existing';
 
 /** A network in a larger one, as the larger one knows it. */
-export type Branch = Pick<
-  RecordedEvent<EventOf<[typeof BranchFollowed]>>['data'],
-  'enterpriseIds' | 'own' | 'leadership'
->;
+export type Branch = Pick<EventOf<typeof BranchFollowed>['data'], 'enterpriseIds' | 'own' | 'leadership'>;
 
 export interface Network {
   readonly status: 'FORMED';
@@ -25,9 +23,7 @@ export interface Network {
   readonly afterElection?: Set<EnterpriseId>;
 }
 
-export type NetworkState = { readonly status: 'ABSENT' } | Network;
-
-export const noNetwork: NetworkState = { status: 'ABSENT' };
+export type NetworkState = Absent | Network;
 
 export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
   NetworkFormed: {

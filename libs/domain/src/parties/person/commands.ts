@@ -1,8 +1,6 @@
 // Enters people, confirms their corrected logins, and signs them out.
-import type { Static } from '@sinclair/typebox';
 import {
   accept,
-  defineCommand,
   ifSet,
   newId,
   optional,
@@ -13,6 +11,7 @@ import {
   type PersonId,
   type Policy,
   type Command,
+  type Decision,
 } from '@jointly/kernel';
 import {
   administersPeople,
@@ -32,9 +31,9 @@ import {
   personIdSchema,
   phoneSchema,
   objectSchema,
+  type FieldValues,
 } from '../../framework/schemas';
 import { associationStream, personStream, platformStream } from '../../framework/streams';
-import { systemOnly } from '../../framework/system-only';
 import { ConfirmContact, ConfirmFirstContacts, RejectContact } from '../contact/commands';
 import { ChangeOwnContacts } from '../contact/own';
 import { joinCommands } from '../duplicates/commands';
@@ -43,11 +42,13 @@ import { ConfirmCorrection, RejectCorrection } from '../entry/confirming';
 import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
 import { personDetails } from './details';
 import { EndCopiedSession, EndSession, signedOutEverywhere } from './sessions';
-import { evolvePerson, noPerson, type PersonState } from './state';
+import { evolvePerson, type PersonState } from './state';
 import type { PersonEvent } from './events';
-import { personCommand } from './define';
+import { personCommand, personSystemCommand } from './define';
+import { withAssociation } from '../../framework/lookups';
+import { commandsIn } from '../../framework/commands-in';
 
-const registerPersonInput = objectSchema({
+const registerPersonFields = {
   name: described(nameSchema, 'Their full name. Stored encrypted.'),
   phone: optional(
     phoneSchema,
@@ -56,8 +57,8 @@ const registerPersonInput = objectSchema({
   email: optional(emailSchema, 'Their e-mail address.'),
   ...personDetails,
   identity: optional(keyedHashSchema, 'The keyed hash of their login. Absent for somebody who does not sign in.'),
-});
-type RegisterPersonInput = Static<typeof registerPersonInput>;
+};
+type RegisterPersonInput = FieldValues<typeof registerPersonFields>;
 type Lookups = AssociationLookups & PlatformLookups;
 
 const withPlatform = ({ association }: Command<unknown>) => ({
@@ -78,49 +79,52 @@ const isNoOperatorAfterFounding: Policy<RegisterPersonInput, PersonState, Lookup
 /** The id of the person that this command registers. */
 export const newPersonId = (command: CommandId): PersonId => newId('person', command) as PersonId;
 
-export const RegisterPerson = defineCommand<RegisterPersonInput, PersonState, Lookups, PersonEvent>({
+const { command: registeringCommand } = commandsIn<PersonState, PersonEvent, AssociationLookups>({
+  stream: ({ association, id }) => personStream(association, newPersonId(id)),
+  lookups: withAssociation,
+});
+
+/** The id is derived from the command, so an existing person with this id was registered by this very command. */
+const register = ({ id, data }: Command<RegisterPersonInput>, { status }: PersonState): Decision<PersonEvent> =>
+  status === 'ABSENT' ? accept({ type: 'PersonRegistered', data: { personId: newPersonId(id), ...data } }) : accept();
+
+export const RegisterPerson = registeringCommand({
   type: 'RegisterPerson',
   description:
     'A coordinator enters a person who acts for a party. One person is enough: an entry can’t act or be paid until another person confirms that.',
-  stream: ({ association, id }) => personStream(association, newPersonId(id)),
   lookups: withPlatform,
-  input: registerPersonInput,
-  policies: [isNoOperatorAfterFounding, administersPeople()],
-  // The id is derived from the command, so an existing person with this id was registered by this very command.
-  decide: ({ id, data }, { status }) =>
-    status === 'ABSENT' ? accept({ type: 'PersonRegistered', data: { personId: newPersonId(id), ...data } }) : accept(),
+  fields: registerPersonFields,
+  rules: [isNoOperatorAfterFounding, administersPeople()],
+  decide: register,
 });
 
 export const guestSchema = objectSchema({
-  name: registerPersonInput.properties.name,
+  name: registerPersonFields.name,
   sex: personDetails.sex,
   yearOfBirth: personDetails.yearOfBirth,
 });
 
-export const RegisterGuest = defineCommand<Static<typeof guestSchema>, PersonState, AssociationLookups, PersonEvent>({
+export const RegisterGuest = registeringCommand({
   type: 'RegisterGuest',
   description:
     'Somebody who records a training enters a trainer or a worker who came. That person has no login and no contact. One person is enough: it changes no money, rights or evidence.',
-  stream: ({ association, id }) => personStream(association, newPersonId(id)),
-  lookups: ({ association }) => ({ association: associationStream(association) }),
-  input: guestSchema,
-  policies: [
+  fields: guestSchema.properties,
+  rules: [
     (command, _state, { association }) =>
       roleRefusal(association.state, command, ['COORDINATOR', 'CDA', 'COMMISSION'], undefined, 'ANYWHERE'),
   ],
-  decide: ({ id, data }, { status }) =>
-    status === 'ABSENT' ? accept({ type: 'PersonRegistered', data: { personId: newPersonId(id), ...data } }) : accept(),
+  decide: register,
 });
 
 /** If this is refused, the message names 'the person' among those who may do it. */
 const isSelfOrAdministrator: Policy<{ readonly personId: PersonId }, PersonState, Lookups> = (command, state, known) =>
   command.actor === command.data.personId ? undefined : administersPeople('the person')(command, state, known);
 
-const isRegistered: Policy<unknown, PersonState, Lookups> = (_command, { status }) =>
+const isRegistered: Policy<unknown, PersonState, unknown> = (_command, { status }) =>
   status === 'ABSENT' ? noSuch('person', 'personId') : undefined;
 
-const confirmation = objectSchema({ personId: personIdSchema, identity: loginHashField });
-type ConfirmsLogin = Policy<Static<typeof confirmation>, PersonState, AssociationLookups>;
+const confirmationFields = { personId: personIdSchema, identity: loginHashField };
+type ConfirmsLogin = Policy<FieldValues<typeof confirmationFields>, PersonState, AssociationLookups>;
 
 /** `corrected` is the new login that waits for confirmation, with the person who entered it. */
 const isProposedByAnother: ConfirmsLogin = ({ actor }, { corrected }) =>
@@ -136,7 +140,7 @@ const matchesCorrectedLogin: ConfirmsLogin = ({ data }, { corrected }) =>
 export const ConfirmLogin = personCommand({
   type: 'ConfirmLogin',
   description: 'Another person confirms the correction of a login.',
-  fields: confirmation.properties,
+  fields: confirmationFields,
   rules: [requiresOffice, isProposedByAnother, matchesCorrectedLogin],
   decide: ({ data }, { login }) =>
     accept({ type: 'LoginConfirmed', data: { ...data, ...ifSet({ formerly: login?.identity }) } }),
@@ -152,21 +156,16 @@ export const SignOutEverywhere = personCommand({
   decide: ({ data }, state) => accept(...signedOutEverywhere(data.personId, state)),
 });
 
-const realTimeInput = objectSchema({ personId: personIdSchema, realTime: instantSchema });
-
-export const EndTokens = defineCommand<Static<typeof realTimeInput>, PersonState, Record<never, never>, PersonEvent>({
+export const EndTokens = personSystemCommand({
   type: 'EndTokens',
   description: 'The system records the real time at which a person was signed out, where the clock is set by hand.',
-  stream: ({ association, data }) => personStream(association, data.personId),
-
-  input: realTimeInput,
-  policies: [systemOnly],
+  fields: { personId: personIdSchema, realTime: instantSchema },
   decide: recordAs('SignedOutEverywhere'),
 });
 
 export const person: Aggregate<PersonState, PersonEvent> = {
   category: 'person',
-  initial: noPerson,
+  initial: { status: 'ABSENT' },
   evolve: evolvePerson,
   commands: [
     RegisterPerson,

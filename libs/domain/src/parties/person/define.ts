@@ -1,18 +1,28 @@
 // Defines the commands on the stream of a person whom their input names.
-import type { PersonId } from '@jointly/kernel';
+import type { PersonId, Command } from '@jointly/kernel';
 import type { AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
 import { personStream } from '../../framework/streams';
 import type { PersonEvent } from './events';
 import type { PersonState } from './state';
+import { systemOnly } from '../../framework/system-only';
+
+type Named = { readonly personId: PersonId };
+
+const stream = ({ association, data }: Command<Named>) => personStream(association, data.personId);
 
 export const { command: personCommand, approval: personApproval } = commandsIn<
   PersonState,
   PersonEvent,
   AssociationLookups,
-  { readonly personId: PersonId }
+  Named
 >({
-  stream: ({ association, data }) => personStream(association, data.personId),
+  stream,
   lookups: withAssociation,
+});
+
+export const { command: personSystemCommand } = commandsIn<PersonState, PersonEvent, Record<never, never>, Named>({
+  stream,
+  allowed: [systemOnly],
 });

@@ -3,12 +3,10 @@ import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, described, type PersonId } from '@jointly/kernel';
 import { idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
-import { systemOnly } from '../../framework/system-only';
 import { ownProposalsRejected } from '../contact/state';
 import type { PersonState } from './state';
 import type { PersonEvent } from './events';
-
-type NoLookups = Record<never, never>;
+import { personSystemCommand } from './define';
 
 /** The events that end all sessions of a person, and reject the contacts that were entered in them. */
 export const signedOutEverywhere = (personId: PersonId, { contacts }: PersonState): PersonEvent[] => [
@@ -20,7 +18,7 @@ const sessionId = described(idSchema, 'The session, as `sessions` lists it.');
 const ownSession = objectSchema({ sessionId });
 
 /** No policy is needed: the command goes to the stream of its sender. */
-export const EndSession = defineCommand<Static<typeof ownSession>, PersonState, NoLookups, PersonEvent>({
+export const EndSession = defineCommand<Static<typeof ownSession>, PersonState, Record<never, never>, PersonEvent>({
   type: 'EndSession',
   description:
     'A person signs out one of their browsers or apps. Its cookie or its tokens are refused from now on. One person is enough: it is their own affair.',
@@ -32,15 +30,10 @@ export const EndSession = defineCommand<Static<typeof ownSession>, PersonState, 
     isSessionOver(person, data) ? accept() : accept({ type: 'SessionEnded', data: { personId, ...data } }),
 });
 
-const copiedSession = objectSchema({ personId: personIdSchema, sessionId });
-
-export const EndCopiedSession = defineCommand<Static<typeof copiedSession>, PersonState, NoLookups, PersonEvent>({
+export const EndCopiedSession = personSystemCommand({
   type: 'EndCopiedSession',
   description: 'The system ends a session whose refresh token was sent again after its successor had been used.',
-  stream: ({ association, data }) => personStream(association, data.personId),
-
-  input: copiedSession,
-  policies: [systemOnly],
+  fields: { personId: personIdSchema, sessionId },
   decide: ({ data }, person) =>
     isSessionOver(person, data) ? accept() : accept({ type: 'SessionEnded', data: { ...data, wasCopied: true } }),
 });

@@ -57,8 +57,6 @@ export const hasSessionEnded = (
 ): boolean =>
   status !== 'REGISTERED' || (signedOutAt !== undefined && signedOutAt >= since) || endedSessions.includes(id);
 
-export const noPerson: PersonState = { status: 'ABSENT' };
-
 const hasContact = (data: object): boolean => 'phone' in data || 'email' in data;
 
 const withContacts = (person: PersonState, event: RecordedEvent<ContactEvent>) => ({

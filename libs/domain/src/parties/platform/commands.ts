@@ -5,13 +5,12 @@ import { lookUpPerson } from '../../framework/lookups';
 import { operatorRefusal, personIsKnown, type PersonLookups } from '../../authority';
 import { personIdSchema, objectSchema } from '../../framework/schemas';
 import { platformStream } from '../../framework/streams';
-import { evolvePlatform, noOperators, type PlatformEvent, type PlatformState } from './state';
+import type { PlatformEvent, PlatformState } from './state';
 
 const input = objectSchema({ personId: personIdSchema });
-type Input = Static<typeof input>;
 
 /** The installation itself appoints the first operator, who is registered in the association `platform`. */
-export const AppointOperator = defineCommand<Input, PlatformState, PersonLookups, PlatformEvent>({
+export const AppointOperator = defineCommand<Static<typeof input>, PlatformState, PersonLookups, PlatformEvent>({
   type: 'AppointOperator',
   description:
     'An operator makes a person an operator of the installation. One person is enough: operators have no rights in an association.',
@@ -25,7 +24,7 @@ export const AppointOperator = defineCommand<Input, PlatformState, PersonLookups
 
 export const platformAggregate: Aggregate<PlatformState, PlatformEvent> = {
   category: 'platform',
-  initial: noOperators,
-  evolve: evolvePlatform,
+  initial: { operators: [] },
+  evolve: ({ operators }, { data }) => ({ operators: [...operators, data.personId] }),
   commands: [AppointOperator],
 };

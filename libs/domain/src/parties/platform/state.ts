@@ -1,6 +1,5 @@
 // The events and the state of the installation: the people who operate it.
 import { defineEvent, type EventOf, type PersonId } from '@jointly/kernel';
-import { evolveByType } from '../../framework/fold-table';
 import { personIdSchema } from '../../framework/schemas';
 
 export const OperatorAppointed = defineEvent(
@@ -16,9 +15,3 @@ export type PlatformEvent = EventOf<typeof platformEvents>;
 export interface PlatformState {
   readonly operators: readonly PersonId[];
 }
-
-export const noOperators: PlatformState = { operators: [] };
-
-export const evolvePlatform = evolveByType<PlatformState, PlatformEvent>({
-  OperatorAppointed: ({ operators }, { data }) => ({ operators: [...operators, data.personId] }),
-});

@@ -19,6 +19,7 @@ import { withAssociation } from '../../framework/lookups';
 import { refusal } from '../../framework/refusals';
 import { idSchema, objectSchema } from '../../framework/schemas';
 import { permitOf } from '../association/roles';
+import { grantsIn } from '../association/state';
 
 export const feedReaderStream = (association: AssociationId, readerId: string) =>
   streamId('feedReader', association, readerId);
@@ -45,7 +46,7 @@ type Input = FeedReadEvent['data'];
 
 /** A key is no person, so the system records its looks. */
 const isReader: Policy<Input, FeedReaderState, AssociationLookups> = ({ actor, now, data }, _, { association }) => {
-  const hasPermit = association.state.status === 'ACTIVE' && permitOf(association.state.grants, actor, now);
+  const hasPermit = permitOf(grantsIn(association.state), actor, now);
   return actor === systemActor || (hasPermit && data.readerId === actor)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'an auditor with a valid permit' });

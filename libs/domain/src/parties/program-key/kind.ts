@@ -1,6 +1,5 @@
 // What the catalogue needs to know about programs' keys and the readers of the feed. They give no facts.
 import type { Aggregate } from '@jointly/kernel';
-import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { collectEvents } from '../../framework/collect';
@@ -9,6 +8,7 @@ import { FeedRead, feedReader } from './feed-readers';
 import { evolveKeys, type KeysState } from './state';
 import * as keyEvents from './events';
 import type { KeyEvent } from './events';
+import { withoutFacts } from '../../framework/fact-table';
 
 const programKeys: Aggregate<KeysState, KeyEvent> = {
   category: 'programKeys',
@@ -43,6 +43,6 @@ export const programKeyKind: Kind = {
   refusals: ['Keys for programs', keyRefusals],
   aggregates: [programKeys, feedReader],
   events,
-  facts: Object.fromEntries(events.map(({ type }) => [type, noFacts])),
+  facts: withoutFacts(...events.map(({ type }) => type)),
   proposals,
 };

@@ -9,20 +9,21 @@ import {
   optional,
   described,
   recordAs,
+  recordWithId,
+  latest,
   type Aggregate,
-  type StreamState,
   type Policy,
 } from '@jointly/kernel';
-import { personIsKnown, requiresRole, type AssociationLookups } from '../../authority';
+import { personIsKnown, requiresRole, type AssociationLookups, type PersonLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
-import { withAssociation } from '../../framework/lookups';
+import { withAssociation, lookUpActor, lookUpPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
-import { idSchema, instantSchema, personIdSchema, objectSchema } from '../../framework/schemas';
-import { personStream, signInStream } from '../../framework/streams';
+import { idSchema, instantSchema, personIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
+import { signInStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import type { Role } from '../association/roles';
 import { personIsNoDuplicate } from '../duplicates/is-duplicate';
-import { isContactConfirmed, type PersonState } from '../person/state';
+import { isContactConfirmed } from '../person/state';
 import { contactSchema } from '../contact/events';
 import { evolveSignIns, hasValidCodes, isStillTheirs, type SignInState } from './state';
 import { mostOnSheet, type SignInEvent } from './events';
@@ -32,7 +33,7 @@ const validFor = days(3);
 
 export const newSheetId = newIdOf('sheet');
 
-const preparation = objectSchema({
+const preparationFields = {
   personIds: described(
     Type.Array(personIdSchema, { minItems: 1, maxItems: mostOnSheet, uniqueItems: true }),
     `Who is to sign in, ${mostOnSheet} people at most.`,
@@ -41,27 +42,28 @@ const preparation = objectSchema({
     instantSchema,
     'The end of the meeting at which people sign in, within 31 days. The codes are valid until then, and at least for three days after their approval.',
   ),
-});
+};
 
-const meetingIsNear: Policy<Static<typeof preparation>, SignInState, unknown> = ({ now, data: { expiresAt } }) =>
+const meetingIsNear: Policy<FieldValues<typeof preparationFields>, SignInState, unknown> = ({
+  now,
+  data: { expiresAt },
+}) =>
   expiresAt !== undefined && (expiresAt <= now || expiresAt > later(now, days(32)))
     ? refusal('MEETING_NOT_NEAR')
     : undefined;
 
-export const PrepareSignInSheet = defineCommand<
-  Static<typeof preparation>,
-  SignInState,
-  AssociationLookups,
-  SignInEvent
->({
+const { command: sheetCommand, approval } = commandsIn<SignInState, SignInEvent, AssociationLookups>({
+  stream: ({ association }) => signInStream(association),
+  lookups: withAssociation,
+});
+
+export const PrepareSignInSheet = sheetCommand({
   type: 'PrepareSignInSheet',
   description:
     'A coordinator or a treasurer prepares a sheet of one-time codes for people to sign in with. Once another person has approved the sheet, each of the two hands out one half of every code.',
-  stream: ({ association }) => signInStream(association),
-  lookups: withAssociation,
-  input: preparation,
-  policies: [requiresRole('COORDINATOR', 'TREASURER'), meetingIsNear],
-  decide: ({ id, data }) => accept({ type: 'SignInSheetPrepared', data: { sheetId: newSheetId(id), ...data } }),
+  fields: preparationFields,
+  rules: [requiresRole('COORDINATOR', 'TREASURER'), meetingIsNear],
+  decide: recordWithId('SignInSheetPrepared', 'sheetId', newSheetId),
 });
 
 export const mayApproveSheets: readonly Role[] = [
@@ -74,14 +76,9 @@ export const mayApproveSheets: readonly Role[] = [
   'MEDIATOR',
 ];
 
-const { approval } = commandsIn<SignInState, SignInEvent, AssociationLookups>({
-  stream: ({ association }) => signInStream(association),
-  lookups: withAssociation,
-  allowed: [requiresRole(...mayApproveSheets)],
-});
-
 /** Each of the two people gets half of every code, since a person with a whole code could sign in as its owner. */
 export const [ApproveSignInSheet, RejectSignInSheet] = approval({
+  rules: [requiresRole(...mayApproveSheets)],
   fields: { sheetId: described(idSchema, 'The sheet.') },
   findProposal: ({ sheets }, data) => {
     const sheet = sheets.find(({ sheetId }) => sheetId === data.sheetId);
@@ -99,7 +96,7 @@ export const [ApproveSignInSheet, RejectSignInSheet] = approval({
       const { expiresAt: meetingEnd = usualEnd } = sheets.find(({ sheetId }) => sheetId === data.sheetId)!;
       return accept({
         type: 'SignInSheetApproved',
-        data: { ...data, expiresAt: meetingEnd > usualEnd ? meetingEnd : usualEnd },
+        data: { ...data, expiresAt: latest(meetingEnd, usualEnd) },
       });
     },
   },
@@ -110,14 +107,12 @@ export const [ApproveSignInSheet, RejectSignInSheet] = approval({
   },
 });
 
-type ActorLookups = { readonly person: StreamState<PersonState> };
-
-export const GiveOwnSignInCode = defineCommand<Record<string, never>, SignInState, ActorLookups, SignInEvent>({
+export const GiveOwnSignInCode = defineCommand<Record<string, never>, SignInState, PersonLookups, SignInEvent>({
   type: 'GiveOwnSignInCode',
   description:
     'A person with a token of their own gets a one-time code to open the console in a browser. It is valid for three days. One person is enough: it is their own affair.',
   stream: ({ association }) => signInStream(association),
-  lookups: ({ association, actor }) => ({ person: personStream(association, actor) }),
+  lookups: lookUpActor,
   input: objectSchema({}),
   policies: [personIsKnown],
   // The person who recorded how the actor signs in could have requested the code as the actor. So the event names them.
@@ -135,15 +130,15 @@ type Sending = Static<typeof sendCodeInput>;
  * Another person must have confirmed the contact. Otherwise a coordinator could enter a number of their own for
  * somebody else, and sign in as that person.
  */
-const isConfirmed: Policy<Sending, SignInState, ActorLookups> = ({ data }, _state, { person }) =>
+const isConfirmed: Policy<Sending, SignInState, PersonLookups> = ({ data }, _state, { person }) =>
   isContactConfirmed(person.state, data.contact) ? undefined : noSuch('contact', 'contact');
 
-export const SendSignInCode = defineCommand<Sending, SignInState, ActorLookups, SignInEvent>({
+export const SendSignInCode = defineCommand<Sending, SignInState, PersonLookups, SignInEvent>({
   type: 'SendSignInCode',
   description:
     'The system sends a one-time code to a telephone number or an e-mail address that another person has confirmed. It is valid for a day.',
   stream: ({ association }) => signInStream(association),
-  lookups: ({ association, data }) => ({ person: personStream(association, data.personId) }),
+  lookups: lookUpPerson,
   input: sendCodeInput,
   policies: [systemOnly, personIsKnown, personIsNoDuplicate, isConfirmed],
   decide: ({ id, data: { personId, contact: sentTo }, now }, { sheets }, { person }) => {

@@ -71,8 +71,9 @@ export const evolveSignIns = evolveByType<SignInState, SignInEvent>({
       preparedBy: personId,
       handedOut: { by, at: occurredAt, expiresAt },
       isOwn: true as const,
+      ...ifSet({ sentTo }),
     };
-    return { sheets: [...withoutRenewed(state, occurredAt, [personId]), { ...ownSheet, ...ifSet({ sentTo }) }] };
+    return { sheets: [...withoutRenewed(state, occurredAt, [personId]), ownSheet] };
   },
   SignInSheetApproved: (state, { data: { sheetId, expiresAt }, metadata: { actor: by }, occurredAt }) => {
     const { personIds = [] } = state.sheets.find((sheet) => sheet.sheetId === sheetId) ?? {};

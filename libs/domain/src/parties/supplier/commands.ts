@@ -14,7 +14,7 @@ import {
 } from '../../framework/schemas';
 import { supplierStream } from '../../framework/streams';
 import { stakeholderSchema } from '../../programme/bodies/events';
-import { evolveSupplier, noSupplier, type SupplierEvent, type SupplierState } from './state';
+import { evolveSupplier, type SupplierEvent, type SupplierState } from './state';
 
 const registerSupplierInput = objectSchema({
   name: described(nameSchema, 'Its name. Stored encrypted.'),
@@ -26,12 +26,16 @@ const registerSupplierInput = objectSchema({
     'The kind of a support institution, such as a chamber, a bank, a university or a municipality. Absent for others.',
   ),
 });
-type RegisterSupplierInput = Static<typeof registerSupplierInput>;
 
 /** The id of the supplier that this command registers. */
 export const newSupplierId = newIdOf('supplier');
 
-export const RegisterSupplier = defineCommand<RegisterSupplierInput, SupplierState, AssociationLookups, SupplierEvent>({
+export const RegisterSupplier = defineCommand<
+  Static<typeof registerSupplierInput>,
+  SupplierState,
+  AssociationLookups,
+  SupplierEvent
+>({
   type: 'RegisterSupplier',
   description:
     'A coordinator or treasurer enters a supplier, or an institution that supports clusters. One person is enough: an entry can’t act or be paid until another person confirms that.',
@@ -72,7 +76,7 @@ export const DeactivateSupplier = defineCommand<
 
 export const supplier: Aggregate<SupplierState, SupplierEvent> = {
   category: 'supplier',
-  initial: noSupplier,
+  initial: { status: 'ABSENT' },
   evolve: evolveSupplier,
   commands: [RegisterSupplier, DeactivateSupplier],
 };

@@ -6,6 +6,7 @@ import { recordedEmailSchema, idSchema, nameSchema, phoneSchema, reasonSchema } 
 import { stakeholderSchema } from '../../programme/bodies/events';
 import { correctionFolds, type CorrectionEvent, type HasCorrections } from '../entry/corrections';
 import type { EntryEvent } from '../entry/events';
+import type { Absent } from '../../framework/existing';
 
 export const SupplierRegistered = defineEvent(
   'SupplierRegistered',
@@ -31,10 +32,8 @@ export const supplierEvents = [SupplierRegistered, SupplierDeactivated];
 export type SupplierEvent = EventOf<typeof supplierEvents> | EntryEvent | CorrectionEvent;
 
 export type SupplierState =
-  | { readonly status: 'ABSENT' }
+  | Absent
   | ({ readonly status: 'ACTIVE' | 'INACTIVE' | 'ERASED'; readonly supplierId: string } & HasCorrections);
-
-export const noSupplier: SupplierState = { status: 'ABSENT' };
 
 export const evolveSupplier = evolveByType<SupplierState, SupplierEvent>({
   SupplierRegistered: { creates: ({ data: { supplierId } }) => ({ status: 'ACTIVE', supplierId }) },

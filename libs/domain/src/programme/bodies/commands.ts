@@ -1,5 +1,5 @@
 // Records who sits in the bodies of a cluster, and what they decided.
-import { accept, newIdOf, described, recordAs } from '@jointly/kernel';
+import { newIdOf, described, recordAs, recordWithId } from '@jointly/kernel';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../parts/baseline';
 import { idSchema, reasonSchema } from '../../framework/schemas';
@@ -31,7 +31,7 @@ export const RecordClusterMinutes = clusterCommand({
     (_cluster, { data: { present = 0, invited = present } }) =>
       present > invited ? refusal('PART_ABOVE_WHOLE', { field: 'present' }) : undefined,
   ],
-  decide: ({ id, data }) => accept({ type: 'ClusterMinutesRecorded', data: { ...data, minutesId: newMinutesId(id) } }),
+  decide: recordWithId('ClusterMinutesRecorded', 'minutesId', newMinutesId),
 });
 
 export const VoidClusterMinutes = clusterCommand({

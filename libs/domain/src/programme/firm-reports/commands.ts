@@ -1,8 +1,6 @@
 // Members report their figures of a year, and the cluster publishes the totals once.
-import type { Static } from '@sinclair/typebox';
 import {
   accept,
-  defineCommand,
   described,
   optional,
   recordAs,
@@ -24,7 +22,7 @@ import {
 import { requireExisting } from '../../framework/existing';
 import { enterpriseOfCommand, withCluster, withEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { clusterIdSchema, enterpriseIdSchema, objectSchema } from '../../framework/schemas';
+import { clusterIdSchema, enterpriseIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
 import { evidenceSchema } from '../../parts/evidence';
 import { clusterCommand } from '../commands';
 import { localTime } from '../../parts/time-zone';
@@ -32,6 +30,7 @@ import { firmFigureFields, reportYearSchema, type FirmReportEvent } from './even
 import { plannersOnly } from '../plan/commands';
 import { refusal } from '../refusals';
 import { publishedYear, type Cluster } from '../state';
+import { commandsIn } from '../../framework/commands-in';
 
 const category = 'firmReport';
 
@@ -45,8 +44,7 @@ const ofReport = {
   year: reportYearSchema,
   evidence: optional(evidenceSchema, 'The enterprise’s signed paper, if a coordinator records this on its behalf.'),
 };
-const [withdrawing, reporting] = [objectSchema(ofReport), objectSchema({ ...ofReport, ...firmFigureFields })];
-type About = Static<typeof withdrawing>;
+type About = FieldValues<typeof ofReport>;
 
 /**
  * The year must be over, and its totals not published yet. With a second total, subtracting the first would reveal the
@@ -67,17 +65,17 @@ const reportsAreOpen: Policy<About, Years, Lookups> = (command, _years, known) =
     ? yearRefusal(requireExisting(known.cluster.state), command, known)
     : noSuch('member of this cluster', 'enterpriseId');
 
-const onReport = {
-  stream: ({ association, data }: Command<About>) => streamId(category, association, data.enterpriseId),
+const { command: reportCommand } = commandsIn<Years, FirmReportEvent, Lookups, About>({
+  stream: ({ association, data }) => streamId(category, association, data.enterpriseId),
   onBehalfOf: enterpriseOfCommand,
-  lookups: (command: Command<About>) => ({ ...withEnterprise(command), ...withCluster(command) }),
-};
-
-/** The mandate to commit also covers statements that bind nobody. */
-const mayReport = [requiresMandate('COMMIT'), clusterExists, reportsAreOpen];
+  lookups: (command) => ({ ...withEnterprise(command), ...withCluster(command) }),
+  input: (fields) => objectSchema({ ...ofReport, ...fields }),
+  // The mandate to commit also covers statements that bind nobody.
+  allowed: [requiresMandate('COMMIT'), clusterExists, reportsAreOpen],
+});
 
 function figuresRefusal(
-  { jobs, women, young, sales, exports }: Static<typeof reporting>,
+  { jobs, women, young, sales, exports }: FieldValues<typeof firmFigureFields>,
   currency: string,
 ): Refusal | undefined {
   for (const [field, amount] of Object.entries({ sales, exports })) {
@@ -93,14 +91,12 @@ function figuresRefusal(
   return field && refusal('PART_ABOVE_WHOLE', { field });
 }
 
-export const ReportFirmFigures = defineCommand<Static<typeof reporting>, Years, Lookups, FirmReportEvent>({
-  ...onReport,
+export const ReportFirmFigures = reportCommand({
   type: 'ReportFirmFigures',
   description:
     'A member reports its jobs, sales and practices of a finished year, or corrects that report. Only the member, coordinators and treasurers see it. One person is enough: it is the member’s own affair.',
-  input: reporting,
-  policies: [
-    ...mayReport,
+  fields: firmFigureFields,
+  rules: [
     requiresMembership,
     ({ data }, _years, { association }) => figuresRefusal(data, requireExisting(association.state).currency),
   ],
@@ -110,13 +106,11 @@ export const ReportFirmFigures = defineCommand<Static<typeof reporting>, Years, 
   },
 });
 
-export const WithdrawFirmReport = defineCommand<About, Years, Lookups, FirmReportEvent>({
-  ...onReport,
+export const WithdrawFirmReport = reportCommand({
   type: 'WithdrawFirmReport',
   description:
     'A member withdraws its report of a year, before the totals are published. One person is enough: it is the member’s own affair.',
-  input: withdrawing,
-  policies: [...mayReport, ({ data }, years) => (years.includes(data.year) ? undefined : noSuch('report', 'year'))],
+  rules: [({ data }, years) => (years.includes(data.year) ? undefined : noSuch('report', 'year'))],
   decide(command, _years, known) {
     const { evidence: _, ...data } = command.data;
     return accept({ type: 'FirmReportWithdrawn', data: { ...data, consent: consentOf(command, known, 'COMMIT') } });

@@ -1,5 +1,5 @@
 // Records what partners of a cluster have to do, and whether they did.
-import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
+import { newIdOf, optional, described, recordAs, recordWithId } from '@jointly/kernel';
 import { supplierIsActive, type AssociationLookups, type SupplierLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
 import { withSupplier } from '../../framework/lookups';
@@ -21,7 +21,7 @@ export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, 
   // The partner is entered in the register of suppliers.
   lookups: withSupplier,
   allowed: [requiresPlanner, supplierIsActive],
-  decide: ({ id, data }) => accept({ type: 'ClusterDutyAgreed', data: { ...data, dutyId: newDutyId(id) } }),
+  decide: recordWithId('ClusterDutyAgreed', 'dutyId', newDutyId),
 });
 
 export const SettleDuty = clusterCommand({

@@ -1,5 +1,5 @@
 // Records a cluster's partner clusters, and what came of the partnerships.
-import { accept, described, newIdOf, optional, recordAs } from '@jointly/kernel';
+import { described, newIdOf, optional, recordAs, recordWithId } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { isPast } from '../../parts/baseline';
@@ -17,7 +17,7 @@ export const TwinCluster = clusterCommand({
     'A coordinator, a development agent or the commission names a partner cluster. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: twinFields,
   allowed: plannersOnly,
-  decide: ({ id, data }) => accept({ type: 'ClusterTwinned', data: { ...data, twinId: newTwinId(id) } }),
+  decide: recordWithId('ClusterTwinned', 'twinId', newTwinId),
 });
 
 export const RecordTwinningResult = clusterCommand({
@@ -31,8 +31,7 @@ export const RecordTwinningResult = clusterCommand({
       twinId.startsWith('twin_') && records.has(twinId) ? undefined : noSuch('partner cluster', 'twinId'),
     isPast('happenedAt'),
   ],
-  decide: ({ id, data }) =>
-    accept({ type: 'TwinningResultRecorded', data: { ...data, resultId: newTwinningResultId(id) } }),
+  decide: recordWithId('TwinningResultRecorded', 'resultId', newTwinningResultId),
 });
 
 export const RemoveTwinningRecord = clusterCommand({

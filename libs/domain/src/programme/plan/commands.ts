@@ -1,5 +1,14 @@
 // Records where a cluster stands, what it plans, and figures that the log can’t know.
-import { accept, newIdOf, optional, described, recordAs, type PersonId, type Policy } from '@jointly/kernel';
+import {
+  accept,
+  newIdOf,
+  optional,
+  described,
+  recordAs,
+  recordWithId,
+  type PersonId,
+  type Policy,
+} from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../parts/baseline';
@@ -64,7 +73,7 @@ export const ReportClusterFigure = clusterCommand({
   },
   allowed: [isReporterOrPlanner],
   rules: [isPast('countedAt')],
-  decide: ({ id, data }) => accept({ type: 'ClusterFigureReported', data: { ...data, figureId: newFigureId(id) } }),
+  decide: recordWithId('ClusterFigureReported', 'figureId', newFigureId),
 });
 
 export const VoidClusterFigure = clusterCommand({

@@ -1,24 +1,19 @@
 // The steering committee chooses clusters, and adopts a strategy for them.
-import type { Static, TObject, TProperties } from '@sinclair/typebox';
 import {
   accept,
-  defineCommand,
   described,
   optional,
   recordAs,
   streamId,
   type Aggregate,
   type AssociationId,
-  type Command,
-  type Decision,
   type Refusal,
   type StreamState,
-  type CommandDescription,
 } from '@jointly/kernel';
 import { roleRefusal, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { clusterIdSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import { clusterIdSchema, reasonSchema } from '../../framework/schemas';
 import { clusterStream } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { plannerRoles } from '../plan/commands';
@@ -34,46 +29,34 @@ import {
   type Programme,
   type ProgrammeEvent,
 } from './events';
+import { commandsIn } from '../../framework/commands-in';
 
 export const programmeStream = (association: AssociationId) => streamId('programme', association, 'main');
 
 type Lookups = AssociationLookups & Readonly<Record<string, StreamState>>;
 
-interface Options<Fields extends TProperties, Data = Static<TObject<Fields>>> {
-  readonly type: string;
-  readonly description: CommandDescription;
-  readonly fields: Fields;
-  readonly refuses: (data: Data, programme: Programme) => Refusal | undefined;
-  readonly decide: (command: Command<Data>, programme: Programme) => Decision<ProgrammeEvent>;
+interface NamesClusters {
+  readonly clusterId?: string;
+  readonly clusterIds?: readonly string[];
 }
 
-const namedClusterIds = (data: object): readonly string[] => {
-  const { clusterId, clusterIds = [] } = data as {
-    readonly clusterId?: string;
-    readonly clusterIds?: readonly string[];
-  };
-  return clusterId ? [clusterId] : clusterIds;
-};
+const namedClusterIds = ({ clusterId, clusterIds = [] }: NamesClusters) => (clusterId ? [clusterId] : clusterIds);
 
 /** Defines a command on the programme. It concerns all clusters, so a role that is limited to some is not enough. */
-const programmeCommand = <Fields extends TProperties>({ fields, refuses, ...command }: Options<Fields>) =>
-  defineCommand<Static<TObject<Fields>>, Programme, Lookups, ProgrammeEvent>({
-    ...command,
-    input: objectSchema<TProperties>(fields),
-    stream: ({ association }) => programmeStream(association),
-    lookups: ({ association, data }) => ({
-      ...Object.fromEntries(namedClusterIds(data).map((id) => [`cluster ${id}`, clusterStream(association, id)])),
-      ...withAssociation({ association, data }),
-    }),
-    policies: [
-      (sent, _programme, { association }) => roleRefusal(association.state, sent, plannerRoles, undefined, []),
-      ({ data }, _programme, known) =>
-        namedClusterIds(data).some((id) => (known[`cluster ${id}`]!.state as { status: string }).status === 'ABSENT')
-          ? noSuch('cluster')
-          : undefined,
-      ({ data }, programme) => refuses(data, programme),
-    ],
-  });
+const { command: programmeCommand } = commandsIn<Programme, ProgrammeEvent, Lookups, NamesClusters>({
+  stream: ({ association }) => programmeStream(association),
+  lookups: ({ association, data }) => ({
+    ...Object.fromEntries(namedClusterIds(data).map((id) => [`cluster ${id}`, clusterStream(association, id)])),
+    ...withAssociation({ association, data }),
+  }),
+  allowed: [
+    (sent, _programme, { association }) => roleRefusal(association.state, sent, plannerRoles),
+    ({ data }, _programme, known) =>
+      namedClusterIds(data).some((id) => (known[`cluster ${id}`]!.state as { status: string }).status === 'ABSENT')
+        ? noSuch('cluster')
+        : undefined,
+  ],
+});
 
 function repeatedNameRefusal(names: readonly string[], field: string): Refusal | undefined {
   const name = names.find((one, place) => names.indexOf(one) < place);
@@ -85,11 +68,13 @@ export const SetSelectionCriteria = programmeCommand({
   description:
     'A coordinator, a development agent or the commission records the steering committee’s criteria for choosing clusters. Marks stay with the criteria that keep their names. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { criteria: criteriaSchema },
-  refuses: ({ criteria }) =>
-    repeatedNameRefusal(
-      criteria.map(({ name }) => name),
-      'criteria',
-    ),
+  rules: [
+    ({ data }) =>
+      repeatedNameRefusal(
+        data.criteria.map(({ name }) => name),
+        'criteria',
+      ),
+  ],
   decide: recordAs('SelectionCriteriaSet'),
 });
 
@@ -98,16 +83,18 @@ export const MarkCandidate = programmeCommand({
   description:
     'A cluster gets its marks as a candidate, each with a source. They replace its earlier marks. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: { clusterId: clusterIdSchema, marks: marksSchema },
-  refuses({ clusterId, marks }, { criteria, candidates }) {
-    if (marks.some(({ criterion }) => !criteria.some(({ name }) => name === criterion)))
-      return noSuch('criterion', 'marks');
-    const others = candidates.filter((one) => one.clusterId !== clusterId);
-    if (others.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
-    return repeatedNameRefusal(
-      marks.map(({ criterion }) => criterion),
-      'marks',
-    );
-  },
+  rules: [
+    ({ data: { clusterId, marks } }, { criteria, candidates }) => {
+      if (marks.some(({ criterion }) => !criteria.some(({ name }) => name === criterion)))
+        return noSuch('criterion', 'marks');
+      const others = candidates.filter((one) => one.clusterId !== clusterId);
+      if (others.length >= maxClusters) return refusal('TOO_MANY_CANDIDATES', { most: maxClusters });
+      return repeatedNameRefusal(
+        marks.map(({ criterion }) => criterion),
+        'marks',
+      );
+    },
+  ],
   decide: recordAs('CandidateMarked'),
 });
 
@@ -120,16 +107,18 @@ export const SelectClusters = programmeCommand({
     reason: optional(reasonSchema, 'Why the choice departs from the ranking. Required if it does.'),
     evidence: described(evidenceSchema, 'The signed minutes.'),
   },
-  refuses({ clusterIds, reason }, programme) {
-    const ranking = rankingOf(programme);
-    const chosen = ranking.filter(({ clusterId }) => clusterIds.includes(clusterId));
-    if (chosen.length < clusterIds.length) return noSuch('candidate', 'clusterIds');
-    if (chosen.length === 0) return undefined;
-    const [criterion] = ranking.flatMap(({ missing }) => missing);
-    if (criterion !== undefined) return refusal('MARKS_MISSING', { criterion });
-    const isPassedOver = ranking.some((one) => !chosen.includes(one) && one.rank < chosen.at(-1)!.rank);
-    return isPassedOver && !reason ? refusal('DEPARTS_FROM_RANKING') : undefined;
-  },
+  rules: [
+    ({ data: { clusterIds, reason } }, programme) => {
+      const ranking = rankingOf(programme);
+      const chosen = ranking.filter(({ clusterId }) => clusterIds.includes(clusterId));
+      if (chosen.length < clusterIds.length) return noSuch('candidate', 'clusterIds');
+      if (chosen.length === 0) return undefined;
+      const [criterion] = ranking.flatMap(({ missing }) => missing);
+      if (criterion !== undefined) return refusal('MARKS_MISSING', { criterion });
+      const isPassedOver = ranking.some((one) => !chosen.includes(one) && one.rank < chosen.at(-1)!.rank);
+      return isPassedOver && !reason ? refusal('DEPARTS_FROM_RANKING') : undefined;
+    },
+  ],
   decide({ data }, programme) {
     const ranking = rankingOf(programme).map(({ clusterId, score }) => ({ clusterId, score }));
     return accept({ type: 'ClustersSelected', data: { ...data, programmeId: 'programme', ranking } });
@@ -141,8 +130,10 @@ export const AdoptProgrammeStrategy = programmeCommand({
   description:
     'A strategy for several clusters is recorded, with targets that add up their figures. It replaces the previous one. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
   fields: strategyFields,
-  refuses: ({ targets }) =>
-    targets.some(({ indicator }) => indicator === 'KEPT') ? refusal('CANNOT_BE_ADDED_UP') : undefined,
+  rules: [
+    ({ data }) =>
+      data.targets.some(({ indicator }) => indicator === 'KEPT') ? refusal('CANNOT_BE_ADDED_UP') : undefined,
+  ],
   decide: recordAs('ProgrammeStrategyAdopted'),
 });
 

@@ -1,11 +1,11 @@
 // Records who came to the trainings and visits of a cluster.
-import { accept, newIdOf, optional, described, recordAs, type PersonId } from '@jointly/kernel';
+import { newIdOf, optional, described, recordAs, recordWithId, type PersonId } from '@jointly/kernel';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../parts/baseline';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { clusterCommand, isRecorded } from '../commands';
 import { plannersOnly } from '../plan/commands';
-import { naming, type PeopleLookups } from '../people';
+import { naming } from '../people';
 import { refusal } from '../refusals';
 import { trainingFields } from './events';
 
@@ -33,8 +33,7 @@ export const RecordTraining = clusterCommand({
   allowed: plannersOnly,
   lookups,
   rules: [isPast('heldAt'), somebodyCame, areKnown],
-  decide: ({ id, data }, _cluster, _known: PeopleLookups) =>
-    accept({ type: 'TrainingRecorded', data: { ...data, trainingId: newTrainingId(id) } }),
+  decide: recordWithId('TrainingRecorded', 'trainingId', newTrainingId),
 });
 
 export const CorrectTraining = clusterCommand({
@@ -49,7 +48,7 @@ export const CorrectTraining = clusterCommand({
   allowed: plannersOnly,
   lookups,
   rules: [isRecorded('training'), isPast('heldAt'), somebodyCame, areKnown],
-  decide: ({ data }, _cluster, _known: PeopleLookups) => accept({ type: 'TrainingCorrected', data }),
+  decide: recordAs('TrainingCorrected'),
 });
 
 export const RemoveTraining = clusterCommand({

@@ -1,5 +1,14 @@
 // One person records what members really took, and another approves it. Bills and savings then follow.
-import { accept, described, inputRefusal, newIdOf, optional, quantityOf, recordAs } from '@jointly/kernel';
+import {
+  accept,
+  described,
+  inputRefusal,
+  newIdOf,
+  optional,
+  quantityOf,
+  recordAs,
+  recordWithId,
+} from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, mayKeepBooks } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
@@ -64,7 +73,7 @@ export const RecordHandOut = purchaseCommand({
     changesSomething,
   ],
   allowedWhenClosed: true,
-  decide: ({ id, data }) => accept({ type: 'HandOutRecorded', data: { ...data, handOutId: newHandOutId(id) } }),
+  decide: recordWithId('HandOutRecorded', 'handOutId', newHandOutId),
 });
 
 /** The approver must not have acted for any member whose quantity the hand-out changes. */

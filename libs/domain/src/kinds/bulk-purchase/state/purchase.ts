@@ -1,4 +1,3 @@
-import type { Static, TObject } from '@sinclair/typebox';
 import type { Map } from 'immutable';
 import type { Waivers } from '../../../accounts/rules/waiver';
 import type { EnterpriseId, EventId, Instant, Money, PersonId, Quantity } from '@jointly/kernel';
@@ -11,12 +10,14 @@ import type { BaselineBasis } from '../../../parts/baseline';
 import type { Tier } from '../../../parts/tiers';
 import type { FrozenBaseline, InvoiceLine, MemberPrice } from '../events/schemas';
 import type { demandFields, offerFields, RecordedBulkPurchaseEvent } from '../events';
+import type { Absent } from '../../../framework/existing';
+import type { FieldValues } from '../../../framework/schemas';
 
 export interface Invitation {
   readonly response: 'NONE' | 'JOINED' | 'DECLINED';
 }
 
-interface Demand extends Readonly<Static<TObject<typeof demandFields>>> {
+interface Demand extends Readonly<FieldValues<typeof demandFields>> {
   /** The last event with this demand. */
   readonly statedBy: EventId;
 }
@@ -30,7 +31,7 @@ export interface Baseline {
 }
 
 /** All prices are in the purchase's currency, also if the supplier named them in another one. */
-export interface Offer extends Readonly<Static<TObject<typeof offerFields>>> {
+export interface Offer extends Readonly<FieldValues<typeof offerFields>> {
   readonly offerId: string;
   /** The currency of an offer with an `exchange` rate. Prices and charges are converted already. */
   readonly quotedCurrency?: string;
@@ -236,6 +237,6 @@ export interface Purchase extends Opened, Accepted {
   readonly fromReserve: number;
 }
 
-export type BulkPurchaseState = { readonly status: 'ABSENT' } | Purchase;
+export type BulkPurchaseState = Absent | Purchase;
 
 export const noPurchase: BulkPurchaseState = { status: 'ABSENT' };

@@ -1,8 +1,8 @@
-import type { Static, TObject } from '@sinclair/typebox';
 import type { Instant, PersonId } from '@jointly/kernel';
 import type { answerFields, invitationFields } from './events';
+import type { FieldValues } from '../../../framework/schemas';
 
-type Invitation = Static<TObject<typeof invitationFields>>;
+type Invitation = FieldValues<typeof invitationFields>;
 
 /** An invitation to sealed bids. The bids themselves are kept beside the log until they are opened. */
 export interface Tender extends Invitation {
@@ -11,7 +11,7 @@ export interface Tender extends Invitation {
   /** Absent until another person approved it. */
   readonly approvedById?: PersonId;
   readonly approvedAt?: Instant;
-  readonly answers: readonly Static<TObject<typeof answerFields>>[];
+  readonly answers: readonly FieldValues<typeof answerFields>[];
   /**
    * Each supplier's link has two halves. The person who prepared the invitation sends one, and the person who approved
    * it sends the other. These people have sent theirs.

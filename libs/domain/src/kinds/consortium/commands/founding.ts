@@ -10,6 +10,7 @@ import {
   described,
   subtractMoney,
   sumMoney,
+  recordAs,
   type CommandId,
   type Policy,
 } from '@jointly/kernel';
@@ -19,16 +20,17 @@ import {
   isNotClusterAgent,
   requiresMembership,
   requiresRole,
+  coordinatorsOnly,
   type AssociationLookups,
   type ClusterLookups,
-  type EnterpriseLookups,
+  type MemberLookups,
 } from '../../../authority';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { requireExisting } from '../../../framework/existing';
-import { withAssociation, withEnterprise, type ByEnterprise } from '../../../framework/lookups';
+import { withEnterprise, withCluster, type ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { enterpriseIdSchema, idSchema, objectSchema } from '../../../framework/schemas';
-import { clusterStream, consortiumStream, rulePackStream } from '../../../framework/streams';
+import { consortiumStream, rulePackStream } from '../../../framework/streams';
 import { evidenceSchema } from '../../../parts/evidence';
 import { foreignCurrencySchema } from '../../../parts/exchange';
 import { consortiumFields, registeredFields, signedFields, statutesRulesSchema, type ConsortiumEvent } from '../events';
@@ -72,8 +74,7 @@ export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookup
     'A coordinator or the commission proposes to found a consortium, such as an association, a joint company or a guarantee company. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => consortiumStream(association, newConsortiumId(id)),
   lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
-    cluster: clusterStream(association, data.clusterId),
+    ...withCluster({ association, data }),
     // No rule pack has the id `none`, so its stream is empty.
     pack: rulePackStream(association, data.rulePackId ?? 'none'),
   }),
@@ -108,7 +109,7 @@ export const DraftStatutes = consortiumCommand({
     rules: described({ ...statutesRulesSchema, minItems: 0 }, 'The rules that change. All others stay.'),
     exchange: optional(foreignCurrencySchema, 'The corrected rate of their currency. Absent to keep it.'),
   },
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [
     isNotFounded,
     isCurrentVersion,
@@ -146,7 +147,7 @@ export const SignStatutes = memberConsortiumCommand({
   worth: ({ shares }, consortium) => new Decimal(sharePrice(consortium).minor).times(shares),
   allowed: [requiresMembership],
   rules: [areStatutesComplete, isCurrentVersion, hasNotSigned, isBelowMemberLimit],
-  decide: ({ data }) => accept({ type: 'StatutesSigned', data }),
+  decide: recordAs('StatutesSigned'),
 });
 
 const hasEnoughMembers: ConsortiumRule = (consortium) => {
@@ -174,7 +175,7 @@ export const FoundConsortium = consortiumCommand({
       'Set if founders pay the consortium, in its own book. Otherwise the association collects the capital and passes it on.',
     ),
   },
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [isNotFounded, areStatutesComplete, hasEnoughMembers, hasEnoughCapital],
   decide: ({ id, now, data: { isPaidDirectly, ...data } }, consortium) => {
     const allFounders = founders(consortium);
@@ -186,9 +187,7 @@ export const FoundConsortium = consortiumCommand({
   },
 });
 
-type RecordLookups = AssociationLookups & EnterpriseLookups;
-
-const isRecordOfConsortium: ConsortiumRule<unknown, RecordLookups> = (
+const isRecordOfConsortium: ConsortiumRule<unknown, MemberLookups> = (
   _consortium,
   _command,
   { enterprise: { state } },
@@ -206,13 +205,13 @@ export const RegisterConsortium = consortiumCommand({
     evidence: described(evidenceSchema, 'The extract of the register.'),
   },
   lookups: withEnterprise,
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [
     ({ status }) => (status === 'FOUNDED' ? undefined : refusal('NOT_FOUNDED')),
     ({ enterpriseId }) => (enterpriseId === undefined ? undefined : refusal('REGISTERED_ALREADY')),
     isRecordOfConsortium,
   ],
-  decide: ({ id, data }, consortium, _known: RecordLookups) => {
+  decide: ({ id, data }, consortium, _known: MemberLookups) => {
     const { charges, currency } = consortium;
     const paid = charges
       .valueSeq()

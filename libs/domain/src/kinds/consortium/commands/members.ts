@@ -16,7 +16,7 @@ import {
   withCausingAccount,
   type CausingAccountLookups,
 } from '../../../accounts/commands/causing-account';
-import { withAssociation, type ByEnterprise } from '../../../framework/lookups';
+import type { ByEnterprise } from '../../../framework/lookups';
 import { amountSchema, enterpriseIdSchema, idSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
 import type { ConsortiumEvent } from '../events';
@@ -119,7 +119,7 @@ export const IssueCalledShares = consortiumCommand({
   type: 'IssueCalledShares',
   description: 'The system issues shares for a member’s called contribution to the consortium’s capital.',
   fields: { enterpriseId: enterpriseIdSchema, chargeId: idSchema, fundingId: idSchema, called: amountSchema },
-  lookups: withAssociation,
+
   allowed: [systemOnly],
   allowedWhenClosed: true,
   decide: ({ data: { called, fundingId, ...ids } }, consortium) => {

@@ -1,12 +1,7 @@
 // Enterprises that belong together count as one when the statutes limit a member's shares. Outsiders are shareholders
 // that do not use the consortium, such as investors. The statutes can limit their shares too.
-import { accept, described, type EnterpriseId } from '@jointly/kernel';
-import {
-  enterpriseRefusal,
-  isNotClusterAgent,
-  type AssociationLookups,
-  type EnterpriseLookups,
-} from '../../../authority';
+import { described, recordAs, type EnterpriseId } from '@jointly/kernel';
+import { enterpriseRefusal, isNotClusterAgent, type MemberLookups } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
 import { withEnterprise } from '../../../framework/lookups';
 import { enterpriseIdSchema } from '../../../framework/schemas';
@@ -20,9 +15,7 @@ interface Relating {
   readonly relatedId?: EnterpriseId;
 }
 
-type RelatedLookups = AssociationLookups & EnterpriseLookups;
-
-const isRegistered: ConsortiumRule<unknown, RelatedLookups> = (_consortium, _command, { enterprise }) =>
+const isRegistered: ConsortiumRule<unknown, MemberLookups> = (_consortium, _command, { enterprise }) =>
   enterpriseRefusal(enterprise.state);
 
 /** `findGroupHead` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
@@ -44,5 +37,5 @@ export const RecordRelation = consortiumCommand({
   lookups: withEnterprise,
   allowed: [isNotClusterAgent],
   rules: [isOfficerOrCoordinator, isRegistered, areNotRelatedYet],
-  decide: ({ data }, _consortium, _known: RelatedLookups) => accept({ type: 'RelationRecorded', data }),
+  decide: recordAs('RelationRecorded'),
 });

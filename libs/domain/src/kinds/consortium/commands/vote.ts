@@ -18,6 +18,7 @@ import {
   consortiumApproval,
   type ConsortiumRule,
 } from './consortium-command';
+import type { Count } from '../events/meeting';
 
 interface Representing extends ByEnterprise {
   readonly meetingId: string;
@@ -107,16 +108,10 @@ export const CastBallot = memberConsortiumCommand({
   },
 });
 
-interface Counted extends OnItem {
-  readonly votesFor: number;
-  readonly votesAgainst: number;
-  readonly abstained: number;
-}
-
 const isNotReported: ConsortiumRule<OnItem> = (consortium, { data }) =>
   findItem(consortium, data)!.item.report ? refusal('REPORTED_ALREADY') : undefined;
 
-const isPossibleCount: ConsortiumRule<Counted> = (consortium, { data }) => {
+const isPossibleCount: ConsortiumRule<OnItem & Count> = (consortium, { data }) => {
   const { meeting, item } = findItem(consortium, data)!;
   const electorate = sum([...electorateOf(consortium, meeting, item).values()]);
   const reported = data.votesFor + data.votesAgainst + data.abstained;

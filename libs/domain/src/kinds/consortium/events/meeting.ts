@@ -9,6 +9,7 @@ import {
   nameSchema,
   personIdSchema,
   objectSchema,
+  type FieldValues,
 } from '../../../framework/schemas';
 import { fractionSchema, officeSchema, subjectSchema } from '../../../book-owner/schemas';
 import { statutesRulesSchema } from './statutes';
@@ -105,6 +106,8 @@ export const countFields = {
   votesAgainst: described(count, 'The number of votes that said no.'),
   abstained: described(count, 'The votes of members that were present and abstained.'),
 };
+
+export type Count = Readonly<FieldValues<typeof countFields>>;
 
 export const VotesReported = defineEvent(
   'VotesReported',

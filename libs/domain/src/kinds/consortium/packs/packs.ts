@@ -1,20 +1,20 @@
 // Rule packs say what a law requires of statutes. Some are built in, and associations can add others.
 import {
-  accept,
   defineCommand,
   defineEvent,
   newIdOf,
+  recordWithId,
   type Aggregate,
   type EventOf,
   type StreamState,
 } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../../authority';
-import { evolveByType } from '../../../framework/fold-table';
 import { withAssociation } from '../../../framework/lookups';
 import { idSchema } from '../../../framework/schemas';
 import { rulePackStream } from '../../../framework/streams';
 import { laws } from './laws';
 import { packFields, packSchema, type RulePack } from './schema';
+import type { Absent } from '../../../framework/existing';
 
 export const RulePackWritten = defineEvent(
   'RulePackWritten',
@@ -25,7 +25,7 @@ export const RulePackWritten = defineEvent(
 export const rulePackEvents = [RulePackWritten] as const;
 export type RulePackEvent = EventOf<typeof rulePackEvents>;
 
-export type RulePackState = { readonly status: 'ABSENT' } | (RulePack & { readonly status: 'WRITTEN' });
+export type RulePackState = Absent | (RulePack & { readonly status: 'WRITTEN' });
 
 /** The id of the rule pack that this command writes. */
 export const newRulePackId = newIdOf('rules');
@@ -38,15 +38,13 @@ export const WriteRulePack = defineCommand<RulePack, RulePackState, AssociationL
   lookups: withAssociation,
   input: packSchema,
   policies: [requiresRole('COORDINATOR')],
-  decide: ({ id, data }) => accept({ type: 'RulePackWritten', data: { rulePackId: newRulePackId(id), ...data } }),
+  decide: recordWithId('RulePackWritten', 'rulePackId', newRulePackId),
 });
 
 export const rulePack: Aggregate<RulePackState, RulePackEvent> = {
   category: 'rulePack',
   initial: { status: 'ABSENT' },
-  evolve: evolveByType<RulePackState, RulePackEvent>({
-    RulePackWritten: { creates: ({ data: { name, rules } }) => ({ status: 'WRITTEN', name, rules }) },
-  }),
+  evolve: (_absent, { data: { name, rules } }) => ({ status: 'WRITTEN', name, rules }),
   commands: [WriteRulePack],
 };
 

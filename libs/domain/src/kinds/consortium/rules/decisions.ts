@@ -74,7 +74,7 @@ export const abandonedEvent = ({ consortiumId, charges }: Consortium): Consortiu
  */
 function officerElectedEvent(
   consortium: Consortium,
-  personId: RecordedConsortiumEvent<'OfficerElected'>['data']['personId'],
+  personId: PersonId,
   office: Officer['office'],
   decisionId: string,
 ): ConsortiumEvent {
@@ -164,8 +164,7 @@ const dividendEvents: Effect = (consortium, { decisionId, motion }, now) => {
 
 const guaranteeIssuedEvents: Effect = ({ consortiumId }, { decisionId, motion }) => {
   const { enterpriseId, supplierId, amount: debt, part } = motion;
-  const creditor = supplierId !== undefined && { supplierId };
-  const guarantee = { enterpriseId: enterpriseId!, ...creditor, debt: debt!, part: part! };
+  const guarantee = { enterpriseId: enterpriseId!, ...ifSet({ supplierId }), debt: debt!, part: part! };
   const guaranteeId = partId('guarantee', decisionId, enterpriseId!);
   return [{ type: 'GuaranteeIssued', data: { consortiumId, guaranteeId, ...guarantee } }];
 };

@@ -10,6 +10,7 @@ import { amendedRules, incompleteRefusal, lawRefusal, neededRule } from '../stat
 import { guaranteedAmount, leverageRefusal } from './guarantees';
 import { memberLimitRefusal, hasPaid, holdingRefusal } from './members';
 import { largestPayout, shareCapital } from '../state/share-value';
+import { firstRefusalIn } from '../../../framework/first-refusal';
 
 type Field = Exclude<keyof Motion, 'subject'>;
 /**
@@ -20,13 +21,13 @@ const isOptional = (subject: Subject, field: Field): boolean =>
   field === 'supplierId' && (subject === 'GUARANTEE' || subject === 'SPEND');
 
 /** A check is named after what must be true. It returns a refusal if this is not true. */
-type Refuses = (consortium: Consortium, motion: Motion, now: Instant) => Refusal | undefined;
+type Check = (consortium: Consortium, motion: Motion, now: Instant) => Refusal | undefined;
 
 interface Kind {
   /** The fields that the motion must have. It can't have others. */
   readonly takes: readonly Field[];
-  /** The refusal if the motion is impossible at present. */
-  readonly refuses: Refuses;
+  /** What must be true for the motion to be possible at present, in the order of the refusals. */
+  readonly checks?: readonly Check[];
   /** Set if the statutes can't leave this decision to officers. */
   readonly byMeetingOnly?: true;
   /**
@@ -36,21 +37,19 @@ interface Kind {
   readonly alsoUnregistered?: true;
 }
 
-const isSigned: Refuses = ({ signatures, version }, { enterpriseId }) =>
+const isSigned: Check = ({ signatures, version }, { enterpriseId }) =>
   signatures.get(enterpriseId!)?.version === version ? undefined : refusal('NOT_SIGNED');
 
-const holdsShares: Refuses = ({ shares }, { enterpriseId }) =>
+const holdsShares: Check = ({ shares }, { enterpriseId }) =>
   shares.has(enterpriseId!) ? undefined : refusal('NOT_A_SHAREHOLDER');
 
 /** The refusal if these shares break the limits on the number of members, or on what the motion's enterprise may hold. */
 const limitsRefusal = (consortium: Consortium, shares: Consortium['shares'], { enterpriseId }: Motion) =>
   memberLimitRefusal(consortium, shares.size) ?? holdingRefusal(consortium, shares, enterpriseId);
 
-const isAdmissible: Refuses = (consortium, motion, now) => {
+const isAdmissible: Check = (consortium, motion) => {
   const { shares, signatures } = consortium;
   const { enterpriseId } = motion;
-  const notSigned = isSigned(consortium, motion, now);
-  if (notSigned) return notSigned;
   const signed = signatures.get(enterpriseId!)!;
   // Whoever signed for a member's shares gets them by a TRANSFER. Admission issues new shares.
   if (signed.sellerId) return refusal('SHARE_TRANSFER_NOT_AGREED');
@@ -59,10 +58,8 @@ const isAdmissible: Refuses = (consortium, motion, now) => {
 };
 
 /** The motion names the buyer, whose signature names the seller and the number of shares. */
-const isTransferable: Refuses = (consortium, motion, now) => {
+const isTransferable: Check = (consortium, motion) => {
   const { shares, signatures } = consortium;
-  const notSigned = isSigned(consortium, motion, now);
-  if (notSigned) return notSigned;
   const { sellerId, agreed, shares: soldShares } = signatures.get(motion.enterpriseId!)!;
   const sellerShares = sellerId ? shares.get(sellerId, 0) : 0;
   if (!sellerId || !agreed || sellerShares < soldShares) return refusal('SHARE_TRANSFER_NOT_AGREED');
@@ -73,90 +70,84 @@ const isTransferable: Refuses = (consortium, motion, now) => {
   return limitsRefusal(consortium, sharesAfter, motion);
 };
 
-const isOfficer: Refuses = ({ officers }, { personId }) =>
+const isOfficer: Check = ({ officers }, { personId }) =>
   officers.has(personId!) ? undefined : refusal('NOT_AN_OFFICER');
 
-const keepsTheLaw: Refuses = (consortium, motion) => {
+const keepsTheLaw: Check = (consortium, motion) => {
   const statutes = { ...consortium, rules: amendedRules(consortium.rules, motion.rules!) };
   return lawRefusal(statutes) ?? incompleteRefusal(statutes);
 };
 
-const isInItsCurrency: Refuses = (consortium, { amount }) => moneyRefusal(consortium, amount, 'amount');
+const isInItsCurrency: Check = (consortium, { amount }) => moneyRefusal(consortium, amount, 'amount');
 
-const canBeCalled: Refuses = (consortium, motion, now) => {
-  if (motion.amount!.minor === 0) return refusal('AMOUNT_NOT_POSITIVE');
-  if (motion.closesAt! <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
-  const { calledUntil } = consortium;
-  if (calledUntil && calledUntil > now) return refusal('CAPITAL_CALL_OPEN', { until: calledUntil.slice(0, 10) });
-  return isInItsCurrency(consortium, motion, now);
+const isAboveZero: Check = (_consortium, { amount }) =>
+  amount!.minor === 0 ? refusal('AMOUNT_NOT_POSITIVE') : undefined;
+
+const hasValidAmount = [isAboveZero, isInItsCurrency];
+
+const canBeCalled: Check = ({ calledUntil }, { closesAt }, now) => {
+  if (closesAt! <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
+  return calledUntil && calledUntil > now
+    ? refusal('CAPITAL_CALL_OPEN', { until: calledUntil.slice(0, 10) })
+    : undefined;
 };
 
-const hasValidAmount: Refuses = (consortium, motion, now) =>
-  motion.amount!.minor === 0 ? refusal('AMOUNT_NOT_POSITIVE') : isInItsCurrency(consortium, motion, now);
-
-const canBeBorrowed: Refuses = (consortium, motion, now) =>
-  motion.dueAt! > now ? hasValidAmount(consortium, motion, now) : refusal('DEADLINE_PASSED', { field: 'dueAt' });
+const isDueLater: Check = (_consortium, { dueAt }, now) =>
+  dueAt! > now ? undefined : refusal('DEADLINE_PASSED', { field: 'dueAt' });
 
 /** The last accounts of a consortium that is wound up are paid out, so they can't show more than its books. */
-const canBeApproved: Refuses = (consortium, motion, now) => {
+const canBeApproved: Check = (consortium, { amount }) => {
   const { status, bookSurplus = Infinity, currency } = consortium;
   const inBooks = Math.max(0, bookSurplus + shareCapital(consortium).minor);
-  const isTooHigh = status === 'DISSOLVING' && motion.amount!.minor > inBooks;
-  return isTooHigh
-    ? refusal('ABOVE_SURPLUS', { surplus: money(inBooks, currency) })
-    : isInItsCurrency(consortium, motion, now);
+  const isTooHigh = status === 'DISSOLVING' && amount!.minor > inBooks;
+  return isTooHigh ? refusal('ABOVE_SURPLUS', { surplus: money(inBooks, currency) }) : undefined;
 };
 
-const isCoveredBySurplus: Refuses = (consortium, motion, now) => {
+const isCoveredBySurplus: Check = (consortium, { amount }) => {
   const surplus = largestPayout(consortium);
-  return (
-    hasValidAmount(consortium, motion, now) ??
-    (motion.amount!.minor <= surplus.minor ? undefined : refusal('ABOVE_SURPLUS', { surplus }))
-  );
+  return amount!.minor <= surplus.minor ? undefined : refusal('ABOVE_SURPLUS', { surplus });
 };
 
-const canBeGuaranteed: Refuses = (consortium, motion, now) =>
-  holdsShares(consortium, motion, now) ??
-  hasValidAmount(consortium, motion, now) ??
-  leverageRefusal(consortium, guaranteedAmount({ debt: motion.amount!, part: motion.part! }).minor);
+const canBeGuaranteed: Check = (consortium, { amount, part }) =>
+  leverageRefusal(consortium, guaranteedAmount({ debt: amount!, part: part! }).minor);
 
 /** The fund without the member's capital must still be large enough for all guarantees. */
-const canBeExcluded: Refuses = (consortium, motion, now) =>
-  holdsShares(consortium, motion, now) ?? leverageRefusal(consortium, 0, motion.enterpriseId);
-
-const alwaysPossible: Refuses = () => undefined;
+const canBeExcluded: Check = (consortium, { enterpriseId }) => leverageRefusal(consortium, 0, enterpriseId);
 
 const byMeetingAtAnyTime = { byMeetingOnly: true, alsoUnregistered: true } as const;
 
 const kinds: Readonly<Record<Subject, Kind>> = {
-  ADMIT: { takes: ['enterpriseId'], refuses: isAdmissible },
-  TRANSFER: { takes: ['enterpriseId'], refuses: isTransferable },
-  EXCLUDE: { takes: ['enterpriseId'], refuses: canBeExcluded, byMeetingOnly: true },
-  ELECT: { takes: ['personId', 'office'], refuses: alwaysPossible, ...byMeetingAtAnyTime },
-  DISMISS: { takes: ['personId'], refuses: isOfficer, ...byMeetingAtAnyTime },
-  CHANGE_STATUTES: { takes: ['rules'], refuses: keepsTheLaw, ...byMeetingAtAnyTime },
-  APPROVE_ACCOUNTS: { takes: ['amount'], refuses: canBeApproved, byMeetingOnly: true },
-  CALL_CAPITAL: { takes: ['amount', 'closesAt'], refuses: canBeCalled },
-  INVEST: { takes: ['assetId', 'amount'], refuses: hasValidAmount },
-  AWARD: { takes: ['purchaseId', 'amount'], refuses: hasValidAmount },
-  SPEND: { takes: ['supplierId', 'amount'], refuses: hasValidAmount },
-  BORROW: { takes: ['supplierId', 'amount', 'dueAt'], refuses: canBeBorrowed },
-  PAY_OUT: { takes: ['amount'], refuses: isCoveredBySurplus, byMeetingOnly: true },
-  GUARANTEE: { takes: ['enterpriseId', 'supplierId', 'amount', 'part'], refuses: canBeGuaranteed },
-  DISSOLVE: { takes: [], refuses: alwaysPossible, ...byMeetingAtAnyTime },
-  RESOLUTION: { takes: ['text'], refuses: alwaysPossible, ...byMeetingAtAnyTime },
+  ADMIT: { takes: ['enterpriseId'], checks: [isSigned, isAdmissible] },
+  TRANSFER: { takes: ['enterpriseId'], checks: [isSigned, isTransferable] },
+  EXCLUDE: { takes: ['enterpriseId'], checks: [holdsShares, canBeExcluded], byMeetingOnly: true },
+  ELECT: { takes: ['personId', 'office'], ...byMeetingAtAnyTime },
+  DISMISS: { takes: ['personId'], checks: [isOfficer], ...byMeetingAtAnyTime },
+  CHANGE_STATUTES: { takes: ['rules'], checks: [keepsTheLaw], ...byMeetingAtAnyTime },
+  APPROVE_ACCOUNTS: { takes: ['amount'], checks: [canBeApproved, isInItsCurrency], byMeetingOnly: true },
+  CALL_CAPITAL: { takes: ['amount', 'closesAt'], checks: [isAboveZero, canBeCalled, isInItsCurrency] },
+  INVEST: { takes: ['assetId', 'amount'], checks: hasValidAmount },
+  AWARD: { takes: ['purchaseId', 'amount'], checks: hasValidAmount },
+  SPEND: { takes: ['supplierId', 'amount'], checks: hasValidAmount },
+  BORROW: { takes: ['supplierId', 'amount', 'dueAt'], checks: [isDueLater, ...hasValidAmount] },
+  PAY_OUT: { takes: ['amount'], checks: [...hasValidAmount, isCoveredBySurplus], byMeetingOnly: true },
+  GUARANTEE: {
+    takes: ['enterpriseId', 'supplierId', 'amount', 'part'],
+    checks: [holdsShares, ...hasValidAmount, canBeGuaranteed],
+  },
+  DISSOLVE: { takes: [], ...byMeetingAtAnyTime },
+  RESOLUTION: { takes: ['text'], ...byMeetingAtAnyTime },
 };
 
 /** The refusal if this can't be decided by members or officers at present. */
 export function motionRefusal(consortium: Consortium, motion: Motion, now: Instant): Refusal | undefined {
   const { subject, ...fields } = motion;
-  const { takes, refuses, alsoUnregistered } = kinds[subject];
+  const { takes, checks = [], alsoUnregistered } = kinds[subject];
   const isComplete =
     Object.keys(fields).every((field) => takes.includes(field as Field)) &&
     takes.every((field) => fields[field] !== undefined || isOptional(subject, field));
   if (!isComplete) return refusal('WRONG_MOTION', { subject, fields: takes.join(' and ') || 'no field' });
   const isTooEarly = consortium.enterpriseId === undefined && !alsoUnregistered;
-  return isTooEarly ? refusal('NOT_REGISTERED') : refuses(consortium, motion, now);
+  return isTooEarly ? refusal('NOT_REGISTERED') : firstRefusalIn(checks, (check) => check(consortium, motion, now));
 }
 
 /** The refusal if officers can't decide this alone, with the clause that says who does. */

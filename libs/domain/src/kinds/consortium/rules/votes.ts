@@ -3,15 +3,13 @@ import { sum, sumBy } from 'es-toolkit';
 import { addTo, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import type { Office, Rule } from '../../../book-owner/schemas';
 import { ruleOn } from '../../../book-owner/statutes';
-import type { ConsortiumEvent, RecordedConsortiumEvent, Result } from '../events';
+import type { ConsortiumEvent, RecordedConsortiumEvent, Result, Count } from '../events';
 import type { Choice, Outcome } from '../events/enums';
 import type { Consortium, Item, Meeting } from '../state/consortium';
 import { evolveConsortium } from '../state/evolve';
 import { fewestThatReach, neededRule, ruleValue } from '../state/statutes';
 import { decisionEvents, officerDismissedEvent } from './decisions';
 import { motionRefusal } from './motions';
-
-type Count = Pick<Result, 'votesFor' | 'votesAgainst' | 'abstained'>;
 
 /**
  * The members who can vote on an item, with their numbers of votes. The member that an item is about, and the seller of

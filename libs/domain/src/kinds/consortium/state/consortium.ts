@@ -3,8 +3,9 @@ import { sum } from 'es-toolkit';
 import type { EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
 import type { Choice, ConsortiumPhase, Outsiders } from '../events/enums';
-import type { Motion, Result } from '../events/meeting';
+import type { Motion, Result, Count } from '../events/meeting';
 import type { BookOwner, Statutes } from '../../../book-owner/state';
+import type { Absent } from '../../../framework/existing';
 
 /** An enterprise has signed the statutes, for a number of shares. */
 export interface Signature {
@@ -18,12 +19,9 @@ export interface Signature {
 }
 
 /** The votes on an item, as the tellers counted them. */
-interface Report {
+interface Report extends Count {
   readonly reportId: string;
   readonly by: PersonId;
-  readonly votesFor: number;
-  readonly votesAgainst: number;
-  readonly abstained: number;
   /** Set for a candidate whose count is confirmed, while others for the same office are not counted yet. */
   readonly isConfirmed?: true;
 }
@@ -137,9 +135,7 @@ export interface Consortium extends BookOwner {
   readonly words: UnconfirmedCommands;
 }
 
-export type ConsortiumState = { readonly status: 'ABSENT' } | Consortium;
-
-export const noConsortium: ConsortiumState = { status: 'ABSENT' };
+export type ConsortiumState = Absent | Consortium;
 
 /**
  * What founders have not paid for shares that they hold. A founder that sold shares before its payment bounced still

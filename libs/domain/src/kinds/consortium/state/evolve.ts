@@ -58,12 +58,19 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   }),
   ConsortiumAbandoned: (consortium) => ({ ...consortium, status: 'ABANDONED' }),
 
-  MeetingCalled: (consortium, { data: { meetingId, title, ...called } }) => {
-    const { startsAt, endsAt, byTellers = false, secondCallOf, items } = called;
+  MeetingCalled: (consortium, { data }) => {
+    const { meetingId, title, startsAt, endsAt, byTellers = false, secondCallOf, items } = data;
     const agenda = items.map(({ itemId, motion }): [string, Item] => [itemId, { motion, ballots: Map() }]);
     const proxies = OrderedMap<EnterpriseId, EnterpriseId>();
-    const second = secondCallOf !== undefined && { secondCallOf };
-    const meeting = { title, startsAt, endsAt, byTellers, ...second, proxies, items: OrderedMap(agenda) };
+    const meeting = {
+      title,
+      startsAt,
+      endsAt,
+      byTellers,
+      ...ifSet({ secondCallOf }),
+      proxies,
+      items: OrderedMap(agenda),
+    };
     return { ...consortium, meetings: consortium.meetings.set(meetingId, meeting) };
   },
   MeetingCancelled: (consortium, { data }) => ({

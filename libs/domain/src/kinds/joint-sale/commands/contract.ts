@@ -6,6 +6,7 @@ import {
   supplierIsActive,
   getRules,
   listOfficers,
+  coordinatorsOnly,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
@@ -99,7 +100,7 @@ export const ProposeSaleContract = saleCommand({
     buyerId: described(idSchema, 'The buyer who made the offer.'),
     reason: described(reasonSchema, 'Why this offer is chosen.'),
   },
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [nothingIsPending, hasGatePrice, hasValue],
   decide: ({ id, data }, sale) => {
     const offer = getOrThrow(sale.offers, data.buyerId);

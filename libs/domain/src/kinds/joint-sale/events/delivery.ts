@@ -1,5 +1,5 @@
 // Events about what members hand over, and about the lots that go to the buyer.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, quantitySchema, described, enumSchema } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { exchangeSchema } from '../../../parts/exchange';
@@ -10,6 +10,7 @@ import {
   nameSchema,
   plotSchema,
   objectSchema,
+  type FieldValues,
 } from '../../../framework/schemas';
 import { gradeSchema, saleMemberFields, saleIdField } from './terms';
 
@@ -86,7 +87,7 @@ export const lotResultFields = {
   ),
 };
 
-export type LotResult = Static<TObject<typeof lotResultFields>>;
+export type LotResult = FieldValues<typeof lotResultFields>;
 
 export const SaleLotJudged = defineEvent(
   'SaleLotJudged',

@@ -5,6 +5,7 @@ import { days, later, partId, type Instant, type PersonId, type StreamState } fr
 import { evolveByType } from '../../../framework/fold-table';
 import type { BaselineBasis } from '../../../parts/baseline';
 import type { AgreementEvent, SupplyTerms } from './events';
+import type { Absent } from '../../../framework/existing';
 
 interface Version {
   readonly version: number;
@@ -30,7 +31,7 @@ export interface Agreement {
   /** Goods and freight of each round's order, in minor units. */
   readonly orders: Map<string, { readonly orderedAt: Instant; readonly minor: number }>;
 }
-export type AgreementState = Agreement | { readonly status: 'ABSENT' };
+export type AgreementState = Agreement | Absent;
 export type AgreementLookups = { readonly agreement: StreamState<AgreementState> };
 
 /** A supplier has one agreement. */

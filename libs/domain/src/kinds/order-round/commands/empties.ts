@@ -1,9 +1,9 @@
 // A member returns empties, and gets their deposit back with the next billing.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { accept, Decimal, described, optional } from '@jointly/kernel';
 import { requiresMembership, requiresRole, type MemberLookups } from '../../../authority';
-import { enterpriseIdSchema } from '../../../framework/schemas';
+import { enterpriseIdSchema, type FieldValues } from '../../../framework/schemas';
 import { articleQuantitySchema } from '../events/billing';
 import { minorAt, partRefusal } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
@@ -32,7 +32,7 @@ const empties = {
   ),
   isFromEarlierRounds: optional(Type.Boolean(), 'Has to be true if it returns more than it took in this round.'),
 };
-type EmptiesRule = RoundRule<Static<TObject<typeof empties>>, MemberLookups>;
+type EmptiesRule = RoundRule<FieldValues<typeof empties>, MemberLookups>;
 
 /** A former member can return what it took. */
 const mayTakePart: EmptiesRule = (round, command, known) =>

@@ -1,5 +1,5 @@
 // Invoices and credit notes of any supplier. One that differs from what was agreed needs a second person.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { omit, sumBy } from 'es-toolkit';
 import {
   accept,
@@ -31,6 +31,7 @@ import {
   nameSchema,
   objectSchema,
   shareSchema,
+  type FieldValues,
 } from '../../../framework/schemas';
 import { accountStream, supplierStream, supplyAgreementStream } from '../../../framework/streams';
 import { amountRefusal, moneyRefusal } from '../../../parts/amounts';
@@ -100,7 +101,7 @@ const invoice = {
   dueAt: optional(instantSchema, 'When it is due. Absent for the payment time of the terms.'),
   evidence: described(evidenceSchema, 'The invoice or credit note.'),
 };
-type Input = Static<TObject<typeof invoice>>;
+type Input = FieldValues<typeof invoice>;
 type Lookups = RoundLookups & AccountLookups & AgreementLookups & SupplierLookups;
 type InvoiceRule = RoundRule<Input, Lookups>;
 

@@ -1,10 +1,9 @@
 // A coordinator turns the baskets into one order.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { enterpriseIdSchema, nameSchema, objectSchema } from '../../../framework/schemas';
+import { enterpriseIdSchema, nameSchema, objectSchema, type FieldValues } from '../../../framework/schemas';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
@@ -25,6 +24,7 @@ import {
   type RoundRule,
 } from './round-command';
 import { withOrder } from '../evolve';
+import { coordinatorsOnly } from '../../../authority';
 
 const leftOutSchema = named(
   'LeftOutBasket',
@@ -47,7 +47,7 @@ const basketsAreBinding: RoundRule = ({ status, words: unconfirmed }) => {
   return unconfirmed.isEmpty() ? undefined : refusal('PAPER_BASKETS_WAIT');
 };
 
-const namesBasketsAndArticles: RoundRule<Static<TObject<typeof ordering>>> = ({ baskets }, { data }, known) =>
+const namesBasketsAndArticles: RoundRule<FieldValues<typeof ordering>> = ({ baskets }, { data }, known) =>
   membersRefusal(data.leftOut ?? [], 'leftOut', (member, field) =>
     isInOrder(baskets.get(member)) ? undefined : refusal('NO_BASKET', { field }),
   ) ??
@@ -78,7 +78,7 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
   fields: ordering,
   lookups: withRound,
   lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [isNotOrdered, basketsAreBinding, namesBasketsAndArticles],
   // The order's figures are checked here and not in `rules`. They depend on which baskets are left out, so a form can't
   // check them in advance.

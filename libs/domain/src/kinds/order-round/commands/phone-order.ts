@@ -3,10 +3,9 @@
 import { accept, described, type Deadline } from '@jointly/kernel';
 import {
   consentIn,
-  isNotClusterAgent,
   newWordId,
   rejectReplacedPapers,
-  requiresRole,
+  coordinatorsAndTreasurers,
   type MemberLookups,
   type PaperEvent,
   type UnconfirmedCommand,
@@ -39,7 +38,7 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
     'A coordinator or a treasurer enters a basket without a paper. It binds once the member or another officer confirms it with `decide`, or a day after the member was sent a message. It never replaces the member’s own basket. It takes two people.',
   fields: order,
   lookups: withRoundMember,
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [...basketRules, leavesOwnBasket],
   decide: ({ id, data }, round, known) =>
     accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId, undefined), {

@@ -14,7 +14,7 @@ import {
   type StreamState,
 } from '@jointly/kernel';
 import { requiresRole, supplierIsActive, type AssociationLookups, type SupplierLookups } from '../../../authority';
-import { requireExisting } from '../../../framework/existing';
+import { requireExisting, type Absent } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { evolveByType } from '../../../framework/fold-table';
 import { withSupplier } from '../../../framework/lookups';
@@ -55,7 +55,7 @@ export interface SupplierPriceList {
   /** Absent if nobody corrected or left out a row of its file. */
   readonly editedRows?: Static<typeof editedRowsSchema>;
 }
-export type PriceListState = SupplierPriceList | { readonly status: 'ABSENT' };
+export type PriceListState = SupplierPriceList | Absent;
 export type PriceListLookups = { readonly priceList: StreamState<PriceListState> };
 
 export const articlesOf = ({ priceList }: PriceListLookups): Articles => requireExisting(priceList.state).articles;

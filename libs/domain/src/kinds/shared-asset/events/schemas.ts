@@ -1,5 +1,5 @@
 // Schemas that the commands and events of shared assets have in common.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, quantityValueSchema, described } from '@jointly/kernel';
 import { unitPriceSchema } from '../../../framework/price';
 import {
@@ -9,6 +9,7 @@ import {
   instantSchema,
   nameSchema,
   objectSchema,
+  type FieldValues,
 } from '../../../framework/schemas';
 import { approvalRuleSchema, calendarPeriodSchema, ownerKindSchema, tariffBasisSchema, weekdaySchema } from './enums';
 
@@ -191,7 +192,7 @@ export const recurrenceFields = {
     'The latest start of an occurrence. Absent for as far ahead as bookings are possible.',
   ),
 };
-export type Recurrence = Static<TObject<typeof recurrenceFields>>;
+export type Recurrence = FieldValues<typeof recurrenceFields>;
 
 /** The most bookings of a series, since all of them are requested, and released, in one append. */
 export const occurrenceLimit = 300;

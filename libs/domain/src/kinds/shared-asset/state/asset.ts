@@ -8,6 +8,7 @@ import type { Calendar } from './calendar';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Slot, TariffTerms } from '../events/schemas';
 import type { BookingStatus, FeeCause, HireBasis } from '../events/enums';
+import type { Absent } from '../../../framework/existing';
 
 /** The values that were fixed when the booking was requested. */
 export type BookingTerms = Omit<
@@ -210,6 +211,4 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly words: UnconfirmedCommands;
 }
 
-export type SharedAssetState = { readonly status: 'ABSENT' } | Asset;
-
-export const noAsset: SharedAssetState = { status: 'ABSENT' };
+export type SharedAssetState = Absent | Asset;

@@ -1,11 +1,11 @@
 // Suppliers' offers, and the award of one of them, which other people approve.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, newIdOf, optional, described, type Money, type Refusal } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
   supplierIsActive,
   getRules,
+  coordinatorsOnly,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
@@ -15,7 +15,7 @@ import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
-import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { hasNoConflict } from '../../../../parts/conflict';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { quantityRefusal } from '../../../../parts/item';
@@ -32,7 +32,7 @@ import type { Purchase } from '../../state/purchase';
 import { areBidsSealed, needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
 import { purchaseCommand, purchaseApproval } from '../purchase-command';
 
-type OfferInput = Omit<Static<TObject<typeof offerFields>>, 'supplierId'>;
+type OfferInput = Omit<FieldValues<typeof offerFields>, 'supplierId'>;
 
 /** The id of the offer that this command records. */
 export const newOfferId = newIdOf('offer');
@@ -136,7 +136,7 @@ export const AwardDirectly = purchaseCommand({
     offerId: described(idSchema, 'The offer, by the id that it got when it was recorded.'),
     reason: optional(reasonSchema, 'Why this offer is chosen. Required if another one costs less in total.'),
   },
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [
     hasNoConflict,
     demandIsClosed,

@@ -1,10 +1,20 @@
 // Baselines say what members would pay alone. Savings are measured against them.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { accept, days, later, optional, described, type EnterpriseId, type Refusal, recordAs } from '@jointly/kernel';
+import { Type } from '@sinclair/typebox';
+import {
+  accept,
+  days,
+  later,
+  optional,
+  described,
+  type EnterpriseId,
+  recordWithId,
+  type Refusal,
+  recordAs,
+} from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
-import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { isMemberBasis } from '../../rules/baseline';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { baselineFields } from '../../events';
@@ -23,7 +33,7 @@ const declaration = {
   ),
   evidence: described(evidenceSchema, 'The quote or list.'),
 };
-type Declaration = Static<TObject<typeof declaration>>;
+type Declaration = FieldValues<typeof declaration>;
 
 /** A person who has seen an offer could choose a baseline that makes it look good. */
 const noOfferYet: PurchaseRule = ({ offers }) => (offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED'));
@@ -63,7 +73,7 @@ export const DeclareBaseline = purchaseCommand({
   fields: declaration,
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [noOfferYet, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
-  decide: ({ id, data }) => accept({ type: 'BaselineDeclared', data: { baselineId: newBaselineId(id), ...data } }),
+  decide: recordWithId('BaselineDeclared', 'baselineId', newBaselineId),
 });
 
 const oneBaseline = { baselineId: described(idSchema, 'The baseline.') };

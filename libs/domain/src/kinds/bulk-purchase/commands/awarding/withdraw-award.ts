@@ -1,6 +1,5 @@
 // Replaces an award if the supplier will not deliver as offered.
 import { accept, described } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { reasonSchema } from '../../../../framework/schemas';
@@ -12,6 +11,7 @@ import { hasNoConflict } from '../../../../parts/conflict';
 import { type PurchaseRule } from '../../rules/purchase';
 import { awardProposedEvent, awardValue } from './award';
 import { purchaseCommand } from '../purchase-command';
+import { coordinatorsOnly } from '../../../../authority';
 
 const isNotOrdered: PurchaseRule = (purchase) => {
   if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
@@ -24,7 +24,7 @@ export const WithdrawAward = purchaseCommand({
   description:
     'A coordinator records, before the order, that the awarded supplier will not deliver as offered. The next best valid offer is proposed in its place, and takes effect once it is approved. One person is enough: no other supplier is awarded without approval.',
   fields: { reason: described(reasonSchema, 'Why the supplier will not deliver.') },
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [hasNoConflict, isNotOrdered],
   decide: ({ data, now }, purchase, known) => {
     const { offerId, supplierId } = awardedOffer(purchase)!;

@@ -1,5 +1,4 @@
 // Members commit to a quantity after the award.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, quantityToDecimal, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
 import { requiresMembership } from '../../../../authority';
@@ -22,8 +21,9 @@ import {
 import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand } from '../purchase-command';
 import type { ByEnterprise } from '../../../../framework/lookups';
+import type { FieldValues } from '../../../../framework/schemas';
 
-type CommitmentInput = ByEnterprise & Static<TObject<typeof commitmentFields>>;
+type CommitmentInput = ByEnterprise & FieldValues<typeof commitmentFields>;
 
 const hasRightUnits: PurchaseRule<CommitmentInput> = (purchase, { data }) =>
   memberQuantityRefusal(purchase, data.quantity, 'quantity') ??

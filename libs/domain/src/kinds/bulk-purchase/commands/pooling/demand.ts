@@ -1,5 +1,4 @@
 // Members state what they intend to buy, until demand closes.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, quantityOf, quantityToDecimal } from '@jointly/kernel';
 import { requiresMembership, requiresRole } from '../../../../authority';
 import type { ByEnterprise } from '../../../../framework/lookups';
@@ -17,8 +16,9 @@ import {
 } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand, purchaseCommand } from '../purchase-command';
+import type { FieldValues } from '../../../../framework/schemas';
 
-const hasRightUnits: PurchaseRule<Static<TObject<typeof demandFields>>> = (purchase, { data }) =>
+const hasRightUnits: PurchaseRule<FieldValues<typeof demandFields>> = (purchase, { data }) =>
   memberQuantityRefusal(purchase, data.quantity, 'quantity') ??
   memberQuantityRefusal(purchase, data.flexibleMaximum, 'flexibleMaximum') ??
   currencyRefusal(purchase, data.maximumUnitPrice, 'maximumUnitPrice') ??

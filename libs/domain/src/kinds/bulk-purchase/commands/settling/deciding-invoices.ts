@@ -1,5 +1,4 @@
 // A second person approves an invoice that differs from the agreement, and a treasurer voids a wrong one.
-import type { Static, TObject } from '@sinclair/typebox';
 import { pick } from 'es-toolkit';
 import { described, money, optional, accept } from '@jointly/kernel';
 import { mayKeepBooks, mayVoidInvoice, type AssociationLookups } from '../../../../authority';
@@ -7,7 +6,7 @@ import { spendingRefusal } from '../../../../book-owner/spending';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
-import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
@@ -17,7 +16,7 @@ import { purchaseCommand } from '../purchase-command';
 
 const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
 
-type OnInvoice = Static<TObject<typeof anInvoice>>;
+type OnInvoice = FieldValues<typeof anInvoice>;
 
 /** The invoice must exist and not be voided. */
 const invoiceStands: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {

@@ -10,7 +10,7 @@ import {
   described,
   type Quantity,
 } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole } from '../../../../authority';
+import { requiresRole, coordinatorsOnly } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
@@ -163,7 +163,7 @@ export const DeclareDeliveryComplete = purchaseCommand({
   type: 'DeclareDeliveryComplete',
   description:
     'A coordinator completes a delivery although some goods are missing. What arrived is shared by the shortage rule. One person is enough: only inspected goods are billed.',
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [isOrdered, isIncomplete, nothingWaitsForInspection],
   decide: (_command, purchase) => accept(...deliveryCompletedEvents(purchase, 'COORDINATOR')),
 });

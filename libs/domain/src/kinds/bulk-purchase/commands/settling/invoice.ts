@@ -1,5 +1,5 @@
 // Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import {
   accept,
@@ -25,7 +25,7 @@ import {
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
-import { amountSchema, idSchema, instantSchema, nameSchema } from '../../../../framework/schemas';
+import { amountSchema, idSchema, instantSchema, nameSchema, type FieldValues } from '../../../../framework/schemas';
 import { accountStream, associationBook } from '../../../../framework/streams';
 import { moneyRefusal } from '../../../../parts/amounts';
 import { evidenceSchema } from '../../../../parts/evidence';
@@ -65,7 +65,7 @@ const invoice = {
   ),
   evidence: described(evidenceSchema, 'A photo or PDF of the supplier’s invoice.'),
 };
-type InvoiceInput = Static<TObject<typeof invoice>>;
+type InvoiceInput = FieldValues<typeof invoice>;
 
 export const newInvoiceId = newIdOf('invoice');
 

@@ -1,6 +1,5 @@
 // Members that have not paid before the order can be left out of it.
 import { accept } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
@@ -9,6 +8,7 @@ import type { PurchaseRule } from '../../rules/purchase';
 import { maxMembersPerAppend } from '../../../../parts/appends';
 import { isUndecided } from '../confirmation';
 import { purchaseCommand } from '../purchase-command';
+import { coordinatorsOnly } from '../../../../authority';
 
 const hadTimeToPay: PurchaseRule = ({ terms: { prepayment } }, { now }) =>
   prepayment && now < prepayment.dueAt
@@ -23,7 +23,7 @@ export const LeaveOutUnpaid = purchaseCommand({
   type: 'LeaveOutUnpaid',
   description:
     'A coordinator leaves out the members that have not paid what was asked before the order. If this raises the price above another member’s maximum, that member can agree to the new price or withdraw. One person is enough: it follows from the books and the agreed terms.',
-  allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+  allowed: coordinatorsOnly,
   rules: [isUndecided, hadTimeToPay, somebodyHasNotPaid],
   decide: ({ id }, purchase) => {
     const { purchaseId, commitments } = purchase;

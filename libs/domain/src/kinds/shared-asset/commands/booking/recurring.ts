@@ -1,5 +1,4 @@
 // An enterprise books the same time every day, week or month.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, ifSet, newIdOf, type Command, refuse } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { mayBook, quotaRefusal, type BookingRequest } from '../../rules/booking-terms';
@@ -15,6 +14,7 @@ import type { Asset } from '../../state/asset';
 import { onConflictSchema } from '../../events/enums';
 import { memberAssetCommand } from '../asset-command';
 import { newBooking, newBookingId, slotOf, requestFields } from './booking';
+import type { FieldValues } from '../../../../framework/schemas';
 
 /** The id of the series that this command asks for. */
 export const newSeriesId = newIdOf('series');
@@ -25,7 +25,7 @@ const seriesFields = {
   ...recurrenceFields,
   onConflict: onConflictSchema,
 };
-type SeriesCommand = Command<BookingRequest & Static<TObject<typeof seriesFields>>>;
+type SeriesCommand = Command<BookingRequest & FieldValues<typeof seriesFields>>;
 
 /** The series must begin and end within the time that can be booked ahead. */
 const endsInTime: AssetRule<Slot & Recurrence> = (asset, command) => {

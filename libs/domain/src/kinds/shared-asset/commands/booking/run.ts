@@ -1,6 +1,6 @@
 // Joint runs: several members use an asset together and share the cost.
 import { omit } from 'es-toolkit';
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type } from '@sinclair/typebox';
 import {
   accept,
   newIdOf,
@@ -11,10 +11,10 @@ import {
   recordAs,
   type EnterpriseId,
 } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, getRules, type AssociationLookups } from '../../../../authority';
+import { requiresRole, getRules, coordinatorsAndTreasurers, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
-import { amountSchema, enterpriseIdSchema, idSchema } from '../../../../framework/schemas';
+import { amountSchema, enterpriseIdSchema, idSchema, type FieldValues } from '../../../../framework/schemas';
 import { areValidAmounts } from '../../../../parts/amounts';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
 import { isNotBefore } from '../../../../parts/in-order';
@@ -45,7 +45,7 @@ const runIdField = { runId: described(idSchema, 'The joint run, by the id that i
 /** The id of the run that this command schedules. */
 export const newRunId = newIdOf('run');
 
-const termsMakeSense: AssetRule<Static<TObject<typeof runTerms>>> = (_asset, { data, now }) => {
+const termsMakeSense: AssetRule<FieldValues<typeof runTerms>> = (_asset, { data, now }) => {
   const { capacity, minimum, joiningEndsAt, start } = data;
   if (quantityToDecimal(capacity).isZero()) return refusal('QUANTITY_NOT_POSITIVE', { field: 'capacity' });
   if (minimum && minimum.unit !== capacity.unit)
@@ -127,7 +127,7 @@ const completion = {
     'The members that did not bring the quantity that they had announced. They still share the cost.',
   ),
 };
-type Completion = Static<TObject<typeof completion>>;
+type Completion = FieldValues<typeof completion>;
 
 const joiningIsOver = onRun(({ joiningClosed }) => (joiningClosed ? undefined : refusal('JOINING_OPEN')));
 
@@ -171,7 +171,7 @@ export const CorrectRunCost = assetCommand({
   description:
     'A coordinator or treasurer corrects the cost of a run. Each member owes the difference or gets it back. If the cost is far above the estimate, another person has to approve it first. It takes two people far above the estimate that members agreed to.',
   fields: { ...runIdField, cost: completion.cost },
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [runExists, isCompleted, areValidAmounts('cost')],
   allowedWhenClosed: true,
   decide: ({ id, now, data: { runId, cost } }, asset, known) => {
@@ -198,7 +198,7 @@ export const ApproveRunCost = assetCommand({
   description: 'Another person approves the cost of a run that is far above the estimate. The members then share it.',
   isStep: true,
   fields: runIdField,
-  allowed: [requiresRole('COORDINATOR', 'TREASURER'), isNotClusterAgent],
+  allowed: coordinatorsAndTreasurers,
   rules: [runExists, isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ now, data }, asset) => {

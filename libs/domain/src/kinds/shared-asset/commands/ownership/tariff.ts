@@ -1,8 +1,7 @@
 // The price of use.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, clockTolerance, later, newIdOf, optional, type Instant, latest } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
-import { instantSchema } from '../../../../framework/schemas';
+import { instantSchema, type FieldValues } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
 import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
@@ -19,7 +18,7 @@ const tariff = {
     'When the tariff starts. Absent for now. It applies until the next tariff starts, and a use is billed by the tariff in force at its hand-over.',
   ),
 };
-type Proposed = Static<TObject<typeof tariff>>;
+type Proposed = FieldValues<typeof tariff>;
 
 export const newTariffId = newIdOf('tariff');
 

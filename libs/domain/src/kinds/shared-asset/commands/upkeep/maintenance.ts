@@ -1,10 +1,9 @@
 // Plans and records maintenance. Nothing can be booked while it is due.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, ifSet, newIdOf, optional, described, type Instant } from '@jointly/kernel';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { noSuch } from '../../../../framework/refusals';
 import { requiresRole } from '../../../../authority';
-import { idSchema, instantSchema, nameSchema, reasonSchema } from '../../../../framework/schemas';
+import { idSchema, instantSchema, nameSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { blocksWithin } from '../../state/calendar';
 import { MaintenancePlanSet, type SharedAssetEvent } from '../../events';
 import { displaceBookings, withPromotions } from '../../rules/freeing';
@@ -37,7 +36,7 @@ const plan = {
   ),
   lastReading,
 };
-type Plan = Static<TObject<typeof plan>>;
+type Plan = FieldValues<typeof plan>;
 
 const isPossiblePlan: AssetRule<Plan> = ({ meterUnit }, { data, now }) => {
   if (data.everyUnits === undefined && data.everyDays === undefined) return refusal('PLAN_EMPTY');

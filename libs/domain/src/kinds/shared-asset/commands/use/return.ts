@@ -1,5 +1,4 @@
 // A custodian takes the asset back, and the use is billed.
-import type { Static, TObject } from '@sinclair/typebox';
 import { accept, days, later, type Command } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withEnterprise } from '../../../../framework/lookups';
@@ -16,8 +15,9 @@ import { minutesBetween } from '../../rules/tariffs';
 import { dueMaintenance } from '../../rules/upkeep';
 import { assetCommand } from '../asset-command';
 import { handOverAndReturnFields, newReadingId } from './hand-over';
+import type { FieldValues } from '../../../../framework/schemas';
 
-type Return = Static<TObject<typeof handOverAndReturnFields>>;
+type Return = FieldValues<typeof handOverAndReturnFields>;
 
 const isInUse = onBooking(({ status }) => (status === 'IN_USE' ? undefined : refusal('NOT_IN_USE', { status })));
 
