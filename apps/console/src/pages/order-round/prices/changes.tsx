@@ -135,7 +135,7 @@ export async function changesTable(visit: MemberVisit, id: string) {
     'changes',
   );
   const side = (name: 'before' | 'after'): Column<(typeof rows.nodes)[number]> => ({
-    label: t(`round.changes.${name}`),
+    label: t(name === 'before' ? 'round.changes.before' : 'round.changes.after'),
     value: (one) => one[name] && getListPrice(one[name]),
     note: (one) => describeDetails(visit, one[name], one.after?.name),
   });
