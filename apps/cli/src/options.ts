@@ -4,6 +4,12 @@ import { join } from 'node:path';
 import { Option } from 'commander';
 import { Failure } from '@jointly/terminal';
 
+/** The values of `dataDirectory` and `eventStoreUrl`. */
+export interface LogOptions {
+  readonly dataDir: string;
+  readonly eventStoreUrl: string;
+}
+
 /** Removes empty settings, since the server also takes them as not set. */
 export function removeEmptySettings(environment: NodeJS.ProcessEnv): void {
   for (const [name, value] of Object.entries(environment))

@@ -3,8 +3,7 @@ import { savings, savingOf } from '@jointly/indicators';
 import { gatePrice, formatFigure, type Money } from '@jointly/kernel';
 import { describeEvent } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
-import { forEachAuditInput, withSource } from './source-of';
-import { filterUntil } from './until';
+import { readUntil } from './source-of';
 
 interface Options {
   readonly figure: 'savings' | AskedFigure;
@@ -17,12 +16,7 @@ export async function explain(path: string, enterprise: string, { figure, to, js
   // An export may lack names, so a party is named by its id then.
   const nameOf = (id: string) => (/^(enterprise|person|supplier)_/.test(id) ? explained.nameOf(id) : undefined);
   const explained: Explained = new Explained(enterprise, (event) => describeEvent(event, { nameOf }));
-  const isBefore = filterUntil(to);
-  await withSource(path, (source) =>
-    forEachAuditInput(source, 'Calculating', (evidence) => {
-      if (evidence.is !== 'event' || isBefore(evidence.entry)) explained.take(evidence);
-    }),
-  );
+  await readUntil(path, to, 'Calculating', (evidence) => explained.take(evidence));
   const { namesakes } = explained;
   if (namesakes.length > 1)
     throw new Failure(`Several enterprises are called ${enterprise}. Give the id of one: ${namesakes.join(', ')}.`);

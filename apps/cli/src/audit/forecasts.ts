@@ -1,18 +1,14 @@
 import { ForecastReplay, type CheckedForecasts } from '@jointly/audit';
 import { enoughForecasts } from '@jointly/indicators';
 import { Failure } from '@jointly/terminal';
-import { forEachAuditInput, withSource } from './source-of';
-import { filterUntil } from './until';
+import { readUntil } from './source-of';
 
 /** Prints how well reliability has foretold what members did, for each association of the log. */
 export async function forecasts(path: string, { to, json }: { to?: string; json?: true }): Promise<void> {
   const replay = new ForecastReplay();
-  const isBefore = filterUntil(to);
-  await withSource(path, (source) =>
-    forEachAuditInput(source, 'Replaying', (input) => {
-      if (input.is === 'event' && isBefore(input.entry)) replay.take(input.entry);
-    }),
-  );
+  await readUntil(path, to, 'Replaying', (input) => {
+      if (input.is === 'event' ) replay.take(input.entry);
+});
   if (replay.hidden > 0)
     throw new Failure(
       `${replay.hidden} events are hidden here, so the forecasts can’t be replayed. Export without --permit.`,

@@ -1,23 +1,19 @@
 import { History } from '@jointly/audit';
 import { parseStreamId, type StreamId } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
-import { forEachAuditInput, withSource } from './source-of';
-import { filterUntil } from './until';
+import { readUntil } from './source-of';
 
 /** Prints the state of one thing at a point in time, folded from its events up to then. */
 export async function replay(path: string, stream: string, { to }: { to?: string }): Promise<void> {
   const history = new History();
   let named: StreamId | undefined;
-  const isBefore = filterUntil(to);
-  await withSource(path, (source) =>
-    forEachAuditInput(source, 'Replaying', (evidence) => {
-      if (evidence.is !== 'event' || !isBefore(evidence.entry) || !isNamed(evidence.entry.place.stream, stream)) return;
+  await readUntil(path, to, 'Replaying', (evidence) => {
+      if (evidence.is !== 'event'  || !isNamed(evidence.entry.place.stream, stream)) return;
       const { event, place } = evidence.entry;
       named ??= place.stream;
       if (!event) history.hide(place.stream);
       else if (!history.isHidden(place.stream)) history.add(history.upcast(event));
-    }),
-  );
+});
   if (!named)
     throw new Failure(`There are no events of ${stream} up to that time. Give an id, or the name of a stream.`);
   if (history.isHidden(named))

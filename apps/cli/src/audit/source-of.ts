@@ -1,6 +1,7 @@
 import type { AuditInput } from '@jointly/audit';
 import { isInstallation, operatorAccess } from './owner';
 import { openSource, type Source } from './source';
+import { filterUntil } from './until';
 
 /** Opens an export or a data directory, with the operator's keys if they are there. */
 export async function withSource<Result>(path: string, use: (source: Source) => Promise<Result>): Promise<Result> {
@@ -21,4 +22,12 @@ export async function forEachAuditInput(
   take: (evidence: AuditInput) => void,
 ): Promise<void> {
   for await (const evidence of source(task)) take(evidence);
+}
+
+/** The same for an export or a data directory, without the events after `to`. */
+export function readUntil(path: string, to: string | undefined, task: string, take: (evidence: AuditInput) => void): Promise<void> {
+  const isBefore = filterUntil(to);
+  return withSource(path, async (source) => {
+    for await (const evidence of source(task)) if (evidence.is !== 'event' || isBefore(evidence.entry)) take(evidence);
+  });
 }

@@ -1,9 +1,8 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { Command } from 'commander';
 import { rotateMasterKey } from '@jointly/privacy';
 import { Failure } from '@jointly/terminal';
-import { dataDirectory, eventStoreUrl, keyDirectory } from '../options';
+import { isInstallation } from '../audit/owner';
+import { dataDirectory, eventStoreUrl, keyDirectory, type LogOptions } from '../options';
 import { embedded, openLog } from '../store/places';
 
 /** `jointly keys rotate` replaces the master key, for example after somebody may have seen it. */
@@ -18,17 +17,14 @@ export const keysCommand = (): Command =>
         .action(rotate),
     );
 
-interface Options {
-  readonly dataDir: string;
-  readonly eventStoreUrl: string;
-}
 
-async function rotate({ dataDir, eventStoreUrl: url }: Options): Promise<void> {
+
+async function rotate({ dataDir, eventStoreUrl: url }: LogOptions): Promise<void> {
   const directory = keyDirectory(dataDir);
   // Servers on one EventStoreDB log share the keys. They are kept beside the log, in the stream `log-keys`, and each
   // server has a copy in its data directory.
   const isShared = url !== embedded;
-  if (!isShared && !existsSync(join(directory, 'keys.db')))
+  if (!isShared && !isInstallation(dataDir))
     throw new Failure(`There are no keys in ${directory}. Set --data-dir.`);
   const { JOINTLY_MASTER_KEY: from, JOINTLY_NEW_MASTER_KEY: to } = process.env;
   if (Boolean(from) !== Boolean(to))

@@ -23,9 +23,10 @@ import {
   type AnyProjection,
 } from '@jointly/projections';
 import { readModels } from '@jointly/read-models';
-import { Failure, terminalProgress } from '@jointly/terminal';
-import { dataDirectory, eventStoreUrl, logDirectory } from '../options';
+import { Failure } from '@jointly/terminal';
+import { dataDirectory, eventStoreUrl, logDirectory, type LogOptions } from '../options';
 import { embedded } from '../store/places';
+import { withProgress } from '../with-progress';
 
 /** `jointly projections status|rebuild` shows or rebuilds the read models of a data directory. A server may run on it. */
 export const projectionsCommand = (): Command =>
@@ -36,7 +37,7 @@ export const projectionsCommand = (): Command =>
         .description('print how much of the log each read model has processed, and why it stopped if it did')
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
-        .action((options: Options) => withFeed(options, (feed, logPath) => status(feed, logPath, options.dataDir))),
+        .action((options: LogOptions) => withFeed(options, status)),
     )
     .addCommand(
       new Command('rebuild')
@@ -48,32 +49,33 @@ export const projectionsCommand = (): Command =>
         )
         .addOption(dataDirectory())
         .addOption(eventStoreUrl())
-        .action((names: string[], options: Options) => {
+        .action((names: string[], options: LogOptions) => {
           const chosen = readModels.filter(({ name }) => names.length === 0 || names.includes(name));
-          return withFeed(options, (feed, logPath) => rebuild(feed, logPath, options.dataDir, chosen));
+          return withFeed(options, (log) => rebuild(log, chosen));
         }),
     );
 
-interface Options {
-  readonly dataDir: string;
-  readonly eventStoreUrl: string;
+
+
+interface OpenLog {
+readonly feed: EventFeed;
+readonly logPath: string;
+readonly dataDir: string;
 }
 
-type Work = (feed: EventFeed, logPath: string) => Promise<void>;
-
-async function withFeed({ dataDir, eventStoreUrl: url }: Options, work: Work): Promise<void> {
+async function withFeed({ dataDir, eventStoreUrl: url }: LogOptions, work: (log: OpenLog) => Promise<void>): Promise<void> {
   const logPath = logDirectory(dataDir, url);
   if (!existsSync(logPath))
     throw new Failure(`There is no log in ${dataDir}. Set --data-dir to the server's data directory.`);
   const feed = openSqliteFeed(logPath);
   try {
-    await work(feed, logPath);
+    await work({ feed, logPath, dataDir });
   } finally {
     await feed.close();
   }
 }
 
-async function status(feed: EventFeed, logPath: string, dataDir: string): Promise<void> {
+async function status({ feed, logPath, dataDir }: OpenLog): Promise<void> {
   // The files are read first, so that none is ahead of the log's end.
   const files = readModels.map((readModel) => fileStatusOf(join(dataDir, 'read'), readModel));
   const head = await feed.head();
@@ -89,7 +91,7 @@ async function status(feed: EventFeed, logPath: string, dataDir: string): Promis
 
 type Projections = readonly AnyProjection[];
 
-async function rebuild(feed: EventFeed, logPath: string, dataDir: string, projections: Projections): Promise<void> {
+async function rebuild({ feed, logPath, dataDir }: OpenLog, projections: Projections): Promise<void> {
   const directory = join(dataDir, 'read');
   const lock = await unlessLocked(async () => holdLock(directory));
   if (!lock) throw new Failure(`Another rebuild runs on ${dataDir}. Wait until it has ended.`);
@@ -121,16 +123,14 @@ const unlessLocked = <Opened>(open: () => Promise<Opened>): Promise<Opened | und
   });
 
 async function fold(feed: EventFeed, directory: string, projections: Projections, isInUse: boolean): Promise<void> {
-  const progress = terminalProgress();
-  progress.begin('Reading the log', Number(await feed.head()));
-  await rebuildProjections({
+  await withProgress('Reading the log', await feed.head(), (onProgress) => rebuildProjections({
     feed,
     registry: new EventRegistry(allEvents),
     directory,
     projections,
     isInUse,
-    onProgress: ({ position }) => progress.at(Number(position)),
-  }).finally(() => progress.end());
+    onProgress: ({ position }) => onProgress(position),
+}));
 }
 
 const maxHandOverMs = 30_000;

@@ -10,23 +10,21 @@ import {
   type LogSummary,
 } from '@jointly/event-store';
 import { SharedFolder } from '@jointly/privacy';
-import { Failure, terminalProgress } from '@jointly/terminal';
-import { logDirectory } from '../options';
+import { Failure } from '@jointly/terminal';
+import { logDirectory, type LogOptions } from '../options';
+import { withProgress } from '../with-progress';
 import { embedded, requireEmbedded } from './places';
 
-interface Options {
-  readonly dataDir: string;
-  readonly eventStoreUrl: string;
-}
+
 
 /** Copies the embedded log as it is now. A server may be running. */
-export async function backup(to: string, { dataDir, eventStoreUrl }: Options): Promise<void> {
+export async function backup(to: string, { dataDir, eventStoreUrl }: LogOptions): Promise<void> {
   requireEmbedded(eventStoreUrl, 'back up');
   const directory = logDirectory(dataDir, embedded);
   // A bid is deleted when it is opened, and the backup may have the log from before that. So the bids are copied first,
   // and again at the end, with those that arrived meanwhile.
   const onBegin = (): Promise<void> => copyBids(papersIn(dataDir), to);
-  const summary = await withProgress('Copying the log', (onPages) => backUpLog({ directory, to, onBegin, onPages }));
+  const summary = await withPages('Copying the log', (onPages) => backUpLog({ directory, to, onBegin, onPages }));
   await copyBids(papersIn(dataDir), to);
   mentionBucket(dataDir);
   console.log(`${to} has the log: ${inWords(summary)}.`);
@@ -60,27 +58,26 @@ async function copyBids(from: string, to: string, keepsPresent = false): Promise
 }
 
 /** Checks whether the log or a backup is as it was written. */
-export async function verify(backup: string | undefined, { dataDir, eventStoreUrl }: Options): Promise<void> {
+export async function verify(backup: string | undefined, { dataDir, eventStoreUrl }: LogOptions): Promise<void> {
   const directory = backup ?? logDirectory(dataDir, eventStoreUrl);
-  const events = await withProgress('Reading every event', async (onPages) => verifyLog(directory, onPages));
+  const events = await withPages('Reading every event', async (onPages) => verifyLog(directory, onPages));
   console.log(`${directory} has ${events} events. All are unchanged and in order.`);
 }
 
 /** Replaces the log by a backup. No server may run. */
-export async function restore(from: string, options: Options & { readonly replace?: boolean }): Promise<void> {
-  requireEmbedded(options.eventStoreUrl, 'restore');
-  const directory = logDirectory(options.dataDir, embedded);
-  const replace = options.replace ?? false;
-  const summary = await withProgress('Restoring the log', (onPages) =>
+export async function restore(from: string, { dataDir, eventStoreUrl, replace = false }: LogOptions & { readonly replace?: boolean }): Promise<void> {
+  requireEmbedded(eventStoreUrl, 'restore');
+  const directory = logDirectory(dataDir, embedded);
+  const summary = await withPages('Restoring the log', (onPages) =>
     restoreLog({ backup: from, directory, replace, onPages }),
   );
   // Bids that are still there are newer than those of the backup.
-  await copyBids(from, papersIn(options.dataDir), true);
-  mentionBucket(options.dataDir);
+  await copyBids(from, papersIn(dataDir), true);
+  mentionBucket(dataDir);
   console.log(`${directory} has the log of ${from}: ${inWords(summary)}.`);
   if (summary.setAside) console.log(`The log that was there is kept as ${summary.setAside}.`);
-  if (!existsSync(resolve(options.dataDir, 'keys')))
-    console.log(`${options.dataDir} has no keys/. Put your copies of keys/, auth/ and evidence/ there first.`);
+  if (!existsSync(resolve(dataDir, 'keys')))
+    console.log(`${dataDir} has no keys/. Put your copies of keys/, auth/ and evidence/ there first.`);
   console.log(afterRestore);
 }
 
@@ -88,16 +85,13 @@ export async function restore(from: string, options: Options & { readonly replac
  * `jointly store restored`: records that the operator restored an EventStoreDB server from a backup. This begins a new
  * epoch of the log, so that consistency tokens from before the restore are refused.
  */
-export async function restored({ dataDir, eventStoreUrl: url }: Options): Promise<void> {
+export async function restored({ dataDir, eventStoreUrl: url }: LogOptions): Promise<void> {
   if (url === embedded)
     throw new Failure('The log is in the data directory: `jointly store restore <backup>` restores it.');
   const log = await openEventStoreDb({ url, directory: logDirectory(dataDir, url), restored: true });
-  const progress = terminalProgress();
   try {
-    progress.begin('Telling every association', Number(await log.head()));
-    await announceRestore(log, (position) => progress.at(Number(position)));
-  } finally {
-    progress.end();
+await withProgress('Telling every association', await log.head(), (onProgress) => announceRestore(log, onProgress));
+} finally {
     await log.close();
   }
   console.log(afterRestore);
@@ -110,15 +104,6 @@ const afterRestore =
 const inWords = ({ events, recordedAt }: LogSummary): string =>
   recordedAt === undefined ? 'no events' : `${events} events, the last of ${recordedAt}`;
 
-async function withProgress<Result>(
-  label: string,
-  work: (onPages: (done: number, of: number) => void) => Promise<Result>,
-) {
-  const progress = terminalProgress();
-  progress.begin(label, 100);
-  try {
-    return await work((done, of) => progress.at((100 * done) / of));
-  } finally {
-    progress.end();
-  }
-}
+/** The store counts in pages, and knows their number only once it has begun. */
+const withPages = <Result>(label: string, work: (onPages: (done: number, of: number) => void) => Promise<Result>) =>
+  withProgress(label, 100, (onProgress) => work((done, of) => onProgress((100 * done) / of)));

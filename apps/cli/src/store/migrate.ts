@@ -1,9 +1,10 @@
 import { copyLog, OutcomeUnknown } from '@jointly/event-store';
 import { openLocalIssuer, OtherKeys } from '@jointly/privacy';
-import { Failure, terminalProgress } from '@jointly/terminal';
+import { Failure } from '@jointly/terminal';
+import { withProgress } from '../with-progress';
 import { chooseEnds, openLog, type HeldLog } from './places';
 
-export interface MigrateOptions {
+interface MigrateOptions {
   readonly dataDir: string;
   readonly from?: string;
   readonly to?: string;
@@ -41,15 +42,11 @@ function explainOtherKeys(error: unknown): never {
 }
 
 async function copy(source: HeldLog, target: HeldLog): Promise<number> {
-  const progress = terminalProgress();
-  progress.begin('Copying the log', Number(await source.feed.head()));
-  try {
-    const onProgress = (position: bigint): void => progress.at(Number(position));
-    return await copyLog({ from: source.feed, to: target.store, target: target.feed, onProgress });
+  const head = await source.feed.head();
+try {
+return await withProgress('Copying the log', head, (onProgress) => copyLog({ from: source.feed, to: target.store, target: target.feed, onProgress }));
   } catch (error) {
     if (!(error instanceof OutcomeUnknown)) throw error;
     throw new Failure(`${error.message} Run the same command again: it continues where it stopped.`);
-  } finally {
-    progress.end();
   }
 }
