@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import type { SheetCell } from '../../download';
 import { countDecimals } from '../../texts/decimals';
 import type { Formatter, Money, Quantity } from '../../texts/formatter';
+import { toDecimal } from '../expected';
 import type { Tone } from '../status';
 
 /** `{ at }` is a day. */
@@ -53,11 +54,11 @@ export function getReader<Row>({ value, day }: WrittenColumn<Row>): Column<Row>[
 /** The values of a download's columns, by their names. */
 export type FileCells<Row> = Readonly<Record<string, (row: Row) => Value>>;
 
+const isDay = (value: Value) => typeof value === 'object' && value !== null && 'at' in value;
+
 /** The figure in a value, as decimal text. */
 export function getFigure(value: Value): string | undefined {
-  if (typeof value === 'number') return `${value}`;
-  if (!value || typeof value === 'string' || 'at' in value) return undefined;
-  return 'amount' in value ? value.amount : value.value;
+  return typeof value === 'string' || isDay(value) ? undefined : toDecimal(value);
 }
 
 const getCurrency = (value: Value) => (typeof value === 'object' && value && 'currency' in value ? value.currency : '');
@@ -94,12 +95,12 @@ export function sumValues(values: readonly Value[]): Value {
 export function getSortKey(value: Value): string | number | undefined {
   if (value === null || value === undefined || value === '') return undefined;
   if (typeof value === 'string') return value;
-  return typeof value === 'object' && 'at' in value ? Date.parse(value.at) : Number(getFigure(value));
+  return isDay(value) ? Date.parse(value.at) : Number(getFigure(value));
 }
 
 /** A cell of a spreadsheet. Days are dates. Figures stay numbers, unless they need a unit that the heading does not have. */
 export function forSheet(value: Value, format: Formatter, currency: string): SheetCell {
-  if (typeof value === 'object' && value && 'at' in value) return { day: format.field(value.at) };
+  if (isDay(value)) return { day: format.field(value.at) };
   if (typeof value === 'number') return value;
   const isPlainFigure = getFigure(value) !== undefined && !getUnit(value) && getCurrency(value) === currency;
   return isPlainFigure ? { amount: getFigure(value)! } : writeValue(value, format);

@@ -3,7 +3,7 @@ import { useVisit } from '../../visit';
 import { Hidden } from '../form';
 import { Icon } from '../icon';
 import { LinkButton, Row as SideBySide } from '../layout';
-import type { List, TableProps } from './list';
+import type { Listed } from './list';
 import { DownloadMenu } from '../download';
 
 interface ChoiceProps {
@@ -30,7 +30,7 @@ export function Toolbar<Row>({
   download,
   downloadFrom = '',
   filters,
-}: TableProps<Row> & { list: List<Row> }) {
+}: Listed<Row>) {
   const { t } = useVisit();
   const { name, state, columns, sort } = list;
   // A phone has no headings to order by.
@@ -83,7 +83,7 @@ export function Toolbar<Row>({
  * The links to other pages, and the download if there is no toolbar. The API's cursors only lead forward, so the way
  * back is to the first page.
  */
-export function Pages<Row>({ list, download, hasSearch, filters }: TableProps<Row> & { list: List<Row> }) {
+export function Pages<Row>({ list, download, hasSearch, filters }: Listed<Row>) {
   const { t } = useVisit();
   const { state, connection, page, pages, start, shown, matching } = list;
   const back = connection ? state.get('after') && state.link({}) : page > 1 && state.link({ page: `${page - 1}` });

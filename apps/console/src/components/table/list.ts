@@ -67,6 +67,8 @@ export interface ShownColumn<Row> extends Column<Row> {
 
 export type List<Row> = ReturnType<typeof buildList<Row>>;
 
+export type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
+
 export function buildList<Row>(props: TableProps<Row>, visit: Visit) {
   const state = new TableState(visit.address, props.id);
   const connection = 'nodes' in props.rows ? props.rows : undefined;

@@ -7,11 +7,11 @@ import { Card } from '../layout';
 import { Badge, EmptyState } from '../status';
 import { sumValues, writeValue } from './columns';
 import { Pages, Toolbar } from './controls';
-import { buildList, type List, type ShownColumn, type TableProps } from './list';
+import { buildList, type List, type Listed, type ShownColumn, type TableProps } from './list';
 import { prepareSheet } from './sheet';
 import { sendIfAsked } from '../download';
 
-type Listed<Row> = TableProps<Row> & { readonly list: List<Row> };
+
 
 /** Rows that people can search, filter, order, tick and download. All of that is in the address, and needs no script. */
 export function Table<Row>(props: TableProps<Row>) {

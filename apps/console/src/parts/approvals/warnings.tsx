@@ -38,13 +38,9 @@ export const warningFields = graphql(`
 export function Warnings({ of: { warnings } }: { readonly of: ResultOf<typeof warningFields> }) {
   const visit = useVisit();
   const { t } = visit;
-  return (
-    <>
-      {warnings.map((warning) => (
+  return warnings.map((warning) => (
         <Notice tone="bad" title={`${t(`findings.title.${warning.rule}`)}.`}>
           {findingInWords(visit, warning)} {t('findings.beforeApproving')}
         </Notice>
-      ))}
-    </>
-  );
+      ));
 }

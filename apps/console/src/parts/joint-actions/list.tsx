@@ -90,7 +90,7 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
           },
           opened: hasDays && {
             label: t('jointActions.opened'),
-            value: ({ openedAt }) => (openedAt ? { at: openedAt } : null),
+            day: 'openedAt',
           },
           stage: {
             label: t('print.columns.stage'),

@@ -7,6 +7,7 @@ import type { Money } from '../../texts/formatter';
 import { partition } from 'es-toolkit';
 import { sumValues } from '../../components/table/columns';
 import { joinWithDots } from '../../texts/join';
+import { isAboveZero } from './amounts';
 import { basisText } from '../results/charts';
 
 /** What something costs or brings alone and together. */
@@ -41,14 +42,14 @@ interface GainProps {
  */
 export function Gain({ of, title, comparison, note }: GainProps) {
   const { t, format } = useVisit();
-  if (!of || Number(of.saving.amount) <= 0) return null;
+  if (!of || !isAboveZero(of.saving)) return null;
   const { baselineCost: alone, jointCost: together, saving } = of;
   // Together, a purchase costs less, but a sale brings more. So either of the two amounts can be the larger one.
   const lower = Math.min(Number(alone.amount), Number(together.amount));
   const compared = t(comparison, { together: format.exact(together), alone: format.exact(alone) });
   return (
     <Card title={title} action={<Figure value={saving} />}>
-      <Meter value={Number(saving.amount)} of={lower + Number(saving.amount)} tone="gold" isThick />
+      <Meter value={saving} of={lower + Number(saving.amount)} tone="gold" isThick />
       <small>
         {compared} {note}
       </small>
@@ -86,9 +87,7 @@ export function splitSavings<One extends Savings>({ who }: MemberVisit, all: rea
 export function SavingsByBasis({ all }: { readonly all: AllSavings }) {
   const visit = useMemberVisit();
   const { added, rest } = splitSavings(visit, all);
-  return (
-    <>
-      {[...added, ...rest].map((one) => (
+  return [...added, ...rest].map((one) => (
         <small>
           {joinWithDots(
             visit.format.money(one.saving),
@@ -96,7 +95,5 @@ export function SavingsByBasis({ all }: { readonly all: AllSavings }) {
             rest.includes(one) && visit.t('saving.notAdded'),
           )}
         </small>
-      ))}
-    </>
-  );
+      ));
 }
