@@ -290,5 +290,9 @@ test('An auditor', async () => {
       expect(await text(page)).toContain('Travel');
       expect(await text(page)).not.toMatch(/7,777|12,167|13,617|chairs/);
     }
+    const menu = await page.locator('nav[aria-label="Main"] a').all();
+    expect(menu.length).toBeGreaterThan(3);
+    for (const href of await Promise.all(menu.map((link) => link.getAttribute('href'))))
+      expect([href, (await page.goto(server.url + href))?.status()]).toEqual([href, 200]);
   });
 });
