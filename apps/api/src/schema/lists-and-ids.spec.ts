@@ -53,7 +53,7 @@ it('Everything that a thing, a page or a payload holds has an id, except what is
       'Figures that are computed':
         'ActionResult AgedDebt ClusterMonth DeclineCount MemberParticipation Participation Readiness Reliability Savings TargetResult',
       'Views of things that have ids':
-        'ApprovalWarning CalendarDay CalendarEntry FindingPart ProposalChange ProposalTerm ToDo ViewerAction',
+        'ApprovalWarning CalendarDay CalendarEntry FindingPart ProposalChange ProposalTerm ReviewLine ToDo ViewerAction',
     }),
   );
 });

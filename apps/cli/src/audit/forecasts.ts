@@ -7,8 +7,8 @@ import { readUntil } from './source-of';
 export async function forecasts(path: string, { to, json }: { to?: string; json?: true }): Promise<void> {
   const replay = new ForecastReplay();
   await readUntil(path, to, 'Replaying', (input) => {
-      if (input.is === 'event' ) replay.take(input.entry);
-});
+    if (input.is === 'event') replay.take(input.entry);
+  });
   if (replay.hidden > 0)
     throw new Failure(
       `${replay.hidden} events are hidden here, so the forecasts can’t be replayed. Export without --permit.`,

@@ -8,12 +8,12 @@ export async function replay(path: string, stream: string, { to }: { to?: string
   const history = new History();
   let named: StreamId | undefined;
   await readUntil(path, to, 'Replaying', (evidence) => {
-      if (evidence.is !== 'event'  || !isNamed(evidence.entry.place.stream, stream)) return;
-      const { event, place } = evidence.entry;
-      named ??= place.stream;
-      if (!event) history.hide(place.stream);
-      else if (!history.isHidden(place.stream)) history.add(history.upcast(event));
-});
+    if (evidence.is !== 'event' || !isNamed(evidence.entry.place.stream, stream)) return;
+    const { event, place } = evidence.entry;
+    named ??= place.stream;
+    if (!event) history.hide(place.stream);
+    else if (!history.isHidden(place.stream)) history.add(history.upcast(event));
+  });
   if (!named)
     throw new Failure(`There are no events of ${stream} up to that time. Give an id, or the name of a stream.`);
   if (history.isHidden(named))

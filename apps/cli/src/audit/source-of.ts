@@ -25,7 +25,12 @@ export async function forEachAuditInput(
 }
 
 /** The same for an export or a data directory, without the events after `to`. */
-export function readUntil(path: string, to: string | undefined, task: string, take: (evidence: AuditInput) => void): Promise<void> {
+export function readUntil(
+  path: string,
+  to: string | undefined,
+  task: string,
+  take: (evidence: AuditInput) => void,
+): Promise<void> {
   const isBefore = filterUntil(to);
   return withSource(path, async (source) => {
     for await (const evidence of source(task)) if (evidence.is !== 'event' || isBefore(evidence.entry)) take(evidence);

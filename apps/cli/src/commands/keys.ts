@@ -17,15 +17,12 @@ export const keysCommand = (): Command =>
         .action(rotate),
     );
 
-
-
 async function rotate({ dataDir, eventStoreUrl: url }: LogOptions): Promise<void> {
   const directory = keyDirectory(dataDir);
   // Servers on one EventStoreDB log share the keys. They are kept beside the log, in the stream `log-keys`, and each
   // server has a copy in its data directory.
   const isShared = url !== embedded;
-  if (!isShared && !isInstallation(dataDir))
-    throw new Failure(`There are no keys in ${directory}. Set --data-dir.`);
+  if (!isShared && !isInstallation(dataDir)) throw new Failure(`There are no keys in ${directory}. Set --data-dir.`);
   const { JOINTLY_MASTER_KEY: from, JOINTLY_NEW_MASTER_KEY: to } = process.env;
   if (Boolean(from) !== Boolean(to))
     throw new Failure(

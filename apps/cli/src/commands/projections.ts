@@ -55,15 +55,16 @@ export const projectionsCommand = (): Command =>
         }),
     );
 
-
-
 interface OpenLog {
-readonly feed: EventFeed;
-readonly logPath: string;
-readonly dataDir: string;
+  readonly feed: EventFeed;
+  readonly logPath: string;
+  readonly dataDir: string;
 }
 
-async function withFeed({ dataDir, eventStoreUrl: url }: LogOptions, work: (log: OpenLog) => Promise<void>): Promise<void> {
+async function withFeed(
+  { dataDir, eventStoreUrl: url }: LogOptions,
+  work: (log: OpenLog) => Promise<void>,
+): Promise<void> {
   const logPath = logDirectory(dataDir, url);
   if (!existsSync(logPath))
     throw new Failure(`There is no log in ${dataDir}. Set --data-dir to the server's data directory.`);
@@ -123,14 +124,16 @@ const unlessLocked = <Opened>(open: () => Promise<Opened>): Promise<Opened | und
   });
 
 async function fold(feed: EventFeed, directory: string, projections: Projections, isInUse: boolean): Promise<void> {
-  await withProgress('Reading the log', await feed.head(), (onProgress) => rebuildProjections({
-    feed,
-    registry: new EventRegistry(allEvents),
-    directory,
-    projections,
-    isInUse,
-    onProgress: ({ position }) => onProgress(position),
-}));
+  await withProgress('Reading the log', await feed.head(), (onProgress) =>
+    rebuildProjections({
+      feed,
+      registry: new EventRegistry(allEvents),
+      directory,
+      projections,
+      isInUse,
+      onProgress: ({ position }) => onProgress(position),
+    }),
+  );
 }
 
 const maxHandOverMs = 30_000;

@@ -15,8 +15,6 @@ import { logDirectory, type LogOptions } from '../options';
 import { withProgress } from '../with-progress';
 import { embedded, requireEmbedded } from './places';
 
-
-
 /** Copies the embedded log as it is now. A server may be running. */
 export async function backup(to: string, { dataDir, eventStoreUrl }: LogOptions): Promise<void> {
   requireEmbedded(eventStoreUrl, 'back up');
@@ -65,7 +63,10 @@ export async function verify(backup: string | undefined, { dataDir, eventStoreUr
 }
 
 /** Replaces the log by a backup. No server may run. */
-export async function restore(from: string, { dataDir, eventStoreUrl, replace = false }: LogOptions & { readonly replace?: boolean }): Promise<void> {
+export async function restore(
+  from: string,
+  { dataDir, eventStoreUrl, replace = false }: LogOptions & { readonly replace?: boolean },
+): Promise<void> {
   requireEmbedded(eventStoreUrl, 'restore');
   const directory = logDirectory(dataDir, embedded);
   const summary = await withPages('Restoring the log', (onPages) =>
@@ -90,8 +91,8 @@ export async function restored({ dataDir, eventStoreUrl: url }: LogOptions): Pro
     throw new Failure('The log is in the data directory: `jointly store restore <backup>` restores it.');
   const log = await openEventStoreDb({ url, directory: logDirectory(dataDir, url), restored: true });
   try {
-await withProgress('Telling every association', await log.head(), (onProgress) => announceRestore(log, onProgress));
-} finally {
+    await withProgress('Telling every association', await log.head(), (onProgress) => announceRestore(log, onProgress));
+  } finally {
     await log.close();
   }
   console.log(afterRestore);

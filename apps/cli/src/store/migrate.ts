@@ -43,8 +43,10 @@ function explainOtherKeys(error: unknown): never {
 
 async function copy(source: HeldLog, target: HeldLog): Promise<number> {
   const head = await source.feed.head();
-try {
-return await withProgress('Copying the log', head, (onProgress) => copyLog({ from: source.feed, to: target.store, target: target.feed, onProgress }));
+  try {
+    return await withProgress('Copying the log', head, (onProgress) =>
+      copyLog({ from: source.feed, to: target.store, target: target.feed, onProgress }),
+    );
   } catch (error) {
     if (!(error instanceof OutcomeUnknown)) throw error;
     throw new Failure(`${error.message} Run the same command again: it continues where it stopped.`);

@@ -145,9 +145,7 @@ describe('The sentence', () => {
 
   it('leaves out a text that was erased, and says that a name was', () => {
     const erased = { nameOf: () => null, open: () => null };
-    expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe(
-      '(erased) ended the membership of (erased).',
-    );
+    expect(inEnglish(golden.get('MembershipEnded')!, erased)).toBe('(erased) ended the membership of (erased).');
   });
 
   it('keeps what a user wrote as text', () => {

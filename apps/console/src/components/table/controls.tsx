@@ -24,13 +24,7 @@ const Choice = ({ label, options, chosen, ...select }: ChoiceProps) => (
   </select>
 );
 
-export function Toolbar<Row>({
-  list,
-  hasSearch,
-  download,
-  downloadFrom = '',
-  filters,
-}: Listed<Row>) {
+export function Toolbar<Row>({ list, hasSearch, download, downloadFrom = '', filters }: Listed<Row>) {
   const { t } = useVisit();
   const { name, state, columns, sort } = list;
   // A phone has no headings to order by.

@@ -11,8 +11,6 @@ import { buildList, type List, type Listed, type ShownColumn, type TableProps } 
 import { prepareSheet } from './sheet';
 import { sendIfAsked } from '../download';
 
-
-
 /** Rows that people can search, filter, order, tick and download. All of that is in the address, and needs no script. */
 export function Table<Row>(props: TableProps<Row>) {
   const visit = useVisit();

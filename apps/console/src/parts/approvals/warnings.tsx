@@ -39,8 +39,8 @@ export function Warnings({ of: { warnings } }: { readonly of: ResultOf<typeof wa
   const visit = useVisit();
   const { t } = visit;
   return warnings.map((warning) => (
-        <Notice tone="bad" title={`${t(`findings.title.${warning.rule}`)}.`}>
-          {findingInWords(visit, warning)} {t('findings.beforeApproving')}
-        </Notice>
-      ));
+    <Notice tone="bad" title={`${t(`findings.title.${warning.rule}`)}.`}>
+      {findingInWords(visit, warning)} {t('findings.beforeApproving')}
+    </Notice>
+  ));
 }

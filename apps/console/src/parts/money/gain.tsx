@@ -88,12 +88,12 @@ export function SavingsByBasis({ all }: { readonly all: AllSavings }) {
   const visit = useMemberVisit();
   const { added, rest } = splitSavings(visit, all);
   return [...added, ...rest].map((one) => (
-        <small>
-          {joinWithDots(
-            visit.format.money(one.saving),
-            basisText(visit, one.basis),
-            rest.includes(one) && visit.t('saving.notAdded'),
-          )}
-        </small>
-      ));
+    <small>
+      {joinWithDots(
+        visit.format.money(one.saving),
+        basisText(visit, one.basis),
+        rest.includes(one) && visit.t('saving.notAdded'),
+      )}
+    </small>
+  ));
 }
