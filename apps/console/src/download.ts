@@ -95,7 +95,7 @@ export async function flatMapInTurns<Row, Mapped>(rows: readonly Row[], map: (ro
 
 /** A thread needs much memory for a long workbook, so only one runs at a time. */
 const writeInThread = limitAsync(async (workerData: Sheet): Promise<Buffer> => {
-  const [file] = await once(new Worker(`${__dirname}/download.worker.js`, { workerData }), 'message');
+  const [file] = (await once(new Worker(`${__dirname}/download.worker.js`, { workerData }), 'message')) as [Buffer];
   return file;
 }, 1);
 

@@ -48,7 +48,7 @@ const choicesOf = (schema: TSchema): unknown[] =>
 
 /** The event as it was recorded, without its optional fields, and with each choice of each field. */
 function listVariants(event: RecordedEvent): RecordedEvent[] {
-  const { required = [] } = definitions.find(({ type }) => type === event.type)!.schema as TSchema;
+  const { required = [] } = definitions.find(({ type }) => type === event.type)!.schema;
   const chosen = Object.entries(eventSchemas.get(event.type)!).flatMap(([field, schema]) =>
     choicesOf(schema!).flatMap((choice) => (choice === undefined ? [] : withData(event.type, { [field]: choice }))),
   );
@@ -159,7 +159,7 @@ describe('The sentence', () => {
   });
 
   it('of changed rules has only these, each with its former value', () => {
-    const former = { ...defaultRules('ETB' as never), version: 1 };
+    const former = { ...defaultRules('ETB'), version: 1 };
     const rules = { ...former, version: 2, costLimit: amount, invoiceTolerance: '0.025' };
     const association = { formerRules: [{ rules: former }] } as unknown as ActiveAssociation;
     expect(inEnglish(withData('RulesChanged', { rules }), { association })).toMatch(

@@ -39,7 +39,7 @@ export const results = defineField('Query', 'results', {
     const message = 'Only coordinators and treasurers can see the results of a period.';
     const dates = { periodStartsAt: asked.start, periodEndsAt: asked.end };
     const permitted = viewer.isCoordinatorOrTreasurer ? dates : await withinPermit(person, dates, message);
-    const [start, end] = [permitted.periodStartsAt!, permitted.periodEndsAt!];
+    const { periodStartsAt: start, periodEndsAt: end } = permitted;
     const period = requirePeriod({ start, end }, maxYears * 366);
     if (clusterId) await requireCluster(clusterId, models);
     const { timeZone, currency } = await association.answer(viewer, {}, models);

@@ -59,7 +59,7 @@ const compressed = ({ data, metadata, ...event }: EventData): EventData => ({
 
 /** Empty for bytes that are no compressed JSON. */
 const decompressed = (bytes: Uint8Array): { readonly data?: unknown; readonly metadata?: unknown } =>
-  attempt(() => JSON.parse(inflateRawSync(bytes, { maxOutputLength: textLimit }).toString()))[1] ?? {};
+  attempt(() => JSON.parse(inflateRawSync(bytes, { maxOutputLength: textLimit }).toString()) as object)[1] ?? {};
 
 function asJson(body: string): EventData {
   const { eventId, type, schemaVersion, occurredAt, recordedAt, data, metadata } = readLeafBody(body);

@@ -79,7 +79,7 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
   const isShared = rows.some((row) => row.acceptedQuantity);
   const invoicesByMember = groupBy(invoices, ({ enterprise }) => enterprise?.id ?? '');
   const filters = [...groupBy(rows, ({ status }) => status)].map(([status, { length }]) => {
-    const label = `${t(`purchase.status.${status as Status}`)} (${format.number(length)})`;
+    const label = `${t(`purchase.status.${status}`)} (${format.number(length)})`;
     return [status, { label, keeps: (row: Row) => row.status === status }] as const;
   });
   return (

@@ -45,7 +45,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
         filters={accounts}
         sortable={[]}
         hasSearch
-        download={data.accounts.length > 1 ? 'cashBook' : `cashBook.${data.accounts[0]!}`}
+        download={data.accounts.length > 1 ? 'cashBook' : `cashBook.${data.accounts[0]}`}
         fileCells={cashBookCells(visit, book)}
         downloadFrom={book.linkTo('cashbook')}
         empty={
