@@ -21,12 +21,12 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
     "import '@jointly/indicators';",
   ],
   [
-    'read-models-knows-itself-kernel-projections-domain-indicators',
+    'read-models-knows-itself-kernel-projections-domain-indicators-languages',
     'libs/read-models/src/a.ts',
     "import type {} from '@jointly/privacy';",
   ],
   [
-    'read-models-knows-itself-kernel-projections-domain-indicators-and-in-tests-event-store',
+    'read-models-knows-itself-kernel-projections-domain-indicators-languages-and-in-tests-event-store',
     'libs/read-models/src/a.spec.ts',
     "import '@jointly/processes';",
   ],

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { openSqliteFeed } from '@jointly/event-store';
 import { foldFacts, folds, mergeStates, participation, savings, type IndicatorStates } from '@jointly/indicators';
 import { allEvents } from '@jointly/domain';
-import { EventRegistry, type AssociationId, type Fact, type Instant } from '@jointly/kernel';
+import { EventRegistry, platform, type AssociationId, type Fact, type Instant } from '@jointly/kernel';
 import { openReadModel, rebuildProjections } from '@jointly/projections';
 import { facts, IndicatorQueries, Reader } from '@jointly/read-models';
 import { freshDirectory } from '../harness/spawned-server';
@@ -23,7 +23,7 @@ export async function figuresOfAll(dataDirectory: string): Promise<{ byTotals: u
   const database = openReadModel(directory, facts);
 
   const found: { byTotals: unknown; byFacts: unknown }[] = [];
-  for (const { key } of await database.selectFrom('times').select('key').execute()) {
+  for (const { key } of await database.selectFrom('times').select('key').where('key', '!=', platform).execute()) {
     const association = key as AssociationId;
     const indicators = new IndicatorQueries(new Reader(facts, database, association));
     found.push({

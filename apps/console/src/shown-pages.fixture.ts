@@ -19,7 +19,10 @@ export const visitBy = (
 ): MemberVisit =>
   ({
     ...{ t: translatorFor('en'), format: formatterFor('en', 'UTC', '2026-03-01T08:00:00Z') },
-    ...{ who: { me: { roles }, association: { currency: 'ETB' } }, address: new URL('http://localhost/village') },
+    ...{
+      who: { me: { roles, enterprises: [] }, association: { currency: 'ETB' } },
+      address: new URL('http://localhost/village'),
+    },
     linkTo: (...path: string[]) => path.join('/'),
     linkAs: (_firm: string, ...path: string[]) => path.join('/'),
     query: (_document: unknown, asked: Asked = {}) => Promise.resolve(answer(asked)),

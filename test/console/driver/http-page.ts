@@ -47,7 +47,7 @@ export class HttpPage implements Page, Tab {
     const sent = body ? { method: 'POST', body, headers: { ...headers, origin: url.origin } } : { headers };
     const answer = await fetch(url, { ...sent, redirect: 'manual' });
     // A busy server says that it did nothing, and when to ask again.
-    if (answer.status === 503 && answer.headers.has('retry-after')) {
+    if (answer.status === 503 && (await answer.clone().text()).includes('Please wait a moment')) {
       await answer.arrayBuffer();
       await pause(Number(answer.headers.get('retry-after')) * 1_000);
       return this.fetch(url, body);

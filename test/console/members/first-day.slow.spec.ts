@@ -165,7 +165,7 @@ test('The first day of an association, by two people with their list of members'
       const buffer = Buffer.alloc(10.5 * 1_048_576, '%PDF-1.7 ');
       await page.getByLabel('Signed paper').setInputFiles({ ...paper, buffer });
       await press(page, 'Save');
-      await page.getByRole('alert').getByText('too large').waitFor();
+      await page.getByRole('alert').getByText('larger than the limit of 10 MB').waitFor();
       expect(await page.getByLabel('Name').first().inputValue()).toBe('Late Press');
     }
     await page.getByLabel('Signed paper').setInputFiles(paper);

@@ -178,6 +178,12 @@ test('Sealed bids from phones', async () => {
     );
     const told = (history.nodes as { says: string }[]).map(({ says }) => says);
     const count = (of: RegExp): number => told.filter((says) => of.test(says)).length;
-    expect([/made an offer/, /sent no sealed bid/, /tried after the deadline/].map(count)).toEqual([3, 2, 1]);
+    const sentences = [
+      /made an offer/,
+      /confirmed what the paper bid/,
+      /sent no sealed bid/,
+      /tried after the deadline/,
+    ];
+    expect(sentences.map(count)).toEqual([2, 1, 2, 1]);
   });
 });

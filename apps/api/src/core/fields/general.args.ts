@@ -3,6 +3,7 @@ import { ID, Int } from '@nestjs/graphql';
 import { Matches, Max, Min } from 'class-validator';
 import type { Instant } from '@jointly/kernel';
 import { Arg, OptionalArg } from './arg-decorators';
+import { enumType } from '../graphql/types/enums';
 import { DateTime } from '../graphql/types/scalars';
 
 const SizeArg = (description: string): PropertyDecorator =>
@@ -65,4 +66,13 @@ export class SpanArgs {
 
   @Arg(DateTime, 'Until then.')
   end!: Instant;
+}
+
+const MemberOrder = enumType('MemberOrder', 'An order of a list with one entry for each member.', {
+  NAME: 'By the member’s name, in the alphabet of the association’s language.',
+});
+
+export class MemberPageArgs extends PageArgs {
+  @OptionalArg(MemberOrder, 'The order. Absent for the list’s own.')
+  orderBy?: 'NAME' | null;
 }
