@@ -58,6 +58,7 @@ export interface SavingsTotals {
 
 /** An invitation that was declined. `part` is the key of its state, and `reason` is null if the answer has changed. */
 export interface DeclineDocument {
+  readonly sequence: number;
   readonly reason: string | null;
   readonly part: string;
 }

@@ -134,7 +134,7 @@ export class IndicatorQueries {
     const last = await this.selectFacts({})
       .select(sql<number | null>`max(sequence)`.as('sequence'))
       .executeTakeFirst();
-    const totals = await readTotals(this.reader);
+    const totals = await readTotals(this.reader, 'sequence');
     if ((await this.time()).asOf > asOf) return undefined;
     return { ...figuresFrom(totals, asOf), sequence: last?.sequence ?? 0, asOf };
   }
@@ -234,7 +234,7 @@ export class IndicatorQueries {
 
   private figuresOfAllMembers(): Promise<FiguresAt> {
     return this.reader.cached(['memberTotal'], async () => {
-      const totals = await readTotals(this.reader);
+      const totals = await readTotals(this.reader, 'part');
       // Read after the totals. They contain timelines, which can't be read for a moment before their last change.
       const { sequence, asOf } = await this.time();
       return { ...figuresFrom(totals, asOf), sequence, asOf };

@@ -2,8 +2,11 @@ import type { Reader } from '../reader';
 import type { FigureTotals } from './past';
 import type { facts } from './projection';
 
-/** Reads what the figures of all members are computed from: few rows, however many events there are. */
-export async function readTotals(reader: Reader<typeof facts>): Promise<FigureTotals> {
+/**
+ * Reads what the figures of all members are computed from: few rows, however many events there are.
+ * @param reasonsBy present figures list the reasons by the keys of their parts, and those at a moment as they were recorded
+ */
+export async function readTotals(reader: Reader<typeof facts>, reasonsBy: 'part' | 'sequence'): Promise<FigureTotals> {
   const members = await reader.find('memberTotals');
   const saved = await reader.get('savingsTotals');
   const actions = await reader.count('actions', {});
@@ -12,8 +15,7 @@ export async function readTotals(reader: Reader<typeof facts>): Promise<FigureTo
     .select(['reason', (row) => row.fn.countAll<number>().as('count')])
     .where('reason', 'is not', null)
     .groupBy('reason')
-    // The figures of one enterprise or joint action list the reasons in the same order, by the keys of their parts.
-    .orderBy((row) => row.fn.min('part'))
+    .orderBy((row) => row.fn.min(reasonsBy))
     .execute();
   return {
     members,
