@@ -58,7 +58,6 @@ export interface SavingsTotals {
 
 /** An invitation that was declined. `part` is the key of its state, and `reason` is null if the answer has changed. */
 export interface DeclineDocument {
-  readonly sequence: number;
   readonly reason: string | null;
   readonly part: string;
 }

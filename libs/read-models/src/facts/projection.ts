@@ -71,8 +71,8 @@ const factTables = {
     columns: { actionId: 'actionId', since: 'since', lastAt: 'lastAt' },
     indexes: [['association']],
   }),
-  declines: documents<DeclineDocument, 'reason' | 'part' | 'sequence'>({
-    columns: { reason: 'reason', part: 'part', sequence: 'sequence' },
+  declines: documents<DeclineDocument, 'reason' | 'part'>({
+    columns: { reason: 'reason', part: 'part' },
     indexes: [['association', 'reason', 'part']],
   }),
   outcomes: documents<OutcomeDocument, 'at'>({ columns: { at: 'at' }, indexes: [['association', 'at']] }),
@@ -85,7 +85,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 20,
+  foldVersion: 19,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
@@ -149,7 +149,7 @@ function noteAction(
   const reason = reasonOf(involvement!);
   // If the enterprise takes part after all, null replaces its earlier reason.
   if (reason !== null || tables.declines.get(partId))
-    tables.declines.put(partId, { reason, sequence, part: documentKey(fact.association, partId) });
+    tables.declines.put(partId, { reason, part: documentKey(fact.association, partId) });
 }
 
 const toRow = (fact: Fact, asOf: Instant): FactRow => ({
