@@ -1,8 +1,7 @@
-// Which notices an officer's entry of a payment answers.
+// Which notices an officer's entry of a payment answers, and from when the payment counts for a member's reliability.
 import { uniq } from 'es-toolkit';
 import { days, later, sumMinor, type Instant } from '@jointly/kernel';
 import type { PaymentInput } from '../commands/entries';
-import { countsFromField } from '../rules/counts-from';
 import { findItem, type AccountState, type Notice } from '../state/account';
 
 /** A notice without a receipt is believed for 14 days. Otherwise a member could report first and pay whenever it likes. */
@@ -35,6 +34,9 @@ function noticesAnsweredBy(payment: PaymentInput, account: AccountState): Notice
 /** One payment names so many bills at most. */
 const mostBills = 50;
 
+/** A payment without evidence counts as made at most so many days before it became known. Anybody could enter any date. */
+const daysWithoutEvidence = 7;
+
 /**
  * The fields of an entry that depend on what was known of the payment before: from notices that have not lapsed, or from
  * the wrong entry that it replaces. Either dates a payment only if it was about that much.
@@ -50,8 +52,11 @@ export function fieldsFromNotices(
   const enteredAt = -minor >= payment.amount.minor ? postedAt : now;
   const times = believed.map(({ reportedAt }) => reportedAt).sort();
   const knownAt = sumMinor(believed) >= payment.amount.minor ? times.at(-1)! : enteredAt;
+  const { party, direction, paidAt, payer, evidence } = payment;
+  const isOwnPayment = party.kind === 'MEMBER' && direction === 'IN' && !payer;
+  const countsFrom = later(knownAt, -days(daysWithoutEvidence));
   return {
-    ...countsFromField(payment, knownAt),
+    ...(isOwnPayment && !evidence && paidAt < countsFrom && { countsFrom }),
     ...(notices.length > 0 && { takesUp: notices.map(({ billId }) => billId) }),
   };
 }
