@@ -10,7 +10,7 @@ import { RefusalFinder } from './refusals';
 import { subjectOf } from './subjects';
 
 type Class = { readonly name: string; readonly prototype: Record<string, object> };
-export type Root = 'Query' | 'Mutation' | 'Subscription';
+type Root = 'Query' | 'Mutation' | 'Subscription';
 
 export interface Operation {
   readonly root: Root;

@@ -3,7 +3,6 @@ export { cashBookLineShape, moneyAccountSchema, type CashBookLine, type MoneyAcc
 export * from './balance-sheet';
 export * from './documents';
 export { PromptnessQueries } from './association-record';
-export { classifyItem } from './item-kind';
 export { accounts } from './projection';
 export type { InBook, ItemFilter } from './conditions';
 export { AccountQueries } from './queries';

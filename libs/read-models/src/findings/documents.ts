@@ -34,7 +34,6 @@ const noteShape = defineDocument('FindingNote', 'An officer’s answer to a find
   writtenAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
   text: described(sealedText, 'The answer. Null if its author was erased.'),
 });
-export type FindingNote = DocumentOf<typeof noteShape>;
 
 const figure = (says: string) => optional(Type.Integer(), `${says} Null for other rules.`);
 

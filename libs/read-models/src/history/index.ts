@@ -5,4 +5,4 @@ export { decisionStepsOf, papersIn } from './decisions';
 export type { EventFilter } from './event-queries';
 export { eventTopicSchema, topicOf, type EventTopic } from './topics';
 export { isBookkeeping } from './bookkeeping';
-export { describeEvent, eventSchemas, writeSentence, type Surroundings } from './sentences';
+export { describeEvent, eventSchemas, writeSentence } from './sentences';

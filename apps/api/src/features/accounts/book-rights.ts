@@ -18,7 +18,7 @@ export async function requireBookkeeper(viewer: Viewer, book?: string | null): P
   if (!(await keepsBook(viewer, book))) throw forbidden(onlyBookkeepers);
 }
 
-export const seesAccount = async (viewer: Viewer, partyId: string, book?: string | null): Promise<boolean> =>
+const seesAccount = async (viewer: Viewer, partyId: string, book?: string | null): Promise<boolean> =>
   (await atBook(viewer, book)).sees(partyId);
 
 /** A book or, with `partyId`, one account in it. */
