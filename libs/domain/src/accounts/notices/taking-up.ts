@@ -34,7 +34,7 @@ function noticesAnsweredBy(payment: PaymentInput, account: AccountState): Notice
 /** One payment names so many bills at most. */
 const mostBills = 50;
 
-/** A payment without evidence counts as made at most so many days before it became known. Anybody could enter any date. */
+/** Without evidence, anybody could enter any date. So the payment counts at most this long before it became known. */
 const daysWithoutEvidence = 7;
 
 /**
