@@ -106,7 +106,7 @@ describe('The demonstration', () => {
     });
     const { utilisation, costRecovery, uses } = data!['sharedAsset'].statement;
     expect(uses).toBe(5);
-    // The example in docs/indicators.md: 252 hours open, 22 of them down.
+    // The example in docs/reference/indicators.md: 252 hours open, 22 of them down.
     const hours = { openHours: '252.000000', downtimeHours: '22.000000', usedHours: '19.000000' };
     expect(utilisation).toMatchObject({ ...hours, utilisation: '0.082609', availability: '0.912698' });
     expect(utilisation.noShows).toEqual({ k: 1, n: 6 });

@@ -43,7 +43,7 @@ it('No query in the manual or in its examples uses what is deprecated', () => {
 it('The manual names what is deprecated only in the notes on updates and in generated lists', () => {
   const named = new RegExp(`\`(${deprecated.map(({ name }) => name).join('|')})[\`(]`, 'g');
   const pages = files.filter(
-    (path) => path.endsWith('.md') && !/operations\.md|permissions\.md|reference\//.test(path),
+    (path) => path.endsWith('.md') && !/upgrading\.md|operations\.md|permissions\.md|reference\/api/.test(path),
   );
   expect(pages.flatMap((path) => [...read(path).matchAll(named)].map(([, name]) => `${path}: ${name}`))).toEqual([]);
 });

@@ -3,11 +3,11 @@ import { join, resolve } from 'node:path';
 import { errorCodes } from './error-codes';
 
 const root = resolve(__dirname, '../..');
-const page = readFileSync(join(root, 'docs/errors.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/reference/errors.md'), 'utf8');
 const codesIn = (text: string) => [...text.matchAll(/^(?:\||-) `([A-Z0-9_]+)`/gm)].map(([, code]) => code);
 const documented = codesIn(page);
 
-describe('docs/errors.md', () => {
+describe('docs/reference/errors.md', () => {
   it('explains every code that the product can answer with, and no other', () => {
     // Only pages show this one. The API answers INVALID_INPUT.
     const codes = errorCodes(root, ['apps/api/src', 'libs']).filter((code) => code !== 'NOT_A_PHONE');

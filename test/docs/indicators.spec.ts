@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 
 const root = resolve(__dirname, '../..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
-const examples = read('docs/indicators.md')
+const examples = read('docs/reference/indicators.md')
   .split('\n\n')
   .filter((paragraph) => paragraph.startsWith('_Example._'));
 
@@ -18,7 +18,7 @@ const specs = [
   .map((name) => read(`libs/indicators/src/${name}.spec.ts`))
   .join('\n');
 
-describe('docs/indicators.md', () => {
+describe('docs/reference/indicators.md', () => {
   it('has an example for each family', () => {
     expect(examples).toHaveLength(9);
   });

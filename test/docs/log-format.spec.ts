@@ -23,7 +23,7 @@ import { MemoryKeyStore } from '@jointly/privacy/testing';
 import { parseNoteKey, readCheckpoint, readExport, UntrustedNote, Verification } from '@jointly/audit';
 import { emptyFrontier, withLeaf, hashLeaf, leafParts, rootOf } from '@jointly/merkle';
 
-/** What docs/log-format.md publishes, made by an implementation in another language. Logs hang on it: it never changes. */
+/** What docs/reference/log-format.md publishes, made by an implementation in another language. Logs hang on it: it never changes. */
 interface Vectors {
   readonly canonicalJson: readonly { readonly name: string; readonly value: JsonValue; readonly text: string }[];
   readonly refused: readonly { readonly name: string; readonly json: string }[];

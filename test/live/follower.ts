@@ -16,7 +16,7 @@ export async function sendWith(url: string, token: string, query: string, variab
   return { status: answer.status, ...((await answer.json()) as object) };
 }
 
-/** A program that follows the feed as docs/event-feed.md says. */
+/** A program that follows the feed as docs/apps.md says. */
 export class Follower {
   events: Json[] = [];
   cursor: string | undefined;

@@ -20,7 +20,7 @@ const whoActs = `## Who acts alone
 
 Every command says that it takes two people, or why one is enough. A command that says neither does not compile. The list
 leaves out the second person's own steps, and what the system does after a deadline or a decision.
-[Two officers](domain.md#two-officers) says who the second person is in a small association.
+[Two officers](../domain.md#two-officers) says who the second person is in a small association.
 `;
 
 /** The answer in a command's description. Undefined for the system's commands and the second person's. */

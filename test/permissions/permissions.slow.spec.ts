@@ -42,8 +42,8 @@ describe('Every query and mutation of the API', () => {
     expect(await size()).toBe(before);
   });
 
-  it('is open to whom docs/permissions.md says; `npm run permissions` writes it', async () => {
-    const page = resolve(__dirname, '../../docs/permissions.md');
+  it('is open to whom docs/reference/permissions.md says; `npm run permissions` writes it', async () => {
+    const page = resolve(__dirname, '../../docs/reference/permissions.md');
     const open: Record<string, ReadonlySet<string>> = {};
     // Those who can take others' rights away come last.
     const { delegate, COORDINATOR, ...others } = cast.by;

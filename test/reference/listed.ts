@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export const referenceFolder = join(__dirname, '../../docs/reference').replace('/dist/docs/', '/docs/');
+export const referenceFolder = join(__dirname, '../../docs/reference/api').replace('/dist/docs/', '/docs/');
 
 /** The reference names these once, on its first page. */
 export const givenByAll = ['IDEMPOTENCY_KEY_REUSED', 'INVALID_INPUT', 'NOT_PERMITTED'];
@@ -20,5 +20,5 @@ function readLists(): Map<string, string> {
 export function requireListed(mutation: string, code: string): void {
   lists ??= readLists();
   if (givenByAll.includes(code) || lists.get(mutation)?.includes(`\`${code}\``)) return;
-  throw new Error(`docs/reference does not list ${code} for ${mutation}. Run \`npm run generated\`.`);
+  throw new Error(`docs/reference/api does not list ${code} for ${mutation}. Run \`npm run generated\`.`);
 }

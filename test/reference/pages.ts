@@ -1,4 +1,4 @@
-// Makes the pages of docs/reference.
+// Makes the pages of docs/reference/api.
 import { kebabCase, uniq } from 'es-toolkit';
 import { getNamedType, isInputObjectType, isObjectType, type GraphQLSchema } from 'graphql';
 import { givenByAll } from './listed';
@@ -29,8 +29,8 @@ export function referencePages(schema: GraphQLSchema): Record<string, string> {
 const firstPage = (pages: readonly (readonly [string, readonly Operation[]])[]): string =>
   paragraphs(
     '# API reference',
-    'All operations by subject. `npm run generated` makes these pages from the code. Begin with the [ten operations of a member’s app](../graphql.md#a-members-app). The fields of each type are described in GraphiQL and in [schema.graphql](../../schema.graphql).',
-    `Every mutation takes an \`idempotencyKey\`, has the [common payload](../graphql.md#mutations), and can be refused with ${inCode(givenByAll)}. Its other refusals are listed with it, and [errors](../errors.md#refusals) has their messages. Later versions add codes, so show \`message\` for one that you don’t know.`,
+    'All operations by subject. `npm run generated` makes these pages from the code. Begin with the [ten operations of a member’s app](../../graphql.md#a-members-app). The fields of each type are described in GraphiQL and in [schema.graphql](../../../schema.graphql).',
+    `Every mutation takes an \`idempotencyKey\`, has the [common payload](../../graphql.md#mutations), and can be refused with ${inCode(givenByAll)}. Its other refusals are listed with it, and [errors](../errors.md#refusals) has their messages. Later versions add codes, so show \`message\` for one that you don’t know.`,
     ...pages.flatMap(([subject, operations]) => [
       `## [${subject}](${fileOf(subject)})`,
       inCode(uniq(operations.filter(({ field }) => !field.deprecationReason).map(({ field }) => field.name))),

@@ -17,7 +17,7 @@ export const computed = {
   sequence: described(count, 'The number of the last event in the association’s log that it includes.'),
   formulaVersion: described(
     count,
-    'The edition of the formula in docs/indicators.md. Compare only figures of one edition.',
+    'The edition of the formula in docs/reference/indicators.md. Compare only figures of one edition.',
   ),
 };
 

@@ -1,4 +1,4 @@
-// Nine members with the payment histories of the examples in docs/indicators.md, one year later, made over HTTP.
+// Nine members with the payment histories of the examples in docs/reference/indicators.md, one year later, made over HTTP.
 import { eventually, moveClock, proposals, verdict, type Client } from '../../harness/client';
 import { agreed } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';

@@ -1,4 +1,4 @@
-// Checks the examples of docs/indicators.md through the API, and tries to lift the figure unfairly.
+// Checks the examples of docs/reference/indicators.md through the API, and tries to lift the figure unfairly.
 import { eventually, proposals, verdict } from '../../harness/client';
 import { jointly } from '../../harness/command-line';
 import { step } from '../../harness/story';

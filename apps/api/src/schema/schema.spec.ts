@@ -22,8 +22,8 @@ describe('schema.graphql', () => {
     expect(actual).toBe(committed());
   });
 
-  it('has a row for each operation in docs/permissions.md; `npm run permissions` tries them all and writes it', () => {
-    const page = readFileSync(resolve(__dirname, '../../../../docs/permissions.md'), 'utf8');
+  it('has a row for each operation in docs/reference/permissions.md; `npm run permissions` tries them all and writes it', () => {
+    const page = readFileSync(resolve(__dirname, '../../../../docs/reference/permissions.md'), 'utf8');
     const { Query, Mutation } = buildSchema(actual).getTypeMap() as Record<string, GraphQLObjectType>;
     const operations = [Query!, Mutation!].flatMap((type) => Object.keys(type.getFields()));
     expect(operations.filter((name) => !page.includes(`| \`${name}\` `))).toEqual([]);

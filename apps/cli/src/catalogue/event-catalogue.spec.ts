@@ -10,10 +10,10 @@ import { originsIn } from './origins';
 const root = join(__dirname, '../../../..');
 
 describe('The event catalogue', () => {
-  it('is what docs/events.md says (if it is not: npm run generated)', () => {
+  it('is what docs/reference/events.md says (if it is not: npm run generated)', () => {
     const all = new EventRegistry(allEvents).all();
     const page = eventCatalogue(all, allCommands, originsIn(join(root, 'test/golden-events')));
-    expect(readFileSync(join(root, 'docs/events.md'), 'utf8')).toBe(page);
+    expect(readFileSync(join(root, 'docs/reference/events.md'), 'utf8')).toBe(page);
   });
 
   it('says who may cause each event, and describes choices, money, optional and personal fields', () => {

@@ -12,7 +12,7 @@ const keywords = new Set(
 
 const about = `What an event's leaf is made of, [place, rest]: any validator of JSON Schema takes this file as it is. Patterns are \
 those of ECMAScript with the flag u, and lengths count code points. "of", "opens" and formats are for \
-readers: log-format.md explains them.`;
+readers: reference/log-format.md explains them.`;
 
 /**
  * One JSON Schema for all events in the form that the log stores. The data of each event type and version is one of its

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { allRefusals } from '@jointly/domain';
 import { refusalCatalogue } from './refusal-catalogue';
 
-const page = readFileSync(join(__dirname, '../../../../docs/errors.md'), 'utf8');
+const page = readFileSync(join(__dirname, '../../../../docs/reference/errors.md'), 'utf8');
 
-it('docs/errors.md ends with all refusals (if it does not: npm run generated)', () => {
+it('docs/reference/errors.md ends with all refusals (if it does not: npm run generated)', () => {
   expect(page.slice(page.indexOf('## Refusals\n'))).toBe(refusalCatalogue(allRefusals));
 });

@@ -1,4 +1,4 @@
-// Writes the list of refusals in docs/errors.md.
+// Writes the list of refusals in docs/reference/errors.md.
 import { sentencesOf, type RefusalTable } from '@jointly/kernel';
 
 const introduction = `## Refusals

@@ -15,9 +15,11 @@ const rewrite = (path: string, change: (present: string) => string): void =>
   writeFileSync(path, change(readFileSync(path, 'utf8')));
 
 // The golden events are examples that name the command which led to them.
-rewrite('docs/events.md', () => eventCatalogue(eventDefinitions, allCommands, originsIn('test/golden-events')));
+rewrite('docs/reference/events.md', () =>
+  eventCatalogue(eventDefinitions, allCommands, originsIn('test/golden-events')),
+);
 // In this page, only the last section is generated.
-rewrite('docs/errors.md', (present) => {
+rewrite('docs/reference/errors.md', (present) => {
   const writtenByHand = present.slice(0, present.indexOf('## Refusals\n'));
   return writtenByHand + refusalCatalogue(allRefusals);
 });

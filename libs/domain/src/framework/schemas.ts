@@ -87,7 +87,7 @@ export const recordedEmailSchema = Type.String({
   must: 'be an e-mail address',
 });
 
-/** The code of a refusal, as docs/errors.md lists it. */
+/** The code of a refusal, as docs/reference/errors.md lists it. */
 export const refusalCodeSchema = Type.String({ title: 'UserErrorCode', pattern: '^[A-Z][A-Z0-9_]{1,79}$' });
 
 export const shareSchema = Type.String({

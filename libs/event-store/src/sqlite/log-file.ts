@@ -18,7 +18,7 @@ import { isDamage } from './disposable';
 
 /**
  * Stored in SQLite's `user_version`; 0 means a new file. Raise it with every change of the tables or of their content:
- * docs/log-format.md lists the formats.
+ * docs/reference/log-format.md lists the formats.
  */
 const format = 1;
 

@@ -4,7 +4,7 @@ import { days, groupBy, type Instant } from '@jointly/kernel';
 import { hasWeight, observedParts, type Obligation } from './obligations';
 import { isMissedPayment, withoutUnearned } from './unearned';
 
-/** What came due in one month, in minor units. The letters are those of docs/indicators.md. */
+/** What came due in one month, in minor units. The letters are those of docs/reference/indicators.md. */
 export interface Month {
   /** Counted from the year 0; see `monthNumber`. */
   readonly month: number;

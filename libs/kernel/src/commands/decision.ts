@@ -98,7 +98,7 @@ export interface Deadline {
 
 /**
  * What a command does, for people who use the API. It has to say that a second person is needed, or why one is enough.
- * A command of the system, and the second person's own step, say so with their first words. `docs/permissions.md`
+ * A command of the system, and the second person's own step, say so with their first words. `docs/reference/permissions.md`
  * lists all answers.
  */
 export type CommandDescription =

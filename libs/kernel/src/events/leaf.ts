@@ -1,9 +1,9 @@
-// An event as text: the log hashes and stores it in this form, which docs/log-format.md defines.
+// An event as text: the log hashes and stores it in this form, which docs/reference/log-format.md defines.
 import { NamedError } from '../named-error';
 import type { StoredEvent } from './event';
 import { canonicalJson } from '../values/json';
 
-/** The version of everything that docs/log-format.md defines. A reader refuses a version that it does not know. */
+/** The version of everything that docs/reference/log-format.md defines. A reader refuses a version that it does not know. */
 export const formatVersion = 1;
 
 /** An event of a format that this build does not know. */

@@ -2,7 +2,7 @@ import { IntrinsicException } from '@nestjs/common';
 import { isTransient } from '@jointly/event-store';
 import { ifSet } from '@jointly/kernel';
 
-/** The codes for clients in `errors[].extensions.code`. docs/errors.md explains each one. */
+/** The codes for clients in `errors[].extensions.code`. docs/reference/errors.md explains each one. */
 export type FaultCode =
   | 'BAD_REQUEST'
   | 'GRAPHQL_PARSE_FAILED'

@@ -39,7 +39,7 @@ export const historyEntries = defineField('Query', 'history', {
   },
 });
 
-const figureSchema = enumSchema('Figure', 'A calculated figure. docs/indicators.md has the formulas.', {
+const figureSchema = enumSchema('Figure', 'A calculated figure. docs/reference/indicators.md has the formulas.', {
   PARTICIPATION: 'Who takes part in joint actions, and how far.',
   SAVINGS: 'What acting together saved.',
   RELIABILITY: 'How well enterprises keep their commitments.',

@@ -30,7 +30,7 @@ const decisionShape = defineDocument('DecisionStep', 'What one person did where 
 
 export const logEntryShape = defineDocument('LogEntry', 'An event with its figures, its people and its papers.', {
   sequence,
-  type: described(Type.String(), 'The type of event, as docs/events.md names it.'),
+  type: described(Type.String(), 'The type of event, as docs/reference/events.md names it.'),
   topic: described(eventTopicSchema, 'The kind of event.'),
   summary: described(Type.String(), 'What happened, in an English sentence with its parties and main figures.'),
   values: described(Type.Array(valueShape), 'The values in that sentence, with which a client can translate it.'),

@@ -7,7 +7,7 @@ import { DateTime } from '../../core/graphql/types/scalars';
 
 const Json = new GraphQLScalarType({ name: 'JSON', description: 'A JSON object. It is used only in answers.' });
 
-@ObjectType({ description: 'An event as the log has it. docs/events.md lists the types with their data.' })
+@ObjectType({ description: 'An event as the log has it. docs/reference/events.md lists the types with their data.' })
 export class FeedEvent {
   @Field(() => ID, { description: 'The id that the event keeps for good, also in exports.' })
   id!: string;

@@ -17,7 +17,7 @@ export class FeedArgs {
   after?: string | null | undefined;
 
   @OptionalArg([String], 'Only events of these types. Absent for all.')
-  @IsIn(eventTypes, { each: true, message: 'must be types of docs/events.md, such as "ItemPosted"' })
+  @IsIn(eventTypes, { each: true, message: 'must be types of docs/reference/events.md, such as "ItemPosted"' })
   @ArrayMinSize(1, { message: 'must name a type, or be left out' })
   @ArrayMaxSize(eventTypes.length, { message: 'must name each type once' })
   types?: string[] | null;

@@ -1,4 +1,4 @@
-// A member's record of payments, which it can hand to a lender. See docs/indicators.md.
+// A member's record of payments, which it can hand to a lender. See docs/reference/indicators.md.
 import { omit } from 'es-toolkit';
 import {
   ifSet,

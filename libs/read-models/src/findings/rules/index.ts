@@ -9,7 +9,7 @@ import { reliefForOneMember } from './relief';
 import { inOrder, tallied, type Rule } from './rule';
 import { splitPurchases } from './split';
 
-/** In the order in which findings are listed. The texts `findings.rule.*` and docs/findings.md state the thresholds of all rules. */
+/** In the order in which findings are listed. The texts `findings.rule.*` and docs/reference/findings.md state the thresholds of all rules. */
 const rules: Readonly<Record<FindingRule, Rule>> = {
   SPLIT_PURCHASES: splitPurchases,
   HIGH_BASELINE: highBaseline,

@@ -1,4 +1,4 @@
-// Members' invoices: the list, and one or many to print. See docs/domain/invoices.md.
+// Members' invoices: the list, and one or many to print. See docs/domain/money.md.
 import { graphql } from '../../../api/graphql';
 import { EmptyState, FoldedForm, LinkButton, loadPage, Table } from '../../../components';
 import type { PageContent } from '../../../frame';
