@@ -114,11 +114,10 @@ test('A cluster’s plan', async () => {
     await agent.getByRole('link', { name: 'Oil content of seed' }).click();
   });
 
-  await step('shows the cluster’s progress and its network', async () => {
+  await step('shows the cluster’s progress, and how closely its members work together', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     await agent.getByRole('link', { name: 'Progress' }).click();
-    await agent.getByRole('img', { name: 'Members on a ring' }).waitFor();
-    await agent.getByText('Saved by acting together').first().waitFor();
+    expect(await agent.getByRole('row').filter({ hasText: 'Members trained' }).innerText()).toMatch(/0\s+1$/);
     expect(await agent.getByRole('main').innerText()).toContain(
       '0 of 1 act together without the help of the development agent.',
     );

@@ -10,8 +10,8 @@ export const SavingBar = ({ base, saved }: { readonly base: Part; readonly saved
       <rect width={toPercent(base[0] / (base[0] + Math.max(saved[0], 0)))} height="100%" />
     </svg>
     <ul class="legend">
-      <li class="swatch">{base[1]}</li>
-      <li class="swatch gold">{saved[1]}</li>
+      <li>{base[1]}</li>
+      <li class="gold">{saved[1]}</li>
     </ul>
   </div>
 );

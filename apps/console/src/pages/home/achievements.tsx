@@ -4,7 +4,7 @@ import { unlessWithheld } from '../../api/withheld';
 import { Stat, Stats } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { KeptChart, TookPartChart, SavingsChart } from '../../parts/results/charts';
-import { lastTwelveMonths, monthNames } from '../../parts/results/months';
+import { lastTwelveMonths } from '../../parts/results/months';
 import { SavingsByBasis, splitSavings } from '../../parts/money/gain';
 import { plus } from '../../parts/money/amounts';
 
@@ -46,7 +46,7 @@ const document = graphql(`
 export async function loadAchievements(visit: MemberVisit) {
   const data = await visit.query(document, lastTwelveMonths(visit));
   const results = unlessWithheld(() => data.results);
-  return results && (results.savings.length > 0 || results.kept.n > 0) ? results : undefined;
+  return results && (splitSavings(visit, results.savings).total || results.kept.n > 0) ? results : undefined;
 }
 
 interface Props {
@@ -96,12 +96,7 @@ function Saved({ of: { savings, months } }: Props) {
       value={total}
       isSaved
     >
-      <SavingsChart
-        of={{ basis: '', saving: total, byMonth }}
-        months={monthNames(visit, months)}
-        isUnfinished
-        isSmall
-      />
+      <SavingsChart of={{ basis: '', saving: total, byMonth }} months={months} isUnfinished isSmall />
       <SavingsByBasis all={savings} />
     </Stat>
   );

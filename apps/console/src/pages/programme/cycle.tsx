@@ -1,101 +1,119 @@
 import { Temporal } from 'temporal-polyfill';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, Checks, Columns, LineChart } from '../../components';
+import { Card, Checks, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { lastMomentBefore } from '../../texts/moments';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
-import { Network, tieFields } from '../../parts/results/network';
 import { ClusterHeader, type Chosen } from './header';
 
 /**
  * `ties` counts the members that joint actions link. `withoutAgent` leaves out joint actions in which a development
- * agent had a part. `withoutFirst` leaves out the member that took part in most joint actions.
+ * agent had a part. `withoutFirst` leaves out the member that took part in most joint actions. `enterprises` is
+ * empty for viewers who may not see names, and `places` are positions in it.
  */
-const document = graphql(
-  `
-    query Cycle($id: ID!, $start: DateTime!, $end: DateTime!) {
-      cluster(id: $id) {
-        months(start: $start, end: $end) {
-          asOf
-          members
-          plans
-          meetings
-          attendance
-          withoutAgent
-          trained
-          actions
-          takingPart
-          saved
-          linked
+const document = graphql(`
+  query Cycle($id: ID!, $start: DateTime!, $end: DateTime!) {
+    cluster(id: $id) {
+      months(start: $start, end: $end) {
+        asOf
+        members
+        plans
+        meetings
+        attendance
+        withoutAgent
+        trained
+        actions
+        takingPart
+        saved
+        linked
+      }
+      ties {
+        members
+        linked
+        density
+        withoutAgent
+        withoutFirst
+        enterprises {
+          id
+          name
         }
-        ties {
-          ...TieFields
-          density
-          withoutAgent
-          withoutFirst
+        actions {
+          places
         }
       }
     }
-  `,
-  [tieFields],
-);
+  }
+`);
 
-/** The parts of the virtuous cycle, each with its monthly figures. Each part makes the next one easier. */
-const parts = {
-  governance: ['meetings', 'attendance', 'withoutAgent', 'members', 'plans'],
-  together: ['actions', 'takingPart'],
-  performance: ['saved', 'trained'],
-  trust: ['linked'],
-} as const;
+/** The figures of the virtuous cycle: governance, joint action, benefits and trust. Each makes the next one easier. */
+const figures = [
+  'members',
+  'plans',
+  'meetings',
+  'attendance',
+  'withoutAgent',
+  'actions',
+  'takingPart',
+  'saved',
+  'trained',
+  'linked',
+] as const;
 
 type Cluster = ResultField<typeof document, 'cluster'>;
 
+/** What the cluster had reached by the end of the first month, and of the last. */
 function Months({ months }: { readonly months: NonNullable<Cluster['months']> }) {
   const { t, format } = useVisit();
-  // The API gives a month by the first moment after it.
-  const labels = months.map(({ asOf }) => format.month(lastMomentBefore(asOf)));
-  const chart = (figure: (typeof parts)[keyof typeof parts][number]) => {
+  const column = (month: (typeof months)[number]) => ({
+    // The API gives a month by the first moment after it.
+    label: format.dayAndYear(lastMomentBefore(month.asOf)),
     // Attendance is null if nobody counted. 0 % would mean that nobody came.
-    const values = months.map((month) => (month[figure] === null ? null : Math.round(Number(month[figure]))));
-    const [label, last = null] = [t(`programme.cycle.figures.${figure}`), values.at(-1)];
-    return (
-      <div>
-        <p class="row ends">
-          {label} <b>{last === null ? '–' : format.number(last)}</b>
-        </p>
-        {values.some(Boolean) && (
-          <LineChart title={label} across={t('results.month')} labels={labels} series={[{ label, values }]} isSmall />
-        )}
-      </div>
-    );
-  };
+    value: (figure: (typeof figures)[number]) => month[figure] && Math.round(Number(month[figure])),
+  });
   return (
-    <Columns>
-      {Object.entries(parts).map(([part, figures]) => (
-        <Card title={t(`programme.cycle.parts.${part as keyof typeof parts}`)}>{figures.map(chart)}</Card>
-      ))}
-    </Columns>
+    <Table
+      name={t('programme.cycle.title')}
+      rows={figures}
+      columns={{
+        name: { label: t('record.association.what'), value: (figure) => t(`programme.cycle.figures.${figure}`) },
+        first: months.length > 1 && column(months[0]!),
+        last: months.length > 0 && column(months.at(-1)!),
+      }}
+    />
   );
 }
 
+/** How closely the members work together, and who is not linked yet. */
 function Ties({ ties }: { readonly ties: NonNullable<Cluster['ties']> }) {
-  const { t, format } = useVisit();
-  const members = format.number(ties.members);
+  const { t, format, linkTo } = useMemberVisit();
+  const share = (linked: number) => ({ linked: format.number(linked), members: format.number(ties.members) });
+  const active = new Set(ties.actions.flatMap(({ places }) => places));
+  const unlinked = ties.enterprises.filter((_, place) => !active.has(place));
   return (
-    <Network of={ties}>
-      <Checks
-        of={[
-          { text: t('programme.cycle.density', { share: format.wholePercent(ties.density) }) },
-          { text: t('programme.cycle.withoutAgent', { linked: format.number(ties.withoutAgent), members }) },
-          { text: t('programme.cycle.withoutFirst', { linked: format.number(ties.withoutFirst), members }) },
-        ]}
-      />
-    </Network>
+    <>
+      <Card title={t('programme.cycle.linked', share(ties.linked))}>
+        <Checks
+          of={[
+            { text: t('programme.cycle.density', { share: format.wholePercent(ties.density) }) },
+            { text: t('programme.cycle.withoutAgent', share(ties.withoutAgent)) },
+            { text: t('programme.cycle.withoutFirst', share(ties.withoutFirst)) },
+          ]}
+        />
+      </Card>{' '}
+      {unlinked.length > 0 && (
+        <Table
+          pageSize={10}
+          title={t('programme.cycle.notLinked', { count: unlinked.length })}
+          rows={unlinked}
+          columns={{ name: { label: t('common.member'), value: format.name, href: ({ id }) => linkTo('members', id) } }}
+        />
+      )}
+    </>
   );
 }
 
-/** How a cluster develops, month by month, and who acted together with whom. */
+/** How a cluster developed in a period, and how closely its members work together. */
 export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageContent | undefined> {
   const chosenPeriod = readPeriod(visit);
   const end = chosenPeriod.end ?? visit.format.now;
@@ -107,9 +125,9 @@ export async function cycle(visit: MemberVisit, cluster: Chosen): Promise<PageCo
   const body = (
     <>
       <ClusterHeader cluster={cluster} seesTotals />
-      <Ties ties={ties} />
       <PeriodForm />
       <Months months={months} />
+      <Ties ties={ties} />
     </>
   );
   return { title: visit.t('programme.cycle.title'), body };

@@ -1,19 +1,18 @@
 import { campaignSales, groupBy } from '@jointly/kernel';
 import type { ComponentChildren } from 'preact';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, EmptyState, Notice, Task, TaskCard, Download, Stat, Stats } from '../../components';
+import { Card, EmptyState, Notice, Download, Stat, Stats } from '../../components';
 import type { Page } from '../../page';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { keepsBooks, withParameter, useMemberVisit, type MemberVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { loadOpenItems } from './open-items.query';
 import { plus, priced } from '../../parts/money/amounts';
 import { AssociationRecord, loadAssociationRecord } from './association-record';
 import { Participation, Trust } from './members';
-import { Network, networkDocument } from '../../parts/results/network';
 import { Choice, chosenPeriod } from './period';
-import { lastTwelveMonths, monthNames, type Period } from '../../parts/results/months';
-import { choicesDocument, resultsDocument, type Clusters, type Results } from './query';
+import { lastTwelveMonths, type Period } from '../../parts/results/months';
+import { choicesDocument, resultsDocument, type Results } from './query';
 import { ByAction, ByMember, ByMonth, buildSheet, Totals, type Unpaid } from './savings';
 import { withHeader } from '../../parts/page-content';
 import { SavingsByBasis, splitSavings } from '../../parts/money/gain';
@@ -36,33 +35,23 @@ export const results: Page = async (visit) => {
     { title: t('results.title'), note: joinWithDots(cluster?.name, days) },
     <>
       <Choice foundedAt={foundedAt} clusters={clusters} clusterId={cluster?.id} />
-      {period ? await loadResults(visit, period, clusters, cluster) : <Notice>{t('results.noDays')}</Notice>}
+      {period ? await loadResults(visit, period, cluster?.id ?? null) : <Notice>{t('results.noDays')}</Notice>}
     </>,
   );
 };
 
-async function loadResults(
-  visit: MemberVisit,
-  period: Period,
-  clusters: Clusters,
-  cluster?: Clusters[number],
-): Promise<ComponentChildren> {
+async function loadResults(visit: MemberVisit, period: Period, clusterId: string | null): Promise<ComponentChildren> {
   const record = await loadAssociationRecord(visit);
-  const [data, unpaid] = await Promise.all([
-    visit.query(resultsDocument, { ...period, clusterId: cluster?.id ?? null }),
-    loadUnpaid(visit),
-  ]);
-  const network = await loadNetwork(visit, period, cluster ? [cluster] : clusters);
+  const [data, unpaid] = await Promise.all([visit.query(resultsDocument, { ...period, clusterId }), loadUnpaid(visit)]);
   const found = unlessWithheld(() => data.results);
   // A role that is limited to a cluster shows the results of that cluster only.
-  if (!found) return [<Notice>{visit.t('results.chooseCluster')}</Notice>, network];
+  if (!found) return <Notice>{visit.t('results.chooseCluster')}</Notice>;
   return (
     <>
       <AllSavings of={found} unpaid={unpaid} isUnfinished={period.end === lastTwelveMonths(visit).end} />
       <Participation of={found} />
       <Trust of={found} />
-      {record && <AssociationRecord of={record} />}
-      {network}
+      {record && record.quarters.length > 0 && <AssociationRecord of={record} />}
       <Download sheet={() => buildSheet(visit, hardSavings(found), unpaid)} />
     </>
   );
@@ -119,33 +108,11 @@ function AllSavings({ of, unpaid, isUnfinished }: AllSavingsProps) {
       {groups.map((group, place) => (
         <>
           <Totals of={group} hardShare={place === 0 ? of.hardShare : null} />
-          <ByMonth of={group} months={monthNames(visit, of.months)} isUnfinished={isUnfinished} />
+          <ByMonth of={group} months={of.months} isUnfinished={isUnfinished} />
           <ByAction of={group} id={`savings${place}`} unpaid={unpaid} />
           <ByMember of={group} id={`members${place}`} />
         </>
       ))}
     </>
-  );
-}
-
-/** The picture of one cluster, or links to those of several. */
-async function loadNetwork(visit: MemberVisit, period: Period, clusters: Clusters) {
-  const { t, linkTo } = visit;
-  if (clusters.length > 1)
-    return (
-      <TaskCard title={t('results.network')}>
-        {clusters.map(({ id, name }) => (
-          <Task icon="share" title={name} href={`${withParameter(visit, 'cluster', id)}#network`} />
-        ))}
-      </TaskCard>
-    );
-  const id = clusters[0]?.id;
-  const data = id ? await visit.query(networkDocument, { id, ...period }) : undefined;
-  const ties = unlessWithheld(() => data?.cluster?.ties);
-  if (!ties?.actions.length) return null;
-  return (
-    <Network of={ties}>
-      <a href={linkTo('clusters', id!, 'cycle')}>{t('results.networkHelp')}</a>
-    </Network>
   );
 }

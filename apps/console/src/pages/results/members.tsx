@@ -1,5 +1,5 @@
 // How many members take part, and how well they keep their commitments.
-import { Card, Columns, Facts, Meter, Stack, Table } from '../../components';
+import { Card, Columns, Facts, Stack, Table } from '../../components';
 import { useVisit, useMemberVisit } from '../../visit';
 import type { Results } from './query';
 import { TookPartChart, KeptChart } from '../../parts/results/charts';
@@ -7,17 +7,6 @@ import { memberColumn } from '../../parts/members/member-column';
 
 interface Props {
   readonly of: Results;
-}
-
-function Share({ label, k, n }: { readonly label: string; readonly k: number; readonly n: number }) {
-  return (
-    <div>
-      <p class="row ends">
-        {label} <b>{useVisit().t('results.share', { k, n })}</b>
-      </p>
-      <Meter value={k} of={n} isThick />
-    </div>
-  );
 }
 
 export function Participation({ of }: Props) {
@@ -29,15 +18,7 @@ export function Participation({ of }: Props) {
     <Columns>
       <Stack>
         <Card id="participation" title={t('results.tookPart', tookPart)} note={t('results.tookPartHelp')}>
-          <TookPartChart months={months} />
-        </Card>
-        <Inactive of={of} />
-      </Stack>
-      <Stack>
-        <Card title={t('results.funnel.title')} note={t('results.invited', { count: funnel.invited })}>
-          {(['responded', 'committed', 'fulfilled'] as const).map((step) => (
-            <Share label={t(`results.funnel.${step}`)} k={funnel[step].k} n={funnel.invited} />
-          ))}
+          {tookPart.k > 0 && <TookPartChart months={months} />}
         </Card>
         {declined.length > 0 && (
           <Card title={t('results.declined')} note={t('results.declinedHelp')}>
@@ -45,6 +26,7 @@ export function Participation({ of }: Props) {
           </Card>
         )}
       </Stack>
+      <Inactive of={of} />
     </Columns>
   );
 }
@@ -63,7 +45,7 @@ function Inactive({ of: { inactive: rows } }: Props) {
       columns={{
         name: memberColumn(visit),
         answered: {
-          label: t('results.funnel.responded'),
+          label: t('results.answered'),
           value: ({ responded: k, invited: n }) =>
             n > 0 ? t('results.answeredOf', { k, n }) : t('results.notInvited'),
           place: 'key',
@@ -80,9 +62,7 @@ export function Trust({ of: { kept, keptByKind, months } }: Props) {
   return (
     <Columns>
       <Card id="trust" title={t('results.trust.title', kept)} note={t('results.trust.about')} footer={weakestFirst}>
-        {keptByKind.map(({ kind, kept: share }) => (
-          <Share label={t(`memberRecord.kinds.${kind}`)} {...share} />
-        ))}
+        <Facts of={keptByKind.map((one) => [t(`memberRecord.kinds.${one.kind}`), t('results.share', one.kept)])} />
       </Card>
       <Card title={t('results.byMonth', { what: t('results.trust.kept') })} note={t('results.trust.help')}>
         <KeptChart months={months} />

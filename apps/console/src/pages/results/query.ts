@@ -93,15 +93,6 @@ export const resultsDocument = graphql(`
       }
       funnel {
         invited
-        responded {
-          k
-        }
-        committed {
-          k
-        }
-        fulfilled {
-          k
-        }
       }
       declined {
         reason

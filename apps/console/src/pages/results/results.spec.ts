@@ -1,4 +1,3 @@
-import { regularPairs } from '../../components/links';
 import { noMore, shown, visitBy, downloaded } from '../../shown-pages.fixture';
 
 /** The savings on one basis. Each joint action has its title, and its amounts alone, together and the difference. */
@@ -112,10 +111,4 @@ describe('The results page', () => {
   it('asks for other dates if the last day is before the first', async () => {
     expect(await textOf(visitWith([buying], '?from=2025-05-01&until=2025-04-01'))).toContain('Choose other dates.');
   });
-});
-
-it('The picture of the network links only the most regular partners, if all pairs would be too many', () => {
-  const everybody = Array.from({ length: 30 }, (_, place) => new Set(place < 3 ? [0, 1] : [0]));
-  expect(regularPairs(everybody)).toMatchObject({ least: 2, pairs: { length: 3 } });
-  expect(regularPairs(everybody.slice(0, 5))).toMatchObject({ least: 1, pairs: { length: 10 } });
 });

@@ -5,7 +5,7 @@ import { Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from 
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
-import { lastTwelveMonths, monthNames } from '../results/months';
+import { lastTwelveMonths } from '../results/months';
 import { RecordBadge, reliabilityInWords, listTicks } from './record-in-brief';
 
 const document = graphql(`
@@ -118,20 +118,10 @@ export function RecordCard({ of, children }: RecordProps) {
 }
 
 function Trend({ of: { months } }: RecordProps) {
-  const visit = useMemberVisit();
+  const { t } = useMemberVisit();
   const values = months.map(({ reliability }) => (reliability?.expected ? Number(reliability.expected) : null));
   if (values.filter((value) => value !== null).length < 2) return null;
-  const label = visit.t('memberRecord.reliability');
-  return (
-    <LineChart
-      title={label}
-      across={visit.t('results.month')}
-      labels={monthNames(visit, months)}
-      series={[{ label, values }]}
-      isShare
-      isSmall
-    />
-  );
+  return <LineChart label={t('memberRecord.reliability')} months={months} values={values} isShare isSmall />;
 }
 
 /** Advice on what would raise the member's reliability. */

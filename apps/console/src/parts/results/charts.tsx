@@ -3,7 +3,6 @@ import { gatePrice } from '@jointly/kernel';
 import { BarChart, LineChart } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
-import { monthNames } from './months';
 
 export const basisText = ({ t }: Visit, basis: string): string | undefined => t.optional(`results.bases.${basis}`);
 
@@ -17,26 +16,15 @@ export interface MonthsProps {
     readonly saving: Money;
     readonly byMonth: readonly { readonly amount: string }[];
   };
-  readonly months: readonly string[];
+  readonly months: readonly { readonly endsAt: string }[];
   /** The last month is not over. */
   readonly isUnfinished: boolean;
   readonly isSmall?: boolean;
 }
 
-export function SavingsChart({ of, months, ...look }: MonthsProps) {
-  const visit = useVisit();
-  const { t } = visit;
-  const label = `${wordsFor(visit, of).saving} (${of.saving.currency})`;
-  const series = { label, values: of.byMonth.map(({ amount }) => Number(amount)) };
-  return (
-    <BarChart
-      title={t('results.byMonth', { what: label })}
-      across={t('results.month')}
-      labels={months}
-      series={series}
-      {...look}
-    />
-  );
+export function SavingsChart({ of, ...chart }: MonthsProps) {
+  const label = `${wordsFor(useVisit(), of).saving} (${of.saving.currency})`;
+  return <BarChart {...chart} label={label} values={of.byMonth.map(({ amount }) => Number(amount))} />;
 }
 
 interface ChartProps {
@@ -48,37 +36,17 @@ interface ChartProps {
   readonly isSmall?: boolean;
 }
 
-export function TookPartChart({ months, ...look }: ChartProps) {
-  const visit = useVisit();
-  const label = visit.t('results.takenPart');
-  const series = { label, values: months.map(({ tookPart }) => tookPart) };
-  return (
-    <LineChart
-      title={label}
-      across={visit.t('results.month')}
-      labels={monthNames(visit, months)}
-      series={[series]}
-      {...look}
-    />
-  );
-}
+export const TookPartChart = (chart: ChartProps) => (
+  <LineChart
+    {...chart}
+    label={useVisit().t('results.takenPart')}
+    values={chart.months.map(({ tookPart }) => tookPart)}
+  />
+);
 
-export function KeptChart({ months, ...look }: ChartProps) {
-  const visit = useVisit();
-  const { t } = visit;
-  const series = {
-    label: t('results.trust.kept'),
-    values: months.map(({ kept: { k, n } }) => (n ? k / n : null)),
-    texts: months.map(({ kept }) => (kept.n ? t('results.share', kept) : '–')),
-  };
-  return (
-    <LineChart
-      title={series.label}
-      across={t('results.month')}
-      labels={monthNames(visit, months)}
-      series={[series]}
-      isShare
-      {...look}
-    />
-  );
+export function KeptChart(chart: ChartProps) {
+  const { t } = useVisit();
+  const values = chart.months.map(({ kept: { k, n } }) => (n ? k / n : null));
+  const texts = chart.months.map(({ kept }) => (kept.n ? t('results.share', kept) : '–'));
+  return <LineChart {...chart} label={t('results.trust.kept')} values={values} texts={texts} isShare />;
 }

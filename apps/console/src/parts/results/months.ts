@@ -1,5 +1,4 @@
 import { Temporal } from 'temporal-polyfill';
-import { lastMomentBefore } from '../../texts/moments';
 import type { Visit } from '../../visit';
 
 /** From `start` until before `end`. */
@@ -17,10 +16,3 @@ export function lastTwelveMonths(visit: Visit): Period {
   const today = getStartOfDay(visit, visit.format.now);
   return { start: moment(today.with({ day: 1 }).subtract({ months: 11 })), end: moment(today.add({ days: 1 })) };
 }
-
-/** "Feb", or "Feb 2026" where a month comes twice. */
-export const monthNames = ({ format }: Visit, months: readonly { readonly endsAt: string }[]): string[] =>
-  months.map(({ endsAt }) => {
-    const at = lastMomentBefore(endsAt);
-    return months.length > 12 ? `${format.month(at)} ${format.field(at).slice(0, 4)}` : format.month(at);
-  });
