@@ -113,29 +113,27 @@ export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   );
 }
 
+/** The daily work has buttons. "More" has rare entries, lists and settings that no tab leads to. */
 function Actions({ book }: InBook) {
   const { t, linkTo } = useMemberVisit();
   const { consortium } = book;
   return (
     <>
       <Menu label={t('common.more')}>
-        {book.link('bank', 'money.importStatement')}
-        {!consortium && book.link('entry', 'money.forms.entry.title')}
         {book.link('transfer', 'money.forms.transfer.title')}
-        {book.link('charge', 'charges.title')}
         {consortium && book.link('dues', 'money.tabs.dues')}
         {consortium && book.link('lend', 'money.lendTitle')}
         <hr />
         {book.link('payments', 'money.tabs.payments')}
-        {book.link('ageing', 'money.ageing.title')}
-        <a href={book.linkToStatement()}>{t('print.allStatements')}</a>
         <a href={withQuery(linkTo('invoices'), { book: consortium })}>{t('money.memberInvoices')}</a>
         <a href={linkTo('disputes')}>{t('dispute.list.title')}</a>
-        {!consortium && <a href={linkTo('people', 'suppliers')}>{t('people.suppliers.title')}</a>}
+        <hr />
         {!consortium && book.link('details', 'money.paymentAccount.details')}
         {book.link('categories', 'money.categories.title')}
         {book.link('opening', 'opening.page')}
       </Menu>
+      <LinkButton href={book.linkTo('bank')}>{t('money.importStatement')}</LinkButton>
+      {!consortium && <LinkButton href={book.linkTo('entry')}>{t('money.forms.entry.title')}</LinkButton>}
       <LinkButton href={book.linkTo(consortium ? 'entry' : 'cash')} look="primary" icon="add">
         {t(consortium ? 'money.forms.entry.title' : 'money.cash.title')}
       </LinkButton>
