@@ -204,17 +204,19 @@ test('A whole purchase from the console alone', async () => {
     await members[0]!.getByRole('heading', { name: 'Nothing to pay' }).waitFor();
   });
 
-  await step('gives each member a printed receipt and statement, with a signed checkpoint of the log', async () => {
-    const { treasurer } = staff;
-    await treasurer.goto(`${server.url}/village/members/${village.members[0]!.enterpriseId}`);
-    await treasurer.getByRole('link', { name: 'Statement of account' }).click();
-    await isOnOnePage(treasurer);
-    await treasurer.getByRole('link', { name: 'Payment received' }).click();
-    await isOnOnePage(treasurer);
-    const [entry, size] = (await treasurer.locator('.seal').innerText()).match(/\d+/g)!.map(Number);
-    expect(entry).toBeGreaterThan(1);
-    expect(size).toBeGreaterThanOrEqual(entry!);
-  });
+  await step(
+    'gives each member a statement with a signed checkpoint of the log, and a receipt without one',
+    async () => {
+      const { treasurer } = staff;
+      await treasurer.goto(`${server.url}/village/members/${village.members[0]!.enterpriseId}`);
+      await treasurer.getByRole('link', { name: 'Statement of account' }).click();
+      await isOnOnePage(treasurer);
+      expect(await treasurer.locator('.seal code').innerText()).toMatch(/^\d+ \S{32}$/);
+      await treasurer.getByRole('link', { name: 'Payment received' }).click();
+      await isOnOnePage(treasurer);
+      expect(await treasurer.locator('.seal').count()).toBe(0);
+    },
+  );
 
   await step('shows each member what it saved, and how that was calculated', async () => {
     const [page] = members;

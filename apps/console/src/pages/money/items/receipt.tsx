@@ -6,7 +6,6 @@ import { withQuery } from '../book';
 import { differenceFields, factsOfDifference } from './difference';
 import { billFor } from '../../../parts/money/bill';
 import { noReference } from '../payments/pay';
-import { Seal, sealFields } from '../../../parts/print/seal';
 import { printPage } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
 
@@ -56,23 +55,15 @@ const document = graphql(
           }
         }
       }
-      history: logEntries(aboutId: $id, first: 1, descending: true) {
-        nodes {
-          sequence
-        }
-      }
-      checkpoint {
-        ...SealFields
-      }
     }
   `,
-  [sealFields, differenceFields],
+  [differenceFields],
 );
 
 /** The receipt of an approved payment, with the two people who recorded and approved it. */
 export async function receipt(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo, who } = visit;
-  const { node: item, history, checkpoint } = await visit.query(document, { id });
+  const { node: item } = await visit.query(document, { id });
   if (item?.__typename !== 'AccountItem' || item.status !== 'POSTED' || !item.paidAt) return undefined;
   // The amount of a payment that was reversed is zero.
   if (isZero(item.amount)) return undefined;
@@ -102,7 +93,6 @@ export async function receipt(visit: MemberVisit, id: string): Promise<PageConte
       from={book?.title ?? who.association?.name}
       title={t(`money.entryKinds.${kind}`)}
       details={`${title}, ${format.dayAndYear(paidAt)}`}
-      footer={checkpoint && <Seal checkpoint={checkpoint} covers={history?.nodes.at(-1)?.sequence} />}
     >
       <Figure value={amount} />
       <Facts
