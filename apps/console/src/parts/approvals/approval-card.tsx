@@ -1,5 +1,5 @@
 // The card of one proposal: a question that names what is at stake, all changes, and what follows from an approval.
-import { isEqual } from 'es-toolkit';
+import { difference, isEqual } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { Approval, Checks } from '../../components';
 import { useVisit, type Visit } from '../../visit';
@@ -43,13 +43,9 @@ function getTitle(visit: Visit, proposal: Proposal): { title: string; stated: re
   return { title: visit.t(`approval.question.${question}`), stated: [] };
 }
 
-/** A version that keeps all terms of an agreement shows only its changed articles. */
-function withoutSameTerms({ changes }: Proposal): Pick<Proposal, 'changes'> {
-  const terms = changes?.filter(({ field }) => field.startsWith('terms.')) ?? [];
-  const articles = changes?.filter(({ field }) => field.startsWith('changedArticle')) ?? [];
-  const isSame = articles.length > 0 && terms.every(({ before, after }) => isEqual(before, after));
-  return { changes: isSame ? changes!.filter((one) => !terms.includes(one)) : changes };
-}
+/** Whether it is a term of an agreement or a booking rule that stays as it is. A list stays only if all its rows do. */
+const isKeptTerm = ({ field }: Change, _place: number, all: readonly Change[]): boolean =>
+  /^(terms|rules)\./.test(field) && all.every((one) => one.field !== field || isEqual(one.before, one.after));
 
 interface CardProps {
   readonly proposal: Proposal;
@@ -64,6 +60,7 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
   const { title, stated } = getTitle(visit, proposal);
   const number = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
   const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
+  const kept = changes?.filter(isKeptTerm) ?? [];
   return (
     <Approval
       proposal={proposal}
@@ -74,7 +71,8 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
       {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
     >
       <Warnings of={{ warnings }} />
-      <Changes of={withoutSameTerms(proposal)} stated={stated} />
+      <Changes of={{ changes: changes && difference(changes, kept) }} stated={stated} />
+      {kept.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
       {effect && <Checks of={[{ text: effect }]} />}
     </Approval>

@@ -154,6 +154,19 @@ describe('The approver of a proposal', () => {
     expect(/You have .*? approvals/.exec(html)?.[0]).toBe(heading);
   });
 
+  it('reads the terms that change, are new or end, and not those that stay', () => {
+    const text = page(
+      waiting('AWARD', [
+        change('terms.freight', [birr('40.00')], [birr('30.00')]),
+        change('terms.ceiling', [birr('900.00')], [birr('900.00')]),
+        change('terms.minimumOrder', [birr('50.00')]),
+        change('terms.freeFrom', [], [birr('700.00')]),
+      ]),
+    );
+    expect(text).toMatch(/30.00 ETB.*40.00 ETB.*700.00 ETB.*50.00 ETB.*All other terms stay as they are/);
+    expect(text).not.toContain('900.00');
+  });
+
   it('is told if the changes are withheld', () => {
     expect(page(waiting('RULES', null))).toContain('You can’t see the details.');
   });
