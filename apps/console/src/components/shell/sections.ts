@@ -1,6 +1,6 @@
 // The entries of the navigation, and which of them an association uses.
 import type { Answer, Server } from '@jointly/console-contract';
-import { graphql } from '../../api/graphql';
+import { graphql, type ResultRow } from '../../api/graphql';
 import { unavailableBy } from '../../api/unavailable';
 import { isOnlyAuditor, keepsBooks, mayAudit, seesMoney, type MemberVisit } from '../../visit';
 import type { Section } from './section';
@@ -38,6 +38,16 @@ const document = graphql(`
         id
       }
     }
+    clusters(first: 2) {
+      nodes {
+        plans(first: 1) {
+          version
+        }
+        study {
+          studiedAt
+        }
+      }
+    }
     marks: qualityMarks(first: 1) {
       nodes {
         id
@@ -60,7 +70,7 @@ const permitDocument = graphql(`
   }
 `);
 
-type Lists = Readonly<Record<string, { readonly nodes: readonly unknown[] } | null>>;
+type Lists = Readonly<Record<string, { readonly nodes: readonly object[] } | null>>;
 
 interface Entry extends Section {
   readonly isFor?: (visit: MemberVisit, auditsBooks: boolean) => boolean;
@@ -70,6 +80,15 @@ const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length)
 
 /** Whether an auditor sees the books depends on the permit, so the API is asked. */
 const hasMoney: Entry['isFor'] = (visit, auditsBooks) => seesMoney(visit) || auditsBooks;
+
+type Cluster = ResultRow<typeof document, 'clusters'>;
+
+/** Every association has a cluster. Planning begins with a second one, a study or a plan, or with a role for it. */
+const plansNothing = ({ who }: MemberVisit, [first, second]: readonly Cluster[]): boolean =>
+  !second &&
+  !first?.study &&
+  !first?.plans.length &&
+  !who.me?.roles.some((role) => ['CDA', 'COMMISSION', 'PROGRAMME'].includes(role));
 
 const all: readonly Entry[] = [
   { page: 'home', icon: 'home', group: 'start' },
@@ -100,7 +119,8 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
   // A list whose read model is late is not known, and keeps its entry.
   const late = errors.filter((error) => unavailableBy([error])).map(({ path }) => path?.[0]);
   const lists: Lists = Object.fromEntries(Object.entries(data ?? {}).filter(([page]) => !late.includes(page)));
-  const hasNone = (page: string) => lists[page]?.nodes.length === 0;
+  const hasNone = (page: string, nodes = lists[page]?.nodes) =>
+    nodes && (page === 'clusters' ? plansNothing(visit, nodes as Cluster[]) : nodes.length === 0);
   // An association that has done nothing yet is offered order rounds, with which most begin.
   const isNew = all.every(({ page, group }) => group !== 'actions' || !lists[page]?.nodes.length);
   return all
@@ -114,5 +134,9 @@ export async function sectionsFor(visit: MemberVisit, server: Server, pages: rea
       isUnused: hasNone(section.page) && !(isNew && section.page === 'rounds'),
     }));
 }
+
+/** Whether the association has begun to use what this entry leads to. Until then, other pages don't speak of it. */
+export const uses = ({ sections }: MemberVisit, page: Section['page']): boolean =>
+  !sections?.find((one) => one.page === page)?.isUnused;
 
 export const hasLimitedPermit = ({ sections }: MemberVisit): boolean => Boolean(sections?.[0]?.limits);

@@ -67,11 +67,7 @@ export async function firstSteps(visit: MemberVisit): Promise<readonly Step[]> {
       title: t('common.addSupplier'),
       href: linkTo('members', 'suppliers'),
     },
-    {
-      isDone: has.jointActions?.nodes.length,
-      title: t('firstSteps.purchase'),
-      href: linkTo('purchases', 'new'),
-    },
+    { isDone: has.jointActions?.nodes.length, title: t('firstSteps.round'), href: linkTo('rounds') },
     {
       isDone: who.association?.paymentAccount ?? has.association?.proposedPaymentAccount,
       title: t('firstSteps.account'),

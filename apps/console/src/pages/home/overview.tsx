@@ -3,6 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, EmptyState, Field, LinkButton, Stack, Stats, Task, TaskCard } from '../../components';
+import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithDots } from '../../texts/join';
 import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
@@ -50,7 +51,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     keepsBooks(visit) && loadAchievements(visit),
     isCoordinator(visit) && loadNextRounds(visit),
   ]);
-  const start = isCoordinator(visit) && steps.length === 0 && (
+  const start = isCoordinator(visit) && steps.length === 0 && uses(visit, 'purchases') && (
     <LinkButton href={linkTo('purchases', 'new')} look="primary" icon="add">
       {t('jointActions.start.purchases')}
     </LinkButton>

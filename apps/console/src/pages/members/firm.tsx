@@ -16,6 +16,7 @@ import {
   Stat,
   Stats,
 } from '../../components';
+import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
@@ -73,7 +74,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           {currentMandates(visit, enterprise).map((mandate) => (
             <Contact enterprise={enterprise} mandate={mandate} />
           ))}
-          <Plots enterprise={enterprise} />
+          {(uses(visit, 'sales') || enterprise.plots.length > 0) && <Plots enterprise={enterprise} />}
           {isCoordinator(visit) && !enterprise.original && (
             <EditFirm enterprise={enterprise} officers={association?.roles ?? []} />
           )}

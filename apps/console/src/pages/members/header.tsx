@@ -1,30 +1,43 @@
 import type { ComponentChildren } from 'preact';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
 import { Tabs } from '../../components';
-import { useMemberVisit } from '../../visit';
+import type { MemberVisit } from '../../visit';
 import { withHeader, type Header } from '../../parts/page-content';
 import type { PageContent } from '../../frame';
 
-const seesSuppliers = (role: string): boolean => !['MEDIATOR', 'PROGRAMME', 'AUDITOR'].includes(role);
+const document = graphql(`
+  query MemberTabs($seesSuppliers: Boolean!) {
+    buyers: suppliers(first: 1, isBuyer: true) @include(if: $seesSuppliers) {
+      nodes {
+        id
+      }
+    }
+    networks(first: 1) {
+      nodes {
+        id
+      }
+    }
+  }
+`);
 
-/** A page below the tabs of the members, their suppliers, buyers and their networks. */
-export const membersPage = (header: Header, content: ComponentChildren): PageContent =>
-  withHeader(
-    header,
-    <>
-      <MembersTabs />
-      {content}
-    </>,
-  );
-
-function MembersTabs() {
-  const { t, linkTo, who } = useMemberVisit();
-  const lists = who.me?.roles.some(seesSuppliers) ? (['suppliers', 'buyers'] as const) : [];
+/** A page below the tabs of the members and their suppliers. Buyers and networks have a tab once there are some. */
+export async function membersPage(
+  visit: MemberVisit,
+  header: Header,
+  content: ComponentChildren,
+): Promise<PageContent> {
+  const { t, linkTo, who } = visit;
+  const seesSuppliers = Boolean(who.me?.roles.some((role) => !['MEDIATOR', 'PROGRAMME', 'AUDITOR'].includes(role)));
+  const data = await visit.query(document, { seesSuppliers });
+  const tab = (list: 'suppliers' | 'buyers' | 'networks') => ({
+    href: linkTo('members', list),
+    label: t(`people.${list}.title`),
+  });
   const tabs = [
     { href: linkTo('members'), label: t('common.members') },
-    ...[...lists, 'networks' as const].map((list) => ({
-      href: linkTo('members', list),
-      label: t(`people.${list}.title`),
-    })),
+    seesSuppliers && tab('suppliers'),
+    ...(['buyers', 'networks'] as const).filter((list) => unlessWithheld(() => data[list]?.nodes.length)).map(tab),
   ];
-  return <Tabs label={t('navigation.to.members')} tabs={tabs} />;
+  return withHeader(header, [<Tabs label={t('navigation.to.members')} tabs={tabs} />, content]);
 }

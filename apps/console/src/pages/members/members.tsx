@@ -138,6 +138,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   );
   const title = t('common.members');
   return membersPage(
+    visit,
     { title, note: t('people.members.count', { count: rows.totalCount ?? 0 }), actions },
     <Table
       name={title}

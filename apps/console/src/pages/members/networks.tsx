@@ -52,6 +52,7 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
   const all = await loadNetworks(visit);
   const title = t('people.networks.title');
   return membersPage(
+    visit,
     { title, note: t('people.networks.help') },
     <>
       <Table

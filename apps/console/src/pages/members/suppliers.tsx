@@ -55,6 +55,7 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
     };
   const title = t(`people.${list}.title`);
   return membersPage(
+    visit,
     { title, note: t(`people.${list}.help`) },
     <>
       <Table

@@ -12,7 +12,7 @@ import {
   TaskCard,
 } from '../../components';
 import type { Page } from '../../page';
-import { mayPropose, withParameter, useMemberVisit } from '../../visit';
+import { isCoordinator, mayPropose, withParameter, useMemberVisit } from '../../visit';
 import { parties, type Named } from '../../parts/pickers/parties';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Activities } from './activities';
@@ -133,7 +133,7 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
   const props = { data, cluster: data.cluster!, isPlanner: seesTotals && mayPlan(visit) };
   const actions = (
     <>
-      {Boolean(data.networks?.nodes.length) && (
+      {(isCoordinator(visit) || Boolean(data.networks?.nodes.length)) && (
         <LinkButton href={linkTo('people', 'networks')}>{t('people.networks.title')}</LinkButton>
       )}
       {mayPropose(visit) && (

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Tabs } from '../../components';
+import { uses } from '../../components/shell/sections';
 import { mayAudit, isCoordinator, useMemberVisit } from '../../visit';
 import { withHeader, type Header } from '../../parts/page-content';
 import type { PageContent } from '../../frame';
@@ -23,7 +24,7 @@ function SettingsTabs() {
     { href: linkTo('people', 'codes'), label: t('people.codes.title') },
     { href: linkTo('people', 'lost-phone'), label: t('lostPhone.title') },
     isCoordinator(visit) && { href: linkTo('people', 'messages'), label: t('people.messages.title') },
-    { href: linkTo('people', 'clusters'), label: t('people.clusters.title') },
+    uses(visit, 'clusters') && { href: linkTo('people', 'clusters'), label: t('people.clusters.title') },
     mayAudit(visit) && { href: linkTo('people', 'keys'), label: t('keys.title') },
   ];
   return <Tabs label={t('navigation.to.people')} tabs={tabs} />;

@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Badge, Card, FoldedForm, Form, Input, Stack, Table } from '../../components';
+import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -191,7 +192,9 @@ function Appoint({ data, former }: Parts) {
           <Form mutation="grantRole" then={address.pathname} submit={t('people.officers.submit')}>
             <Input name="personId" label={t('people.officers.person')} options={offered} required />
             {roleFields}
-            <Input name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
+            {uses(visit, 'clusters') && (
+              <Input name="clusterIds.0" label={t('people.officers.onlyCluster')} options={clusters} />
+            )}
             <Input name="actionIds.0" label={t('people.officers.onlyAction')} options={actions} />
             <small>{t('people.officers.help')}</small>
           </Form>

@@ -1,6 +1,7 @@
 // All rules of the association. Each says which of its changes wait for a second person.
 import { graphql, type ResultField } from '../../api/graphql';
 import { Card, Facts, Form, Input, Notice } from '../../components';
+import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
@@ -105,7 +106,9 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   const id = proposals?.[0]?.id;
   const waiting = id && (await visit.query(waitingDocument, { id })).node;
   const cards = (Object.keys(groups) as (keyof typeof groups)[]).map((group) => {
-    const all = groups[group].map((name) => buildRule(visit, name, association!.rules));
+    const all = groups[group]
+      .filter((name) => name !== 'networkNames' || uses(visit, 'clusters'))
+      .map((name) => buildRule(visit, name, association!.rules));
     return (
       <Card title={t(`people.settings.groups.${group}`)}>
         {isCoordinator(visit) ? (

@@ -2,6 +2,7 @@
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
+import { uses } from '../../components/shell/sections';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
@@ -101,7 +102,9 @@ export function RecordCard({ of, children }: RecordProps) {
         footer={children}
       >
         {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
-        <small>{t('memberRecord.about')}</small>
+        <small>
+          {t('memberRecord.about')} {uses(visit, 'equipment') && t('memberRecord.aboutBookings')}
+        </small>
         <Facts
           of={[
             part && [t('people.members.tookPart'), t('people.members.ofActions', part)],

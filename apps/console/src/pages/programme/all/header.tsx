@@ -12,6 +12,7 @@ export function ProgrammeHeader() {
         tabs={[
           { href: linkTo('clusters', 'all'), label: t('programme.all.sideBySide') },
           { href: linkTo('clusters', 'all', 'selection'), label: t('programme.selection.title') },
+          { href: linkTo('people', 'clusters'), label: t('people.clusters.title') },
         ]}
       />
     </>
