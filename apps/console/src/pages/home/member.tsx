@@ -78,7 +78,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     visit.query(document, { firm: firm.id }),
     loadOwnTasks(visit),
     firstSteps(visit),
-    loadRecord(visit, firm.id, { hasTrend: false }),
+    loadRecord(visit, firm.id),
   ]);
   const props = { firm, data };
   return withHeader(

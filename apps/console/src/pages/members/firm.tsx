@@ -42,7 +42,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
   // Whoever may see the savings may also see the account.
   const seesAccount = unlessWithheld(() => enterprise.savings);
-  const record = seesAccount ? await loadRecord(visit, id, { hasTrend: true }) : undefined;
+  const record = seesAccount ? await loadRecord(visit, id) : undefined;
   return withHeader(
     {
       back: [linkTo('members'), t('common.members')],

@@ -21,7 +21,6 @@ describe('The money pages', () => {
       cashBook: { nodes: [], pageInfo: noMore },
       accountItems: { nodes: [], pageInfo: noMore },
     }));
-    expect(await shown(treasurer, 'money')).toContain('href="people/suppliers"');
     expect(await shown(treasurer, 'people', 'suppliers')).toContain('<a href="print/statement/supplier_1">Union</a>');
   });
 

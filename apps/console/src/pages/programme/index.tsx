@@ -1,18 +1,6 @@
-import {
-  Badge,
-  Card,
-  Columns,
-  EmptyState,
-  LinkButton,
-  Menu,
-  Notice,
-  Row,
-  Stack,
-  Task,
-  TaskCard,
-} from '../../components';
+import { Badge, Card, Columns, EmptyState, LinkButton, Notice, Row, Stack, Task, TaskCard } from '../../components';
 import type { Page } from '../../page';
-import { isCoordinator, mayPropose, withParameter, useMemberVisit } from '../../visit';
+import { isCoordinator, withParameter, useMemberVisit } from '../../visit';
 import { parties, type Named } from '../../parts/pickers/parties';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { Activities } from './activities';
@@ -135,13 +123,6 @@ export const clusters: Page = async (visit, askedId, part, trainingId) => {
     <>
       {(isCoordinator(visit) || Boolean(data.networks?.nodes.length)) && (
         <LinkButton href={linkTo('people', 'networks')}>{t('people.networks.title')}</LinkButton>
-      )}
-      {mayPropose(visit) && (
-        <Menu label={t('programme.propose')}>
-          {(['purchases', 'sales', 'campaigns', 'consortia'] as const).map((kind) => (
-            <a href={linkTo(kind, 'new')}>{t(`jointActions.start.${kind}`)}</a>
-          ))}
-        </Menu>
       )}
       {props.isPlanner && (
         <LinkButton href={linkTo('clusters', id, 'training')} icon="add">

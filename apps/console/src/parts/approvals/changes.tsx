@@ -9,13 +9,14 @@ export { changeFields } from './change-words';
 
 interface ChangesProps {
   readonly of: ResultOf<typeof changeFields>;
+  readonly stated?: readonly string[];
 }
 
 /**
  * Each field that takes effect: first what is replaced, then warnings, then what is new. Lists of rows are tables.
  * `stated` are the fields whose new values the heading above has already.
  */
-export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: readonly string[] }) {
+export function Changes({ of, stated = [] }: ChangesProps) {
   const visit = useVisit();
   if (!of.changes) return <Notice>{visit.t('change.withheld')}</Notice>;
   const fields = [...groupBy(combineChanges(visit, of.changes), ({ field }) => field).values()];
@@ -45,7 +46,7 @@ export function Changes({ of, stated = [] }: ChangesProps & { readonly stated?: 
 }
 
 /** The same in a few lines, for a row of a table. `stated` are the fields that other columns have. */
-export function ChangesInBrief({ of, stated = [] }: ChangesProps & { readonly stated?: readonly string[] }) {
+export function ChangesInBrief({ of, stated = [] }: ChangesProps) {
   const visit = useVisit();
   if (!of.changes) return <>{visit.t('change.withheld')}</>;
   return combineChanges(visit, of.changes).map((change) => {

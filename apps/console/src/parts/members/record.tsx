@@ -1,16 +1,15 @@
 // A member's record: what it kept, what was late or broken, and what would raise its reliability.
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, Checks, Facts, LineChart, Table, Ticks, type WithChildren } from '../../components';
+import { Card, Checks, Facts, Table, Ticks, type WithChildren } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
-import { lastTwelveMonths } from '../results/months';
 import { RecordBadge, reliabilityInWords, listTicks } from './record-in-brief';
 
 const document = graphql(`
-  query MemberRecord($id: ID!, $start: DateTime!, $end: DateTime!, $hasTrend: Boolean!) {
+  query MemberRecord($id: ID!) {
     enterprise(id: $id) {
       reliability {
         expected
@@ -61,22 +60,16 @@ const document = graphql(`
         }
       }
     }
-    months: figuresByMonth(enterpriseId: $id, start: $start, end: $end) @include(if: $hasTrend) {
-      endsAt: asOf
-      reliability {
-        expected
-      }
-    }
   }
 `);
 
 /** A member's record with its reliability. Undefined if the viewer may not see it. */
-export async function loadRecord(visit: MemberVisit, id: string, { hasTrend }: { readonly hasTrend: boolean }) {
-  const data = await visit.query(document, { id, hasTrend, ...lastTwelveMonths(visit) });
+export async function loadRecord(visit: MemberVisit, id: string) {
+  const data = await visit.query(document, { id });
   const figures = unlessWithheld(() => data.enterprise && { ...data.enterprise });
   if (!figures?.record || !figures.reliability) return undefined;
   const { record, reliability, participation } = figures;
-  return { ...record, reliability, participation, months: unlessWithheld(() => data.months) ?? [] };
+  return { ...record, reliability, participation };
 }
 
 type MemberRecord = NonNullable<Awaited<ReturnType<typeof loadRecord>>>;
@@ -112,19 +105,11 @@ export function RecordCard({ of, children }: RecordProps) {
           ]}
         />
         <small>{t(reliability.expected ? 'memberRecord.formula' : 'memberRecord.tooFewMonths')}</small>
-        <Trend of={of} />
         <Checks of={adviceFor(visit, of).map((text) => ({ text }))} />
       </Card>
       {notKept.length > 0 && <NotKept of={of} />}
     </>
   );
-}
-
-function Trend({ of: { months } }: RecordProps) {
-  const { t } = useMemberVisit();
-  const values = months.map(({ reliability }) => (reliability?.expected ? Number(reliability.expected) : null));
-  if (values.filter((value) => value !== null).length < 2) return null;
-  return <LineChart label={t('memberRecord.reliability')} months={months} values={values} isShare isSmall />;
 }
 
 /** Advice on what would raise the member's reliability. */

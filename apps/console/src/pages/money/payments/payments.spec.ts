@@ -88,7 +88,7 @@ it('The money overview shows the balance of each account, and the entries that a
   const { text, html } = await opened(treasurerWith([payment('Forge', { status: 'ENTERED' })], more));
   expect(text).toContain('Total on hand 100.00 Bank 0.00 Cash 100.00 Mobile money 0.00 Waiting for approval');
   expect(text).toContain('Forge Payment received Feb 1 +100.00 Waiting for approval');
-  expect(html).toContain('href="people/suppliers"');
+  expect(html).toContain('<a class="btn" href="money/bank">');
 });
 
 it('A program that downloads /money/cash gets the cash payments, the latest first', async () => {

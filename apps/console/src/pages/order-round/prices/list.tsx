@@ -1,7 +1,7 @@
 // The supply agreements, and all price lists that were imported.
 import { graphql } from '../../../api/graphql';
 import { loadAll } from '../../../api/all';
-import { Badge, EmptyState, LinkButton, Table } from '../../../components';
+import { Badge, EmptyState, LinkButton, Table, type Column } from '../../../components';
 import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { RoundsHeader } from '../list';
@@ -36,6 +36,11 @@ export const pricesPage: Page = async (visit) => {
   const [agreements, lists] = await Promise.all([allAgreements(visit), allPriceLists(visit)]);
   const statusOf = (id: string) =>
     agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id)?.status;
+  const supplier: Column<(typeof agreements | typeof lists)[number]> = {
+    label: t('common.supplier'),
+    value: (one) => format.name(one.supplier),
+    href: (one) => linkTo('rounds', one.id),
+  };
   const body = (
     <>
       <RoundsHeader isFirst />
@@ -45,12 +50,7 @@ export const pricesPage: Page = async (visit) => {
         rows={agreements}
         empty={false}
         columns={{
-          supplier: {
-            label: t('common.supplier'),
-            value: (one) => format.name(one.supplier),
-            href: (one) => linkTo('rounds', one.id),
-            note: (one) => one.code,
-          },
+          supplier: { ...supplier, note: (one) => one.code },
           status: { label: t('common.status'), cell: (one) => <StatusBadge agreement={one} />, place: 'key' },
           ceiling: {
             label: t('round.terms.ceiling'),
@@ -68,11 +68,7 @@ export const pricesPage: Page = async (visit) => {
         hasSearch={lists.length > 8}
         sort="-importedAt"
         columns={{
-          supplier: {
-            label: t('common.supplier'),
-            value: (one) => format.name(one.supplier),
-            href: (one) => linkTo('rounds', one.id),
-          },
+          supplier,
           status: {
             label: t('common.status'),
             cell: (one) => <Badge>{t(`round.version.${statusOf(one.id) ?? 'NONE'}`)}</Badge>,
