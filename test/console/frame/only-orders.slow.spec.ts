@@ -31,8 +31,8 @@ async function orderOnce(village: Village): Promise<void> {
 const notBegun =
   /\b(clusters?|networks?|plots?|bookings?|equipment|campaigns?|consorti\w+|quality marks?|(?<!and |or )buyers?|new purchase|plan)\b/gi;
 
-/** An audit and the chart of accounts cover all that an association could record. */
-const coversEverything = /^\/mill\/(audit|money\/account-numbers)/;
+/** An audit and the chart of accounts cover all that could be recorded, and dues all types of members. */
+const coversEverything = /^\/mill\/(audit|money\/(account-numbers|charge-dues))/;
 
 /** Opens pages without what the navigation folds under "More", which is where a new feature begins. */
 const withoutFolded =

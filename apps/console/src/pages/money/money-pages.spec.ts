@@ -17,9 +17,6 @@ describe('The money pages', () => {
     const suppliers = { nodes: [{ id: 'supplier_1', name: 'Union', status: 'ACTIVE' }], pageInfo: noMore };
     const treasurer = visitBy(['TREASURER'], () => ({
       suppliers,
-      trialBalance: [],
-      cashBook: { nodes: [], pageInfo: noMore },
-      accountItems: { nodes: [], pageInfo: noMore },
     }));
     expect(await shown(treasurer, 'people', 'suppliers')).toContain('<a href="print/statement/supplier_1">Union</a>');
   });

@@ -84,7 +84,7 @@ export function AssociationRecord({ of: { year, quarters, returning, growingStak
     <Card
       title={title}
       note={t('record.association.about')}
-      footer={rows.length > 0 && <small>{t('record.association.few')}</small>}
+      footer={<small>{t('record.association.few')}</small>}
       isFlush
     >
       <Table
@@ -95,11 +95,7 @@ export function AssociationRecord({ of: { year, quarters, returning, growingStak
           measure: { label: t('record.association.what'), value: (measure) => t(`record.measures.${measure}`) },
           ...Object.fromEntries(columns),
         }}
-        empty={
-          <EmptyState icon="chart" title={t('record.association.empty')}>
-            {t('record.association.few')}
-          </EmptyState>
-        }
+        empty={<EmptyState icon="chart" title={t('record.association.empty')} />}
       />
       {returning && (
         <div class="body">

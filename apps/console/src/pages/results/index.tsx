@@ -51,7 +51,7 @@ async function loadResults(visit: MemberVisit, period: Period, clusterId: string
       <AllSavings of={found} unpaid={unpaid} isUnfinished={period.end === lastTwelveMonths(visit).end} />
       <Participation of={found} />
       <Trust of={found} />
-      {record && record.quarters.length > 0 && <AssociationRecord of={record} />}
+      {record?.quarters[0] && <AssociationRecord of={record} />}
       <Download sheet={() => buildSheet(visit, hardSavings(found), unpaid)} />
     </>
   );

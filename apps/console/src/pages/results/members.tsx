@@ -60,13 +60,9 @@ export function Trust({ of: { kept, keptByKind, months } }: Props) {
   if (kept.n === 0) return null;
   const weakestFirst = <a href={`${linkAs(undefined, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
   return (
-    <Columns>
-      <Card id="trust" title={t('results.trust.title', kept)} note={t('results.trust.about')} footer={weakestFirst}>
-        <Facts of={keptByKind.map((one) => [t(`memberRecord.kinds.${one.kind}`), t('results.share', one.kept)])} />
-      </Card>
-      <Card title={t('results.byMonth', { what: t('results.trust.kept') })} note={t('results.trust.help')}>
-        <KeptChart months={months} />
-      </Card>
-    </Columns>
+    <Card id="trust" title={t('results.trust.title', kept)} note={t('results.trust.help')} footer={weakestFirst}>
+      <Facts of={keptByKind.map((one) => [t(`memberRecord.kinds.${one.kind}`), t('results.share', one.kept)])} />
+      <KeptChart months={months} isSmall />
+    </Card>
   );
 }
