@@ -46,9 +46,9 @@ const withoutFolded =
     );
   };
 
-async function mentionsOfNotBegun(open: Browsing, counts?: Map<string, number>): Promise<string[]> {
-  const { pages } = await crawl(withoutFolded(open), ['/mill'], counts);
-  expect(pages.size).toBeGreaterThan(5);
+async function mentionsOfNotBegun(open: Browsing): Promise<string[]> {
+  const { pages } = await crawl(withoutFolded(open), ['/mill']);
+  expect(pages.size).toBeGreaterThan(15);
   return [...pages].flatMap(([path, { html }]) => {
     const words = new Set(html.replace(/<[^>]*>/g, ' ').match(notBegun));
     return [...words].map((word) => `${path}: ${word}`);
@@ -61,11 +61,8 @@ test('The pages of an association that only orders speak of nothing that it has 
   const village = await found(server, 'mill', 12, ['coordinator', 'treasurer']);
   await orderOnce(village);
   await caughtUp(server);
-  // The officers share most pages, so the treasurer opens only those that the coordinator has not.
-  const ofOfficers = new Map<string, number>();
-  for (const officer of [village.by.coordinator, village.by.treasurer])
-    expect(await mentionsOfNotBegun(await signedIn(server, officer), ofOfficers)).toEqual([]);
-  expect(await mentionsOfNotBegun(await signedIn(server, village.members[0]!.by))).toEqual([]);
+  for (const person of [village.by.coordinator, village.by.treasurer, village.members[0]!.by])
+    expect(await mentionsOfNotBegun(await signedIn(server, person))).toEqual([]);
 
   const open = await signedIn(server, village.by.coordinator);
   const linksAt = async (path: string) =>
