@@ -137,6 +137,7 @@ export const parts = `
   .approval .avatar { display: none }
   .head .actions { flex: 1 1 100% }
   .head .actions > .primary { flex: 1; order: -1 }
+  .head .actions > .menu ~ a { flex-grow: 1 }
   .steps { flex-wrap: wrap }
   .steps li { display: contents }
   .steps li::before { flex: 1 }
