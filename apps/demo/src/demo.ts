@@ -4,11 +4,10 @@ import { join } from 'node:path';
 import { instant } from '@jointly/kernel';
 import { openKeys, openLocalIssuer } from '@jointly/privacy';
 import { isCaughtUp, silent, terminalProgress, type Progress } from '@jointly/terminal';
-import type { Actor } from './actor';
-import { announcement, announcementAsJson, guestsOf, type Played } from './announcement';
+import { announcementAsJson } from './announcement';
 import { ServerClock } from './clock';
-import { actorFactory, foundAssociation, scenePlayer, type Cast } from './founding';
-import { linksInto } from './links';
+import { actorFactory, foundAssociation, scenePlayer } from './founding';
+import type { Played } from './guests';
 import { eventually } from './play/questions';
 import { foundConsortia } from './play/consortium/story';
 import { shareEquipment } from './play/equipment/story';
@@ -20,6 +19,7 @@ import { orderSupplies } from './play/rounds';
 import { sellCocoa } from './play/sale';
 import { play } from './play/story';
 import { freePort, startServer, type ServerProcess } from './server-process';
+import { serveStartPage } from './start-page/server';
 import { oilProducers } from './story/association';
 
 export interface DemoOptions {
@@ -48,7 +48,7 @@ const purchasesBegin = instant('2025-05-12T06:00:00.000Z');
  */
 export async function demo({ json, port }: DemoOptions): Promise<void> {
   if (!json)
-    console.error('Starting a server and playing stories of several associations on it. This takes a few minutes.');
+    console.error('Starting a server and playing stories of several associations on it. This takes about a minute.');
   const directory = mkdtempSync(join(tmpdir(), 'jointly-demo-'));
   process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
   // Otherwise the server would create its keys with a random secret.
@@ -67,7 +67,7 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
   stopWith(server);
   try {
     const played = await playOn(server.url, directory, json ? silent : terminalProgress());
-    console.log(json ? announcementAsJson(played) : await announcement(played));
+    console.log(json ? await announcementAsJson(played) : invitationTo(await serveStartPage(played)));
   } catch (error) {
     server.stop();
     throw error;
@@ -98,9 +98,6 @@ async function playOn(url: string, directory: string, progress: Progress): Promi
   const auditor = await inviteAuditor(cast, clock, casting);
   await orderSupplies(consortia.guarantees.cast, clock, progress);
   await eventually('the read models do not catch up', async () => (await isCaughtUp(url)) || undefined);
-  const { cuttingTable, nursery } = equipment;
-  const casts = [cast, cuttingTable.cast, nursery.cast, consortia.company.cast, consortia.guarantees.cast];
-  const links = await linksFor(url, casts, guestsOf({ cast, consortia, equipment, leader, auditor }));
   return {
     url,
     directory,
@@ -114,25 +111,12 @@ async function playOn(url: string, directory: string, progress: Progress): Promi
     mark,
     operatorToken,
     story,
-    links,
     now: clock.now,
   };
 }
 
-/** Makes a link for each of the `guests`, which the demo prints. Each association issues links for its own people. */
-async function linksFor(url: string, casts: readonly Cast[], guests: readonly { by: Actor }[]) {
-  const all = await Promise.all(
-    casts.map((cast) => {
-      const people = guests.map(({ by }) => by);
-      return linksInto(
-        url,
-        cast,
-        people.filter(({ association }) => association === cast.plan.association.id),
-      );
-    }),
-  );
-  return new Map(all.flatMap((links) => [...links]));
-}
+const invitationTo = (page: string): string =>
+  `\nThe demo is ready. Open this page and choose a role:\n\n  ${page}\n\nCtrl+C stops the demo and removes its data.`;
 
 function stopWith(server: ServerProcess): void {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => server.stop());

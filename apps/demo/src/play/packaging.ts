@@ -3,10 +3,18 @@ import { mapValues } from 'es-toolkit';
 import { morningOf, type ServerClock } from '../clock';
 import type { OilCast } from '../founding';
 import { bystanders, defaulter, leaver } from '../story/habits';
-import { basketOf, packagingList, packagingRounds, packagingSupplier, packagingTerms } from '../story/packaging';
+import {
+  basketOf,
+  packagingList,
+  packagingRounds,
+  packagingSupplier,
+  packagingTerms,
+  weighed,
+  type Line,
+} from '../story/packaging';
 import { payInTime } from './payments';
 import { birr } from './purchase';
-import { isShared, owedFor } from './questions';
+import { isShared, readOpenItems } from './questions';
 import { agree, placeOrder, receiveAndBill } from './rounds';
 
 /** Agrees on the prices now. The rounds are played as the clock moves on. */
@@ -26,12 +34,16 @@ async function playRound(cast: OilCast, clock: ServerClock, agreementId: string,
     { ...round, pickUp: 'Our store in Kaliti' },
     'roundId',
   );
-  for (const [place, { by, enterpriseId, season }] of orderingIn(cast, index).entries())
-    await by.do('setBasket', { roundId, enterpriseId, lines: basketOf(season, place + index) });
+  const ordered: Line[] = [];
+  for (const [place, { by, enterpriseId, season }] of orderingIn(cast, index).entries()) {
+    const lines = basketOf(season, place + index);
+    await by.do('setBasket', { roundId, enterpriseId, lines });
+    ordered.push(...lines);
+  }
   clock.at(clock.in(6), () => placeOrder(cast, roundId));
   clock.at(clock.in(11), async () => {
-    await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`);
-    payInTime(cast, clock, title, await owedFor(cast, roundId, isShared));
+    await receiveAndBill(cast, roundId, packagingSupplier, `AP-${4100 + 37 * index}`, [weighed(ordered)]);
+    payInTime(cast, clock, title, await readOpenItems(cast, { actionId: roundId }, isShared));
   });
 }
 

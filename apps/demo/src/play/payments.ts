@@ -4,8 +4,7 @@ import { afterDays, type ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast, Member, Scene } from '../founding';
 import { daysLate } from '../story/habits';
-import { eventually, type Owed, type Money } from './questions';
-import type { WithId } from '../actor';
+import { itemsOf, type Owed, type Money } from './questions';
 
 export interface Payment {
   readonly party: { readonly kind: string; readonly id: string | undefined };
@@ -32,22 +31,6 @@ export function payByBank(cast: Cast, clock: ServerClock, payments: readonly Pay
   return pay({ cast, clock }, payments, paper(`Bank statement of ${clock.now.slice(0, 10)}`, ...lines));
 }
 
-const ownCharges = '{ myObligations { id action { id } open { amount currency } } }';
-
-/** The payments that settle a member's charges for a joint action. Waits until it has `count` charges. */
-export const paymentsDueFrom = (
-  { by, enterpriseId, name }: Member,
-  actionId: string,
-  count: number,
-): Promise<Payment[]> =>
-  eventually(`${name} is not charged`, async () => {
-    const charges = await by.read<(Owed & { action: WithId | null })[]>(ownCharges);
-    const payments = charges
-      .filter(({ action }) => action?.id === actionId)
-      .map((charge) => settling({ ...charge, party: { id: enterpriseId } }, 'MEMBER', name));
-    return payments.length >= count ? payments : undefined;
-  });
-
 /** How many bills each member has had. */
 const billed = new WeakMap<Member, number>();
 
@@ -58,15 +41,15 @@ function nextDaysLate(member: Member): number {
 }
 
 /** Members pay their bills after 21 days, or as late as their habit is. The supplier is paid from their money. */
-export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: ReadonlyMap<string, Owed>): void {
+export function payInTime(cast: Cast, clock: ServerClock, title: string, owed: readonly Owed[]): void {
   const ofMembers = cast.members.flatMap((member) => {
-    const bill = owed.get(member.enterpriseId);
+    const [bill] = itemsOf(owed, member.enterpriseId);
     const late = bill ? nextDaysLate(member) : Infinity;
     if (!bill || late === Infinity) return [];
     const payment = settling(bill, 'MEMBER', `${title}, ${member.name}`);
     return [{ at: late > 0 ? afterDays(bill.dueAt, late) : clock.in(21), payment }];
   });
-  const toSupplier = [...owed.values()]
+  const toSupplier = owed
     .filter(({ inFavourOf }) => inFavourOf !== 'ASSOCIATION')
     .map((bill) => ({ at: clock.in(21), payment: settling(bill, 'SUPPLIER', title) }));
   for (const [at, list] of groupBy([...ofMembers, ...toSupplier], (one) => one.at))
@@ -87,3 +70,7 @@ export const settling = ({ id, party, open }: Owed, kind: 'MEMBER' | 'SUPPLIER',
   obligationId: id,
   reference,
 });
+
+/** The payments of these members' bills. Each names its payer. */
+export const paymentsOf = (bills: readonly Owed[]): Payment[] =>
+  bills.map((bill) => settling(bill, 'MEMBER', bill.party!.name));

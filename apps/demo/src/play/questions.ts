@@ -30,11 +30,11 @@ export async function readContract({ cast, purchaseId }: PurchaseInPlay): Promis
   return { quantity: confirmation.quantity.value, unitPrice: confirmation.unitPrice.amount };
 }
 
-const open = `query Open($actionId: ID) {
-  accountItems(open: true, actionId: $actionId, first: 100) {
+const open = `query Open($actionId: ID, $book: ID) {
+  accountItems(open: true, actionId: $actionId, book: $book, first: 100) {
     nodes {
       id
-      party { id }
+      party { id name }
       inFavourOf
       open { amount currency }
       dueAt
@@ -45,26 +45,26 @@ const open = `query Open($actionId: ID) {
 /** What a party owes for a joint action, or is owed. */
 export interface Owed {
   readonly id: string;
-  readonly party: WithId | null;
+  readonly party: (WithId & { readonly name: string }) | null;
   readonly inFavourOf: string;
   readonly open: Money;
   readonly dueAt: string;
 }
 
-/** The open items of the association, or of one joint action. */
-export const readOpenItems = async ({ by }: Cast, actionId?: string): Promise<readonly Owed[]> =>
-  (await by.treasurer.read<Nodes<Owed>>(open, { actionId })).nodes;
-
-/** The open bills of a joint action, by member and supplier. Waits until `isComplete`, since bills follow a moment later. */
-export const owedFor = (
-  cast: Cast,
-  actionId: string,
-  isComplete: (owed: readonly Owed[]) => boolean,
-): Promise<ReadonlyMap<string, Owed>> =>
-  eventually(`not everybody is billed for ${actionId}`, async () => {
-    const nodes = await readOpenItems(cast, actionId);
-    return isComplete(nodes) ? new Map(nodes.map((item) => [item.party?.id ?? '', item])) : undefined;
+/** The open items of a book or a joint action. Waits until `isComplete`, since bills follow their cause a moment later. */
+export const readOpenItems = (
+  { by, plan }: Cast,
+  of: { readonly actionId?: string; readonly book?: string } = {},
+  isComplete = (_owed: readonly Owed[]): boolean => true,
+): Promise<readonly Owed[]> =>
+  eventually(`not everybody is billed in ${plan.association.name}`, async () => {
+    const { nodes } = await by.treasurer.read<Nodes<Owed>>(open, of);
+    return isComplete(nodes) ? nodes : undefined;
   });
+
+/** The open items of one party. */
+export const itemsOf = (owed: readonly Owed[], id: string | undefined): Owed[] =>
+  owed.filter(({ party }) => party?.id === id);
 
 export const totalOpen = (items: readonly Owed[]): Decimal => Decimal.sum(0, ...items.map((item) => item.open.amount));
 
@@ -83,7 +83,7 @@ export async function eventually<Answer>(otherwise: string, ask: () => Promise<A
   while (Date.now() < giveUp) {
     const answer = await ask();
     if (answer !== undefined) return answer;
-    await pause(150);
+    await pause(40);
   }
   throw new Failure(`The demonstration can't go on: ${otherwise}.`);
 }

@@ -80,10 +80,16 @@ export async function placeOrder({ by: { coordinator } }: Cast, roundId: string)
   await coordinator.do('placeRoundOrder', { roundId });
 }
 
-/** Everything arrives as ordered, and the invoice has the agreed prices. */
-export async function receiveAndBill({ by }: Cast, roundId: string, supplier: string, number: string): Promise<void> {
+/** Everything arrives as ordered, except for `lines`. The invoice has the agreed prices. */
+export async function receiveAndBill(
+  { by }: Cast,
+  roundId: string,
+  supplier: string,
+  number: string,
+  lines?: readonly object[],
+): Promise<void> {
   const { inspector, treasurer } = by;
-  await inspector.do('recordRoundReceipt', { roundId });
+  await inspector.do('recordRoundReceipt', { roundId, lines });
   const { billing } = await treasurer.read<{ billing: { supplierTotal: Money } }>(
     'query Total($id: ID!) { orderRound(id: $id) { billing { supplierTotal { amount currency } } } }',
     { id: roundId },

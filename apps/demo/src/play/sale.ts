@@ -7,7 +7,7 @@ import { paper } from '../evidence';
 import type { Cast, Member, Scene } from '../founding';
 import { harvest, saleTerms, type Grade } from '../story/cocoa';
 import { pay } from './payments';
-import { eventually, readOpenItems, totalOpen, type Money } from './questions';
+import { eventually, itemsOf, readOpenItems, totalOpen, type Money } from './questions';
 
 const kilograms = (value: number) => ({ value: value.toFixed(0), unit: 'kg' });
 const cordobas = (amount: string) => ({ amount, currency: 'NIO' });
@@ -151,7 +151,7 @@ async function payOut({ cast, clock, step }: SaleInPlay, credits: Credits): Prom
 /** The exporter pays for the lots that it accepted. */
 async function receive({ cast, clock }: SaleInPlay): Promise<void> {
   const id = cast.suppliers['exporter'];
-  const bills = (await readOpenItems(cast)).filter(({ party }) => party?.id === id);
+  const bills = itemsOf(await readOpenItems(cast), id);
   const payment = { party: { kind: 'SUPPLIER', id }, direction: 'IN', amount: cordobas(totalOpen(bills).toFixed(2)) };
   await pay({ cast, clock }, [{ ...payment, reference: 'Cocoa of the first harvest' }]);
 }

@@ -1,7 +1,7 @@
 import { Decimal } from '@jointly/kernel';
 import { paper } from '../evidence';
 import { payByBank, payInTime, settling } from './payments';
-import { readContract, isShared, owedByMembers, owedFor, type Owed } from './questions';
+import { readContract, isShared, itemsOf, owedByMembers, readOpenItems, type Owed } from './questions';
 import { birr, kilograms, type PurchaseInPlay } from './purchase';
 
 /**
@@ -23,13 +23,13 @@ export async function settle(play: PurchaseInPlay): Promise<void> {
     .toDecimalPlaces(2)
     .plus(plan.freight)
     .minus(plan.credited ?? 0);
-  const owed = await owedFor(
+  const owed = await readOpenItems(
     cast,
-    purchaseId,
+    { actionId: purchaseId },
     (items) => isShared(items, plan.advance) && owedByMembers(items).eq(price),
   );
   payInTime(cast, clock, plan.title, owed);
-  if (plan.paidTwice !== undefined) payTwice(play, owed.get(cast.members[plan.paidTwice]!.enterpriseId)!);
+  if (plan.paidTwice !== undefined) payTwice(play, itemsOf(owed, cast.members[plan.paidTwice]!.enterpriseId)[0]!);
 }
 
 function payAhead({ cast, clock, plan, purchaseId }: PurchaseInPlay, amount: string): Promise<void> {

@@ -1,8 +1,8 @@
 import type { Progress } from '@jointly/terminal';
 import { morningOf, type ServerClock } from '../clock';
 import type { OilCast } from '../founding';
-import { startingMoney } from '../story/association';
 import { committedUnderway, failed, settled, underway, type PurchasePlan } from '../story/purchases';
+import { keepBooks } from './books';
 import { orderPackaging } from './packaging';
 import { planLeaving } from './people';
 import { commit, pool } from './pooling';
@@ -18,11 +18,11 @@ export interface Story {
 
 /**
  * A year of the oil pressers. Three purchases are completed, one fails because too few take part, and one is in the
- * middle of its commitments. Between them, members order packaging.
+ * middle of its commitments. Between them, members order packaging, and the treasurer keeps the books.
  */
 export async function play(cast: OilCast, clock: ServerClock, progress: Progress): Promise<Story> {
   const members = cast.members.length;
-  await cast.by.cashier.propose('enterTransfer', startingMoney, cast.by.treasurer);
+  await keepBooks(cast, clock);
   await orderPackaging(cast, clock);
   planLeaving(cast, clock);
   /** Plays one purchase. Two days after its award, `act` continues it. The progress bar counts `steps`. */

@@ -43,11 +43,3 @@ export const oilProducers: AssociationPlan<OilPresser, SupplierKey> = {
   logins: '',
   registration: 'AA/OIL',
 };
-
-/** It covers advances to suppliers, and the bills that members pay late. */
-export const startingMoney = {
-  from: 'RESERVE',
-  to: 'BANK',
-  amount: { amount: '250000.00', currency: 'ETB' },
-  reason: 'What the fifty founders paid in, 5,000 birr each',
-};

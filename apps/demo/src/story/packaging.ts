@@ -1,8 +1,9 @@
 // The packaging that the oil pressers order from a price list. Prices are in birr.
+import { sumBy } from 'es-toolkit';
 
 export const packagingSupplier = 'Akaki Packaging';
 
-export const packagingList = `Code;Name;Unit;Case;Price;VAT;Shop price
+export const packagingList = `Code;Name;Unit;Step;Price;VAT;Shop price
 Containers;;;;;;
 J3;Jerrycans, 3 litres, 100 pieces;pack;1;3900;0%;4550
 J5;Jerrycans, 5 litres, 100 pieces;pack;1;5600;0%;6500
@@ -11,7 +12,7 @@ Closing and labelling;;;;;;
 C1;Caps with seal, 1000 pieces;box;1;1450;0%;1700
 L1;Labels, 1000 pieces;roll;1;980;0%;1250
 Pressing;;;;;;
-F1;Filter cloth, 10 metres;roll;1;3200;0%;3650`;
+F1;Filter cloth;kg;0.5;3200;0%;3650`;
 
 const articles = ['J3', 'J5', 'B1', 'C1', 'L1', 'F1'];
 
@@ -29,9 +30,20 @@ export const packagingRounds = [
   { opensOn: '2026-04-01', orders: 19 },
 ];
 
+export interface Line {
+  readonly article: string;
+  readonly quantity: string;
+}
+
 /** Three articles, which vary with `turn`. A larger press orders more of them. */
-export const basketOf = (season: number, turn: number) =>
+export const basketOf = (season: number, turn: number): Line[] =>
   [0, 1, 3].map((offset) => ({
     article: articles[(turn + offset) % articles.length]!,
     quantity: `${Math.ceil(season / (900 + 300 * offset))}`,
   }));
+
+/** The filter cloth is weighed when it arrives. It is 2 % lighter than what was ordered. */
+export function weighed(ordered: readonly Line[]): Line {
+  const kg = sumBy(ordered, ({ article, quantity }) => (article === 'F1' ? Number(quantity) : 0));
+  return { article: 'F1', quantity: (kg * 0.98).toFixed(2) };
+}

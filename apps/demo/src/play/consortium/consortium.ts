@@ -3,7 +3,8 @@ import { inParallel, type Nodes, type WithId } from '../../actor';
 import { paper } from '../../evidence';
 import type { Member, Scene } from '../../founding';
 import { statutes } from '../../story/consortia';
-import { payByBank, paymentsDueFrom } from '../payments';
+import { payByBank, paymentsOf } from '../payments';
+import { readOpenItems } from '../questions';
 
 export interface ConsortiumInPlay extends Scene {
   readonly consortiumId: string;
@@ -32,12 +33,13 @@ export async function foundConsortium(scene: Scene, { rules, ...plan }: Plan): P
     evidence: paper('Extract of the register'),
   });
   // Every founder pays the consortium for its share. It has no officers yet, so the association's record this.
-  const payments = await inParallel(cast.members, async (member) => {
-    const [payment] = await paymentsDueFrom(member, consortiumId, 1);
-    step();
-    return { ...payment!, book: consortiumId };
-  });
-  await payByBank(cast, clock, payments);
+  const book = consortiumId;
+  const bills = await readOpenItems(cast, { book }, (open) => open.length === cast.members.length);
+  await payByBank(
+    cast,
+    clock,
+    paymentsOf(bills).map((payment) => ({ ...payment, book })),
+  );
   await clock.pass(1);
   return { ...scene, consortiumId };
 }

@@ -17,9 +17,9 @@ export type Consortia = Readonly<Record<'company' | 'board' | 'guarantees', Foun
 export async function foundConsortia(playScene: PlayScene): Promise<Consortia> {
   // The numbers are the steps of the progress bar, without those for admitting the members.
   return {
-    company: await playScene(founders, 'Oil pressers found a company', 162, company),
-    board: await playScene(carParts, 'Suppliers of car parts elect their board', 82, board),
-    guarantees: await playScene(shoemakers, 'Shoemakers guarantee each other’s debts', 29, guarantee),
+    company: await playScene(founders, 'Oil pressers found a company', 112, company),
+    board: await playScene(carParts, 'Suppliers of car parts elect their board', 65, board),
+    guarantees: await playScene(shoemakers, 'Shoemakers guarantee each other’s debts', 19, guarantee),
   };
 }
 

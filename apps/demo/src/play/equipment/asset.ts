@@ -1,7 +1,8 @@
 import { instant, type Instant } from '@jointly/kernel';
 import { proposalSelection, type Proposing } from '../../actor';
 import type { Cast, Member, Scene } from '../../founding';
-import { pay, paymentsDueFrom } from '../payments';
+import { pay, paymentsOf } from '../payments';
+import { itemsOf, readOpenItems } from '../questions';
 
 export interface AssetInPlay extends Scene {
   readonly assetId: string;
@@ -108,8 +109,13 @@ export async function use(
 
 /** Each of these members pays what it owes for the asset, once it has `count` charges. */
 export async function collect(play: AssetInPlay, members: readonly Member[], count = 1): Promise<void> {
-  for (const member of members) {
-    for (const payment of await paymentsDueFrom(member, play.assetId, count)) await pay(play, [payment]);
+  for (const { enterpriseId } of members) {
+    const owed = await readOpenItems(
+      play.cast,
+      { actionId: play.assetId },
+      (open) => itemsOf(open, enterpriseId).length >= count,
+    );
+    await pay(play, paymentsOf(itemsOf(owed, enterpriseId)));
     play.step();
   }
 }

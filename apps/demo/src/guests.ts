@@ -1,0 +1,73 @@
+// The people as whom a visitor can try the demonstration.
+import type { Instant } from '@jointly/kernel';
+import type { Actor } from './actor';
+import type { Cast, Member, OilCast } from './founding';
+import type { Consortia } from './play/consortium/story';
+import type { SharedEquipment } from './play/equipment/story';
+import type { Mark } from './play/mark';
+import type { Story } from './play/story';
+import { auditor as auditorPlan } from './story/habits';
+import { offices, type Office } from './story/plan';
+import { committedUnderway } from './story/purchases';
+
+/** A server on which the story was played. */
+export interface Played {
+  readonly url: string;
+  /** The server's data directory. */
+  readonly directory: string;
+  readonly cast: OilCast;
+  /** The oil presser whose delegate leads a network. */
+  readonly leader: Member;
+  /** The auditor of the oil pressers. */
+  readonly auditor: Actor;
+  readonly consortia: Consortia;
+  readonly equipment: SharedEquipment;
+  /** The sale of the cocoa families. */
+  readonly saleId: string;
+  /** The campaign of the garment makers. */
+  readonly campaignId: string;
+  readonly mark: Mark;
+  readonly story: Story;
+  readonly operatorToken: string;
+  /** The time of the controlled clock at the end of the story. */
+  readonly now: Instant;
+}
+
+export interface Guest {
+  /** The key of the person's link in `--json`. */
+  readonly role: string;
+  readonly who: string;
+  readonly by: Actor;
+}
+
+const member = (role: string, { delegate, name, by }: Member): Guest => ({ role, who: `${delegate}, ${name}`, by });
+
+export const officer = ({ plan, by }: Cast, office: Office, role: string = office): Guest => ({
+  role,
+  who: `${plan.officers[office]}, ${plan.association.name}`,
+  by: by[office],
+});
+
+export const guestsOf = ({ cast, consortia, equipment, leader, auditor }: Played): readonly Guest[] => [
+  member('member who has not committed yet', undecided(cast)),
+  ...(Object.keys(offices) as Office[]).map((office) => officer(cast, office)),
+  { role: 'auditor', who: auditorPlan.name, by: auditor },
+  member('member who committed', cast.members[0]!),
+  member('leader of a network', leader),
+  member('member who shares a machine', equipment.cuttingTable.cast.members[0]!),
+  officer(equipment.cuttingTable.cast, 'treasurer', 'treasurer of members who share a machine'),
+  member('member who sells cocoa', equipment.nursery.cast.members[0]!),
+  member('chair of a company', consortia.company.cast.members[0]!),
+  member('member who orders from a price list', consortia.guarantees.cast.members[0]!),
+  officer(consortia.guarantees.cast, 'coordinator', 'coordinator of order rounds'),
+  officer(consortia.guarantees.cast, 'treasurer', 'treasurer of order rounds'),
+];
+
+/** The people of each association, the oil pressers first. */
+export const castsOf = ({ cast, equipment, consortia }: Played): Cast[] => [
+  cast,
+  ...[...Object.values(equipment), ...Object.values(consortia)].map((other) => other.cast),
+];
+
+/** The first member who may still commit to the current purchase of seed. All members before it have committed. */
+export const undecided = ({ members }: OilCast): Member => members[committedUnderway]!;

@@ -1,0 +1,44 @@
+// The year of the oil pressers' treasurer.
+import { morningOf, type ServerClock } from '../clock';
+import { paper } from '../evidence';
+import type { Cast } from '../founding';
+import { cashForTheOffice, closing, dues, duesRates, expenses, startingMoney } from '../story/books';
+import { payByBank, paymentsOf } from './payments';
+import { birr } from './purchase';
+import { readOpenItems } from './questions';
+
+/** Midnight in Addis Ababa. */
+const startOf = (year: number): string => `${year - 1}-12-31T21:00:00.000Z`;
+
+/** Enters the starting money now. Dues, expenses and the closing follow as the clock moves on. */
+export async function keepBooks(cast: Cast, clock: ServerClock): Promise<void> {
+  const { cashier, treasurer, coordinator } = cast.by;
+  for (const transfer of [startingMoney, cashForTheOffice])
+    await cashier.propose('enterTransfer', { ...transfer, amount: birr(transfer.amount) }, treasurer);
+  for (const { year, chargedOn, paidOn } of dues) {
+    clock.at(morningOf(chargedOn), () => chargeDues(cast, clock, year));
+    if (paidOn) clock.at(morningOf(paidOn), () => collectDues(cast, clock));
+  }
+  for (const { paidOn, receipt, amount, ...expense } of expenses) {
+    const paidAt = morningOf(paidOn);
+    const entry = { ...expense, paidAt, amount: birr(amount), evidence: paper(receipt, `Received: ${amount} birr`) };
+    clock.at(paidAt, () => cashier.propose('enterIncomeOrExpense', entry, treasurer));
+  }
+  const counted = { yearEndsAt: startOf(closing.year + 1), cashCounted: birr(closing.cashCounted) };
+  clock.at(morningOf(closing.closedOn), () =>
+    treasurer.propose('closeYear', { ...counted, isBankCompared: true }, coordinator),
+  );
+}
+
+function chargeDues({ by }: Cast, clock: ServerClock, year: number): Promise<void> {
+  const rates = Object.entries(duesRates).map(([size, amount]) => ({ size, amount: birr(amount) }));
+  const period = { periodStartsAt: startOf(year), periodEndsAt: startOf(year + 1) };
+  const run = { ...period, title: `Dues ${year}`, rates, dueAt: clock.in(45) };
+  return by.treasurer.propose('proposeDues', run, by.coordinator);
+}
+
+/** No other bill is open at this time. */
+async function collectDues(cast: Cast, clock: ServerClock): Promise<void> {
+  const bills = await readOpenItems(cast, {}, (open) => open.length >= cast.members.length);
+  await payByBank(cast, clock, paymentsOf(bills));
+}

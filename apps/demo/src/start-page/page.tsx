@@ -1,0 +1,99 @@
+// The page that the demo's one link opens.
+import { uniqBy, upperFirst } from 'es-toolkit';
+import { render } from 'preact-render-to-string';
+import { variables } from '../announcement';
+import { castsOf, guestsOf, officer, type Guest, type Played } from '../guests';
+import { style } from './style';
+
+/** The roles to try first, each with what to look at. */
+const tours: Readonly<Record<string, string>> = {
+  coordinator: 'See what fifty oil pressers saved in a year, who takes part, and how far their next purchase is.',
+  'member who has not committed yet': 'Check your price for sunflower seed and place your order. This suits a phone.',
+  treasurer: 'Open Money for the unpaid bills, the dues, the cash book and the closed year 2025.',
+  auditor: 'Check that the history is unchanged, and find the receipt that was used for two rents.',
+  'member who orders from a price list': 'Fill a shoemaker’s basket in the open round, and read your last invoice.',
+  'member who shares a machine': 'Book the garment makers’ cutting table, and see what your hours cost.',
+};
+
+/** Everybody on the page. The examples of the API need each coordinator. */
+export function visitorsOf(played: Played): Guest[] {
+  const coordinators = castsOf(played).map((cast) =>
+    officer(cast, 'coordinator', 'coordinator of another association'),
+  );
+  return uniqBy([...guestsOf(played), ...coordinators], ({ by }) => by);
+}
+
+const Person = ({ role, who, by }: Guest) => (
+  <li>
+    <a href={`/as/${by.subject}`}>{upperFirst(role)}</a>
+    <small>{who}</small>
+    {tours[role]}
+  </li>
+);
+
+export function startPage(played: Played): string {
+  const { url, cast, mark } = played;
+  const visitors = visitorsOf(played);
+  return `<!doctype html>${render(
+    <html lang="en">
+      <head>
+        <meta name="viewport" content="width=device-width" />
+        <title>Jointly demo</title>
+        <style dangerouslySetInnerHTML={{ __html: style }} />
+      </head>
+      <body>
+        <main>
+          <h1>Jointly demo</h1>
+          <p>Choose a role. Come back to this page to try another. All names and figures are invented.</p>
+          <ul class="cards">
+            {Object.keys(tours).map((first) => (
+              <Person {...visitors.find(({ role }) => role === first)!} />
+            ))}
+            <li>
+              <a href={`${url}/graphiql#token=${cast.by.coordinator.token}`}>GraphiQL</a>
+              <small>For developers</small>
+              Query the same data as the coordinator.
+            </li>
+          </ul>
+          <h2>Other roles</h2>
+          <ul>
+            {visitors.map((visitor) => !tours[visitor.role] && <Person {...visitor} />)}
+            <li>
+              <a href={`${url}/marks/${mark.code}`}>Customer</a>
+              <small>Checks a quality mark, without signing in</small>
+            </li>
+          </ul>
+          <ForDevelopers played={played} visitors={visitors} />
+        </main>
+      </body>
+    </html>,
+  )}`;
+}
+
+const ForDevelopers = ({ played, visitors }: { played: Played; visitors: readonly Guest[] }) => (
+  <>
+    <h2>For developers and auditors</h2>
+    <p>Send GraphQL requests with a bearer token to</p>
+    <pre>{played.url}/graphql</pre>
+    <p>The examples in docs/graphql.md and docs/examples take these variables:</p>
+    <pre>{JSON.stringify(variables(played), null, 2)}</pre>
+    <p>Verify the log without the server:</p>
+    <pre>npx jointly audit verify {played.directory}</pre>
+    <p>The server’s clock stands at {played.now}. The operator can move it at /demo/clock.</p>
+    <h2>Tokens</h2>
+    {visitors.map(({ role, who, by }) => (
+      <details>
+        <summary>
+          {upperFirst(role)} ({who})
+        </summary>
+        <pre>{by.token}</pre>
+        <a href={`${played.url}/graphiql#token=${by.token}`}>Open GraphiQL with this token</a> ·{' '}
+        <a href={`/code/${by.subject}`}>Get a sign-in code for an app</a>
+      </details>
+    ))}
+    <details>
+      <summary>Operator of the installation</summary>
+      <pre>{played.operatorToken}</pre>
+    </details>
+  </>
+);

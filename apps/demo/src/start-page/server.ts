@@ -1,0 +1,42 @@
+// The demo's own small server. The product's server has no such page, so no installation can show it by mistake.
+import { once } from 'node:events';
+import { createServer, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Actor } from '../actor';
+import type { Played } from '../guests';
+import { signInCodeOf } from '../sign-in';
+import { startPage, visitorsOf } from './page';
+
+/** Serves the start page on a free port of this machine, as long as the demo runs. @returns its address */
+export async function serveStartPage(played: Played): Promise<string> {
+  const server = createServer().listen(0, '127.0.0.1').unref();
+  await once(server, 'listening');
+  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  server.on('request', ({ url, headers }, response) => {
+    // The page has tokens, so another site must not read it under a name of its own.
+    if (headers.host !== host) response.writeHead(303, { location: `http://${host}/` }).end();
+    else answer(played, url!, response).catch((error) => response.writeHead(502).end(String(error)));
+  });
+  return `http://${host}/`;
+}
+
+/** `/as/…` signs a person in, and `/code/…` gives their code for an app. Any other path shows the page. */
+async function answer(played: Played, path: string, response: ServerResponse): Promise<void> {
+  const [, wish, subject] = path.split('/');
+  const person = visitorsOf(played).find(({ by }) => by.subject === subject)?.by;
+  if (!person) response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(startPage(played));
+  else if (wish === 'code') response.end(await signInCodeOf(person));
+  else await signIn(played.url, person, response);
+}
+
+/** Signs in with a new code each time. A cookie belongs to a host and not to a port, so the console gets it. */
+async function signIn(url: string, person: Actor, response: ServerResponse): Promise<void> {
+  const body = new URLSearchParams({ code: await signInCodeOf(person) });
+  const { headers } = await fetch(`${url}/enter`, {
+    method: 'POST',
+    redirect: 'manual',
+    headers: { origin: url },
+    body,
+  });
+  response.writeHead(303, { location: `${url}/${person.association}`, 'set-cookie': headers.getSetCookie() }).end();
+}
