@@ -50,6 +50,12 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
     expect(mostSaved.indexOf('Awash Oil Producers')).toBeLessThan(mostSaved.indexOf('Abay Edible Oil'));
   });
 
+  it('has a treasurer’s year: dues, expenses, a closed year and a finding', async () => {
+    const data = await ask('{ duesRuns { title } findings { groups { rule } } }');
+    expect(data['duesRuns']).toEqual([{ title: 'Dues 2026' }, { title: 'Dues 2025' }]);
+    expect(data['findings'].groups).toContainEqual({ rule: 'LATE_PAYMENTS' });
+  });
+
   it('has papers that open', async () => {
     const query = 'query ($id: ID!) { bulkPurchase(id: $id) { baselines { evidence { path } } } }';
     const data = await ask(query, { id: demo().variables.settledId });

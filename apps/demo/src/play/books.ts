@@ -3,7 +3,7 @@ import { morningOf, type ServerClock } from '../clock';
 import { paper } from '../evidence';
 import type { Cast } from '../founding';
 import { cashForTheOffice, closing, dues, duesRates, expenses, startingMoney } from '../story/books';
-import { payByBank, paymentsOf } from './payments';
+import { pay, paymentsOf } from './payments';
 import { birr } from './purchase';
 import { readOpenItems } from './questions';
 
@@ -15,9 +15,9 @@ export async function keepBooks(cast: Cast, clock: ServerClock): Promise<void> {
   const { cashier, treasurer, coordinator } = cast.by;
   for (const transfer of [startingMoney, cashForTheOffice])
     await cashier.propose('enterTransfer', { ...transfer, amount: birr(transfer.amount) }, treasurer);
-  for (const { year, chargedOn, paidOn } of dues) {
+  for (const { year, chargedOn, enteredOn } of dues) {
     clock.at(morningOf(chargedOn), () => chargeDues(cast, clock, year));
-    if (paidOn) clock.at(morningOf(paidOn), () => collectDues(cast, clock));
+    if (enteredOn) clock.at(morningOf(enteredOn), () => collectDues(cast, clock, morningOf(chargedOn)));
   }
   for (const { paidOn, receipt, amount, ...expense } of expenses) {
     const paidAt = morningOf(paidOn);
@@ -38,7 +38,10 @@ function chargeDues({ by }: Cast, clock: ServerClock, year: number): Promise<voi
 }
 
 /** No other bill is open at this time. */
-async function collectDues(cast: Cast, clock: ServerClock): Promise<void> {
+async function collectDues(cast: Cast, clock: ServerClock, paidAt: string): Promise<void> {
   const bills = await readOpenItems(cast, {}, (open) => open.length >= cast.members.length);
-  await payByBank(cast, clock, paymentsOf(bills));
+  await pay(
+    { cast, clock },
+    paymentsOf(bills).map((payment) => ({ ...payment, paidAt })),
+  );
 }

@@ -11,17 +11,18 @@ export interface Payment {
   readonly direction: string;
   readonly amount: Money;
   readonly reference: string;
+  readonly paidAt?: string;
   readonly obligationId?: string;
   readonly advanceFor?: object;
 }
 
-/** Records today's payments: the cashier enters them, and the treasurer confirms them. */
+/** Records payments, by default of today: the cashier enters them, and the treasurer confirms them. */
 export function pay(
   { cast: { by }, clock }: Pick<Scene, 'cast' | 'clock'>,
   payments: readonly Payment[],
   evidence?: object,
 ): Promise<void> {
-  const rows = payments.map((payment) => ({ ...payment, paidAt: clock.now, evidence }));
+  const rows = payments.map((payment) => ({ paidAt: clock.now, ...payment, evidence }));
   return by.cashier.propose('enterPayments', { payments: rows }, by.treasurer);
 }
 

@@ -10,7 +10,7 @@ const tours: Readonly<Record<string, string>> = {
   coordinator: 'See what fifty oil pressers saved in a year, who takes part, and how far their next purchase is.',
   'member who has not committed yet': 'Check your price for sunflower seed and place your order. This suits a phone.',
   treasurer: 'Open Money for the unpaid bills, the dues, the cash book and the closed year 2025.',
-  auditor: 'Check that the history is unchanged, and find the receipt that was used for two rents.',
+  auditor: 'Open Audit to check the history. Find the dues that were entered late, and a receipt that was used twice.',
   'member who orders from a price list': 'Fill a shoemaker’s basket in the open round, and read your last invoice.',
   'member who shares a machine': 'Book the garment makers’ cutting table, and see what your hours cost.',
 };

@@ -13,15 +13,18 @@ export const cashForTheOffice = { from: 'BANK', to: 'CASH', amount: '5000.00', r
 /** The dues of a year, by the size of the member. */
 export const duesRates = { MICRO: '600.00', SMALL: '1500.00' };
 
-/** The dues of the first year are paid. Those of the second year are not due yet. */
+/**
+ * The first dues are paid at once, but entered late and without a paper, which is a finding for the auditor. Those of
+ * the second year are not due yet.
+ */
 export const dues = [
-  { year: 2025, chargedOn: '2025-05-13', paidOn: '2025-05-27' },
+  { year: 2025, chargedOn: '2025-05-13', enteredOn: '2025-05-30' },
   { year: 2026, chargedOn: '2026-04-06' },
 ];
 
 const rent = { account: 'expense:rent', amount: '9000.00', through: 'BANK' };
 
-/** The second rent has the receipt of the first by mistake, and the auditor finds that. */
+/** The second rent has the receipt of the first by mistake, which the review of the money marks. */
 export const expenses = [
   { ...rent, paidOn: '2025-07-01', reason: 'Rent of the store, July to September', receipt: 'Receipt 0117' },
   { ...rent, paidOn: '2025-10-01', reason: 'Rent of the store, October to December', receipt: 'Receipt 0117' },
