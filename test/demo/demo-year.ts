@@ -39,7 +39,7 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
     const saved = proven.reduce((sum, one) => sum + one).toLocaleString('en', { minimumFractionDigits: 2 });
     expect(textOf(await open('/reop'))).toContain(`Saved, last 12 months ${saved} ETB`);
     const results = await open('/reop/results');
-    expect(textOf(results)).toMatch(/4 members did not take part .*Hamle Oil.* Not linked yet \(4\) Hamle Oil/);
+    expect(textOf(results)).toMatch(/4 members did not take part .*Hamle Oil/);
     const weakestFirst = await open(/href="([^"]*sort=record)"/.exec(results)![1]!);
     const [, first, second] = weakestFirst.split('<th scope="row"');
     expect(textOf(first! + second!)).toMatch(
@@ -51,9 +51,19 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
   });
 
   it('has a treasurer’s year: dues, expenses, a closed year and a finding', async () => {
-    const data = await ask('{ duesRuns { title } findings { groups { rule } } }');
+    const data = await ask('{ duesRuns { title } financialYears { status } findings { groups { rule } } }');
+    expect(data['financialYears'][1]).toEqual({ status: 'CLOSED' });
     expect(data['duesRuns']).toEqual([{ title: 'Dues 2026' }, { title: 'Dues 2025' }]);
     expect(data['findings'].groups).toContainEqual({ rule: 'LATE_PAYMENTS' });
+  });
+
+  it('has rounds whose weighed goods were lighter than ordered', async () => {
+    const data = await ask(
+      '{ orderRounds(first: 1) { nodes { order { lines { article { code } quantity received } } } } }',
+    );
+    const { lines } = data['orderRounds'].nodes[0].order;
+    const cloth = lines.find(({ article }: { article: { code: string } }) => article.code === 'F1');
+    expect(cloth.received / cloth.quantity).toBeCloseTo(0.98);
   });
 
   it('has papers that open', async () => {

@@ -107,7 +107,7 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   const waiting = id && (await visit.query(waitingDocument, { id })).node;
   const cards = (Object.keys(groups) as (keyof typeof groups)[]).map((group) => {
     const all = groups[group]
-      .filter((name) => name !== 'networkNames' || uses(visit, 'clusters'))
+      .filter((name) => name !== 'networkNames' || uses(visit, 'clusters') || association!.rules[name] === 'AGENTS_TOO')
       .map((name) => buildRule(visit, name, association!.rules));
     return (
       <Card title={t(`people.settings.groups.${group}`)}>
