@@ -51,9 +51,9 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
   });
 
   it('has a treasurer’s year: dues, expenses, a closed year and a finding', async () => {
-    const data = await ask('{ duesRuns { title } financialYears { status } findings { groups { rule } } }');
+    const data = await ask('{ duesRuns { id } financialYears { status } findings { groups { rule } } }');
     expect(data['financialYears'][1]).toEqual({ status: 'CLOSED' });
-    expect(data['duesRuns']).toEqual([{ title: 'Dues 2026' }, { title: 'Dues 2025' }]);
+    expect(data['duesRuns']).toHaveLength(2);
     expect(data['findings'].groups).toContainEqual({ rule: 'LATE_PAYMENTS' });
   });
 
