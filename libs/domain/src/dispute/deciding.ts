@@ -1,5 +1,4 @@
 // How a dispute is decided: a mediator proposes an outcome, and another person agrees or not.
-import { Type } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import {
   accept,
@@ -20,7 +19,7 @@ import { officeIn, requiresRole, getRules, type AccountLookups, type MemberLooku
 import { isDelegate, type Delegates } from '../authority/delegates';
 import { bookOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { enterpriseIdSchema, idSchema, reasonSchema, type FieldValues } from '../framework/schemas';
+import { enterpriseIdSchema, idSchema, optionalFlag, reasonSchema, type FieldValues } from '../framework/schemas';
 import { accountStream } from '../framework/streams';
 import { everMandated } from '../parties/enterprise/state';
 import { moneyRefusal } from '../parts/amounts';
@@ -36,7 +35,7 @@ const matterFields = {
     enterpriseIdSchema,
     'A member that the person acts or acted for, and that competes with the member in the dispute. The person can’t decide on it.',
   ),
-  recorded: optional(Type.Literal(true), 'Set if the person recorded something of the disputed matter.'),
+  recorded: optionalFlag('Set if the person recorded something of the disputed matter.'),
 };
 type Matter = FieldValues<typeof matterFields>;
 

@@ -1,6 +1,6 @@
 // Schemas of single fields, which commands and events of all kinds share.
 import { FormatRegistry, Type, type TProperties, type Static, type TObject } from '@sinclair/typebox';
-import { emailPattern, moneySchema, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { emailPattern, moneySchema, optional, type EnterpriseId, type PersonId } from '@jointly/kernel';
 
 export { instantSchema } from '@jointly/kernel';
 
@@ -14,6 +14,21 @@ export type FieldValues<Fields extends TProperties> = Static<TObject<Fields>>;
 /** One of these words. */
 export const oneOfSchema = <const Words extends readonly string[]>(words: Words) =>
   Type.Unsafe<Words[number]>(Type.String({ pattern: `^(${words.join('|')})$` }));
+
+/** A whole number within these limits, which are included. */
+export const integerBetween = (minimum: number, maximum: number) => Type.Integer({ minimum, maximum });
+
+/** A whole number from 0 on. */
+export const countSchema = Type.Integer({ minimum: 0 });
+
+/** A whole number from 1 on, such as a version. */
+export const positiveIntegerSchema = Type.Integer({ minimum: 1 });
+
+/** A number of days, up to ten years. */
+export const dayCountSchema = integerBetween(0, 3650);
+
+/** A field that is either true or absent. */
+export const optionalFlag = (sentence?: string) => optional(Type.Literal(true), sentence);
 
 const idPattern = '^[A-Za-z0-9_-]{1,80}$';
 

@@ -14,11 +14,13 @@ import { partySchema, wholeActionSchema } from '../accounts/events';
 import { consentSchema, evidenceAbout } from '../parts/evidence';
 import {
   amountSchema,
+  dayCountSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
   nameSchema,
   oneOfSchema,
+  optionalFlag,
   reasonSchema,
   objectSchema,
 } from '../framework/schemas';
@@ -40,7 +42,7 @@ export const FundingOpened = defineEvent(
     target: described(amountSchema, 'The amount that pledges and grants have to reach together.'),
     closesAt: described(instantSchema, 'The deadline for pledges.'),
     /** The days from the close of the funding to the due date, by the association's rules at this time. */
-    paymentDueDays: Type.Integer({ minimum: 0, maximum: 3650 }),
+    paymentDueDays: dayCountSchema,
   },
 );
 
@@ -177,7 +179,7 @@ export const FundingCancelled = defineEvent(
     ...ofFunding,
     lost: described(amountSchema, 'The part of the raised money that was spent or lost.'),
     /** Set if the money was spent for its purpose, and not lost. */
-    isSpent: optional(Type.Literal(true)),
+    isSpent: optionalFlag(),
     reason: optional(personal(reasonSchema, 'fundingId')),
   },
 );

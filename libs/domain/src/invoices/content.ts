@@ -17,7 +17,7 @@ import {
   type EnterpriseId,
   type Money,
 } from '@jointly/kernel';
-import { idSchema, instantSchema, objectSchema, textSchema } from '../framework/schemas';
+import { idSchema, instantSchema, objectSchema, positiveIntegerSchema, textSchema } from '../framework/schemas';
 import { roundedPart } from '../parts/tax';
 
 /** The categories of the streams whose events can bill members. */
@@ -69,7 +69,7 @@ export const memberInvoiceSchema = objectSchema({
   taxes: Type.Array(billedTaxSchema, { maxItems: 500 }),
   total: described(moneySchema, 'The sum of lines and taxes. Below zero for a credit note.'),
   prepaid: optional(moneySchema, 'The part of the total that was asked for before the order.'),
-  lastOf: optional(Type.Integer({ minimum: 1 }), 'Only on the last invoice of a billing: how many it has.'),
+  lastOf: optional(positiveIntegerSchema, 'Only on the last invoice of a billing: how many it has.'),
 });
 export type MemberInvoice = Static<typeof memberInvoiceSchema>;
 

@@ -1,14 +1,13 @@
 // What happens in the stream of a book's invoice numbers.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, described, optional, type EventOf } from '@jointly/kernel';
 import { wholeActionSchema } from '../accounts/events';
-import { enterpriseIdSchema, idSchema } from '../framework/schemas';
+import { enterpriseIdSchema, idSchema, positiveIntegerSchema } from '../framework/schemas';
 import { memberInvoiceSchema } from './content';
 
 export const billingFields = {
   action: wholeActionSchema,
   billingId: idSchema,
-  count: described(Type.Integer({ minimum: 1 }), 'The number of its invoices and credit notes.'),
+  count: described(positiveIntegerSchema, 'The number of its invoices and credit notes.'),
 };
 
 export const InvoicesNumbered = defineEvent(
@@ -17,7 +16,7 @@ export const InvoicesNumbered = defineEvent(
   {
     ...billingFields,
     series: optional(idSchema, 'Each restore from a backup begins a new series. Absent for the first series.'),
-    first: described(Type.Integer({ minimum: 1 }), 'The number of the first invoice within the series.'),
+    first: described(positiveIntegerSchema, 'The number of the first invoice within the series.'),
   },
 );
 export type InvoicesNumberedEvent = EventOf<typeof InvoicesNumbered>;

@@ -1,11 +1,11 @@
 // A decision about all members leaves one event for each of them, which may take several appends.
-import { Type } from '@sinclair/typebox';
+import { positiveIntegerSchema } from '../framework/schemas';
 
 /**
  * An event such as `CostsAllocated` is followed by an event for each member. A store accepts only a limited size at
  * once, so all of them may need several appends. This is the number of appends.
  */
-export const partsSchema = Type.Integer({ minimum: 1 });
+export const partsSchema = positiveIntegerSchema;
 
 const linesPerAppend = 1500;
 

@@ -1,5 +1,5 @@
 // What is bought or sold together, and which quantities of it are valid.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import {
   Decimal,
   named,
@@ -11,7 +11,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { refusal } from '../framework/refusals';
-import { nameSchema, objectSchema, textSchema } from '../framework/schemas';
+import { integerBetween, nameSchema, objectSchema, textSchema } from '../framework/schemas';
 
 export const itemSchema = named(
   'Item',
@@ -21,7 +21,7 @@ export const itemSchema = named(
     specification: optional(textSchema(2000), 'The required quality.'),
     unit: described(textSchema(20), 'The unit of quantities, such as kg, l or piece.'),
     unitDecimals: described(
-      Type.Integer({ minimum: 0, maximum: 6 }),
+      integerBetween(0, 6),
       'The number of decimals of a quantity: 0 for pieces, 3 for kilograms measured to the gram.',
     ),
   }),

@@ -1,5 +1,4 @@
 // Shows members how full a pool is, without revealing what any of them takes.
-import { Type } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import {
   days,
@@ -16,6 +15,7 @@ import {
   type Instant,
   type Quantity,
 } from '@jointly/kernel';
+import { integerBetween } from '../framework/schemas';
 import type { Consent } from './evidence';
 
 /**
@@ -38,7 +38,7 @@ export interface Progress {
 }
 
 export const progressSchema = described(
-  Type.Integer({ minimum: 0, maximum: 800 }),
+  integerBetween(0, 800),
   'How full the pool is, in percent of its target: 0, 25, 50, 75, 100, 200, 400 or 800. Members that have not committed yet count with their demand, so even a full pool needs every commitment. The step is updated a day after at least three enterprises changed their parts, so that it reveals no single part.',
 );
 

@@ -1,9 +1,8 @@
 // A consortium lends money to a member, who pays it back in parts.
-import { Type } from '@sinclair/typebox';
 import { allocate, Decimal, inputRefusal, money, optional, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { refusal } from '../../framework/refusals';
-import { instantSchema } from '../../framework/schemas';
+import { instantSchema, integerBetween } from '../../framework/schemas';
 import type { AssociationState } from '../../parties/association/state';
 import { calendarLater } from '../../parts/time-zone';
 import type { NewItem } from '../events';
@@ -16,7 +15,7 @@ import type { PaymentInput } from './entries';
 export const loanFields = {
   dueAt: optional(instantSchema, 'When the last part of a loan is due. Only for a loan, which `advanceFor` describes.'),
   instalments: optional(
-    Type.Integer({ minimum: 1, maximum: 120 }),
+    integerBetween(1, 120),
     'The number of monthly parts in which a loan is paid back. Absent for one.',
   ),
 };

@@ -10,7 +10,16 @@ import {
   type RecordedEvent,
 } from '@jointly/kernel';
 import { evidenceAbout } from '../../parts/evidence';
-import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import {
+  countSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  optionalFlag,
+  positiveIntegerSchema,
+  reasonSchema,
+  objectSchema,
+} from '../../framework/schemas';
 import {
   actionSchema,
   entryLineSchema,
@@ -46,14 +55,10 @@ const item = {
     'For a transfer within the book: the account that receives the amount, in place of a party.',
   ),
   action: optional(actionSchema),
-  guaranteed: optional(
-    Type.Literal(true),
-    'A guarantor settled it for the party. The party’s commitment counts as broken.',
-  ),
+  guaranteed: optionalFlag('A guarantor settled it for the party. The party’s commitment counts as broken.'),
   purpose: optional(nameSchema, 'What it is for, if that is no joint action: the title of a run of dues.'),
   document: optional(nameSchema, 'The invoice’s number, which a supplier uses only once.'),
-  bound: optional(
-    Type.Literal(true),
+  bound: optionalFlag(
     'The item is a deposit or an advance. Until the party’s part of the joint action is settled, it is matched only with items of that joint action.',
   ),
   payer: optional(partySchema, 'Who paid for the party, such as a guarantor. The payer keeps what is not needed.'),
@@ -93,7 +98,7 @@ export const ItemEntered = defineEvent(
     ),
     takesUp: optional(Type.Array(idSchema, { maxItems: 51 }), 'The bills whose notices of payment it answers.'),
     settledAmount: optional(moneySchema, 'What `foreignAmount` settles of the bill, at the rate of the bill.'),
-    instalments: optional(Type.Integer({ minimum: 1 }), 'The number of monthly parts in which a loan is paid back.'),
+    instalments: optional(positiveIntegerSchema, 'The number of monthly parts in which a loan is paid back.'),
     reference: optional(
       personal(nameSchema, 'partyId'),
       'The reference on the bank statement, which often names the payer.',
@@ -122,17 +127,14 @@ export const ItemPosted = defineEvent(
      */
     observed: optional(
       objectSchema({
-        graceDays: Type.Integer({ minimum: 0 }),
+        graceDays: countSchema,
         /** Earlier formulas weighed the amount against this one. */
         reference: moneySchema,
         /** So many minor units are for goods that the member did not sign for. They never count against it. */
-        unsigned: optional(Type.Integer({ minimum: 1 })),
+        unsigned: optional(positiveIntegerSchema),
       }),
     ),
-    byDispute: optional(
-      Type.Literal(true),
-      'Set if a decision on a dispute changes a debt. Earlier versions left it out.',
-    ),
+    byDispute: optionalFlag('Set if a decision on a dispute changes a debt. Earlier versions left it out.'),
     ...effects,
     /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */
     lines: described(
@@ -174,7 +176,7 @@ export const ItemDisputed = defineEvent(
     ...ofAccount,
     itemId: idSchema,
     disputeId: optional(idSchema),
-    excused: optional(Type.Literal(true), 'The dispute ended with an excuse. The item is still owed.'),
+    excused: optionalFlag('The dispute ended with an excuse. The item is still owed.'),
     ...effects,
   },
 );

@@ -1,7 +1,14 @@
 // The parts that the events of an account are made of.
 import { Type, type Static } from '@sinclair/typebox';
 import { described, moneySchema, optional } from '@jointly/kernel';
-import { idSchema, instantSchema, objectSchema, oneOfSchema } from '../../framework/schemas';
+import {
+  countSchema,
+  idSchema,
+  instantSchema,
+  objectSchema,
+  oneOfSchema,
+  positiveIntegerSchema,
+} from '../../framework/schemas';
 import { accountsOfBook } from '../chart';
 
 /**
@@ -62,8 +69,8 @@ export type MatchChange = Static<typeof matchChangeSchema>;
 export const standingSchema = objectSchema({
   itemId: idSchema,
   action: optional(actionSchema),
-  open: Type.Integer({ minimum: 0 }),
-  lost: optional(Type.Integer({ minimum: 1 }), 'The part that was written off. It is not open and was never paid.'),
+  open: countSchema,
+  lost: optional(positiveIntegerSchema, 'The part that was written off. It is not open and was never paid.'),
   dueAt: optional(instantSchema),
 });
 export type Standing = Static<typeof standingSchema>;

@@ -1,7 +1,14 @@
 // What a joint action asks an account to post, and the debt that results.
 import { Type } from '@sinclair/typebox';
 import { ifSet, optional, moneySchema, instantSchema, later, days, type Money, type Instant } from '@jointly/kernel';
-import { idSchema, nameSchema, amountSchema, type FieldValues } from '../../framework/schemas';
+import {
+  idSchema,
+  nameSchema,
+  amountSchema,
+  optionalFlag,
+  positiveIntegerSchema,
+  type FieldValues,
+} from '../../framework/schemas';
 import type { AssociationRules } from '../../parties/association/rules';
 import { isJointAction } from '../chart';
 import type { NewItem } from '../events';
@@ -22,9 +29,9 @@ export const obligationFields = {
   /** Absent if it is due at once or, for a cost, after the usual payment period. */
   dueAt: optional(instantSchema),
   /** Set if a guarantor pays for the party. */
-  guaranteed: optional(Type.Literal(true)),
+  guaranteed: optionalFlag(),
   /** The part of the amount for goods that the member took without having agreed to them, in minor units. */
-  unsigned: optional(Type.Integer({ minimum: 1 })),
+  unsigned: optional(positiveIntegerSchema),
   /** What it is for, if that is no joint action. */
   purpose: optional(nameSchema),
   /** The number of the document behind it. */
@@ -41,9 +48,9 @@ export const obligationFields = {
    * Set if the amount is a change. A reduction is taken off what the party owes for the joint action, the oldest items
    * first.
    */
-  corrects: optional(Type.Literal(true)),
+  corrects: optionalFlag(),
   /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
-  revises: optional(Type.Literal(true)),
+  revises: optionalFlag(),
   /** For a voided document: the numbers of those that were approved beside it, and may have taken its place. */
   replacedBy: optional(Type.Array(nameSchema, { maxItems: mostFormerDocuments })),
   ...dateField,

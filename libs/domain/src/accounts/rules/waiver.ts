@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import { described, optional, type EnterpriseId } from '@jointly/kernel';
-import { amountSchema, objectSchema } from '../../framework/schemas';
+import { amountSchema, objectSchema, positiveIntegerSchema } from '../../framework/schemas';
 
 const waiverSchema = objectSchema({
   amount: described(amountSchema, 'The cost that the member need not pay ahead for: all of it, up to the allowance.'),
@@ -12,7 +12,7 @@ const waiverSchema = objectSchema({
     'Its reliability by its account. Absent if it is not published.',
   ),
   formulaVersion: described(Type.Integer({ minimum: 3 }), 'The version of the formula of reliability.'),
-  rulesVersion: described(Type.Integer({ minimum: 1 }), 'The version of the association’s rules.'),
+  rulesVersion: described(positiveIntegerSchema, 'The version of the association’s rules.'),
   accountRevision: described(
     Type.Integer({ minimum: -1 }),
     'The last event of the account that these follow from; -1 if it has none.',

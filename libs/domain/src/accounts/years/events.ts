@@ -1,7 +1,15 @@
 // The events about the financial years of a book. They contain no balances: those follow from the postings before them.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, moneySchema, optional, personal, type EventOf } from '@jointly/kernel';
-import { idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import {
+  idSchema,
+  instantSchema,
+  nameSchema,
+  objectSchema,
+  optionalFlag,
+  positiveIntegerSchema,
+  reasonSchema,
+} from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 import { categoryAccountSchema } from '../chart';
 import { ofAccount } from '../events/schemas';
@@ -36,9 +44,8 @@ export const YearClosed = defineEvent(
   'A second person closed a financial year. Its balances are those of the postings before this event. Later postings with an earlier date count on the first open day.',
   {
     ...year,
-    statementNumber: described(Type.Integer({ minimum: 1 }), 'How often this year has been closed.'),
-    isGross: optional(
-      Type.Literal(true),
+    statementNumber: described(positiveIntegerSchema, 'How often this year has been closed.'),
+    isGross: optionalFlag(
       'Set if its statement shows a party’s debts and its credit apart. Otherwise they are set off.',
     ),
   },

@@ -10,6 +10,7 @@ import {
   idSchema,
   instantSchema,
   nameSchema,
+  optionalFlag,
   reasonSchema,
   objectSchema,
   textSchema,
@@ -104,7 +105,7 @@ export const CampaignCostRecorded = defineEvent(
   'A cost of a campaign was recorded. If it exceeds its line, it counts once another person has approved it.',
   {
     ...cost,
-    awaitsApproval: optional(Type.Literal(true)),
+    awaitsApproval: optionalFlag(),
     evidence: evidenceAbout('campaignId'),
   },
 );

@@ -6,7 +6,9 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
+  positiveIntegerSchema,
   reasonSchema,
   textSchema,
 } from '../../framework/schemas';
@@ -16,7 +18,7 @@ const ofHolder = { ...ofMark, enterpriseId: enterpriseIdSchema };
 
 export const criteriaFields = {
   requirements: described(textSchema(2000), 'The criteria in short, as shown to everybody who checks a licence.'),
-  years: described(Type.Integer({ minimum: 1, maximum: 10 }), 'The duration of a licence in years.'),
+  years: described(integerBetween(1, 10), 'The duration of a licence in years.'),
 };
 
 export const QualityMarkSetUp = defineEvent(
@@ -40,7 +42,7 @@ export const MarkCriteriaChanged = defineEvent(
 export const licenceFields = {
   products: described(Type.Array(nameSchema, { maxItems: 20 }), 'Its products that carry the mark.'),
   criteriaVersion: described(
-    Type.Integer({ minimum: 1 }),
+    positiveIntegerSchema,
     'Which edition of the mark’s criteria applies. Each change raises the number.',
   ),
 };

@@ -5,7 +5,9 @@ import {
   currencySchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
+  optionalFlag,
   personIdSchema,
   reasonSchema,
   type FieldValues,
@@ -23,7 +25,7 @@ export const AssociationFounded = defineEvent(
     name: nameSchema,
     currency: currencySchema,
     /** The number of decimals of the currency, so that readers of the log need no list of currencies. */
-    currencyDigits: Type.Integer({ minimum: 0, maximum: 4 }),
+    currencyDigits: integerBetween(0, 4),
     timeZone: Type.String({ minLength: 1, maxLength: 64 }),
     locale: optional(localeSchema),
     rules: rulesSchema,
@@ -36,7 +38,7 @@ export const LanguageChanged = defineEvent('LanguageChanged', 'A coordinator cha
 
 export const RulesChanged = defineEvent('RulesChanged', 'A coordinator changed the association’s rules.', {
   rules: rulesSchema,
-  confirmed: optional(Type.Literal(true), 'Set if another person confirmed the change.'),
+  confirmed: optionalFlag('Set if another person confirmed the change.'),
 });
 
 export const RulesProposed = defineEvent(
@@ -56,7 +58,7 @@ export const RoleGranted = defineEvent(
     ...limitFields,
     predecessorId: optional(personIdSchema, 'Whose same role ends when this one takes effect.'),
     /** Set if another person has to confirm the role before it takes effect. */
-    awaitsConfirmation: optional(Type.Literal(true)),
+    awaitsConfirmation: optionalFlag(),
   },
 );
 
@@ -66,8 +68,7 @@ export const RoleConfirmed = defineEvent(
   { personId: personIdSchema, role: roleSchema },
 );
 
-export const onlyProposed = optional(
-  Type.Literal(true),
+export const onlyProposed = optionalFlag(
   'An unconfirmed role was rejected. A role that was confirmed before stays as it was.',
 );
 

@@ -2,7 +2,15 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { ifSet, money, named, optional, described, enumSchema, type Currency, type Refusal } from '@jointly/kernel';
 import { refusal } from '../../framework/refusals';
-import { amountSchema, objectSchema, shareSchema, type FieldValues } from '../../framework/schemas';
+import {
+  amountSchema,
+  dayCountSchema,
+  integerBetween,
+  objectSchema,
+  positiveIntegerSchema,
+  shareSchema,
+  type FieldValues,
+} from '../../framework/schemas';
 
 const disclosureSchema = enumSchema('Disclosure', 'What members see of each other.', {
   BANDED: 'Only how full the pool is, in coarse steps.',
@@ -26,8 +34,6 @@ export const frozenFee = optional(
   'The association’s fee on this purchase, which goes into its reserve: "0.01" is 1 %. Members’ prices include it.',
 );
 
-const dayCount = Type.Integer({ minimum: 0, maximum: 3650 });
-
 /** The rules as a flat list, as people enter them. The log stores some of them in groups. */
 export const statedRulesSchema = named(
   'AssociationRules',
@@ -37,10 +43,7 @@ export const statedRulesSchema = named(
       amountSchema,
       'Up to this estimated value, one approval besides the proposer is enough for an award, regardless of `awardApprovals`.',
     ),
-    awardApprovals: described(
-      Type.Integer({ minimum: 1, maximum: 20 }),
-      'How many people besides the proposer have to approve an award.',
-    ),
+    awardApprovals: described(integerBetween(1, 20), 'How many people besides the proposer have to approve an award.'),
     sealedBidsAbove: optional(
       amountSchema,
       'Above this total, a purchase needs sealed bids of invited suppliers. Zero means that no purchase needs them.',
@@ -61,8 +64,11 @@ export const statedRulesSchema = named(
       shareSchema,
       'The tax rate that the association adds to what it resells, such as "0.18", if it is registered for tax. It then gets back the tax that suppliers charge. Leave it out, or give "0", if it is not registered: suppliers’ tax is then a cost.',
     ),
-    paymentDueDays: described(dayCount, 'Days from a charge to its due date.'),
-    graceDays: described(dayCount, 'The grace period: days from the due date until an unpaid debt counts as overdue.'),
+    paymentDueDays: described(dayCountSchema, 'Days from a charge to its due date.'),
+    graceDays: described(
+      dayCountSchema,
+      'The grace period: days from the due date until an unpaid debt counts as overdue.',
+    ),
     smallDifferenceLimit: optional(
       amountSchema,
       'A payment that is too low or too high by up to this amount settles its bill, if the difference is 1 % of the bill at most. Leave it out, or give zero, to let no difference go.',
@@ -80,19 +86,19 @@ export const statedRulesSchema = named(
       'Deprecated, and without effect: reliability compares a member’s payments with its own usual amount.',
     ),
     reliabilityHalfLifeDays: described(
-      Type.Integer({ minimum: 1, maximum: 36_500 }),
+      integerBetween(1, 36_500),
       'The age in days at which a month counts half in reliability.',
     ),
     reliabilityMinimumObservations: described(
-      Type.Integer({ minimum: 1, maximum: 1000 }),
+      integerBetween(1, 1000),
       'The number of observed obligations, such as bills, from which a member’s reliability is published.',
     ),
     reliabilityMinimumMonths: optional(
-      Type.Integer({ minimum: 1, maximum: 120 }),
+      integerBetween(1, 120),
       'The number of different months in which they must have been due. Absent for 1. A new association that states neither minimum gets 3.',
     ),
     financialYearStartMonth: optional(
-      Type.Integer({ minimum: 1, maximum: 12 }),
+      integerBetween(1, 12),
       'The month in which the financial year begins, also in the books of consortia. Absent for 1, January. After a change, the first open year is shorter.',
     ),
     minimumMembershipShare: described(
@@ -126,7 +132,7 @@ const ruleSettingsSchemaFields = {
   participation: objectSchema({ minimumMembershipShare }),
 };
 
-export const rulesSchema = objectSchema({ version: Type.Integer({ minimum: 1 }), ...ruleSettingsSchemaFields });
+export const rulesSchema = objectSchema({ version: positiveIntegerSchema, ...ruleSettingsSchemaFields });
 
 export type RuleSettings = FieldValues<typeof ruleSettingsSchemaFields>;
 export type AssociationRules = Static<typeof rulesSchema>;

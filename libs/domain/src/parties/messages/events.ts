@@ -1,7 +1,7 @@
 // The events of the messages to a person.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, described, type EventOf } from '@jointly/kernel';
-import { idSchema, objectSchema, personIdSchema } from '../../framework/schemas';
+import { idSchema, integerBetween, objectSchema, optionalFlag, personIdSchema } from '../../framework/schemas';
 import { contactSchema } from '../contact/events';
 
 /** The most tasks that one message can be about. */
@@ -25,7 +25,7 @@ export const MessageClaimed = defineEvent(
     /** The tasks that wait for the person, each with its subject, its mutation, for whom it is, and its deadline. */
     about: Type.Array(Type.String({ maxLength: 400 }), { maxItems: mostInMessage }),
     /** Set if nothing is sent, because the tasks waited before messages began. */
-    isOld: optional(Type.Literal(true)),
+    isOld: optionalFlag(),
     /** The short link of a text message: a keyed hash of its random code, and the page that it opens. */
     link: optional(objectSchema({ code: Type.String({ maxLength: 16 }), path: Type.String({ maxLength: 400 }) })),
   },
@@ -43,17 +43,14 @@ export const MessageRefused = defineEvent(
   {
     ...MessageSent.schema.properties,
     /** Absent in earlier versions, which also recorded a fault of the mail server in this way. */
-    isFinal: optional(Type.Literal(true)),
+    isFinal: optionalFlag(),
   },
 );
 
 /** What a person can choose about messages. */
 export const messageChoice = {
   stopped: described(Type.Array(contactSchema, { maxItems: 2 }), 'The ways on which they want no messages.'),
-  hour: optional(
-    Type.Integer({ minimum: 7, maximum: 20 }),
-    'The hour of the daily message, by the association’s clocks; 8 if absent.',
-  ),
+  hour: optional(integerBetween(7, 20), 'The hour of the daily message, by the association’s clocks; 8 if absent.'),
   language: optional(Type.String({ pattern: '^[a-z]{2}$' }), 'Their language; the association’s if absent.'),
 };
 

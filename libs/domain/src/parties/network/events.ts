@@ -9,6 +9,7 @@ import {
   instantSchema,
   nameSchema,
   objectSchema,
+  optionalFlag,
   personIdSchema,
 } from '../../framework/schemas';
 import type { TitleEvent } from '../entry/events';
@@ -61,10 +62,7 @@ export const NetworkLeft = defineEvent(
     consent: consentSchema,
     /** The election of the network's leader, whose mandate of this enterprise ends. */
     electionId: optional(idSchema),
-    nothingToConfirm: optional(
-      Type.Literal(true),
-      'Set if it was the last enterprise whose signed list waited for confirmation.',
-    ),
+    nothingToConfirm: optionalFlag('Set if it was the last enterprise whose signed list waited for confirmation.'),
     parentId,
   },
 );
@@ -87,10 +85,7 @@ export const NetworkConfirmed = defineEvent(
     networkId: idSchema,
     leadership: optional(leadershipSchema),
     enterpriseIds,
-    othersWait: optional(
-      Type.Literal(true),
-      'Set if other enterprises still wait, whose signed lists this person recorded.',
-    ),
+    othersWait: optionalFlag('Set if other enterprises still wait, whose signed lists this person recorded.'),
     parentId,
   },
 );

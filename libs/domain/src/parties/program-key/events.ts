@@ -1,7 +1,7 @@
 // The events of keys for programs.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, type EventOf } from '@jointly/kernel';
-import { idSchema, instantSchema, keyedHashSchema, nameSchema } from '../../framework/schemas';
+import { countSchema, idSchema, instantSchema, keyedHashSchema, nameSchema } from '../../framework/schemas';
 
 export const keyScopeSchema = enumSchema('KeyScope', 'A part of an association’s records that a key can read.', {
   MONEY: 'Accounts, payments, dues, financial years, raising money and sharing it out.',
@@ -32,7 +32,7 @@ export const ProgramKeyProposed = defineEvent(
     ...keyFields,
     secretHash,
     associationRevision: described(
-      Type.Integer({ minimum: 0 }),
+      countSchema,
       'The revision of the association’s stream. The key ends if its maker loses their role after it.',
     ),
   },
@@ -46,10 +46,7 @@ export const ProgramKeyResumptionProposed = defineEvent(
 
 export const ProgramKeyApproved = defineEvent('ProgramKeyApproved', 'A second person approved a program’s key.', {
   programKeyId,
-  epoch: described(
-    Type.Integer({ minimum: 0 }),
-    'That of the latest restore, or 0. The next restore suspends the key.',
-  ),
+  epoch: described(countSchema, 'That of the latest restore, or 0. The next restore suspends the key.'),
 });
 
 export const ProgramKeyRevoked = defineEvent('ProgramKeyRevoked', 'A program’s key was revoked or rejected.', {

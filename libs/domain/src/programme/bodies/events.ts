@@ -2,7 +2,14 @@
 import { Type, type TSchema } from '@sinclair/typebox';
 import { defineEvent, named, optional, personal, described, enumSchema } from '@jointly/kernel';
 import { evidenceAbout } from '../../parts/evidence';
-import { idSchema, instantSchema, nameSchema, reasonSchema, objectSchema } from '../../framework/schemas';
+import {
+  idSchema,
+  instantSchema,
+  integerBetween,
+  nameSchema,
+  reasonSchema,
+  objectSchema,
+} from '../../framework/schemas';
 
 const clusterBodySchema = enumSchema('ClusterBody', 'A body that guides a cluster.', {
   COMMISSION: 'People from the cluster, who agree on its plan and on joint actions.',
@@ -47,14 +54,8 @@ export const minutesWith = <Text extends TSchema>(text: Text) => ({
   body: whichBody,
   heldAt: described(instantSchema, 'When it met.'),
   decided: described(text, 'The decisions of the meeting, as plain text.'),
-  present: optional(
-    Type.Integer({ minimum: 0, maximum: 10_000 }),
-    'How many people came. Absent if they were not counted.',
-  ),
-  invited: optional(
-    Type.Integer({ minimum: 1, maximum: 10_000 }),
-    'How many people were invited, such as one for each seat.',
-  ),
+  present: optional(integerBetween(0, 10_000), 'How many people came. Absent if they were not counted.'),
+  invited: optional(integerBetween(1, 10_000), 'How many people were invited, such as one for each seat.'),
 });
 export const minutesFields = minutesWith(reasonSchema);
 

@@ -1,7 +1,7 @@
 // What a firm reports about a year: jobs, sales and practices. Each firm's reports have a stream of their own.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, moneySchema, optional, type EventOf } from '@jointly/kernel';
-import { enterpriseIdSchema, idSchema } from '../../framework/schemas';
+import { enterpriseIdSchema, idSchema, integerBetween } from '../../framework/schemas';
 import { consentSchema } from '../../parts/evidence';
 
 export const practiceSchema = enumSchema(
@@ -20,12 +20,9 @@ export const practiceSchema = enumSchema(
   },
 );
 
-export const reportYearSchema = described(
-  Type.Integer({ minimum: 2000, maximum: 2200 }),
-  'The calendar year, such as 2025.',
-);
+export const reportYearSchema = described(integerBetween(2000, 2200), 'The calendar year, such as 2025.');
 
-const people = (text: string) => optional(Type.Integer({ minimum: 0, maximum: 100_000 }), text);
+const people = (text: string) => optional(integerBetween(0, 100_000), text);
 
 export const firmFigureFields = {
   jobs: people('The people who worked in it at the end of the year, including owners.'),

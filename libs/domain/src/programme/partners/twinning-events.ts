@@ -1,7 +1,6 @@
 // A cluster's partner clusters, and what came of the partnerships, as events store them.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, optional, personal } from '@jointly/kernel';
-import { idSchema, instantSchema, nameSchema, reasonSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, integerBetween, nameSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 
 export const twinFields = {
@@ -22,10 +21,7 @@ export const twinningResultFields = {
   ),
   title: described(nameSchema, 'Its name, such as that of the company.'),
   happenedAt: described(instantSchema, 'When it took place or was founded.'),
-  participants: optional(
-    Type.Integer({ minimum: 1, maximum: 100_000 }),
-    'The firms or people in it, of both clusters.',
-  ),
+  participants: optional(integerBetween(1, 100_000), 'The firms or people in it, of both clusters.'),
 };
 
 export const twinningEvents = [

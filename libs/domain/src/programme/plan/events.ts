@@ -9,6 +9,7 @@ import {
   idSchema,
   instantSchema,
   nameSchema,
+  positiveIntegerSchema,
   reasonSchema,
   objectSchema,
   personIdSchema,
@@ -119,7 +120,7 @@ export const ClusterPlanAdopted = defineEvent(
   'A cluster’s plan was adopted. It replaces the previous version, which can still be read.',
   {
     clusterId: idSchema,
-    version: Type.Integer({ minimum: 1 }),
+    version: positiveIntegerSchema,
     /** Targets begin with their figures at this time. */
     startsAt: instantSchema,
     ...planFieldsWith(personal(nameSchema, 'clusterId')),

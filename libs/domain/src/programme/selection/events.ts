@@ -16,6 +16,7 @@ import {
   clusterIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
   objectSchema,
   reasonSchema,
@@ -32,10 +33,7 @@ export const criteriaSchema = described(
       'A criterion by which clusters are chosen.',
       objectSchema({
         name: described(nameSchema, 'What is judged, such as potential for jobs.'),
-        weight: described(
-          Type.Integer({ minimum: 1, maximum: 100 }),
-          'How much it counts beside the others, from 1 to 100.',
-        ),
+        weight: described(integerBetween(1, 100), 'How much it counts beside the others, from 1 to 100.'),
       }),
     ),
     { maxItems: 20, default: [] },
@@ -50,7 +48,7 @@ export const marksSchema = described(
       'How a candidate does by one criterion.',
       objectSchema({
         criterion: described(nameSchema, 'The criterion, by its name.'),
-        mark: described(Type.Integer({ minimum: 0, maximum: 10 }), 'From 0 to 10, which is best.'),
+        mark: described(integerBetween(0, 10), 'From 0 to 10, which is best.'),
         source: described(nameSchema, 'What the mark rests on, such as a census. Name no person.'),
       }),
     ),

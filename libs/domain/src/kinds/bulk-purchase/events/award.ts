@@ -3,7 +3,16 @@ import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
 import { exchangeSchema } from '../../../parts/exchange';
-import { idSchema, instantSchema, nameSchema, personIdSchema, reasonSchema } from '../../../framework/schemas';
+import {
+  countSchema,
+  idSchema,
+  instantSchema,
+  integerBetween,
+  nameSchema,
+  personIdSchema,
+  positiveIntegerSchema,
+  reasonSchema,
+} from '../../../framework/schemas';
 import { baselineBasisSchema } from '../../../parts/baseline';
 import { paymentTimeSchema, scheduleSchema } from '../../../parts/tiers';
 import { memberPriceSchema, offerChargeSchema, termsVersionSchema } from './schemas';
@@ -50,10 +59,7 @@ export const offerFields = {
   ),
   minimumOrder: optional(quantitySchema, 'The smallest quantity that the supplier delivers.'),
   expiresAt: described(instantSchema, 'Until when its prices are binding.'),
-  deliveryDays: optional(
-    Type.Integer({ minimum: 1, maximum: 365 }),
-    'The number of days from the order to the delivery.',
-  ),
+  deliveryDays: optional(integerBetween(1, 365), 'The number of days from the order to the delivery.'),
   pack: optional(quantitySchema, 'The quantity in one pack, such as a bag.'),
   payment: optional(paymentTimeSchema, 'When the money is due.'),
   exchange: optional(exchangeSchema, 'The rate, if the offer is in another currency than the purchase.'),
@@ -121,14 +127,14 @@ export const AwardProposed = defineEvent(
     estimatedValue: moneySchema,
     /** If one approval is enough: the largest amount that may be bought under this award. */
     limit: optional(moneySchema),
-    approvalsNeeded: Type.Integer({ minimum: 1 }),
+    approvalsNeeded: positiveIntegerSchema,
   },
 );
 
 export const AwardApproved = defineEvent(
   'AwardApproved',
   'A person other than the proposer approved the award. After the last approval, members can commit.',
-  { purchaseId: idSchema, offerId: idSchema, approvalsOutstanding: Type.Integer({ minimum: 0 }) },
+  { purchaseId: idSchema, offerId: idSchema, approvalsOutstanding: countSchema },
 );
 
 export const AwardRejected = defineEvent(

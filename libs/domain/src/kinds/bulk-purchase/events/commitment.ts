@@ -3,7 +3,15 @@ import { defineEvent, moneySchema, optional, quantitySchema, described } from '@
 import { waiverField } from '../../../accounts/rules/waiver';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
-import { idSchema, instantSchema, nameSchema, oneOfSchema } from '../../../framework/schemas';
+import {
+  countSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  oneOfSchema,
+  optionalFlag,
+  positiveIntegerSchema,
+} from '../../../framework/schemas';
 import { partsSchema } from '../../../parts/appends';
 import { frozenBaselineSchema, termsVersionSchema, withdrawalFromPurchase, memberInPurchase } from './schemas';
 
@@ -70,7 +78,7 @@ export const PrepaymentChanged = defineEvent(
     amount: moneySchema,
     dueAt: optional(instantSchema),
     /** Set if money has to be returned to further members, which the next decision does. */
-    goesOn: optional(Type.Literal(true)),
+    goesOn: optionalFlag(),
   },
 );
 
@@ -85,8 +93,8 @@ export const PurchaseConfirmed = defineEvent(
     reference: optional(nameSchema),
     quantity: quantitySchema,
     /** The numbers of members that are committed and released. */
-    members: Type.Integer({ minimum: 1 }),
-    released: Type.Integer({ minimum: 0 }),
+    members: positiveIntegerSchema,
+    released: countSchema,
     /** The number of appends in which the members' events are written. */
     parts: partsSchema,
     unitPrice: unitPriceSchema,
@@ -115,5 +123,5 @@ export const PurchaseFailed = defineEvent('PurchaseFailed', 'The purchase failed
     'NOT_CONFIRMED_IN_TIME',
   ]),
   committedQuantity: quantitySchema,
-  committedMembers: Type.Integer({ minimum: 0 }),
+  committedMembers: countSchema,
 });

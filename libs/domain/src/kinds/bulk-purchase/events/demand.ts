@@ -1,8 +1,7 @@
-import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, quantitySchema, described } from '@jointly/kernel';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
-import { idSchema, oneOfSchema } from '../../../framework/schemas';
+import { countSchema, idSchema, oneOfSchema } from '../../../framework/schemas';
 import { declineReasonSchema } from '../../../parts/decline-reason';
 import { termsVersionSchema, withdrawalFromPurchase, memberInPurchase } from './schemas';
 
@@ -49,5 +48,5 @@ export const DemandClosed = defineEvent('DemandClosed', 'A coordinator closed th
   purchaseId: idSchema,
   by: oneOfSchema(['COORDINATOR', 'DEADLINE']),
   quantity: quantitySchema,
-  members: Type.Integer({ minimum: 0 }),
+  members: countSchema,
 });

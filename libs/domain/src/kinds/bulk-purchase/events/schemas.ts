@@ -16,8 +16,10 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
   objectSchema,
+  positiveIntegerSchema,
   reasonSchema,
 } from '../../../framework/schemas';
 import { consentSchema } from '../../../parts/evidence';
@@ -109,7 +111,7 @@ export const termsSchema = named(
       'The quantity in one package, such as "25" for bags of 25 kg. Members can then take whole packages only.',
     ),
     minimumMembers: described(
-      Type.Integer({ minimum: 1, maximum: 10_000 }),
+      integerBetween(1, 10_000),
       'The number of committed members from which the purchase goes ahead.',
     ),
     demandClosesAt: described(instantSchema, 'The deadline for members to say how much they want.'),
@@ -134,7 +136,7 @@ export const termsSchema = named(
 );
 export type Terms = Static<typeof termsSchema>;
 
-export const termsVersionSchema = Type.Integer({ minimum: 1 });
+export const termsVersionSchema = positiveIntegerSchema;
 
 export const offerChargeSchema = named(
   'OfferCharge',

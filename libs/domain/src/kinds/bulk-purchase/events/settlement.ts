@@ -4,12 +4,15 @@ import { defineEvent, moneySchema, optional, personal, quantitySchema, described
 import { memberInvoiceSchema } from '../../../invoices/content';
 import { evidenceAbout } from '../../../parts/evidence';
 import {
+  countSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
   nameSchema,
   oneOfSchema,
+  optionalFlag,
   personIdSchema,
+  positiveIntegerSchema,
   reasonSchema,
 } from '../../../framework/schemas';
 import { partsSchema } from '../../../parts/appends';
@@ -79,7 +82,7 @@ export const DeliveryCompleted = defineEvent(
     accepted: quantitySchema,
     /** The accepted quantity above all commitments, which is taken by the surplus rule. */
     surplus: quantitySchema,
-    members: Type.Integer({ minimum: 1 }),
+    members: positiveIntegerSchema,
     parts: partsSchema,
   },
 );
@@ -102,7 +105,7 @@ export const InvoiceRecorded = defineEvent(
      * Set if another person has to approve the invoice before it is owed: it exceeds the accepted goods at the agreed
      * price, or comes from another supplier.
      */
-    awaitsApproval: optional(Type.Literal(true)),
+    awaitsApproval: optionalFlag(),
     supplierId: idSchema,
     number: nameSchema,
     lines: Type.Array(invoiceLineSchema, { minItems: 1, maxItems: 50 }),
@@ -155,7 +158,7 @@ export const InvoiceVoided = defineEvent(
     recovered,
     invoicedAt,
     /** Set if nobody had approved the invoice, so that it was not owed yet. */
-    awaitsApproval: optional(Type.Literal(true)),
+    awaitsApproval: optionalFlag(),
     reason: personal(reasonSchema, 'supplierId'),
   },
 );
@@ -172,7 +175,7 @@ export const CostsAllocated = defineEvent(
     undoes: optional(idSchema),
     total: moneySchema,
     /** Zero if nothing was accepted. */
-    members: Type.Integer({ minimum: 0 }),
+    members: countSchema,
     /** Costs above members' maximum prices, and the cost of the surplus. Members do not pay them. */
     borneByAssociation: moneySchema,
     /** The part that the association's reserve pays. The rest is a loss. */
@@ -182,14 +185,8 @@ export const CostsAllocated = defineEvent(
     tax: optional(moneySchema),
     /** The part of the total that is the association's fee, which goes to its reserve. */
     fee: optional(moneySchema),
-    again: optional(
-      Type.Literal(true),
-      'The invoices are shared again by other quantities. Members get the difference.',
-    ),
-    invoiced: optional(
-      Type.Literal(true),
-      'Members get numbered invoices. Absent if an earlier version began the billing.',
-    ),
+    again: optionalFlag('The invoices are shared again by other quantities. Members get the difference.'),
+    invoiced: optionalFlag('Members get numbered invoices. Absent if an earlier version began the billing.'),
     dueAt: instantSchema,
     parts: partsSchema,
   },
@@ -215,10 +212,7 @@ export const MemberCostAllocated = defineEvent(
       Type.Array(nameSchema, { maxItems: 10 }),
       'For a voided invoice: the numbers of invoices that were approved beside it. What disputes decided moves to the one that corrects it.',
     ),
-    revises: optional(
-      Type.Literal(true),
-      'Set for the difference after a hand-out. What disputes decided still counts.',
-    ),
+    revises: optionalFlag('Set for the difference after a hand-out. What disputes decided still counts.'),
     acceptedQuantity: quantitySchema,
     lines: Type.Array(allocatedLineSchema, { minItems: 1, maxItems: 500 }),
     /** The change of the amount above the member's maximum price, which the association pays. */

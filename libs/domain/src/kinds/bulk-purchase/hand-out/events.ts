@@ -1,7 +1,13 @@
 // Events of a hand-out: what members really took, where that differs from their part by the shortage rule.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, named, optional, personal, quantitySchema } from '@jointly/kernel';
-import { enterpriseIdSchema, idSchema, objectSchema, reasonSchema } from '../../../framework/schemas';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  objectSchema,
+  positiveIntegerSchema,
+  reasonSchema,
+} from '../../../framework/schemas';
 import { evidenceAbout } from '../../../parts/evidence';
 import { partsSchema } from '../../../parts/appends';
 
@@ -31,7 +37,7 @@ export const HandOutApproved = defineEvent(
     handOutId: idSchema,
     accepted: described(quantitySchema, 'The accepted quantity. The hand-out holds as long as this stays the same.'),
     surplus: described(quantitySchema, 'The part of it that no member took.'),
-    members: Type.Integer({ minimum: 1 }),
+    members: positiveIntegerSchema,
     parts: partsSchema,
   },
 );

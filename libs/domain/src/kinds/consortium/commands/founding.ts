@@ -1,5 +1,5 @@
 // From the proposal of a consortium to its registration as a legal person.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import { sumBy, pick } from 'es-toolkit';
 import {
   accept,
@@ -29,7 +29,7 @@ import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { requireExisting } from '../../../framework/existing';
 import { withEnterprise, withCluster, type ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
-import { enterpriseIdSchema, idSchema, objectSchema } from '../../../framework/schemas';
+import { enterpriseIdSchema, idSchema, objectSchema, optionalFlag } from '../../../framework/schemas';
 import { consortiumStream, rulePackStream } from '../../../framework/streams';
 import { evidenceSchema } from '../../../parts/evidence';
 import { foreignCurrencySchema } from '../../../parts/exchange';
@@ -170,8 +170,7 @@ export const FoundConsortium = consortiumCommand({
   description:
     'A coordinator founds the consortium once enough members have signed. Each founder then owes its shares. One person is enough: it carries out what members agreed to.',
   fields: {
-    isPaidDirectly: optional(
-      Type.Literal(true),
+    isPaidDirectly: optionalFlag(
       'Set if founders pay the consortium, in its own book. Otherwise the association collects the capital and passes it on.',
     ),
   },

@@ -1,5 +1,4 @@
 // The consortium guarantees debts of its members, and pays if a member does not.
-import { Type } from '@sinclair/typebox';
 import { accept, ifSet, money, described, type Money, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import {
@@ -10,7 +9,7 @@ import {
 import { isNotClusterAgent } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
 import { moneyRefusal } from '../../../parts/amounts';
-import { amountSchema, idSchema } from '../../../framework/schemas';
+import { amountSchema, countSchema, idSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
 import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
@@ -74,7 +73,7 @@ export const CallGuarantee = consortiumCommand({
 export const RecordRecovery = consortiumCommand({
   type: 'RecordRecovery',
   description: 'The system records how much a member still owes of what the consortium paid for it.',
-  fields: { guaranteeId: idSchema, open: Type.Integer({ minimum: 0 }) },
+  fields: { guaranteeId: idSchema, open: countSchema },
   lookups: withCausingAccount,
   allowed: [systemOnly],
   allowedWhenClosed: true,

@@ -1,23 +1,12 @@
 // Members sell their shares or leave, and the system follows what is paid for shares.
-import { Type } from '@sinclair/typebox';
-import {
-  accept,
-  days,
-  later,
-  money,
-  optional,
-  described,
-  subtractMoney,
-  recordAs,
-  type EnterpriseId,
-} from '@jointly/kernel';
+import { accept, days, later, money, described, subtractMoney, recordAs, type EnterpriseId } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
   type CausingAccountLookups,
 } from '../../../accounts/commands/causing-account';
 import type { ByEnterprise } from '../../../framework/lookups';
-import { amountSchema, enterpriseIdSchema, idSchema } from '../../../framework/schemas';
+import { amountSchema, countSchema, enterpriseIdSchema, idSchema, optionalFlag } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
 import type { ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
@@ -61,7 +50,7 @@ export const LeaveConsortium = memberConsortiumCommand({
   type: 'LeaveConsortium',
   description:
     'An enterprise withdraws its signature or, if it holds shares, leaves after the statutes’ notice period. Its shares are then paid back by the last accounts. What it owes stays owed. It takes two people unless the member’s own delegate does it.',
-  fields: { stays: optional(Type.Literal(true), 'Set this to withdraw the notice, so that the member stays.') },
+  fields: { stays: optionalFlag('Set this to withdraw the notice, so that the member stays.') },
   mandate: 'PLEDGE',
   binds: true,
   rules: [canLeave],
@@ -88,7 +77,7 @@ export const EndSignatureOfLeaver = leaverConsortiumCommand({
 export const RecordSharesPaid = consortiumCommand({
   type: 'RecordSharesPaid',
   description: 'The system records how much of the price of shares is still open, or that a loan was paid out.',
-  fields: { chargeId: idSchema, open: Type.Integer({ minimum: 0 }) },
+  fields: { chargeId: idSchema, open: countSchema },
   lookups: withCausingAccount,
   allowed: [systemOnly],
   allowedWhenClosed: true,

@@ -6,7 +6,9 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
+  optionalFlag,
   personIdSchema,
   objectSchema,
   type FieldValues,
@@ -47,14 +49,13 @@ export const motionSchema = named(
 export type Motion = Static<typeof motionSchema>;
 
 const ofMeeting = { consortiumId: idSchema, meetingId: idSchema };
-const count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
+const count = integerBetween(0, Number.MAX_SAFE_INTEGER);
 
 export const calledFields = {
   title: described(nameSchema, 'The kind of the meeting, and its location.'),
   startsAt: described(instantSchema, 'When it begins. At that moment it is fixed who can vote, and by which rules.'),
   endsAt: described(instantSchema, 'When ballots are counted.'),
-  byTellers: optional(
-    Type.Literal(true),
+  byTellers: optionalFlag(
     'Set if tellers count the votes in the room and report them, instead of ballots that are cast here.',
   ),
 };

@@ -7,6 +7,8 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
+  optionalFlag,
   personIdSchema,
   objectSchema,
 } from '../../../framework/schemas';
@@ -24,7 +26,7 @@ export const relationFields = {
   ),
   outsiders: optional(outsidersSchema, 'The kind of outsider that it is. Absent for a user.'),
 };
-const shares = Type.Integer({ minimum: 1, maximum: 1_000_000 });
+const shares = integerBetween(1, 1_000_000);
 
 export const DecisionTaken = defineEvent(
   'DecisionTaken',
@@ -48,13 +50,13 @@ export const SharesIssued = defineEvent(
   'An enterprise received new shares. If votes go by shares, unpaid ones give no votes.',
   {
     ...ofMember,
-    shares: Type.Integer({ minimum: 0, maximum: 1_000_000 }),
+    shares: integerBetween(0, 1_000_000),
     chargeId: idSchema,
     /** What the member owes for the shares, and when; absent if a pledge was called for them. */
     amount: optional(amountSchema),
     dueAt: optional(instantSchema),
     /** Set if the association collects the money for the shares, and passes it on after the registration. */
-    held: optional(Type.Literal(true)),
+    held: optionalFlag(),
     /**
      * Present if a funding asked the member for the money: the funding, and the part of the amount that is less than a
      * whole share. The member does not owe this part.

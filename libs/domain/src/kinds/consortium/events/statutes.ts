@@ -5,23 +5,26 @@ import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
   currencySchema,
+  dayCountSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
   objectSchema,
+  positiveIntegerSchema,
 } from '../../../framework/schemas';
 import { foreignCurrencySchema } from '../../../parts/exchange';
 import { statutesRuleSchema } from '../../../book-owner/schemas';
 export const statutesRulesSchema = Type.Array(statutesRuleSchema, { minItems: 1, maxItems: 100 });
 
-const version = Type.Integer({ minimum: 1 });
+const version = positiveIntegerSchema;
 
 const exchange = optional(
   foreignCurrencySchema,
   'The currency of the amounts in its statutes, if it is not the association’s. Its books use the association’s, at this rate.',
 );
-const shares = Type.Integer({ minimum: 1, maximum: 1_000_000 });
+const shares = integerBetween(1, 1_000_000);
 
 export const consortiumFields = {
   clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
@@ -41,7 +44,7 @@ export const ConsortiumProposed = defineEvent(
     ...consortiumFields,
     currency: currencySchema,
     /** The days that members have to pay for shares, by the association's rules at this time. */
-    paymentDueDays: Type.Integer({ minimum: 0, maximum: 3650 }),
+    paymentDueDays: dayCountSchema,
     /** The legal limits. Statutes may be stricter, but never less strict. */
     law: Type.Array(statutesRuleSchema, { maxItems: 100 }),
     rules: statutesRulesSchema,
@@ -97,7 +100,7 @@ export const ShareTransferAgreed = defineEvent(
 export const ConsortiumFounded = defineEvent(
   'ConsortiumFounded',
   'The consortium was founded, because enough members signed. A SharesIssued follows for each founder.',
-  { consortiumId: idSchema, members: Type.Integer({ minimum: 1 }) },
+  { consortiumId: idSchema, members: positiveIntegerSchema },
 );
 
 export const registeredFields = {

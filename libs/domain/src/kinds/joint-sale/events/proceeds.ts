@@ -2,7 +2,14 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described, enumSchema } from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
-import { amountSchema, idSchema, instantSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
+import {
+  amountSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  optionalFlag,
+  reasonSchema,
+} from '../../../framework/schemas';
 import { saleMemberFields, saleIdField } from './terms';
 
 export const saleCostFields = {
@@ -31,7 +38,7 @@ export const SaleCostRecorded = defineEvent('SaleCostRecorded', 'A cost of selli
   evidence: optional(evidenceAbout('saleId')),
 });
 
-const isFinal = optional(Type.Literal(true));
+const isFinal = optionalFlag();
 
 export const SaleProceedsShared = defineEvent(
   'SaleProceedsShared',

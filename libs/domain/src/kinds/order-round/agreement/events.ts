@@ -3,10 +3,13 @@ import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, described, enumSchema, named, optional, personal, type EventOf } from '@jointly/kernel';
 import {
   amountSchema,
+  countSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   objectSchema,
   personIdSchema,
+  positiveIntegerSchema,
   reasonSchema,
   shareSchema,
   supplierIdSchema,
@@ -57,7 +60,7 @@ export const agreementCodeSchema = Type.String({
   must: 'have 2 to 12 capital letters or digits and begin with a letter, such as MILL',
 });
 
-export const versionNumberSchema = Type.Integer({ minimum: 1, maximum: 1_000_000 });
+export const versionNumberSchema = integerBetween(1, 1_000_000);
 
 const ofAgreement = { agreementId: idSchema, supplierId: supplierIdSchema };
 const ofVersion = { ...ofAgreement, version: versionNumberSchema };
@@ -76,14 +79,14 @@ export const SupplyTermsProposed = defineEvent(
     pricesAlone: optional(objectSchema({ quotedAt: instantSchema, evidence: evidenceAbout('supplierId') })),
     /** What savings against the list's prices alone count as. */
     basis: baselineBasisSchema,
-    approvalsNeeded: Type.Integer({ minimum: 1 }),
+    approvalsNeeded: positiveIntegerSchema,
   },
 );
 
 export const SupplyTermsApproved = defineEvent(
   'SupplyTermsApproved',
   'Another person approved a version of a supply agreement. After the last approval, new rounds use it.',
-  { ...ofVersion, approvalsOutstanding: Type.Integer({ minimum: 0 }) },
+  { ...ofVersion, approvalsOutstanding: countSchema },
 );
 
 export const SupplyTermsRejected = defineEvent(

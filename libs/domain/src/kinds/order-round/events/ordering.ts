@@ -8,8 +8,10 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
   objectSchema,
+  optionalFlag,
   personIdSchema,
   reasonSchema,
   shareSchema,
@@ -26,7 +28,7 @@ export const ofRound = { roundId: idSchema };
 export const ofMember = { ...ofRound, enterpriseId: enterpriseIdSchema };
 
 /** Set on the last event of an append if the members' parts need another append. */
-export const goesOn = optional(Type.Literal(true));
+export const goesOn = optionalFlag();
 
 export const collectionFields = {
   deliveryAt: optional(instantSchema, 'When the goods are expected.'),
@@ -36,7 +38,7 @@ export const collectionFields = {
 
 export const roundFields = {
   agreementId: described(idSchema, 'The agreement, as `supplyAgreements` lists it.'),
-  number: described(Type.Integer({ minimum: 1, maximum: 1_000_000 }), 'Its number within the agreement, from 1.'),
+  number: described(integerBetween(1, 1_000_000), 'Its number within the agreement, from 1.'),
   clusterId: described(clusterIdSchema, 'The cluster in whose figures it counts.'),
   closesAt: described(instantSchema, 'The deadline for baskets.'),
   ...collectionFields,
@@ -104,7 +106,7 @@ export const BasketSet = defineEvent('BasketSet', 'A member filled, changed or e
   waiver: waiverField,
   consent: consentSchema,
   /** Set if it was an order by phone. The system is its actor if the member was told and did not object. */
-  byPhone: optional(Type.Literal(true)),
+  byPhone: optionalFlag(),
 });
 
 export const PhoneOrderRecorded = defineEvent(

@@ -10,6 +10,7 @@ import {
   idSchema,
   instantSchema,
   nameSchema,
+  optionalFlag,
   personIdSchema,
   reasonSchema,
   objectSchema,
@@ -96,7 +97,7 @@ const acquired = objectSchema({
   ...acquisitionFields,
   dueAt: optional(instantSchema),
   /** Set if somebody else owns it, so that its price is not in this book. */
-  isOthers: optional(Type.Literal(true)),
+  isOthers: optionalFlag(),
   replaces: optional(
     objectSchema({ itemId: idSchema, amount: amountSchema, supplierId: optional(idSchema) }),
     'The account item of the wrong price that this corrects.',

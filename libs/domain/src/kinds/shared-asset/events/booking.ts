@@ -4,12 +4,15 @@ import { defineEvent, named, optional, personal, described } from '@jointly/kern
 import { consentSchema } from '../../../parts/evidence';
 import {
   amountSchema,
+  dayCountSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
   oneOfSchema,
   personIdSchema,
+  positiveIntegerSchema,
   reasonSchema,
   objectSchema,
   refusalCodeSchema,
@@ -52,7 +55,7 @@ const requested = {
   /** The quota period of the start in the asset's time zone: 2026-11-25, 2026-W48 or 2026-11. */
   quotaPeriod: optional(quotaPeriod),
   /** Its minutes by quota period; absent if all of them fall in the first. */
-  quotaParts: optional(Type.Array(objectSchema({ period: quotaPeriod, minutes: Type.Integer({ minimum: 1 }) }))),
+  quotaParts: optional(Type.Array(objectSchema({ period: quotaPeriod, minutes: positiveIntegerSchema }))),
   rulesVersion: rulesVersionSchema,
   /** How a late release and a late return will count, by the rules at this time. */
   lateReleaseOutcome: accessRulesSchema.properties.lateReleaseOutcome,
@@ -60,7 +63,7 @@ const requested = {
   /** The cost as booked, by the tariff at this time: 0 if use is free, null if it depends on the actual use. */
   expectedCharge: Type.Union([amountSchema, Type.Null()]),
   /** The days from a bill to its due date, by the association's rules at this time. */
-  paymentDueDays: Type.Integer({ minimum: 0, maximum: 3650 }),
+  paymentDueDays: dayCountSchema,
   /** A use of this value or more has the weight 1 for reliability, by the association's rules at this time. */
   reference: amountSchema,
   consent: consentSchema,
@@ -139,7 +142,7 @@ export const SeriesReleased = defineEvent(
     assetId: idSchema,
     seriesId: idSchema,
     enterpriseId: enterpriseIdSchema,
-    released: Type.Integer({ minimum: 1, maximum: occurrenceLimit }),
+    released: integerBetween(1, occurrenceLimit),
     reason: optional(reason),
     consent: consentSchema,
   },
@@ -197,7 +200,7 @@ export const RecurringBookingRequested = defineEvent(
       'The IANA time zone in which the local time stays the same.',
     ),
     first: slotSchema,
-    booked: Type.Integer({ minimum: 1, maximum: occurrenceLimit }),
+    booked: integerBetween(1, occurrenceLimit),
     skipped: described(
       Type.Array(skipped, { maxItems: occurrenceLimit }),
       'The occurrences that were not available, if the others were booked.',

@@ -7,6 +7,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  optionalFlag,
   personIdSchema,
   reasonSchema,
 } from '../../../framework/schemas';
@@ -45,7 +46,7 @@ export const costFields = {
 
 const recordedCost = { assetId: idSchema, costId: idSchema, ...costFields, dueAt: optional(instantSchema) };
 /** Set if the cost is above the limit for one person. It then counts only after another person has approved it. */
-const awaitsApproval = optional(Type.Literal(true));
+const awaitsApproval = optionalFlag();
 
 export const AssetCostRecorded = defineEvent(
   'AssetCostRecorded',

@@ -4,11 +4,14 @@ import { defineEvent, optional, quantitySchema, described } from '@jointly/kerne
 import { consentSchema } from '../../../parts/evidence';
 import {
   amountSchema,
+  dayCountSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
   nameSchema,
   objectSchema,
+  optionalFlag,
+  positiveIntegerSchema,
 } from '../../../framework/schemas';
 import { chargeFields, slotSchema } from './schemas';
 import { runCancellationSchema, runSharingSchema } from './enums';
@@ -37,7 +40,7 @@ export const RunScheduled = defineEvent(
   {
     ...ofRun,
     ...runTerms,
-    paymentDueDays: Type.Integer({ minimum: 0, maximum: 3650 }),
+    paymentDueDays: dayCountSchema,
     /** For reliability: a member's part of the cost counts in full from this amount on, a smaller one in proportion. */
     reference: amountSchema,
   },
@@ -63,7 +66,7 @@ export const RunPlaceLapsed = defineEvent(
 export const RunJoiningClosed = defineEvent(
   'RunJoiningClosed',
   'Joining ended, and the run goes ahead. Members for whom there was no room are not in it.',
-  { ...ofRun, members: Type.Integer({ minimum: 1 }), quantity: quantitySchema, leftOut: someMembers },
+  { ...ofRun, members: positiveIntegerSchema, quantity: quantitySchema, leftOut: someMembers },
 );
 
 export const RunCancelled = defineEvent(
@@ -79,7 +82,7 @@ export const RunCompleted = defineEvent('RunCompleted', 'The run took place. Run
   ...ofRun,
   /** The end of the run. The rest of its time becomes free. */
   at: instantSchema,
-  members: Type.Integer({ minimum: 1 }),
+  members: positiveIntegerSchema,
   /** Members that had joined and were absent. They still pay their part of the cost. */
   absent: someMembers,
 });
@@ -105,7 +108,7 @@ export const RunCostStated = defineEvent(
   {
     ...costFields,
     /** Set if the cost is far above the estimate. Nobody owes anything before another person has approved it. */
-    awaitsApproval: optional(Type.Literal(true)),
+    awaitsApproval: optionalFlag(),
   },
 );
 
@@ -129,6 +132,6 @@ export const RunCostShared = defineEvent(
     ...chargeFields,
     /** The member's part of the earlier cost. */
     replaces: optional(amountSchema),
-    revises: optional(Type.Literal(true), 'Set if what a dispute decided on the earlier bill still counts.'),
+    revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),
   },
 );

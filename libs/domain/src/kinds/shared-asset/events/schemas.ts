@@ -7,6 +7,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
   objectSchema,
   type FieldValues,
@@ -26,17 +27,14 @@ export const ownerSchema = named(
 );
 export type Owner = Static<typeof ownerSchema>;
 
-export const shareCountSchema = Type.Integer({ minimum: 1, maximum: 1_000_000 });
+export const shareCountSchema = integerBetween(1, 1_000_000);
 
 export const shareCapitalSchema = named(
   'ShareCapital',
   'The number of ownership shares, and the maximum for one holder.',
   objectSchema({
     shares: described(shareCountSchema, 'The number of all shares.'),
-    capPercent: described(
-      Type.Integer({ minimum: 1, maximum: 100 }),
-      'The maximum for one holder, in whole per cent of all shares.',
-    ),
+    capPercent: described(integerBetween(1, 100), 'The maximum for one holder, in whole per cent of all shares.'),
   }),
 );
 export type ShareCapital = Static<typeof shareCapitalSchema>;
@@ -65,8 +63,8 @@ const fractionSchema = Type.String({
   must: 'be a decimal from 0 to 1, such as "0.5", with 6 decimals at most',
 });
 
-const minutes = Type.Integer({ minimum: 1, maximum: 525_600 });
-const hours = Type.Integer({ minimum: 0, maximum: 8_760 });
+const minutes = integerBetween(1, 525_600);
+const hours = integerBetween(0, 8_760);
 
 const quotaSchema = named(
   'Quota',
@@ -96,16 +94,13 @@ export const accessRulesSchema = named(
     openingHours: described(Type.Array(openingSchema, { maxItems: 50 }), 'When it can be used. Empty for all hours.'),
     minimumMinutes: described(minutes, 'The shortest booking, in minutes.'),
     maximumMinutes: described(minutes, 'The longest booking, in minutes.'),
-    horizonDays: described(
-      Type.Integer({ minimum: 1, maximum: 1_096 }),
-      'How many days ahead of its start a booking can be made.',
-    ),
+    horizonDays: described(integerBetween(1, 1_096), 'How many days ahead of its start a booking can be made.'),
     holdMinutes: described(
       minutes,
       'For how many minutes a slot is held until it is confirmed. This includes slots offered from the waitlist.',
     ),
     approvalHours: described(
-      Type.Integer({ minimum: 1, maximum: 8_760 }),
+      integerBetween(1, 8_760),
       'For how many hours a request waits for approval. It lapses at its start at the latest.',
     ),
     cutOffHours: described(
@@ -126,7 +121,7 @@ export const accessRulesSchema = named(
       'After how many hours of delay a return counts as 0 in reliability. On time it counts as 1, and it falls in a straight line.',
     ),
     reviewDays: described(
-      Type.Integer({ minimum: 0, maximum: 3_650 }),
+      integerBetween(0, 3_650),
       'The number of days from the return to the bill, in which meter readings can be corrected. With 0, a use is billed with its return.',
     ),
     associationFee: optional(
@@ -152,7 +147,7 @@ export const tariffTermsSchema = objectSchema({
 });
 export type TariffTerms = Static<typeof tariffTermsSchema>;
 
-export const lifeYearsSchema = Type.Integer({ minimum: 1, maximum: 100 });
+export const lifeYearsSchema = integerBetween(1, 100);
 
 /** `ownershipRate` calculates the cost of one unit from these figures. */
 export const ownershipCostSchema = named(
@@ -184,7 +179,7 @@ export type Slot = Static<typeof slotSchema>;
 export const recurrenceFields = {
   every: described(calendarPeriodSchema, 'The interval at which it recurs, at the same local time.'),
   interval: optional(
-    Type.Integer({ minimum: 1, maximum: 52 }),
+    integerBetween(1, 52),
     'The number of days, weeks or months between occurrences: 2 for every second one. Absent for every one.',
   ),
   lastAt: optional(
@@ -215,5 +210,5 @@ export const chargeFields = {
   dueAt: described(instantSchema, 'The deadline for paying it.'),
 };
 
-export const rulesVersionSchema = Type.Integer({ minimum: 1, maximum: 1_000_000 });
+export const rulesVersionSchema = integerBetween(1, 1_000_000);
 export const readingSchema = quantityValueSchema;

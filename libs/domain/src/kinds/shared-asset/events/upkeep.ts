@@ -4,6 +4,7 @@ import { defineEvent, optional, personal, described } from '@jointly/kernel';
 import {
   idSchema,
   instantSchema,
+  integerBetween,
   nameSchema,
   oneOfSchema,
   personIdSchema,
@@ -59,7 +60,7 @@ export const DowntimeEnded = defineEvent('DowntimeEnded', 'The asset is back in 
 
 export const maintenancePlanFields = {
   everyUnits: optional(readingSchema, 'The interval on the meter.'),
-  everyDays: optional(Type.Integer({ minimum: 1, maximum: 3_650 }), 'The interval in days.'),
+  everyDays: optional(integerBetween(1, 3_650), 'The interval in days.'),
   lastDoneAt: described(instantSchema, 'The time from which the intervals count.'),
 };
 

@@ -5,11 +5,13 @@ import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
 import {
   amountSchema,
+  countSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
   nameSchema,
   oneOfSchema,
+  optionalFlag,
   personIdSchema,
   reasonSchema,
   objectSchema,
@@ -47,8 +49,8 @@ export const ReturnOverdue = defineEvent(
 
 export const returnFields = {
   ...exchangeFields,
-  usedMinutes: described(Type.Integer({ minimum: 0 }), 'The minutes from hand-over to return.'),
-  lateMinutes: described(Type.Integer({ minimum: 0 }), 'The minutes after the booked end.'),
+  usedMinutes: described(countSchema, 'The minutes from hand-over to return.'),
+  lateMinutes: described(countSchema, 'The minutes after the booked end.'),
   reviewEndsAt: described(
     instantSchema,
     'When it is billed at the latest. Until then its meter readings can be corrected.',
@@ -134,7 +136,7 @@ export const UsageBilled = defineEvent(
     owner: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: amountSchema })),
     /** The earlier bill that this one replaces. */
     replaces: optional(objectSchema({ chargeId: idSchema, amount: amountSchema, ownersAmount: amountSchema })),
-    revises: optional(Type.Literal(true), 'Set if what a dispute decided on the earlier bill still counts.'),
+    revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),
     /** Set if a monthly invoice charges it, at this time. */
     invoiceAt: optional(instantSchema),
     /** The meter readings, if the asset has a meter. */
