@@ -1,7 +1,7 @@
 // The common parts of all documents that read models store and the API shows.
 import { Type, type Static, type TProperties, type TSchema } from '@sinclair/typebox';
-import { bookOf, idSchema, associationBook } from '@jointly/domain';
-import { named, nullable, described, type SealedField } from '@jointly/kernel';
+import { bookOf, idSchema, nameSchema, associationBook } from '@jointly/domain';
+import { instantSchema, named, nullable, described, type SealedField } from '@jointly/kernel';
 import type { Listed, WithSealPlaces } from './documents';
 
 /** Declares a document and the API type of the same name. The description of each field serves both. */
@@ -9,6 +9,10 @@ export const defineDocument = <Fields extends TProperties>(title: string, descri
   named(title, description, Type.Object(fields));
 
 export const id = described(idSchema, 'An opaque id that never changes.');
+
+export const openedAt = described(instantSchema, 'The time of its first event.');
+
+export const currency = described(nameSchema, 'The currency of all its amounts, ISO 4217.');
 
 export const bookId = nullable(idSchema, 'The consortium in whose book it is. Null for the association’s own.');
 

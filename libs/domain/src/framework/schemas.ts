@@ -1,6 +1,14 @@
 // Schemas of single fields, which commands and events of all kinds share.
 import { FormatRegistry, Type, type TProperties, type Static, type TObject } from '@sinclair/typebox';
-import { emailPattern, moneySchema, optional, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import {
+  described,
+  emailPattern,
+  instantSchema,
+  moneySchema,
+  optional,
+  type EnterpriseId,
+  type PersonId,
+} from '@jointly/kernel';
 
 export { instantSchema } from '@jointly/kernel';
 
@@ -115,4 +123,23 @@ export const shareSchema = Type.String({
 export const amountSchema = {
   ...moneySchema,
   ...objectSchema({ minor: Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER }), currency: currencySchema }),
+};
+
+// Fields that many commands, events and documents have, each with the same sentence.
+
+export const memberIdSchema = described(enterpriseIdSchema, 'The member enterprise, as the register lists it.');
+
+export const titleSchema = described(nameSchema, 'The short name that lists and messages show.');
+
+/** The reason of somebody who rejects or voids something. */
+export const objectionSchema = described(reasonSchema, 'What is wrong with it.');
+
+export const recordedAtSchema = described(instantSchema, 'When it was written to the log, by the server’s clock.');
+
+export const dueAtSchema = described(instantSchema, 'The deadline for paying it.');
+
+/** The fields with which a joint action is opened. */
+export const actionFields = {
+  clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
+  title: titleSchema,
 };

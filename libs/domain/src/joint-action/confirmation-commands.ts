@@ -12,7 +12,7 @@ import { mayConfirmRecorded, type MemberLookups, type PaperEvent, type Unconfirm
 import { getOrThrow } from '../framework/get-or-throw';
 import { enterpriseOfCommand, withEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { enterpriseIdSchema, idSchema, reasonSchema, type FieldValues } from '../framework/schemas';
+import { enterpriseIdSchema, idSchema, objectionSchema, type FieldValues } from '../framework/schemas';
 import type { commandsOn, ActionRule } from './commands-on';
 
 /** Names of events and fields call a command that was recorded from a signed paper a "word". */
@@ -90,7 +90,7 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
       type: `TurnDown${kind}Word`,
       description:
         'Another person, or the person who recorded it, rejects what was recorded from a signed paper, because the paper says something else.',
-      fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+      fields: { reason: objectionSchema },
       decide: ({ data: { wordId, enterpriseId, reason } }) =>
         accept({ type: 'WordTurnedDown', data: { wordId, enterpriseId, reason } }),
     },

@@ -1,6 +1,12 @@
 // What the read model of accounts stores and the API shows: items, entries in the books, and statements.
 import { Type, type Static } from '@sinclair/typebox';
-import { expenseCategorySchema, idSchema, incomeCategorySchema, instantSchema } from '@jointly/domain';
+import {
+  expenseCategorySchema,
+  idSchema,
+  incomeCategorySchema,
+  instantSchema,
+  recordedAtSchema,
+} from '@jointly/domain';
 import {
   Decimal,
   money,
@@ -12,7 +18,7 @@ import {
   type CommandId,
   type Instant,
 } from '@jointly/kernel';
-import { bookId, evidence, sealedText, defineDocument, type DocumentOf } from '../document';
+import { bookId, evidence, sealedText, defineDocument, id, type DocumentOf } from '../document';
 import { paymentNoticeShape } from './notice-document';
 
 export const ledgerShape = defineDocument(
@@ -93,7 +99,7 @@ const kind = described(itemKindSchema, 'Its kind. Each value of the enum says wh
 const actionId = nullable(idSchema, 'The joint action it is for.');
 
 export const statementLineShape = defineDocument('StatementLine', 'A line of an account, with the balance after it.', {
-  at: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
+  at: recordedAtSchema,
   datedAt,
   belongsAt,
   kind,
@@ -122,7 +128,7 @@ export const itemShape = defineDocument(
   'AccountItem',
   'An account item: a debt, a payment, a write-off, or the reversal of one.',
   {
-    id: described(idSchema, 'An opaque id that never changes.'),
+    id,
     kind,
     partyId: described(
       idSchema,

@@ -8,6 +8,7 @@ import {
   commitmentFields,
   declineReasonSchema,
   demandFields,
+  dueAtSchema,
   frozenDisclosure,
   frozenFee,
   idSchema,
@@ -20,8 +21,10 @@ import {
   offerFields,
   progressSchema,
   reasonSchema,
+  supplierIdSchema,
   termsSchema,
   termsVersionSchema,
+  titleSchema,
   unitPriceSchema,
   type Disclosure,
 } from '@jointly/domain';
@@ -39,11 +42,21 @@ import {
   type Instant,
   type PersonId,
 } from '@jointly/kernel';
-import { bookId, evidence, id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
+import {
+  bookId,
+  evidence,
+  id,
+  sealedText,
+  defineDocument,
+  currency,
+  openedAt,
+  type DocumentOf,
+  type ListedDocumentOf,
+} from '../document';
 import { consentFields } from '../consent';
 
 const count = Type.Integer();
-const supplierId = described(idSchema, 'The supplier, as the register lists it.');
+const supplierId = supplierIdSchema;
 
 const volume = defineDocument('Volume', 'A quantity, and the number of members behind it.', {
   quantity: described(quantitySchema, 'How much, in the unit of the goods.'),
@@ -53,16 +66,16 @@ export type Volume = DocumentOf<typeof volume>;
 
 export const bulkPurchaseShape = defineDocument('BulkPurchase', 'A bulk purchase: members buy one item together.', {
   id,
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  title: titleSchema,
   clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
   phase: described(bulkPurchasePhase, 'The step that it has reached, in the words of its own kind.'),
   item: described(itemSchema, 'What is bought.'),
   bookId,
-  currency: described(nameSchema, 'The currency of all its amounts, ISO 4217.'),
+  currency,
   termsVersion: described(termsVersionSchema, 'The version of the current terms, which members consent to.'),
   demandClosesAt: described(instantSchema, 'The deadline for members to say how much they want.'),
   commitmentsCloseAt: described(instantSchema, 'The deadline for members to commit or to withdraw a commitment.'),
-  openedAt: described(instantSchema, 'The time of its first event.'),
+  openedAt,
   disclosure: frozenDisclosure,
   threshold: described(volume, 'What the commitments have to reach for the purchase to go ahead.'),
   progress: progressSchema,
@@ -178,7 +191,7 @@ const invoice = defineDocument('Invoice', 'A supplier’s invoice.', {
   foreignAmount: optional(moneySchema, 'Its total in the currency of the offer. Null if it is in that of the books.'),
   evidence: described(evidence, 'The invoice as the supplier sent it.'),
   invoicedAt: optional(instantSchema, 'Its own date, on which it counts in the books. Null if none was given.'),
-  dueAt: described(instantSchema, 'The deadline for paying it.'),
+  dueAt: dueAtSchema,
   creditsId: nullable(idSchema, 'For a credit note: the invoice that it reduces.'),
   awaitsApproval: described(
     Type.Boolean(),
@@ -247,7 +260,7 @@ const allocation = defineDocument('Allocation', 'A member’s part of the costs,
   relief: described(moneySchema, 'The part above the member’s maximum price, which the association bears.'),
   amount: described(moneySchema, 'What the member is charged: the sum of the lines, less the relief.'),
   prepaid: optional(moneySchema, 'The part that it was asked for before the order. It is not charged again.'),
-  dueAt: described(instantSchema, 'The deadline for paying it.'),
+  dueAt: dueAtSchema,
   settled: described(Type.Boolean(), 'Whether it is paid in full.'),
 });
 

@@ -1,16 +1,8 @@
 // What the read model of campaigns stores and the API shows. `perEnterprise` limits who may see a field.
 import { Type } from '@sinclair/typebox';
-import {
-  budgetFields,
-  campaignCostFields,
-  campaignFields,
-  enterpriseIdSchema,
-  idSchema,
-  instantSchema,
-  nameSchema,
-} from '@jointly/domain';
+import { budgetFields, campaignCostFields, campaignFields, idSchema, memberIdSchema } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema } from '@jointly/kernel';
-import { evidence, id, defineDocument, type ListedDocumentOf } from '../document';
+import { evidence, id, defineDocument, currency, openedAt, type ListedDocumentOf } from '../document';
 
 const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows from what happened and is never set.', {
   PLANNED: 'No budget is approved yet.',
@@ -40,15 +32,15 @@ export const campaignShape = defineDocument('Campaign', 'A campaign, such as a f
   id,
   ...campaignFields,
   phase: described(phases, 'The step that it has reached, in the words of its own kind.'),
-  currency: described(nameSchema, 'The currency of all its amounts, ISO 4217.'),
-  openedAt: described(instantSchema, 'The time of its first event.'),
+  currency,
+  openedAt,
   budget: nullable(budget, 'The approved budget. Null before there is one.'),
   proposedBudget: nullable(budget, 'The budget that waits for approval. Null if there is none.'),
   costs: described(Type.Array(cost), 'What it cost, in the order of recording.'),
   sales: perEnterprise(
     Type.Array(
       defineDocument('CampaignSales', 'What a member sold because of a campaign, by its own report.', {
-        enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+        enterpriseId: memberIdSchema,
         amount: described(moneySchema, 'All of it so far.'),
         isVerified: described(Type.Boolean(), 'Whether a verifier confirmed it.'),
       }),

@@ -10,6 +10,7 @@ import {
   enterpriseIdSchema,
   guaranteeFields,
   idSchema,
+  memberIdSchema,
   motionSchema,
   officeSchema,
   packFields,
@@ -35,14 +36,14 @@ const signature = defineDocument(
   'Signature',
   'An enterprise that signed the statutes and has no shares for this yet.',
   {
-    enterpriseId: described(enterpriseIdSchema, 'The enterprise, as the register lists it.'),
+    enterpriseId: enterpriseIdSchema,
     shares: described(count, 'The number of shares that it signed for.'),
     sellerId: optional(enterpriseIdSchema, 'The member that sells the shares.'),
   },
 );
 
 export const holdingShape = defineDocument('Holding', 'An enterprise’s shares in a consortium.', {
-  enterpriseId: described(enterpriseIdSchema, 'The enterprise, as the register lists it.'),
+  enterpriseId: enterpriseIdSchema,
   shares: described(count, 'The number of shares.'),
 });
 export type HoldingDocument = DocumentOf<typeof holdingShape>;
@@ -87,7 +88,7 @@ export const consortiumShape = defineDocument('Consortium', 'A consortium, which
   relations: perEnterprise(
     Type.Array(
       defineDocument('Relation', 'The relation of a shareholder to another one, or its status as an outsider.', {
-        enterpriseId: described(enterpriseIdSchema, 'The enterprise, as the register lists it.'),
+        enterpriseId: enterpriseIdSchema,
         ...relationFields,
       }),
     ),
@@ -100,7 +101,7 @@ export type ConsortiumDocument = ListedDocumentOf<typeof consortiumShape>;
 const { electorate, present, quorum, majority } = resultFields;
 
 const ballot = defineDocument('Ballot', 'A member’s vote on an item of the agenda.', {
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   votes: described(count, 'The number of votes that the member has.'),
   choice: nullable(
     choiceSchema,

@@ -3,14 +3,14 @@ import { Type } from '@sinclair/typebox';
 import {
   disputeReasonSchema,
   disputeSideSchema,
-  enterpriseIdSchema,
   idSchema,
   instantSchema,
+  memberIdSchema,
   outcomeFields,
   personIdSchema,
 } from '@jointly/domain';
 import { moneySchema, nullable, described, enumSchema } from '@jointly/kernel';
-import { evidence, id, sealedText, defineDocument, type ListedDocumentOf } from '../document';
+import { evidence, id, sealedText, defineDocument, openedAt, type ListedDocumentOf } from '../document';
 
 const statement = defineDocument('DisputeStatement', 'A statement in a dispute.', {
   saidById: described(personIdSchema, 'The author of the statement. Null if the viewer may not see them.'),
@@ -49,11 +49,11 @@ export const disputeShape = defineDocument('Dispute', 'A dispute between a membe
   }),
   actionId: described(idSchema, 'The joint action.'),
   subjectId: described(idSchema, 'The disputed item: an account item, a booking or a sale.'),
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   side: described(disputeSideSchema, 'Whose claim it is.'),
   reason: described(disputeReasonSchema, 'The kind of objection, chosen from a fixed list.'),
   amount: nullable(moneySchema, 'The amount of the item. Null if the dispute is not about an amount.'),
-  openedAt: described(instantSchema, 'The time of its first event.'),
+  openedAt,
   endsAt: described(instantSchema, 'When the dispute ends if nobody decides on it.'),
   statements: described(Type.Array(statement), 'The statements, the earliest first.'),
   outcomes: described(Type.Array(outcome), 'The outcomes that mediators proposed, the latest last.'),

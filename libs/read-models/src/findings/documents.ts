@@ -1,6 +1,6 @@
 // Unusual patterns in the log, as auditors and officers are shown them.
 import { Type } from '@sinclair/typebox';
-import { idSchema, instantSchema, unitPriceSchema } from '@jointly/domain';
+import { idSchema, instantSchema, recordedAtSchema, unitPriceSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, optional } from '@jointly/kernel';
 import { defineDocument, id, sealedText, type DocumentOf } from '../document';
 
@@ -31,7 +31,7 @@ const partShape = defineDocument('FindingPart', 'A purchase or an order round th
 
 const noteShape = defineDocument('FindingNote', 'An officer’s answer to a finding.', {
   writtenById: described(idSchema, 'The officer.'),
-  writtenAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
+  writtenAt: recordedAtSchema,
   text: described(sealedText, 'The answer. Null if its author was erased.'),
 });
 

@@ -6,7 +6,7 @@ import { id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf 
 
 const pledge = defineDocument('Pledge', 'What a member pledged.', {
   id,
-  enterpriseId: described(enterpriseIdSchema, 'The enterprise, as the register lists it.'),
+  enterpriseId: enterpriseIdSchema,
   amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),
   status: enumSchema('PledgeStatus', 'Whether a pledge still holds, and how it ended.', {
     PLEDGED: 'It is binding if the target is reached.',

@@ -1,6 +1,6 @@
 // The history of a thing or a person, as sentences for people.
 import { Type } from '@sinclair/typebox';
-import { instantSchema } from '@jointly/domain';
+import { instantSchema, recordedAtSchema } from '@jointly/domain';
 import { nullable, described, type Instant, type StreamId } from '@jointly/kernel';
 import { id, defineDocument, type DocumentOf } from '../document';
 import type { EventTopic } from './topics';
@@ -11,7 +11,7 @@ export const historyEntryShape = defineDocument('HistoryEntry', 'An event of the
   sequence: described(Type.Integer(), 'Its number in the association’s log, by which `jointly audit` finds it too.'),
   type: described(Type.String(), 'The type of event.'),
   says: described(Type.String(), 'What happened, who did it and for whom, in a sentence.'),
-  recordedAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
+  recordedAt: recordedAtSchema,
   occurredAt: nullable(
     instantSchema,
     'When it happened, according to the person who recorded it. Null if it is hidden.',

@@ -1,6 +1,13 @@
 // What the read model of members' invoices stores and the API shows.
 import { Type } from '@sinclair/typebox';
-import { billedLineSchema, idSchema, instantSchema, paymentAccountFields, type AccountDetails } from '@jointly/domain';
+import {
+  billedLineSchema,
+  dueAtSchema,
+  idSchema,
+  instantSchema,
+  paymentAccountFields,
+  type AccountDetails,
+} from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, optional, type SealedAt } from '@jointly/kernel';
 import { bookId, defineDocument, id, sealedText, type DocumentOf } from '../document';
 
@@ -68,7 +75,7 @@ export const memberInvoiceShape = defineDocument(
     buyer: described(billingDetailsShape, 'The member, as it was on the day of issue.'),
     issuedAt: described(instantSchema, 'The date that is printed on the invoice.'),
     deliveredAt: described(instantSchema, 'When the goods were delivered.'),
-    dueAt: described(instantSchema, 'The deadline for paying it.'),
+    dueAt: dueAtSchema,
     lines: described(Type.Array(line), 'The amounts that the invoice is made of.'),
     taxes: described(Type.Array(tax), 'The tax for each rate. Empty if no tax is added.'),
     total: described(moneySchema, 'The sum of lines and taxes.'),

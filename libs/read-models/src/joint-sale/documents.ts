@@ -5,8 +5,8 @@ import {
   enterpriseIdSchema,
   gatePriceFields,
   idSchema,
-  instantSchema,
   lotResultFields,
+  memberIdSchema,
   nameSchema,
   newSaleOfferFields,
   personIdSchema,
@@ -29,7 +29,7 @@ import {
   described,
   type Instant,
 } from '@jointly/kernel';
-import { evidence, id, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
+import { evidence, id, defineDocument, currency, openedAt, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const { grade, plots } = saleDeliveryFields;
 
@@ -37,8 +37,8 @@ export const jointSaleShape = defineDocument('JointSale', 'A joint sale: members
   id,
   ...saleFields,
   phase: described(salePhases, 'The step that it has reached, in the words of its own kind.'),
-  currency: described(nameSchema, 'The currency of all its amounts, ISO 4217.'),
-  openedAt: described(instantSchema, 'The time of its first event.'),
+  currency,
+  openedAt,
   progress: progressSchema,
   promised: memberTotal(quantitySchema, 'What members have promised.'),
   handedOver: memberTotal(quantitySchema, 'What members have handed over.'),
@@ -107,7 +107,7 @@ export const saleDetailsShape = defineDocument('JointSale', 'A joint sale: membe
 export type SaleDetails = DocumentOf<typeof saleDetailsShape>;
 
 export const salePartShape = defineDocument('SalePart', 'One member’s part in a sale.', {
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   ...promiseFields,
   isExcused: described(Type.Boolean(), 'Whether the missing quantity is excused, because its harvest was lost.'),
   deliveries: described(

@@ -12,7 +12,7 @@ export const networkShape = defineDocument(
   'A network of enterprises that act through a leader, or of other networks.',
   {
     id,
-    name: described(nameSchema, 'The name that lists and documents show.'),
+    name: nameSchema,
     parentId: nullable(idSchema, 'The larger network that it belongs to.'),
     leaderId: nullable(
       idSchema,

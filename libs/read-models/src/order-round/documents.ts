@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox';
 import {
   approvalGroundSchema,
   baselineBasisSchema,
+  dueAtSchema,
   freeLineSchema,
   frozenFields,
   idSchema,
@@ -11,7 +12,9 @@ import {
   personIdSchema,
   progressSchema,
   roundFields,
+  supplierIdSchema,
   supplyTermsSchema,
+  titleSchema,
   versionNumberSchema,
 } from '@jointly/domain';
 import {
@@ -25,14 +28,20 @@ import {
   type Instant,
   type SealedAt,
 } from '@jointly/kernel';
-import { defineDocument, evidence, id, sealedText, type DocumentOf, type ListedDocumentOf } from '../document';
+import {
+  defineDocument,
+  evidence,
+  id,
+  sealedText,
+  openedAt,
+  type DocumentOf,
+  type ListedDocumentOf,
+} from '../document';
 import type { Listed } from '../documents';
-
-const supplierId = described(idSchema, 'The supplier, as the register lists it.');
 
 export const priceListShape = defineDocument('PriceList', 'A supplier’s price list. It never changes.', {
   id,
-  supplierId,
+  supplierId: supplierIdSchema,
   articleCount: described(Type.Integer(), 'The number of its articles.'),
   isComplete: described(Type.Boolean(), 'Whether its import was finished. Only then can terms name it.'),
   importedAt: described(instantSchema, 'When its import began.'),
@@ -69,7 +78,7 @@ export const supplyAgreementShape = defineDocument(
   'What is agreed with one supplier for order rounds.',
   {
     id,
-    supplierId,
+    supplierId: supplierIdSchema,
     code: described(nameSchema, 'Its code, such as MILL.'),
     hasEnded: described(Type.Boolean(), 'Whether it was ended, and no new terms were approved since.'),
     endReason: nullable(sealedText, 'The reason that the officer gave. Null unless it was ended early.'),
@@ -113,14 +122,14 @@ const invoiceShape = defineDocument('RoundInvoice', 'The supplier’s invoice fo
   freight: described(moneySchema, 'The whole freight without tax, as it stands after it.'),
   freeLines: described(Type.Array(freeLineSchema), 'The free lines of its invoice, as they stand after it.'),
   invoicedAt: described(instantSchema, 'Its date.'),
-  dueAt: described(instantSchema, 'The deadline for paying it.'),
+  dueAt: dueAtSchema,
   recordedById: described(personIdSchema, 'The officer who entered it.'),
   evidence: described(evidence, 'The document.'),
 });
 
 export const orderRoundShape = defineDocument('OrderRound', 'One order of many articles from one supplier.', {
   id,
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  title: titleSchema,
   ...roundFields,
   ...frozenFields,
   agreementId: described(idSchema, 'The supply agreement. Null for members.'),
@@ -130,7 +139,7 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
     progressSchema,
     'How near the baskets are to the minimum order, in percent: 0, 25, 50, 75, 100, 200, 400 or 800. It is updated a day after at least three members changed their baskets. Null without a minimum order.',
   ),
-  openedAt: described(instantSchema, 'The time of its first event.'),
+  openedAt,
   collectionChangedAt: optional(instantSchema, 'When `deliveryAt` or `pickUp` was last changed.'),
   orderedAt: nullable(instantSchema, 'When the order was placed.'),
   receivedAt: nullable(instantSchema, 'When the goods arrived.'),

@@ -101,7 +101,7 @@ const dutyShape = defineDocument('ClusterDuty', 'What a partner of a cluster has
 
 export const clusterShape = defineDocument('Cluster', 'A territory and a sector.', {
   id,
-  name: described(nameSchema, 'The name that lists and documents show.'),
+  name: nameSchema,
   sector: described(nameSchema, 'The trade of its enterprises.'),
   territory: described(nameSchema, 'The town or region of its enterprises.'),
   stage: described(clusterStageSchema, 'How far the cluster has developed, as last confirmed.'),

@@ -53,7 +53,7 @@ const paymentAccountShape = defineDocument(
 
 export const associationShape = defineDocument('Association', 'An association. Every record belongs to exactly one.', {
   id: described(Type.Unsafe<AssociationId>(idSchema), 'An opaque id that never changes.'),
-  name: described(nameSchema, 'The name that lists and documents show.'),
+  name: nameSchema,
   currency: described(nameSchema, 'The currency it keeps its books in, ISO 4217.'),
   timeZone: described(nameSchema, 'Its IANA time zone, in which its days are counted.'),
   locale: nullable(nameSchema, 'Its language, as a tag of BCP 47.'),
@@ -80,7 +80,7 @@ export interface AssociationDocument extends DocumentOf<typeof associationShape>
 }
 
 export const roleGrantShape = defineDocument('RoleGrant', 'A role that a person was given.', {
-  personId: described(personIdSchema, 'The person, as entered in the association’s register.'),
+  personId: personIdSchema,
   role: described(roleSchema, 'The office, which decides what its holder may see and do.'),
   end,
   clusterIds: described(Type.Array(idSchema), 'The clusters that it is limited to. Empty if there is no such limit.'),
@@ -138,8 +138,8 @@ export interface EnterpriseDocument extends ListedDocumentOf<typeof enterpriseSh
 
 export const mandateShape = defineDocument('Mandate', 'A mandate of a person to act for an enterprise.', {
   id,
-  enterpriseId: described(enterpriseIdSchema, 'The enterprise, as the register lists it.'),
-  personId: described(personIdSchema, 'The person, as entered in the association’s register.'),
+  enterpriseId: enterpriseIdSchema,
+  personId: personIdSchema,
   scopes: described(Type.Array(mandateScopeSchema), 'What the person may do for it.'),
   start: described(instantSchema, 'From when.'),
   end,

@@ -3,13 +3,14 @@ import { Type } from '@sinclair/typebox';
 import {
   auditFields,
   criteriaFields,
-  enterpriseIdSchema,
   idSchema,
   instantSchema,
   licenceFields,
   markDecision,
   markStanding,
-  nameSchema,
+  memberIdSchema,
+  recordedAtSchema,
+  titleSchema,
 } from '@jointly/domain';
 import { optional, nullable, described, type AssociationId } from '@jointly/kernel';
 import { evidence, id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
@@ -23,7 +24,7 @@ const criteria = defineDocument('MarkCriteria', 'What products have to meet to c
 
 export const qualityMarkShape = defineDocument('QualityMark', 'A mark that members’ products can carry.', {
   id,
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  title: titleSchema,
   criteria: described(Type.Array(criteria), 'Every version of its criteria, the latest last.'),
 });
 export type QualityMarkDocument = ListedDocumentOf<typeof qualityMarkShape>;
@@ -41,7 +42,7 @@ const audit = defineDocument('MarkAudit', 'An audit of a member’s products.', 
   findings: described(sealedText, 'The findings. Null if they were erased.'),
   evidence: described(evidence, 'The report.'),
   auditedById: described(idSchema, 'The auditor.'),
-  auditedAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
+  auditedAt: recordedAtSchema,
   decision: optional(
     markDecision,
     'The decision that another person has to take because of it. Null if there is none.',
@@ -56,7 +57,7 @@ export const markHolderShape = defineDocument(
   'MarkHolder',
   'A member that has a licence for a mark, or applies for one.',
   {
-    enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+    enterpriseId: memberIdSchema,
     code: optional(Type.String(), 'The code by which anybody can check its licence. Null before the first licence.'),
     standing: nullable(markStanding, 'The present standing of its licence. Null before the first licence.'),
     licences: described(Type.Array(licence), 'Every change of its licence, the latest last.'),

@@ -6,10 +6,10 @@ import {
   downtimeCauseSchema,
   downtimeFields,
   DowntimeReported,
-  enterpriseIdSchema,
   idSchema,
   instantSchema,
   MaintenanceCompleted,
+  memberIdSchema,
   nameSchema,
   runCancellationSchema,
   runCostFields,
@@ -69,7 +69,7 @@ export interface MaintenanceDocument extends DocumentOf<typeof maintenanceShape>
 const { attended } = RunCostShared.schema.properties;
 
 const runPart = defineDocument('RunPart', 'A member in a joint run.', {
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   quantity: described(quantitySchema, 'The quantity that it brings.'),
   share: nullable(
     defineDocument('RunShare', 'A member’s part of a joint run’s cost.', { attended, ...chargeFields }),

@@ -9,11 +9,11 @@ import {
   comparisonFields,
   confirmedBySchema,
   displacementFields,
-  enterpriseIdSchema,
   exchangeFields,
   feeCauseSchema,
   idSchema,
   instantSchema,
+  memberIdSchema,
   RecurringBookingRequested,
   recurrenceFields,
   returnFields,
@@ -22,7 +22,6 @@ import { moneySchema, nullable, described, enumSchema, type Instant } from '@joi
 import { id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const assetId = described(idSchema, 'The asset, as `sharedAssets` lists it.');
-const enterpriseId = described(enterpriseIdSchema, 'The member enterprise, as the register lists it.');
 const recordedById = described(idSchema, 'The person who recorded it.');
 
 const displacement = defineDocument(
@@ -90,7 +89,7 @@ export const bookingShape = defineDocument(
   {
     id,
     assetId,
-    enterpriseId,
+    enterpriseId: memberIdSchema,
     status: bookingStatuses,
     ...bookingFields,
     ...bookingLinks,
@@ -152,7 +151,7 @@ export const seriesShape = defineDocument(
   {
     id,
     assetId,
-    enterpriseId,
+    enterpriseId: memberIdSchema,
     ...recurrenceFields,
     timeZone,
     bookings: described(Type.Array(bookingShape), 'All of them, in the order of their time.'),

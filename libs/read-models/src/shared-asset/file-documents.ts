@@ -13,8 +13,6 @@ import {
 import { perEnterprise, managersOnly, nullable, described, type Instant } from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf } from '../document';
 
-const enterpriseId = described(enterpriseIdSchema, 'The enterprise, as the register lists it.');
-
 const tariff = defineDocument('Tariff', 'What use costs from a moment on.', { id, ...tariffTermsSchema.properties });
 
 const hireBaseline = defineDocument('HireBaseline', 'A price that use is compared with.', {
@@ -26,7 +24,7 @@ const hireBaseline = defineDocument('HireBaseline', 'A price that use is compare
 });
 
 const holding = defineDocument('ShareHolding', 'The ownership shares of one holder.', {
-  enterpriseId,
+  enterpriseId: enterpriseIdSchema,
   shares: described(shareCountSchema, 'The number of whole shares that it holds.'),
 });
 

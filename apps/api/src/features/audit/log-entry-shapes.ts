@@ -1,6 +1,6 @@
 // What the API shows of an event to somebody who audits it.
 import { Type, type Static } from '@sinclair/typebox';
-import { evidenceSchema, idSchema, instantSchema } from '@jointly/domain';
+import { evidenceSchema, idSchema, instantSchema, recordedAtSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, type SealedAt } from '@jointly/kernel';
 import { defineDocument, eventTopicSchema, historyEntryShape } from '@jointly/read-models';
 import { valueShape } from '../proposals/change-shapes';
@@ -44,7 +44,7 @@ export const logEntryShape = defineDocument('LogEntry', 'An event with its figur
     'What an entry with a `countedAmount` added to the association’s money in the bank, in cash and on phones. Below zero if money went out.',
   ),
   within: nullable(subjectShape, 'The joint action or cluster that it belongs to. Null if there is none.'),
-  recordedAt: described(instantSchema, 'When it was written to the log, by the server’s clock.'),
+  recordedAt: recordedAtSchema,
   happenedAt: described(instantSchema, 'The date that it names, such as that of a payment; otherwise `recordedAt`.'),
   recordedById: nullable(idSchema, 'The person who recorded it. Null if it follows from time or a rule.'),
   decisions: described(Type.Array(decisionShape), 'Who proposed it and who decided. Empty if one person was enough.'),

@@ -5,7 +5,7 @@ import {
   batchStream,
   computeDues,
   duesTermsSchema,
-  enterpriseIdSchema,
+  memberIdSchema,
   type Batches,
   type DuesPayer,
   type DuesTerms,
@@ -32,7 +32,7 @@ import { BookArgs, toStoredBook } from '../accounts/book.args';
 import { keepsBook, requireBookkeeper } from '../accounts/book-rights';
 
 const memberShape = defineDocument('DuesOfMember', 'What a run of dues would charge one member.', {
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   dues: nullable(moneySchema, 'Its dues for the period. Null if it pays none in this run.'),
   joiningFee: nullable(moneySchema, 'Its joining fee. Null if it pays none in this run.'),
   withoutDues: nullable(

@@ -1,4 +1,4 @@
-import { enterpriseIdSchema, jointSaleStream, listShares, proceedsFields, type Sale } from '@jointly/domain';
+import { jointSaleStream, listShares, memberIdSchema, proceedsFields, type Sale } from '@jointly/domain';
 import { described, moneySchema } from '@jointly/kernel';
 import {
   defineDocument,
@@ -88,7 +88,7 @@ export const salePart = defineField(jointSaleShape, 'part', {
 export const loadSale = stateLoader<Sale>(jointSaleStream);
 
 const shareShape = defineDocument('SaleShare', 'What a member gets of what the buyer has paid so far.', {
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   ...proceedsFields,
   amount: described(moneySchema, 'The part of its total that `shareSaleProceeds` would credit now.'),
 });

@@ -1,6 +1,6 @@
 // What the API shows of baskets and of billing.
 import { Type } from '@sinclair/typebox';
-import { articleSchema, enterpriseIdSchema, idSchema, unitPriceSchema } from '@jointly/domain';
+import { articleSchema, idSchema, memberIdSchema, unitPriceSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
 import { userErrorShape } from '../../core/graphql/types/mutation-payload';
@@ -70,7 +70,7 @@ export type BasketStatus = keyof (typeof basketStatusSchema)['words'];
 
 export const basketShape = defineDocument('Basket', 'A member’s part in an order round.', {
   roundId: described(idSchema, 'The round in which the member orders, with its deadline and its articles.'),
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   status: basketStatusSchema,
   number: nullable(Type.Integer(), 'Its number in the round. Null for members, and if it never had lines.'),
   ...contentFields,

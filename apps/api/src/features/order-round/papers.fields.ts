@@ -5,8 +5,8 @@ import {
   articleSchema,
   awaitsInvoice,
   deliveredArticles,
-  enterpriseIdSchema,
   grossAmountOf,
+  memberIdSchema,
   receivedOf,
   standingPapers,
   uninvoiced,
@@ -97,7 +97,7 @@ export const otherUninvoicedRounds = defineField(orderRoundShape, 'otherUninvoic
 });
 
 const emptiesShape = defineDocument('ReturnedEmpties', 'The empties of one article that a member returned.', {
-  enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+  enterpriseId: memberIdSchema,
   article,
   quantity: invoicedFields.quantity,
 });

@@ -2,9 +2,9 @@
 import { Type, type Static } from '@sinclair/typebox';
 import {
   basketLinesSchema,
-  enterpriseIdSchema,
   evidenceSchema,
   idSchema,
+  memberIdSchema,
   objectSchema,
   membersRefusal,
   SetBasket,
@@ -17,7 +17,7 @@ const listedBasket = named(
   'ListedBasket',
   'One member’s basket on a list.',
   objectSchema({
-    enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+    enterpriseId: memberIdSchema,
     lines: described(
       basketLinesSchema,
       'The articles with their quantities. They replace the member’s earlier basket.',

@@ -19,7 +19,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { hasEnded } from '../parties/has-ended';
 
 const code = defineDocument('SignInCode', 'A one-time code for one person.', {
-  personId: described(personIdSchema, 'The person, as entered in the association’s register.'),
+  personId: personIdSchema,
   half: described(
     Type.String(),
     'The five letters and digits of it that the viewer hands out. The person types them and the other five, in any order. All ten where the viewer asked for a code of their own.',

@@ -8,6 +8,7 @@ import {
   areBidsSealed,
   linkHolders,
   linksAwaitedFrom,
+  supplierIdSchema,
   type OpenedBid,
 } from '@jointly/domain';
 import { optional, nullable, described } from '@jointly/kernel';
@@ -23,7 +24,7 @@ import { restoredWhileSealed } from './restored';
 const { supplierIds: _, ...invitation } = invitationFields;
 
 const invited = defineDocument('InvitedSupplier', 'A supplier that is invited to bid.', {
-  supplierId: described(idSchema, 'The supplier, as the register lists it.'),
+  supplierId: supplierIdSchema,
   phone: nullable(Type.String(), 'Its telephone number, if it is known.'),
   email: nullable(Type.String(), 'Its e-mail address, if it is known.'),
   link: nullable(

@@ -5,7 +5,7 @@ import type { Proposed } from '../../framework/approval';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { idSchema, reasonSchema } from '../../framework/schemas';
+import { idSchema, objectionSchema, reasonSchema } from '../../framework/schemas';
 import { batchCommand, batchApproval, isNotOwnAccount, type BatchRule } from './batch-command';
 import { refusal } from './refusals';
 import type { Batch, Batches } from './state';
@@ -60,7 +60,7 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
     type: 'RejectBatch',
     description:
       'Another person, or the person who proposed it, rejects a run of dues, an opening list, or a reversal.',
-    fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+    fields: { reason: objectionSchema },
     decide: ({ data }) => accept({ type: 'BatchRejected', data: { ...data, ownerId: bookOfCommand(data) } }),
   },
 });

@@ -14,13 +14,14 @@ import {
   reasonSchema,
   objectSchema,
   textSchema,
+  titleSchema,
 } from '../../framework/schemas';
 
 const ofCampaign = { campaignId: idSchema };
 
 export const campaignFields = {
   clusterId: described(clusterIdSchema, 'The cluster in whose figures it counts.'),
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  title: titleSchema,
   purpose: described(textSchema(2000), 'The goal.'),
   salesRule: described(
     reasonSchema,

@@ -5,7 +5,7 @@ import { requiresMembership, requiresRole, mayKeepBooks } from '../../authority'
 import { getOrThrow } from '../../framework/get-or-throw';
 import { withEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { amountSchema, enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
+import { amountSchema, memberIdSchema, objectionSchema } from '../../framework/schemas';
 import { areValidAmounts } from '../../parts/amounts';
 import { notInOwnMatter } from '../../parts/another-person';
 import { costStands, isProposedByAnother, costIdField } from '../../parts/cost';
@@ -63,7 +63,7 @@ export const VoidCampaignCost = campaignCommand({
   type: 'VoidCampaignCost',
   description:
     'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
-  fields: { ...costIdField, reason: described(reasonSchema, 'What is wrong with it.') },
+  fields: { ...costIdField, reason: objectionSchema },
   allowed: mayKeepBooks,
   rules: [costStands],
   decide: ({ data }, campaign) => accept({ type: 'CampaignCostVoided', data: withCost(data, campaign) }),
@@ -101,7 +101,7 @@ export const VerifyCampaignSales = campaignCommand({
     'A verifier who does not act for the member confirms its report, by its orders or invoices. It takes two people.',
   isStep: true,
   fields: {
-    enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+    enterpriseId: memberIdSchema,
     amount: described(amountSchema, 'The reported amount.'),
   },
   lookups: withEnterprise,

@@ -17,6 +17,7 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  memberIdSchema,
   nameSchema,
   objectSchema,
   positiveIntegerSchema,
@@ -153,7 +154,7 @@ export const memberPriceSchema = named(
   'MemberPrice',
   'What one member paid.',
   objectSchema({
-    enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+    enterpriseId: memberIdSchema,
     unitPrice: described(unitPriceSchema, 'The price per unit.'),
   }),
 );

@@ -12,7 +12,7 @@ import {
 import { isNotClusterAgent, requiresRole, mayKeepBooks } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { noSuch } from '../../../framework/refusals';
-import { idSchema, reasonSchema } from '../../../framework/schemas';
+import { idSchema, objectionSchema } from '../../../framework/schemas';
 import { appendCount, maxMembersPerAppend } from '../../../parts/appends';
 import { evidenceSchema } from '../../../parts/evidence';
 import { quantityRefusal } from '../../../parts/item';
@@ -109,7 +109,7 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
   reject: {
     type: 'RejectHandOut',
     description: 'Another person rejects a hand-out, or the person who recorded it takes it back.',
-    fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+    fields: { reason: objectionSchema },
     allowed: [requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
     decide: recordAs('HandOutRejected'),
   },

@@ -2,8 +2,8 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, named, optional, personal, quantitySchema } from '@jointly/kernel';
 import {
-  enterpriseIdSchema,
   idSchema,
+  memberIdSchema,
   objectSchema,
   positiveIntegerSchema,
   reasonSchema,
@@ -16,7 +16,7 @@ export const takenSchema = Type.Array(
     'QuantityTaken',
     'What one member took.',
     objectSchema({
-      enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+      enterpriseId: memberIdSchema,
       quantity: described(quantitySchema, 'All that it took. It can be zero.'),
     }),
   ),

@@ -19,7 +19,7 @@ import { secondPersonRefusal } from '../../../framework/approval';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
-import { idSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
+import { idSchema, objectionSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
 import { supplierStream } from '../../../framework/streams';
 import type { SupplierState } from '../../../parties/supplier/state';
 import { hasNoConflict } from '../../../parts/conflict';
@@ -216,7 +216,7 @@ export const [ConfirmPaperBid, RejectPaperBid] = purchaseApproval({
   reject: {
     type: 'RejectPaperBid',
     description: 'Another person rejects what was entered from a bid on paper, because the paper says something else.',
-    fields: { reason: described(reasonSchema, 'What is wrong with it.') },
+    fields: { reason: objectionSchema },
     decide: ({ data }, purchase) => accept({ type: 'PaperBidRejected', data: withSupplier(data, purchase) }),
   },
 });

@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, described } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
+  actionFields,
   amountSchema,
   currencySchema,
   dayCountSchema,
@@ -27,8 +28,7 @@ const exchange = optional(
 const shares = integerBetween(1, 1_000_000);
 
 export const consortiumFields = {
-  clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  ...actionFields,
   registrationDueAt: described(
     instantSchema,
     'The deadline for its registration. If it is missed, the consortium is given up, and the founders get their money back as credit.',

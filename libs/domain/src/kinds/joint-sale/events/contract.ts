@@ -5,18 +5,17 @@ import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { itemSchema } from '../../../parts/item';
 import { unitPriceSchema } from '../../../framework/price';
 import {
+  actionFields,
   currencySchema,
   idSchema,
   instantSchema,
-  nameSchema,
   reasonSchema,
   objectSchema,
 } from '../../../framework/schemas';
 import { exchange, gradeSchema, saleMemberFields, saleIdField, pricesSchema, saleTermsSchema } from './terms';
 
 export const saleFields = {
-  clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  ...actionFields,
   item: described(itemSchema, 'What is sold.'),
   terms: described(saleTermsSchema, 'What members consent to when they promise. It never changes.'),
 };

@@ -4,7 +4,7 @@ import { accept, described, optional } from '@jointly/kernel';
 import { getRules, mayKeepBooks, mayVoidInvoice } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { noSuch } from '../../../framework/refusals';
-import { idSchema, reasonSchema } from '../../../framework/schemas';
+import { idSchema, objectionSchema, reasonSchema } from '../../../framework/schemas';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { standingPapers } from '../rules/invoice';
@@ -60,7 +60,7 @@ export const VoidRoundInvoice = roundCommand({
   type: 'VoidRoundInvoice',
   description:
     'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing. One person is enough: no money leaves, and the paper stays on record.',
-  fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
+  fields: { ...anInvoice, reason: objectionSchema },
   allowed: mayVoidInvoice(findInvoice),
   rules: [isTheLastInvoice, isNotReliedOn, isNotBusy],
   decide: ({ data }, round) => {

@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { enterpriseIdSchema, nameSchema, objectSchema, type FieldValues } from '../../../framework/schemas';
+import { memberIdSchema, nameSchema, objectSchema, type FieldValues } from '../../../framework/schemas';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
@@ -30,7 +30,7 @@ const leftOutSchema = named(
   'LeftOutBasket',
   'A basket that is left out of an order. This does not count against the member.',
   objectSchema({
-    enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it.'),
+    enterpriseId: memberIdSchema,
     reason: described(nameSchema, 'Why, such as a payment that is missing.'),
   }),
 );

@@ -5,11 +5,11 @@ import { evidenceAbout } from '../../../parts/evidence';
 import { frozenDisclosure } from '../../../parties/association/rules';
 import { unitPriceSchema } from '../../../framework/price';
 import {
+  actionFields,
   amountSchema,
   currencySchema,
   idSchema,
   instantSchema,
-  nameSchema,
   optionalFlag,
   personIdSchema,
   reasonSchema,
@@ -35,8 +35,7 @@ const custodians = described(
 
 /** What a coordinator enters about an asset. The read model has the same fields. */
 export const proposedFields = {
-  clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  ...actionFields,
   kind: assetKindSchema,
   meterUnit: optional(textSchema(20), 'The unit of its meter, such as h, kg or m. Absent if it has no meter.'),
   rules: described(accessRulesSchema, 'Its access rules.'),

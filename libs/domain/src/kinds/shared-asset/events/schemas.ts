@@ -4,6 +4,7 @@ import { named, optional, quantityValueSchema, described } from '@jointly/kernel
 import { unitPriceSchema } from '../../../framework/price';
 import {
   amountSchema,
+  dueAtSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
@@ -207,7 +208,7 @@ export const bookingIdFields = {
 export const chargeFields = {
   chargeId: described(idSchema, 'The charge on the enterprise’s account.'),
   amount: described(amountSchema, 'The amount that it owes.'),
-  dueAt: described(instantSchema, 'The deadline for paying it.'),
+  dueAt: dueAtSchema,
 };
 
 export const rulesVersionSchema = integerBetween(1, 1_000_000);

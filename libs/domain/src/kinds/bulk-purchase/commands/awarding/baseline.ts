@@ -14,7 +14,7 @@ import {
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
-import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
+import { idSchema, objectionSchema, type FieldValues } from '../../../../framework/schemas';
 import { isMemberBasis } from '../../rules/baseline';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { baselineFields } from '../../events';
@@ -106,7 +106,7 @@ export const RejectBaseline = purchaseCommand({
   description:
     'A verifier rejects a baseline that the evidence does not support, or withdraws its verification, before the first offer is recorded. Another one can then be declared. One person is enough: it stops something that has no effect yet.',
   isStep: true,
-  fields: { ...oneBaseline, reason: described(reasonSchema, 'What is wrong with it.') },
+  fields: { ...oneBaseline, reason: objectionSchema },
   allowed: [requiresRole('VERIFIER')],
   rules: [noOfferYet, canBeRejected],
   decide: recordAs('BaselineRejected'),

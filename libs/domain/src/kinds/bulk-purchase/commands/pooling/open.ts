@@ -20,7 +20,7 @@ import {
 } from '../../../../authority';
 import { requireExisting } from '../../../../framework/existing';
 import { bookField, withCluster } from '../../../../framework/lookups';
-import { idSchema, nameSchema, objectSchema } from '../../../../framework/schemas';
+import { actionFields, objectSchema } from '../../../../framework/schemas';
 import { bulkPurchaseStream, ownedId } from '../../../../framework/streams';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
@@ -33,8 +33,7 @@ import type { BulkPurchaseState } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 
 const opening = objectSchema({
-  clusterId: described(idSchema, 'The cluster in whose figures it counts.'),
-  title: described(nameSchema, 'The short name that lists and messages show.'),
+  ...actionFields,
   item: described(itemSchema, 'What is bought.'),
   terms: described(termsSchema, 'Its terms, version 1.'),
   ...bookField,

@@ -6,7 +6,7 @@ import { spendingRefusal } from '../../../../book-owner/spending';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
-import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
+import { idSchema, objectionSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
@@ -71,7 +71,7 @@ export const VoidInvoice = purchaseCommand({
   type: 'VoidInvoice',
   description:
     'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one. One person is enough: no money leaves, and the paper stays on record.',
-  fields: { ...anInvoice, reason: described(reasonSchema, 'What is wrong with it.') },
+  fields: { ...anInvoice, reason: objectionSchema },
   allowed: mayVoidInvoice(({ invoices }: Purchase, id) => invoices.get(id)),
   rules: [invoiceStands, isNotCredited, everyMemberIsRecorded],
   allowedWhenClosed: true,

@@ -1,9 +1,9 @@
 // Costs of keeping and running an asset. A large one needs a second person.
 import { omit } from 'es-toolkit';
-import { accept, newIdOf, optional, described, type Money } from '@jointly/kernel';
+import { accept, newIdOf, optional, type Money } from '@jointly/kernel';
 import { mayKeepBooks, getRules, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
-import { reasonSchema } from '../../../../framework/schemas';
+import { objectionSchema } from '../../../../framework/schemas';
 import { moneyRefusal } from '../../../../parts/amounts';
 import { costStands, isProposedByAnother, costIdField } from '../../../../parts/cost';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
@@ -77,7 +77,7 @@ export const VoidAssetCost = assetCommand({
   type: 'VoidAssetCost',
   description:
     'A treasurer or coordinator voids a wrong cost. The correct one is recorded as a new cost. What was paid for the wrong one pays that, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
-  fields: { ...costIdField, reason: described(reasonSchema, 'What is wrong with it.') },
+  fields: { ...costIdField, reason: objectionSchema },
   allowed: mayKeepBooks,
   rules: [costStands],
   allowedWhenClosed: true,
