@@ -8,6 +8,11 @@ export type Recorded<E extends DomainEvent = DomainEvent> = RecordedEvent<E> & {
   readonly position: Position;
 };
 
+/** The same for the events of these types, among the events `E`. */
+export type RecordedOfType<E extends DomainEvent, Type extends E['type']> = Recorded<
+  Extract<E, { readonly type: Type }>
+>;
+
 /** The state of an event's stream before the event and after it. */
 export interface StreamStates<State = unknown> {
   readonly before: State;

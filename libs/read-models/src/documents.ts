@@ -1,5 +1,12 @@
 // Helpers for projections that store documents: sealed fields, and changes by event type.
-import { documents, withChange, type Change, type From, type Recorded } from '@jointly/projections';
+import {
+  documents,
+  withChange,
+  type Change,
+  type From,
+  type Recorded,
+  type RecordedOfType,
+} from '@jointly/projections';
 import {
   oncePerState,
   isSealed,
@@ -65,7 +72,7 @@ export const withSealPlaces = <Data>(data: Data, place: SealPlace): WithSealPlac
  * The functions that change a read model's tables, by event type. If an event type has none, the code does not compile.
  */
 export type FoldsInto<Tables, E extends DomainEvent, Type extends E['type'] = E['type']> = {
-  readonly [One in Type]: (event: Recorded<Extract<E, { type: One }>>, tables: Tables) => void;
+  readonly [One in Type]: (event: RecordedOfType<E, One>, tables: Tables) => void;
 };
 
 /** A document's new values after an event, by event type. */

@@ -5,10 +5,10 @@ import {
   type AssociationState,
   type OpenAccount,
 } from '@jointly/domain';
-import type { AssociationId, RecordedEvent } from '@jointly/kernel';
+import type { AssociationId, DataOfType, RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-type Posting = Extract<AccountEvent, { type: 'ItemPosted' }>['data'];
+type Posting = DataOfType<AccountEvent, 'ItemPosted'>;
 
 /**
  * Checks what is posted beside a payment without an entry of its own. A small difference is within the association's

@@ -1,9 +1,9 @@
 // Checks runs of dues and opening lists against what was approved.
-import { canonicalJson, type RecordedEvent } from '@jointly/kernel';
+import { canonicalJson, type DataOfType, type RecordedEvent } from '@jointly/kernel';
 import { asDebit, isJointAction, type AccountEvent, type BatchEvent, type BatchLine } from '@jointly/domain';
 import type { Invariant } from './check';
 
-type DataOf<Type> = Extract<BatchEvent | AccountEvent, { type: Type }>['data'];
+type DataOf<Type extends (BatchEvent | AccountEvent)['type']> = DataOfType<BatchEvent | AccountEvent, Type>;
 
 /** A member's dues for a period or, without one, its joining fee. */
 interface Charge {

@@ -1,9 +1,9 @@
 // Checks votes and guarantees of consortia.
 import { compareWithRule, leverageRefusal, type Consortium, type ConsortiumEvent } from '@jointly/domain';
-import type { RecordedEvent } from '@jointly/kernel';
+import type { DataOfType, RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-type Counted = Extract<ConsortiumEvent, { type: 'VotesCounted' }>['data'];
+type Counted = DataOfType<ConsortiumEvent, 'VotesCounted'>;
 
 /** A rule on the result of every vote. */
 const checkEachVote =

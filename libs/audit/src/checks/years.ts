@@ -1,8 +1,8 @@
 import type { YearEvent } from '@jointly/domain';
-import type { RecordedEvent, StreamId } from '@jointly/kernel';
+import type { DataOfType, RecordedEvent, StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
-type Year = Extract<YearEvent, { type: 'YearClosed' }>['data'];
+type Year = DataOfType<YearEvent, 'YearClosed'>;
 
 /** Each closed year begins where the one before it ends, and has ended. Only the latest is reopened. */
 export function yearsInOrder(): Invariant {

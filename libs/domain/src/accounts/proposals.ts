@@ -1,10 +1,10 @@
 import { categoryOfAccount, classOfAccount } from './chart';
 import type { AccountEvent } from './events';
 import { categoryCodeField } from './years/categories';
-import { ifSet, subtractMoney } from '@jointly/kernel';
+import { ifSet, subtractMoney, type DataOfType } from '@jointly/kernel';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../framework/proposals';
 
-type Entry = Extract<AccountEvent, { readonly type: 'ItemEntered' }>['data'];
+type Entry = DataOfType<AccountEvent, 'ItemEntered'>;
 
 /**
  * The accounts of a transfer, as `enterTransfer` names them. The reversal of a transfer moves the money back. Transfers

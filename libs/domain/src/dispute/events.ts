@@ -8,7 +8,7 @@ import {
   described,
   enumSchema,
   type EventOf,
-  type RecordedEvent,
+  type RecordedEventOfType,
 } from '@jointly/kernel';
 import { actionSchema } from '../accounts/events';
 import { evidenceAbout } from '../parts/evidence';
@@ -125,6 +125,4 @@ export const DisputeLapsed = defineEvent(
 export type DisputeEvent = EventOf<typeof import('./events')>;
 
 /** A dispute's event as the log stores it. */
-export type RecordedDisputeEvent<Type extends DisputeEvent['type']> = RecordedEvent<
-  Extract<DisputeEvent, { type: Type }>
->;
+export type RecordedDisputeEvent<Type extends DisputeEvent['type']> = RecordedEventOfType<DisputeEvent, Type>;

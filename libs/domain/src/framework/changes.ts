@@ -1,8 +1,8 @@
 // What a proposal changes. Every field of the event that opens a proposal is listed, so a new field can't be forgotten.
 // A kind declares only the rest: what takes no effect, the old values, and what follows from its state.
-import type { TSchema } from '@sinclair/typebox';
+import type { Static, TSchema } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
-import { enumSchema, isSealed, type DomainEvent, type Instant } from '@jointly/kernel';
+import { enumSchema, isSealed, type DataOfType, type DomainEvent, type Instant } from '@jointly/kernel';
 import { shareSchema } from './schemas';
 
 /** Values by their field names. They may be lists and objects. What is undefined is left out. */
@@ -21,7 +21,7 @@ export interface ChangesOf<Data, State> {
 }
 
 export type ChangesByEvent<E extends DomainEvent, State> = {
-  readonly [Type in E['type']]?: ChangesOf<Extract<E, { type: Type }>['data'], State>;
+  readonly [Type in E['type']]?: ChangesOf<DataOfType<E, Type>, State>;
 };
 
 /** Stands for a name or a contact, which no state contains. It is looked up for each viewer who may see it. */
@@ -50,7 +50,7 @@ export const valueTypeSchema = enumSchema('ValueType', 'The type of a value, by 
   QUANTITY: 'A quantity, in `quantity`.',
   REFERENCE: 'A person, a party or another thing, in `subject`. Its name is in `text`, if it has one.',
 });
-type ValueType = keyof (typeof valueTypeSchema)['words'];
+type ValueType = Static<typeof valueTypeSchema>;
 
 export interface TypedValue {
   /** Its own name, which differs from the change's if it is one part of a row. */

@@ -1,11 +1,11 @@
-import type { DomainEvent, RecordedEvent, NewFact } from '@jointly/kernel';
+import type { DomainEvent, NewFact, RecordedEventOfType } from '@jointly/kernel';
 import type { Existing } from './existing';
 
 /** The facts that follow from each event type of an aggregate. An event type that is missing does not compile. */
 export type FactTable<State, E extends DomainEvent> = {
   readonly [Type in E['type']]: (
     stateBefore: State,
-    event: RecordedEvent<Extract<E, { readonly type: Type }>>,
+    event: RecordedEventOfType<E, Type>,
     stateAfter: Existing<State>,
   ) => readonly NewFact[];
 };

@@ -1,10 +1,10 @@
-import type { DomainEvent, RecordedEvent } from '@jointly/kernel';
+import type { DomainEvent, RecordedEvent, RecordedEventOfType } from '@jointly/kernel';
 import { requireExisting, type Existing } from './existing';
 import { changeFolds } from './proposed-changes';
 
 /** How each event type changes a state. A missing or unknown event type does not compile. */
 export type FoldTable<State, E extends DomainEvent> = {
-  readonly [Type in E['type']]: Fold<State, RecordedEvent<Extract<E, { readonly type: Type }>>>;
+  readonly [Type in E['type']]: Fold<State, RecordedEventOfType<E, Type>>;
 };
 
 /** Most events need an existing state. An event that may come first has `creates`. */

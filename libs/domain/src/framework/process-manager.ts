@@ -1,5 +1,5 @@
 // Processes: commands that the system gives because of events.
-import type { AssociationId, DomainEvent, RecordedEvent, JsonObject } from '@jointly/kernel';
+import type { AssociationId, DomainEvent, RecordedEvent, JsonObject, RecordedEventOfType } from '@jointly/kernel';
 
 /** A command that follows from an event. It is sent by the system. */
 export interface Consequence {
@@ -13,7 +13,7 @@ export type Reaction = Omit<Consequence, 'association'>;
 
 /** The commands that follow from each event type. Other types are ignored. */
 type Reactions<E extends DomainEvent> = {
-  readonly [Type in E['type']]?: (event: RecordedEvent<Extract<E, { readonly type: Type }>>) => readonly Reaction[];
+  readonly [Type in E['type']]?: (event: RecordedEventOfType<E, Type>) => readonly Reaction[];
 };
 
 /**

@@ -2,10 +2,12 @@
 // by another. Each kind of joint action declares its proposals beside its events, in `proposals.ts`: the event that
 // opens one, the commands that decide on it, and the events that end it. The list of proposals, the `decide` mutation
 // and the audit are made from these declarations.
+import type { Static } from '@sinclair/typebox';
 import {
   money,
   enumSchema,
   formatMoney,
+  type DataOfType,
   type DomainEvent,
   type EnterpriseId,
   type RecordedEvent,
@@ -16,6 +18,7 @@ import {
   type PersonId,
   type Quantity,
   withUnit,
+  type RecordedEventOfType,
 } from '@jointly/kernel';
 import type { UnitPrice } from './price';
 import type { ChangesByEvent, ChangesOf } from './changes';
@@ -65,7 +68,7 @@ export const proposalKindSchema = enumSchema('ProposalKind', 'The proposal.', {
 /** What waits for a second person, and the commands with which that person decides. */
 export interface Proposal {
   readonly id: string;
-  readonly kind: keyof (typeof proposalKindSchema)['words'];
+  readonly kind: Static<typeof proposalKindSchema>;
   /** The amount that it is about. */
   readonly amount?: Money;
   /** The type of the command that approves it. */
@@ -105,8 +108,8 @@ type Ended = string | readonly string[] | undefined;
 /** A value for each type of event: the name of the field that contains it, or a function that returns it. */
 export type ByEvent<E extends DomainEvent, Answer> = {
   readonly [Type in E['type']]?:
-    | (keyof Extract<E, { type: Type }>['data'] & string)
-    | ((data: Extract<E, { type: Type }>['data'], event: RecordedEvent<Extract<E, { type: Type }>>) => Answer);
+    | (keyof DataOfType<E, Type> & string)
+    | ((data: DataOfType<E, Type>, event: RecordedEventOfType<E, Type>) => Answer);
 };
 
 /** The value for an event; undefined if the table does not list its type. */

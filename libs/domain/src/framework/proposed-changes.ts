@@ -8,8 +8,8 @@ import {
   personal,
   type EventOf,
   type JsonObject,
-  type RecordedEvent,
   type DomainEvent,
+  type RecordedEventOfType,
 } from '@jointly/kernel';
 import { idSchema, reasonSchema } from './schemas';
 
@@ -33,7 +33,7 @@ export const changeEvents = [
 ];
 export type ChangeEvent = EventOf<typeof changeEvents>;
 
-type Proposed = RecordedEvent<Extract<ChangeEvent, { readonly type: 'ChangeProposed' }>>;
+type Proposed = RecordedEventOfType<ChangeEvent, 'ChangeProposed'>;
 
 /** A change that waits, with the sender, the time and the id of its command. */
 const toWaiting = ({ data: { command, said }, metadata: { actor, commandId }, recordedAt }: Proposed) => ({

@@ -8,7 +8,7 @@ import {
   described,
   enumSchema,
   type EventOf,
-  type RecordedEvent,
+  type RecordedEventOfType,
 } from '@jointly/kernel';
 import { partySchema, wholeActionSchema } from '../accounts/events';
 import { consentSchema, evidenceAbout } from '../parts/evidence';
@@ -193,6 +193,4 @@ export const ContributionReturned = defineEvent(
 export type FundingEvent = EventOf<typeof import('./events')>;
 
 /** A funding event as the log stores it. */
-export type RecordedFundingEvent<Type extends FundingEvent['type']> = RecordedEvent<
-  Extract<FundingEvent, { type: Type }>
->;
+export type RecordedFundingEvent<Type extends FundingEvent['type']> = RecordedEventOfType<FundingEvent, Type>;

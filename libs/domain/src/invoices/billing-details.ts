@@ -1,4 +1,5 @@
 // What invoices state about the seller and the buyer: a legal name, an address and a tax number.
+import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
@@ -54,7 +55,7 @@ const details = {
 const ofSeller = objectSchema({ ...bookField, ...details });
 
 export const SetSellerDetails = defineCommand<
-  (typeof ofSeller)['static'],
+  Static<typeof ofSeller>,
   NoState,
   AssociationLookups,
   BillingDetailsEvent
@@ -78,7 +79,7 @@ const isDelegateOrOfficer: PolicyOn<MemberLookups> = (command, state, known) =>
 
 const isRegistered: PolicyOn<MemberLookups> = (_command, _state, known) => enterpriseRefusal(known.enterprise.state);
 
-export const SetBuyerDetails = defineCommand<(typeof ofBuyer)['static'], NoState, MemberLookups, BillingDetailsEvent>({
+export const SetBuyerDetails = defineCommand<Static<typeof ofBuyer>, NoState, MemberLookups, BillingDetailsEvent>({
   type: 'SetBuyerDetails',
   description:
     'A delegate, a treasurer or a coordinator sets an enterprise’s legal name, address and tax number for the invoices that it gets from now on. One person is enough: no amount or debtor changes, and issued invoices stay on record.',

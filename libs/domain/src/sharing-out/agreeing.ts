@@ -1,4 +1,5 @@
 // A coordinator records how the surplus of a joint action is to be shared.
+import type { Static } from '@sinclair/typebox';
 import { described, Decimal, defineCommand, accept, type Policy } from '@jointly/kernel';
 import { requiresRole, isNotClusterAgent, type AssociationLookups, type PolicyOn } from '../authority';
 import { withAssociation } from '../framework/lookups';
@@ -13,7 +14,7 @@ export const actionIdDescription = 'The id of the joint action that earned it: a
 
 const agreement = objectSchema({ actionId: described(idSchema, actionIdDescription), ...sharingTerms });
 
-type Agreement = (typeof agreement)['static'];
+type Agreement = Static<typeof agreement>;
 
 type AgreementRule = Policy<Agreement, SharingOutState, AssociationLookups & ActionsLookups>;
 

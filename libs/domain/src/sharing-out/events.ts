@@ -8,7 +8,7 @@ import {
   described,
   enumSchema,
   type EventOf,
-  type RecordedEvent,
+  type RecordedEventOfType,
 } from '@jointly/kernel';
 import { wholeActionSchema, partySchema, takingSchema } from '../accounts/events';
 import {
@@ -163,6 +163,4 @@ export const SurplusShared = defineEvent(
 export type SharingOutEvent = EventOf<typeof import('./events')>;
 
 /** One of these events as the log stores it. */
-export type RecordedSharingOutEvent<Type extends SharingOutEvent['type']> = RecordedEvent<
-  Extract<SharingOutEvent, { type: Type }>
->;
+export type RecordedSharingOutEvent<Type extends SharingOutEvent['type']> = RecordedEventOfType<SharingOutEvent, Type>;

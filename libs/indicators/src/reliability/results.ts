@@ -1,4 +1,5 @@
 // Says in one word what came of an obligation, as people count it: "kept 11 of 12".
+import type { Static } from '@sinclair/typebox';
 import { enumSchema, type Instant } from '@jointly/kernel';
 import { ratio, type Ratio } from '../figure';
 import { isOverdue, observedParts, type Obligation } from './obligations';
@@ -11,7 +12,7 @@ export const resultSchema = enumSchema('CommitmentResult', 'What came of a commi
   UNPAID: 'Something is unpaid after the due date. This includes what was written off.',
   EXCUSED: 'It was not kept, and mediators excused that. It counts neither way.',
 });
-export type Result = keyof typeof resultSchema.words;
+export type Result = Static<typeof resultSchema>;
 
 /** Undefined while it is open, if it was cancelled without the member's fault, and for dues that are not overdue. */
 export function resultOf(obligation: Obligation, asOf: Instant): Result | undefined {

@@ -1,3 +1,4 @@
+import type { Static } from '@sinclair/typebox';
 import type { Money } from '../values/money';
 import type { Quantity } from '../values/quantity';
 import { enumSchema } from '../field-schemas';
@@ -8,7 +9,7 @@ export const remedySchema = enumSchema('Remedy', 'What to do about a refusal.', 
   WAIT: 'Try again later, when time has passed or somebody else has acted.',
   ASK_SOMEBODY: 'Ask somebody else to do it or to give you the right.',
 });
-export type Remedy = keyof (typeof remedySchema)['words'];
+export type Remedy = Static<typeof remedySchema>;
 
 /** A figure that a refusal names beside its sentence. */
 export type Figure = string | number | Money | Quantity;

@@ -83,6 +83,14 @@ export type RecordedEvent<E extends DomainEvent = DomainEvent> = E & {
   readonly metadata: EventMetadata;
 };
 
+/** The recorded events of these types, among the events `E`. */
+export type RecordedEventOfType<E extends DomainEvent, Type extends E['type']> = RecordedEvent<
+  Extract<E, { readonly type: Type }>
+>;
+
+/** The data of the events of these types, among the events `E`. */
+export type DataOfType<E extends DomainEvent, Type extends E['type']> = Extract<E, { readonly type: Type }>['data'];
+
 /** An event as it is stored in the log, in the schema version that it was written with. */
 export interface StoredEvent extends RecordedEvent {
   readonly schemaVersion: number;

@@ -1,5 +1,5 @@
 // The database tables of the read model of accounts. Every table also has the columns `association` and `sequence`.
-import { documents, rows, type Writers, type Recorded } from '@jointly/projections';
+import { documents, rows, type RecordedOfType, type Writers } from '@jointly/projections';
 import type { AccountEvent } from '@jointly/domain';
 import type { EntryRow, ItemDocument, OpenChangeRow } from './documents';
 import type { BookYears } from './years/documents';
@@ -66,6 +66,6 @@ export const tables = {
 };
 
 /** An account's event of one of these types. */
-export type EventOfType<Type extends AccountEvent['type']> = Recorded<Extract<AccountEvent, { type: Type }>>;
+export type EventOfType<Type extends AccountEvent['type']> = RecordedOfType<AccountEvent, Type>;
 
 export type AccountTables = Writers<typeof tables>;

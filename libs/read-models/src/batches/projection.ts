@@ -1,7 +1,14 @@
 // Computes the read model of dues and opening lists from their events.
 import { batchCategory, totalOfLines, type BatchEvent } from '@jointly/domain';
 import { sealedAt, subtractMoney } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type Writers, type Change } from '@jointly/projections';
+import {
+  defineProjection,
+  documents,
+  type Recorded,
+  type RecordedOfType,
+  type Writers,
+  type Change,
+} from '@jointly/projections';
 import { omit, pick } from 'es-toolkit';
 import { listed, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import { proposalOn } from '../proposals';
@@ -13,7 +20,7 @@ const tables = {
   lines: documents<{ readonly lines: readonly BatchLineDocument[] }>(),
 };
 type Tables = Writers<typeof tables>;
-type EventOfType<Type extends BatchEvent['type']> = Recorded<Extract<BatchEvent, { type: Type }>>;
+type EventOfType<Type extends BatchEvent['type']> = RecordedOfType<BatchEvent, Type>;
 
 function addBatch(
   event: EventOfType<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>,

@@ -1,7 +1,7 @@
 // Keeps each member's own part of a purchase up to date: invitation, demand, commitment and costs.
 import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/domain';
 import { money, type EnterpriseId, type EventMetadata } from '@jointly/kernel';
-import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { changeFolds, withChangesWhere, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
 import type { ParticipantDocument } from './documents';
@@ -82,7 +82,7 @@ export function updatePrepayment(
 
 /** Notes whether the member's quantity is that of a hand-out. */
 export function updateHandOut(
-  event: Recorded<Extract<BulkPurchaseEvent, { type: 'MemberDeliveryShared' }>>,
+  event: RecordedOfType<BulkPurchaseEvent, 'MemberDeliveryShared'>,
   tables: BulkPurchaseTables,
   state: BulkPurchaseState,
 ): void {

@@ -1,12 +1,12 @@
 // Keeps the part of a purchase that all members share up to date: offers, award, deliveries and invoices.
 import type { BulkPurchaseEvent } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
-import type { Recorded, Change } from '@jointly/projections';
+import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
 import { changeFolds, withChangesWhere, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import type { PurchaseDocument } from './documents';
 import type { BulkPurchaseTables } from './tables';
 
-type EventOfType<Type extends BulkPurchaseEvent['type']> = Recorded<Extract<BulkPurchaseEvent, { type: Type }>>;
+type EventOfType<Type extends BulkPurchaseEvent['type']> = RecordedOfType<BulkPurchaseEvent, Type>;
 
 const update = (
   { stream }: Recorded<BulkPurchaseEvent>,

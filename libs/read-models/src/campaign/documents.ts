@@ -1,5 +1,5 @@
 // What the read model of campaigns stores and the API shows. `perEnterprise` limits who may see a field.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { budgetFields, campaignCostFields, campaignFields, idSchema, memberIdSchema } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema } from '@jointly/kernel';
 import { evidence, id, defineDocument, currency, openedAt, type ListedDocumentOf } from '../document';
@@ -12,7 +12,7 @@ const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows 
   CLOSED: 'It took place, and everything is paid.',
   CANCELLED: 'It was cancelled, and everything is paid.',
 });
-export type CampaignPhase = (typeof phases)['static'];
+export type CampaignPhase = Static<typeof phases>;
 
 const budget = defineDocument('CampaignBudget', 'A campaign’s budget.', budgetFields);
 

@@ -1,11 +1,11 @@
 // Computes the read model of campaigns from the events of campaigns, fundings and accounts.
 import { account, campaign, funding, type AccountEvent, type CampaignEvent, type FundingEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import { defineProjection, withChange, type Recorded, type Change } from '@jointly/projections';
+import { defineProjection, withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { listed, withChangesWhere, withSealPlaces } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
 
-type EventOfType<Type extends CampaignEvent['type']> = Recorded<Extract<CampaignEvent, { type: Type }>>;
+type EventOfType<Type extends CampaignEvent['type']> = RecordedOfType<CampaignEvent, Type>;
 type LaterType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
 
 const folds: {

@@ -1,7 +1,7 @@
 // Computes the read model of disputes from their events.
 import { dispute, type DisputeEvent } from '@jointly/domain';
 import { ifSet, money } from '@jointly/kernel';
-import { defineProjection, type Recorded, type Writers, type Change } from '@jointly/projections';
+import { defineProjection, type Recorded, type RecordedOfType, type Writers, type Change } from '@jointly/projections';
 import { changeFolds, listed, withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import type { DisputeDocument } from './documents';
 
@@ -12,9 +12,7 @@ const tables = {
   ]),
 };
 type Tables = Writers<typeof tables>;
-type EventOfType<Type extends DisputeEvent['type'] = DisputeEvent['type']> = Recorded<
-  Extract<DisputeEvent, { type: Type }>
->;
+type EventOfType<Type extends DisputeEvent['type'] = DisputeEvent['type']> = RecordedOfType<DisputeEvent, Type>;
 
 const update = ({ data }: EventOfType, { disputes }: Tables, change: Change<DisputeDocument>): void =>
   disputes.update(data.disputeId, change);

@@ -1,5 +1,5 @@
 // Unusual patterns in the log, as auditors and officers are shown them.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { idSchema, instantSchema, recordedAtSchema, unitPriceSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, optional } from '@jointly/kernel';
 import { defineDocument, id, sealedText, type DocumentOf } from '../document';
@@ -20,7 +20,7 @@ export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is wo
   WITHOUT_THIRD_OFFICER: 'An officer had an interest in a decision, and there was no third officer to take it.',
   SAME_APPROVERS: 'The same two people are behind nearly all approvals, although there are more officers.',
 });
-export type FindingRule = keyof (typeof findingRuleSchema)['words'];
+export type FindingRule = Static<typeof findingRuleSchema>;
 
 const partShape = defineDocument('FindingPart', 'A purchase or an order round that a finding is about.', {
   actionId: described(idSchema, 'The joint action.'),

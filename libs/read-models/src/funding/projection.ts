@@ -1,7 +1,14 @@
 // Computes the read model of fundings from their events.
 import { funding, isAboutConfirmation, type FundingEvent } from '@jointly/domain';
 import { money, sumMoney, type Money } from '@jointly/kernel';
-import { defineProjection, withChange, type Recorded, type Writers, type Change } from '@jointly/projections';
+import {
+  defineProjection,
+  withChange,
+  type Recorded,
+  type RecordedOfType,
+  type Writers,
+  type Change,
+} from '@jointly/projections';
 import { changeFolds, listed, withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import type { FundingDocument, PledgeDocument } from './documents';
 
@@ -9,9 +16,7 @@ const tables = {
   fundings: listed<FundingDocument, 'action'>({ action: ({ action }) => action.id }, [['action']]),
 };
 type Tables = Writers<typeof tables>;
-type EventOfType<Type extends FundingEvent['type'] = FundingEvent['type']> = Recorded<
-  Extract<FundingEvent, { type: Type }>
->;
+type EventOfType<Type extends FundingEvent['type'] = FundingEvent['type']> = RecordedOfType<FundingEvent, Type>;
 
 /** Changes a funding, and computes its totals from the pledges and grants that are in effect. */
 const update = ({ data }: EventOfType, { fundings }: Tables, change: Change<FundingDocument>): void =>

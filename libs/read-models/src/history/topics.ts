@@ -1,4 +1,5 @@
 // Sorts events into the few kinds by which people filter a history.
+import type { Static } from '@sinclair/typebox';
 import { enumSchema, parseStreamId, type StreamId } from '@jointly/kernel';
 
 export const eventTopicSchema = enumSchema('EventTopic', 'The kind of an event, by the stream that it is in.', {
@@ -15,7 +16,7 @@ export const eventTopicSchema = enumSchema('EventTopic', 'The kind of an event, 
   ACCESS: 'Signing in, and messages that were sent.',
   OTHER: 'All other events.',
 });
-export type EventTopic = keyof (typeof eventTopicSchema)['words'];
+export type EventTopic = Static<typeof eventTopicSchema>;
 
 const categories: Readonly<Record<Exclude<EventTopic, 'OTHER'>, readonly string[]>> = {
   BUYING: ['bulkPurchase', 'orderRound', 'supplyAgreement', 'priceList'],

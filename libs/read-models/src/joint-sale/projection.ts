@@ -11,7 +11,13 @@ import {
   type Sale,
 } from '@jointly/domain';
 import { ifSet, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
-import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
+import {
+  defineProjection,
+  documents,
+  type Recorded,
+  type RecordedOfType,
+  type StreamStates,
+} from '@jointly/projections';
 import { listed, withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
 
@@ -62,7 +68,7 @@ export const jointSales = defineProjection({
 
 function withEvidence(
   { papers }: Extras,
-  event: Recorded<Extract<JointSaleEvent, { type: 'SaleOfferRecorded' }>>,
+  event: RecordedOfType<JointSaleEvent, 'SaleOfferRecorded'>,
 ): Extras['papers'] {
   const { buyerId, evidence } = withSealPlaces(event.data, event);
   return { ...papers, [buyerId]: evidence };

@@ -1,12 +1,12 @@
 // How the events of a round change its document, and the list of who has answered.
 import type { RoundEvent } from '@jointly/domain';
 import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
-import type { Recorded, Change } from '@jointly/projections';
+import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
 import { changeFolds, documentsUnchanged, withChangesWhere, withSealPlaces, type FoldsInto } from '../documents';
 import type { AnswerDocument, OrderRoundDocument } from './documents';
 import type { RoundTables } from './tables';
 
-type Event<Type extends RoundEvent['type']> = Recorded<Extract<RoundEvent, { type: Type }>>;
+type Event<Type extends RoundEvent['type']> = RecordedOfType<RoundEvent, Type>;
 
 const update = ({ stream }: Recorded<RoundEvent>, { rounds }: RoundTables, change: Change<OrderRoundDocument>): void =>
   rounds.update(parseStreamId(stream).id, change);

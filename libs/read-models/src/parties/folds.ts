@@ -17,7 +17,7 @@ import {
   type SupplierEvent,
   type CorrectionEvent,
 } from '@jointly/domain';
-import { parseStreamId, type Instant } from '@jointly/kernel';
+import { parseStreamId, type DataOfType, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Change, type Recorded } from '@jointly/projections';
 import { changeFolds, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
@@ -96,7 +96,7 @@ function addMandate(
     scopes,
     start,
     end,
-  }: Extract<EnterpriseEvent, { type: 'DelegateAppointed' | 'MandateMoved' }>['data'],
+  }: DataOfType<EnterpriseEvent, 'DelegateAppointed' | 'MandateMoved'>,
   consent: ReturnType<typeof consentFieldsOf>,
   { mandates }: DirectoryTables,
 ): void {

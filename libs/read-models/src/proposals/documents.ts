@@ -1,5 +1,5 @@
 // What the read model of proposals stores and the API shows.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, proposalKindSchema } from '@jointly/domain';
 import {
   moneySchema,
@@ -24,7 +24,7 @@ export const proposalStatusSchema = enumSchema('ProposalStatus', 'The status of 
   REJECTED: 'It was rejected.',
   LAPSED: 'Nobody decided in time, or nothing was left to decide.',
 });
-export type ProposalStatus = keyof (typeof proposalStatusSchema)['words'];
+export type ProposalStatus = Static<typeof proposalStatusSchema>;
 
 export const proposalShape = defineDocument(
   'Proposal',

@@ -1,6 +1,12 @@
 // Computes the read model of quality marks from their events.
 import { holderIn, qualityMark, type QualityMark, type QualityMarkEvent, type QualityMarkState } from '@jointly/domain';
-import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
+import {
+  defineProjection,
+  documents,
+  type Recorded,
+  type RecordedOfType,
+  type StreamStates,
+} from '@jointly/projections';
 import { ifSet } from '@jointly/kernel';
 import { listed, withSealPlaces } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
@@ -42,7 +48,7 @@ export const qualityMarks = defineProjection({
   },
 });
 
-type EventOfType<Type extends QualityMarkEvent['type']> = Recorded<Extract<QualityMarkEvent, { type: Type }>>;
+type EventOfType<Type extends QualityMarkEvent['type']> = RecordedOfType<QualityMarkEvent, Type>;
 
 function toCriteria(event: EventOfType<'QualityMarkSetUp' | 'MarkCriteriaChanged'>, mark: QualityMark) {
   const { requirements, years, evidence } = withSealPlaces(event.data, event);

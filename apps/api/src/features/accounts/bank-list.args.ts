@@ -1,3 +1,4 @@
+import type { Static } from '@sinclair/typebox';
 import { MaxLength } from 'class-validator';
 import { enumSchema } from '@jointly/kernel';
 import { moneyAccountSchema, type MoneyAccount } from '@jointly/read-models';
@@ -40,7 +41,7 @@ export class BankListArgs {
 
 export class BankRowsArgs extends BankListArgs {
   @OptionalArg(dayOrderSchema, 'Required only if the list does not show it.')
-  dayOrder?: (typeof dayOrderSchema)['static'] | null;
+  dayOrder?: Static<typeof dayOrderSchema> | null;
 
   @OptionalArg(decimalMarkSchema, 'Required only if the list does not show it.')
   decimalMark?: 'DOT' | 'COMMA' | null;

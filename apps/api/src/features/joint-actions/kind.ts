@@ -1,4 +1,5 @@
 // What the API has to know about each kind of joint action.
+import type { Static } from '@sinclair/typebox';
 import { funding, sharingOut } from '@jointly/domain';
 import { enumSchema, type AnyAggregate, type Instant } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
@@ -22,7 +23,7 @@ export const actionStageSchema = enumSchema(
     CANCELLED: 'It was cancelled.',
   },
 );
-export type ActionStage = keyof (typeof actionStageSchema)['words'];
+export type ActionStage = Static<typeof actionStageSchema>;
 
 /**
  * The mutations that are due in a joint action, the most urgent first. One that does not apply is `false`. Two of them

@@ -19,7 +19,7 @@ const obstacles = enumSchema('MessageObstacle', 'Why messages do not reach a per
   REFUSED: 'The person’s telephone number or e-mail address does not exist.',
   NOT_DELIVERED: 'The newest message could not be delivered yet.',
 });
-type Obstacle = keyof (typeof obstacles)['words'];
+type Obstacle = Static<typeof obstacles>;
 
 const sentShape = defineDocument('MessagesToPerson', 'How messages reach a person, and the newest one.', {
   personId: described(personIdSchema, 'The receiver of the messages.'),

@@ -1,5 +1,5 @@
 // What the API shows of baskets and of billing.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { articleSchema, idSchema, memberIdSchema, unitPriceSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
@@ -66,7 +66,7 @@ export const basketStatusSchema = enumSchema('BasketStatus', 'A member’s answe
   FILLED: 'It has a basket.',
   LEFT_OUT: 'Its basket was left out of the order.',
 });
-export type BasketStatus = keyof (typeof basketStatusSchema)['words'];
+export type BasketStatus = Static<typeof basketStatusSchema>;
 
 export const basketShape = defineDocument('Basket', 'A member’s part in an order round.', {
   roundId: described(idSchema, 'The round in which the member orders, with its deadline and its articles.'),

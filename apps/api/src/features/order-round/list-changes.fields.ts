@@ -1,5 +1,5 @@
 // How a price list differs from the one that it replaces, by the codes of their articles.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { sortBy, uniq } from 'es-toolkit';
 import { agreementIdOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -20,7 +20,7 @@ const changeKindSchema = enumSchema('ArticleChangeKind', 'How an article differs
   REMOVED: 'It is no longer listed.',
 });
 
-type ChangeKind = keyof (typeof changeKindSchema)['words'];
+type ChangeKind = Static<typeof changeKindSchema>;
 
 const changeKinds = Object.keys(changeKindSchema.words) as ChangeKind[];
 

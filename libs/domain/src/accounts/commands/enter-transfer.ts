@@ -1,4 +1,5 @@
 // Officers move money within a book, such as from the bank to the cash box.
+import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
@@ -48,7 +49,7 @@ const transfer = objectSchema({
   ...statementFields,
   evidence: optional(evidenceSchema, 'The bank statement or the slip.'),
 });
-type Transfer = (typeof transfer)['static'];
+type Transfer = Static<typeof transfer>;
 type Rule = Policy<Transfer, AccountState, AssociationLookups>;
 
 const isNotInFuture: Rule = ({ data, now }) => dateRefusal(data.datedAt, now);

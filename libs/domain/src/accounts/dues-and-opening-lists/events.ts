@@ -8,6 +8,7 @@ import {
   named,
   optional,
   personal,
+  type DataOfType,
   type EventOf,
 } from '@jointly/kernel';
 import { amountSchema, idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
@@ -167,4 +168,4 @@ export const BatchReversed = defineEvent(
 );
 
 export type BatchEvent = EventOf<typeof import('./events')>;
-export type BatchPostings = Extract<BatchEvent, { type: 'BatchApproved' }>['data'];
+export type BatchPostings = DataOfType<BatchEvent, 'BatchApproved'>;

@@ -1,6 +1,13 @@
 // The batches of one book. They share a stream, so that two runs of dues can't charge a member for the same period.
 import { Map } from 'immutable';
-import { ifSet, streamId, type AssociationId, type PersonId, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import {
+  ifSet,
+  streamId,
+  type AssociationId,
+  type PersonId,
+  type RecordedEventOfType,
+  type StreamId,
+} from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { associationBook } from '../../framework/streams';
@@ -38,9 +45,7 @@ export interface Batches {
 
 export const noBatches: Batches = { status: 'OPEN', batches: Map() };
 
-type Proposed = RecordedEvent<
-  Extract<BatchEvent, { type: 'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed' }>
->;
+type Proposed = RecordedEventOfType<BatchEvent, 'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>;
 
 function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batches {
   const { batchId, book, datedAt, lines } = data;

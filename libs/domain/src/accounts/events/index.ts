@@ -7,7 +7,7 @@ import {
   personal,
   described,
   type EventOf,
-  type RecordedEvent,
+  type RecordedEventOfType,
 } from '@jointly/kernel';
 import { evidenceAbout } from '../../parts/evidence';
 import {
@@ -190,9 +190,7 @@ export const ReductionReplaced = defineEvent(
 export type AccountEvent = EventOf<typeof import('./index')>;
 
 /** An account's event as the log stores it. */
-export type RecordedAccountEvent<Type extends AccountEvent['type']> = RecordedEvent<
-  Extract<AccountEvent, { type: Type }>
->;
+export type RecordedAccountEvent<Type extends AccountEvent['type']> = RecordedEventOfType<AccountEvent, Type>;
 
 export type Posting = RecordedAccountEvent<'ItemPosted'>['data'];
 

@@ -1,4 +1,5 @@
 // A member's record of payments, which it can hand to a lender. See docs/reference/indicators.md.
+import type { Static } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import {
   ifSet,
@@ -74,7 +75,7 @@ type IssuingLookups = MemberLookups & {
 };
 
 export const IssuePaymentRecord = defineCommand<
-  (typeof issuing)['static'],
+  Static<typeof issuing>,
   LenderRecordState,
   IssuingLookups,
   LenderRecordEvent
@@ -125,7 +126,7 @@ const showing = objectSchema({ enterpriseId: enterpriseIdSchema, ...shownToField
 type ShowingLookups = MemberLookups & { readonly consortium?: StreamState<{ readonly status: string }> };
 
 export const ShowPaymentRecord = defineCommand<
-  (typeof showing)['static'],
+  Static<typeof showing>,
   LenderRecordState,
   ShowingLookups,
   LenderRecordEvent

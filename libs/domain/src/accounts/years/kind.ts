@@ -1,5 +1,5 @@
 // What the catalogue needs to know about the financial years of books.
-import { ifSet, type Aggregate } from '@jointly/kernel';
+import { ifSet, type Aggregate, type DataOfType } from '@jointly/kernel';
 import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
@@ -18,7 +18,7 @@ const financialYears: Aggregate<YearsState, YearEvent> = {
   commands: [CloseYear, ReopenYear, ConfirmYearChange, RejectYearChange, SetAccountNumbers, SetCategory],
 };
 
-type Proposed = Extract<YearEvent, { type: 'YearClosingProposed' | 'YearReopeningProposed' }>['data'];
+type Proposed = DataOfType<YearEvent, 'YearClosingProposed' | 'YearReopeningProposed'>;
 
 const yearProposal =
   (kind: Proposal['kind']) =>

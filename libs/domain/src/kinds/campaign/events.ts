@@ -1,5 +1,14 @@
 import { Type, type Static } from '@sinclair/typebox';
-import { defineEvent, moneySchema, named, optional, personal, described, type EventOf } from '@jointly/kernel';
+import {
+  defineEvent,
+  moneySchema,
+  named,
+  optional,
+  personal,
+  described,
+  type DataOfType,
+  type EventOf,
+} from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import type { TitleEvent } from '../../parties/entry/events';
 import {
@@ -167,4 +176,4 @@ export const CampaignEnded = defineEvent(
 export type CampaignEvent = EventOf<typeof import('./events')> | TitleEvent;
 
 /** The data of the event of this type. */
-export type CampaignData<Type extends CampaignEvent['type']> = Extract<CampaignEvent, { type: Type }>['data'];
+export type CampaignData<Type extends CampaignEvent['type']> = DataOfType<CampaignEvent, Type>;

@@ -1,5 +1,5 @@
 // Events about a mark for members' products, and about the licences to use it.
-import { Type } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
@@ -68,7 +68,7 @@ const markSubject = enumSchema('MarkSubject', 'The subject of an audit.', {
   APPLICATION: 'Whether the products that a member applies for meet the criteria.',
   LICENCE: 'Whether those that it is licensed for still do.',
 });
-export type MarkSubject = (typeof markSubject)['static'];
+export type MarkSubject = Static<typeof markSubject>;
 
 export const markDecision = enumSchema('MarkDecision', 'The decision about a licence.', {
   GRANT: 'It is given.',
@@ -76,7 +76,7 @@ export const markDecision = enumSchema('MarkDecision', 'The decision about a lic
   RESTORE: 'It is valid again, until the same day as before.',
   REVOKE: 'It is revoked.',
 });
-export type MarkDecision = (typeof markDecision)['static'];
+export type MarkDecision = Static<typeof markDecision>;
 
 export const auditFields = {
   subject: described(markSubject, 'What the inspector examined.'),

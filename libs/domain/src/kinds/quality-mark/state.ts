@@ -1,4 +1,5 @@
 // The state of a quality mark, made from its events, with the licences of all its holders.
+import type { Static } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import {
   partId,
@@ -21,7 +22,7 @@ export const markStanding = enumSchema('MarkStanding', 'The standing of a licenc
   GIVEN_UP: 'Its holder gave it up.',
   EXPIRED: 'It has expired.',
 });
-type Standing = (typeof markStanding)['static'];
+type Standing = Static<typeof markStanding>;
 
 interface Application {
   readonly products: readonly string[];

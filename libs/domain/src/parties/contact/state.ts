@@ -1,8 +1,9 @@
 // The telephone number and e-mail address of a person. Sign-in codes are sent there. Somebody who could change one
 // alone could sign in as its owner, so each change needs a second person.
+import type { Static } from '@sinclair/typebox';
 import type { RecordedEvent, Instant, PersonId } from '@jointly/kernel';
 import { contactSchema, type ContactEvent } from './events';
-export type Contact = keyof (typeof contactSchema)['words'];
+export type Contact = Static<typeof contactSchema>;
 
 interface KnownContact {
   /** The person who recorded it. */

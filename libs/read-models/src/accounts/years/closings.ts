@@ -1,7 +1,7 @@
 // Keeps the closings of each book, and moves what is posted late to the first open day.
 import { associationBook, type YearEvent } from '@jointly/domain';
 import { latest, type Instant } from '@jointly/kernel';
-import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
 import { documentsUnchanged, withSealPlaces, type FoldsInto } from '../../documents';
 import { localDay } from '../days';
 import type { AccountTables } from '../tables';
@@ -25,10 +25,7 @@ export function moveToOpenYear(date: Instant, { data }: BookEvent, { years }: Ac
 }
 
 /** What was moved out of a reopened year returns to its own date, or to the first day that is open now. */
-function returnLatePostings(
-  event: Recorded<Extract<YearEvent, { type: 'YearReopened' }>>,
-  tables: AccountTables,
-): void {
+function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, tables: AccountTables): void {
   const { data } = event;
   const onFirstDay = { book: data.book ?? null, datedAt: data.yearEndsAt };
   const moveBack = <Row extends { readonly belongsAt: Instant | null }>(row: Row): Row =>

@@ -11,7 +11,7 @@ import {
   type SupplierEvent,
 } from '@jointly/domain';
 import { days, later } from '@jointly/kernel';
-import type { Recorded } from '@jointly/projections';
+import type { Recorded, RecordedOfType } from '@jointly/projections';
 import { toStep, type Found } from '../observed';
 import type { Entry } from '../review/documents';
 import { observation, tally, type Tables } from '../tables';
@@ -23,7 +23,7 @@ const daysAfterChange = 7;
 /** Stands for the account that members pay to, among the ids of parties. */
 const payTo = 'payTo';
 
-type Posted = Recorded<Extract<AccountEvent, { type: 'ItemPosted' }>>;
+type Posted = RecordedOfType<AccountEvent, 'ItemPosted'>;
 
 /** Only payments that a person entered and another confirmed count. */
 export function observePayment(event: Recorded<AccountEvent>, tables: Tables): void {

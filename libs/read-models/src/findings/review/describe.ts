@@ -1,6 +1,6 @@
 // Reads what the review needs from an event of any type.
 import { absoluteAmount, categoryOfAccount, isMoneyAccount, type AccountEvent, type Proposal } from '@jointly/domain';
-import { days, later, type Instant, type Money } from '@jointly/kernel';
+import { days, later, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { compact } from 'es-toolkit';
 import { withSealPlaces } from '../../documents';
@@ -14,7 +14,7 @@ const backdatedAfterDays = 60;
 
 type Lines = readonly (Partial<Record<'name' | 'kind', string>> & { readonly amount: Money })[];
 
-type Item = Extract<AccountEvent, { type: 'ItemEntered' }>['data'];
+type Item = DataOfType<AccountEvent, 'ItemEntered'>;
 
 function classifyItem({ kind, amount, undoes, replaces, against = '', to = against }: Item): Partial<Entry> {
   if (undoes) return { kind: 'REVERSAL' };

@@ -1,5 +1,5 @@
 // The review of the money: one list of what people entered, with marks on what deserves a look.
-import { Type, type TObject } from '@sinclair/typebox';
+import { Type, type Static, type TObject } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, type Instant, type Money, type SealedAt } from '@jointly/kernel';
 import type { DocumentOf } from '../../document';
@@ -30,7 +30,7 @@ const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a
   SOLE_SUPPLIER:
     'One supplier won all purchases of these goods in two years, at least three, and its price rose by a tenth.',
 });
-export type ReviewMark = keyof (typeof markSchema)['words'];
+export type ReviewMark = Static<typeof markSchema>;
 
 export const reviewLineFields = {
   kind: kindSchema,

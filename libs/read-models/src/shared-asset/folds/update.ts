@@ -1,14 +1,14 @@
 // Changes the stored documents of an asset and of its bookings.
 import type { SharedAssetEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
-import { withChange, type Recorded, type Change } from '@jointly/projections';
+import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
 import { type FoldsInto } from '../../documents';
 import type { BookingDocument } from '../booking-documents';
 import type { AssetDetails } from '../file-documents';
 import type { AssetTables } from '../tables';
 
 type Type = SharedAssetEvent['type'];
-export type EventOfType<T extends Type = Type> = Recorded<Extract<SharedAssetEvent, { type: T }>>;
+export type EventOfType<T extends Type = Type> = RecordedOfType<SharedAssetEvent, T>;
 
 /** The functions for some event types. What lists show of an asset is made by `toAsset` in asset.ts. */
 export type AssetFolds = Partial<FoldsInto<AssetTables, SharedAssetEvent>>;

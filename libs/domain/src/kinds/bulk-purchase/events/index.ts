@@ -1,4 +1,4 @@
-import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import * as handOutEvents from '../hand-out/events';
@@ -29,6 +29,7 @@ export const bulkPurchaseEvents = collectEvents(
 export type BulkPurchaseEvent = EventOf<typeof bulkPurchaseEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
 
 /** A purchase's event as the log stores it. */
-export type RecordedBulkPurchaseEvent<Type extends BulkPurchaseEvent['type']> = RecordedEvent<
-  Extract<BulkPurchaseEvent, { type: Type }>
+export type RecordedBulkPurchaseEvent<Type extends BulkPurchaseEvent['type']> = RecordedEventOfType<
+  BulkPurchaseEvent,
+  Type
 >;

@@ -1,4 +1,5 @@
 // The content of the numbered invoice for a member's part of an allocation.
+import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { currencyDigits, Decimal, type Instant, latest } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -47,12 +48,10 @@ function correctedBilling({ invoices }: Purchase, invoiceIds: readonly string[],
 
 /** One line for each kind of cost, and one for the part above the member's maximum price. */
 function billedLines(purchase: Purchase, { lines, relief }: MemberAllocation, quantity: Decimal): BilledLine[] {
-  const linesByKind = (Object.keys(costKindSchema.words) as (keyof typeof costKindSchema.words)[]).map(
-    (kind): BilledLine => {
-      const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
-      return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
-    },
-  );
+  const linesByKind = (Object.keys(costKindSchema.words) as Static<typeof costKindSchema>[]).map((kind): BilledLine => {
+    const minor = sumBy(lines, (line) => (line.kind === kind ? line.amount.minor : 0));
+    return kind === 'GOODS' ? goodsLine(purchase, minor, quantity) : { kind, minor };
+  });
   const invoiceLines = [...linesByKind, { kind: 'RELIEF' as const, minor: 0 - relief.minor }].filter(
     (line) => line.minor !== 0 || line.quantity !== undefined,
   );

@@ -1,4 +1,4 @@
-import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
 import { collectEvents } from '../../../framework/collect';
 import * as guaranteeEvents from './guarantee';
@@ -17,6 +17,5 @@ export const consortiumEvents = collectEvents(statutesEvents, meetingEvents, mem
 export type ConsortiumEvent = EventOf<typeof consortiumEvents> | TitleEvent;
 
 /** A consortium's event as the log stores it. */
-export type RecordedConsortiumEvent<Type extends ConsortiumEvent['type'] = ConsortiumEvent['type']> = RecordedEvent<
-  Extract<ConsortiumEvent, { type: Type }>
->;
+export type RecordedConsortiumEvent<Type extends ConsortiumEvent['type'] = ConsortiumEvent['type']> =
+  RecordedEventOfType<ConsortiumEvent, Type>;

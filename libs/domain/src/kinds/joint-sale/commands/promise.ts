@@ -1,4 +1,5 @@
 // Opens a sale, and records what members promise to sell.
+import type { Static } from '@sinclair/typebox';
 import { accept, Decimal, defineCommand, money, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
 import { withCluster } from '../../../framework/lookups';
 import {
@@ -27,7 +28,7 @@ const opening = objectSchema(saleFields);
 export const newSaleId = newIdOf('sale');
 
 export const OpenJointSale = defineCommand<
-  (typeof opening)['static'],
+  Static<typeof opening>,
   JointSaleState,
   AssociationLookups & ClusterLookups,
   JointSaleEvent

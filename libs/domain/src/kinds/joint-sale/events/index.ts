@@ -1,4 +1,4 @@
-import type { EventOf } from '@jointly/kernel';
+import type { DataOfType, EventOf } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
@@ -17,4 +17,4 @@ export const jointSaleEvents = collectEvents(contractEvents, deliveryEvents, pro
 export type JointSaleEvent = EventOf<typeof jointSaleEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
 
 /** The data of the event of this type. */
-export type SaleData<Type extends JointSaleEvent['type']> = Extract<JointSaleEvent, { type: Type }>['data'];
+export type SaleData<Type extends JointSaleEvent['type']> = DataOfType<JointSaleEvent, Type>;

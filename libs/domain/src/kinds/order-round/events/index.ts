@@ -1,4 +1,4 @@
-import type { EventOf } from '@jointly/kernel';
+import type { DataOfType, EventOf } from '@jointly/kernel';
 import type { TitleCorrected } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
@@ -9,4 +9,4 @@ export const roundEvents = collectEvents(ordering, billing);
 export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold | typeof TitleCorrected>;
 
 /** The data of the event of this type. */
-export type RoundData<Type extends RoundEvent['type']> = Extract<RoundEvent, { type: Type }>['data'];
+export type RoundData<Type extends RoundEvent['type']> = DataOfType<RoundEvent, Type>;

@@ -1,4 +1,4 @@
-import type { EventOf, RecordedEvent } from '@jointly/kernel';
+import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
 import type { TitleEvent } from '../../../parties/entry/events';
 import { collectEvents } from '../../../framework/collect';
 import * as assetEvents from './asset';
@@ -27,6 +27,5 @@ export const sharedAssetEvents = collectEvents(
 export type SharedAssetEvent = EventOf<typeof sharedAssetEvents> | TitleEvent;
 
 /** A shared asset's event as the log stores it. */
-export type RecordedSharedAssetEvent<Type extends SharedAssetEvent['type'] = SharedAssetEvent['type']> = RecordedEvent<
-  Extract<SharedAssetEvent, { type: Type }>
->;
+export type RecordedSharedAssetEvent<Type extends SharedAssetEvent['type'] = SharedAssetEvent['type']> =
+  RecordedEventOfType<SharedAssetEvent, Type>;
