@@ -8,10 +8,10 @@ import {
   type AnyAggregate,
   type RecordedEvent,
   type StreamState,
-  type EventPlace,
   type StoredEvent,
   type StreamId,
 } from '@jointly/kernel';
+import type { Entry } from './entry';
 
 const aggregates = indexBy(allAggregates, 'category');
 const aggregateOf = (stream: StreamId): AnyAggregate | undefined =>
@@ -54,9 +54,11 @@ export class History {
     return this.hidden.has(stream);
   }
 
-  /** Whether no earlier event of its stream is missing. */
-  isNext({ stream, revision }: EventPlace): boolean {
-    return (this.known.get(stream)?.revision ?? -1) + 1 === revision;
+  /** Whether an entry can be added. If it is hidden, or an earlier one is missing, its stream is hidden from then on. */
+  admit(entry: Entry): entry is Required<Entry> {
+    const { stream, revision } = entry.place;
+    if (!entry.event || (this.known.get(stream)?.revision ?? -1) + 1 !== revision) this.hide(stream);
+    return !this.isHidden(stream);
   }
 
   /**

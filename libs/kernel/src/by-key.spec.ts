@@ -1,4 +1,11 @@
-import { oncePerState } from './by-key';
+import { getOrAdd, oncePerState } from './by-key';
+
+test('getOrAdd makes a value only for a key that has none', () => {
+  const map = new Map([['known', 0]]);
+  expect([getOrAdd(map, 'known', () => 1), getOrAdd(map, 'new', () => 2), getOrAdd(map, 'new', () => 3)]).toEqual([
+    0, 2, 2,
+  ]);
+});
 
 test('oncePerState computes once for each state', () => {
   const compute = jest.fn(({ count }: { count: number }) => count * 2);

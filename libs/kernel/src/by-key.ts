@@ -22,6 +22,19 @@ export function indexBy<Item, Field extends keyof Item>(items: Iterable<Item>, f
   return index;
 }
 
+/** What `Map`, `WeakMap` and caches have in common. */
+interface Keyed<Key, Value> {
+  get(key: Key): Value | undefined;
+  set(key: Key, value: Value): unknown;
+}
+
+/** The value under a key. If there is none, `create` makes it, and it is kept. */
+export function getOrAdd<Key, Value>(map: Keyed<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
+  let value = map.get(key);
+  if (value === undefined) map.set(key, (value = create()));
+  return value;
+}
+
 /** Adds an amount to the sum under a key, which begins at zero. */
 export function addTo<Key>(sums: Map<Key, number>, key: Key, amount: number): void {
   sums.set(key, (sums.get(key) ?? 0) + amount);

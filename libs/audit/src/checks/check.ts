@@ -1,5 +1,5 @@
 // What all checks of a log have in common.
-import type { AssociationId, EventPlace, RecordedEvent } from '@jointly/kernel';
+import type { AssociationId, DomainEvent, EventPlace, RecordedEvent } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import type { ShownFigure } from '../figures/figures';
 
@@ -34,8 +34,14 @@ export interface Check {
   atEnd?(): readonly Finding[];
 }
 
-/** A rule that always holds. It returns the faults of an event, given the state of its stream after it. */
-export type Invariant = (event: RecordedEvent, after: unknown) => readonly string[];
+/**
+ * A rule that always holds. It returns the faults of an event, given the state of its stream after it. It is asked about
+ * every event, so it has to pass over those that are not among `E`.
+ */
+export type Invariant<E extends DomainEvent = DomainEvent, State = unknown> = (
+  event: RecordedEvent<E>,
+  after: State,
+) => readonly string[];
 
 export const fault = (says: string): Remark => ({ says });
 export const harmless = (says: string): Remark => ({ says, harmless: true });

@@ -1,18 +1,12 @@
 // Checks that members are bound only by what they agreed to.
-import { amountRoundedDown, type Purchase } from '@jointly/domain';
-import type { EnterpriseId, Quantity } from '@jointly/kernel';
+import { amountRoundedDown, type BulkPurchaseEvent, type Purchase } from '@jointly/domain';
 import type { Invariant } from './check';
 
-interface OfMember {
-  readonly enterpriseId: EnterpriseId;
-  readonly acceptedQuantity: Quantity;
-}
-
 /** Adds up all charges of the member in the purchase and compares them with its maximum price. */
-export const keepsOwnMaximum: Invariant = ({ type, data }, after) => {
+export const keepsOwnMaximum: Invariant<BulkPurchaseEvent, Purchase> = ({ type, data }, after) => {
   if (type !== 'MemberCostAllocated') return [];
-  const { enterpriseId, acceptedQuantity } = data as unknown as OfMember;
-  const { commitments, memberCosts } = after as Purchase;
+  const { enterpriseId, acceptedQuantity } = data;
+  const { commitments, memberCosts } = after;
   const maximum = amountRoundedDown(commitments.get(enterpriseId)!.maximumLandedUnitPrice, acceptedQuantity);
   const { minor } = memberCosts.get(enterpriseId)!.charged;
   return maximum.gte(minor) ? [] : [`${enterpriseId} is charged ${minor}, and its maximum is ${maximum.toFixed()}`];

@@ -19,7 +19,7 @@ const overlap = ({ period: one }: Charge, { period: other }: Charge): boolean =>
  * An approval repeats what was proposed, each posting is its approved line, and no member is charged dues twice for a
  * period, or twice for joining. Batches that an export hides are not checked.
  */
-export function postedAsApproved(): Invariant {
+export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
   const proposed = new Map<string, DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>>();
   const approved = new Map<string, BatchLine>();
   const reversed = new Set<string>();
@@ -56,7 +56,7 @@ export function postedAsApproved(): Invariant {
   }
 
   return (event) => {
-    const { type, data } = event as RecordedEvent<BatchEvent | AccountEvent>;
+    const { type, data } = event;
     if (type === 'DuesProposed' || type === 'ChargesProposed' || type === 'OpeningListProposed')
       proposed.set(data.batchId, data);
     if (type === 'BatchReversed') for (const { itemId } of data.lines) reversed.add(itemId);

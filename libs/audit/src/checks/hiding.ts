@@ -2,7 +2,7 @@
 // all permits. A permit is mostly given after the events that it covers, so this is decided after the last event.
 import { sortBy } from 'es-toolkit';
 import { associationStream, isInForce, isWithin, type AssociationState, type Permit } from '@jointly/domain';
-import { platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
+import { getOrAdd, platform, type AssociationId, type Instant, type StreamId } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { History } from '../history';
 import { actionsOf, isOfParties, isShownUnder } from '../exports/scope';
@@ -23,8 +23,7 @@ export function hiding(auditor?: string): Check {
     const { association } = entry.place;
     // Of the installation's own log, every export shows only the operators.
     if (association === platform) return [];
-    if (!exports.has(association)) exports.set(association, new Exported(association));
-    exports.get(association)!.take(entry);
+    getOrAdd(exports, association, () => new Exported(association)).take(entry);
     return [];
   };
   check.atEnd = () => [...exports.values()].flatMap((one) => one.wronglyHidden(auditor));

@@ -11,7 +11,7 @@ import {
   type RoundData,
   type RoundEvent,
 } from '@jointly/domain';
-import { Decimal, parseStreamId, type RecordedEvent } from '@jointly/kernel';
+import { addTo, Decimal, parseStreamId, sumMinor, type RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 /**
@@ -54,9 +54,7 @@ function billFaults(
   });
   return [
     ...wrong.map(({ code }) => `${enterpriseId} is not billed for what it took of ${code}, at the list price or less`),
-    ...(sumBy(goods, ({ minor }) => minor) === sums.goods
-      ? []
-      : [`the lines of ${enterpriseId} differ from their sum`]),
+    ...(sumMinor(goods) === sums.goods ? [] : [`the lines of ${enterpriseId} differ from their sum`]),
   ];
 }
 
@@ -81,7 +79,7 @@ export function billedAsOrdered(): Invariant {
       return allotmentFaults(round, lists.get(`${association} ${round.priceListId}`), event.data);
     if (event.type === 'RoundBillingFinished') return balanceFaults(round, billed.get(stream) ?? 0);
     if (event.type !== 'RoundMemberBilled') return [];
-    billed.set(stream, (billed.get(stream) ?? 0) + event.data.memberInvoice.total.minor);
+    addTo(billed, stream, event.data.memberInvoice.total.minor);
     return billFaults(round, lists.get(`${association} ${round.priceListId}`), event.data);
   };
 }

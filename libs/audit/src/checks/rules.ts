@@ -2,6 +2,7 @@
 import { allCommands, associationStream, factsIn, type ActiveAssociation } from '@jointly/domain';
 import {
   foreseenRefusal,
+  getOrAdd,
   indexBy,
   systemActor,
   type AssociationId,
@@ -38,9 +39,9 @@ export function rules(hasServerFigures: boolean): Check {
   const lastCauses = new Map<StreamId, string | undefined>();
   const figures = new Map<AssociationId, Figures>();
   const incomplete = new Set<AssociationId>();
-  const check: Check = async ({ event, place }) => {
-    if (!event || !history.isNext(place)) history.hide(place.stream);
-    if (!event || history.isHidden(place.stream)) return [];
+  const check: Check = async (entry) => {
+    if (!history.admit(entry)) return [];
+    const { event, place } = entry;
     // Only the first event of a command or a deadline is checked for rights. The others are its consequences, such as a
     // promotion from the waiting list.
     const cause = causeOf(event);
@@ -52,13 +53,10 @@ export function rules(hasServerFigures: boolean): Check {
       remarks.push(...relianceFaults(happened, history), ...(isFirst ? await authorityRemarks(happened, history) : []));
       remarks.push(...lenderRecordRemarks(happened, history));
       const { before, after } = history.add(happened);
-      if (hasServerFigures) {
-        const associationFigures = figures.get(place.association) ?? new Figures();
-        figures.set(place.association, associationFigures);
-        associationFigures.take(happened, factsIn(before, happened, after));
-      }
+      if (hasServerFigures)
+        getOrAdd(figures, place.association, () => new Figures()).take(happened, factsIn(before, happened, after));
       for (const [says, faultsIn] of allInvariants)
-        remarks.push(...faultsIn(happened, after).map((wrong) => fault(`${wrong}, but ${says}`)));
+        remarks.push(...faultsIn(happened as never, after as never).map((wrong) => fault(`${wrong}, but ${says}`)));
     } catch (error) {
       history.hide(place.stream);
       remarks.push(fault(`it is impossible after the events before it: ${(error as Error).message}`));

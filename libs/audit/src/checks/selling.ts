@@ -1,18 +1,14 @@
 // Checks joint sales.
+import type { JointSaleEvent } from '@jointly/domain';
 import type { Invariant } from './check';
 
-interface Sent {
-  readonly lotId: string;
-  readonly deliveries: readonly { readonly deliveryId: string }[];
-}
-
 /** Checks that everything that was handed over goes to a buyer in one lot only, across all sales. */
-export function soldOnce(): Invariant {
+export function soldOnce(): Invariant<JointSaleEvent> {
   const lotOfDelivery = new Map<string, string>();
   const deliveriesOfLot = new Map<string, readonly string[]>();
   return ({ type, data }) => {
     if (type !== 'SaleLotSent') return [];
-    const { lotId, deliveries } = data as unknown as Sent;
+    const { lotId, deliveries } = data;
     // A later event of the same lot replaces its content.
     for (const id of deliveriesOfLot.get(lotId) ?? []) lotOfDelivery.delete(id);
     const ids = deliveries.map(({ deliveryId }) => deliveryId);

@@ -1,6 +1,7 @@
 // Checks how invoices are shared among members.
-import type { AllocatedLine } from '@jointly/domain';
-import { Decimal, type EnterpriseId, type RecordedEvent, type Money } from '@jointly/kernel';
+import type { AllocatedLine, BulkPurchaseEvent } from '@jointly/domain';
+import { Decimal } from '@jointly/kernel';
+import type { Invariant } from './check';
 
 /** What is still to be charged for an invoice: to how many members, and how much, in minor units of the currency. */
 interface Allocation {
@@ -9,24 +10,18 @@ interface Allocation {
 }
 
 /** Checks what members are charged: each its share of every invoice line, and the shares add up to the line. */
-export function shares() {
+export function shares(): Invariant<BulkPurchaseEvent> {
   const remaining = new Map<string, Allocation>();
-  return ({ type, data }: RecordedEvent): readonly string[] => {
-    const allocation = data['allocationId'] as string;
+  return ({ type, data }) => {
     if (type === 'CostsAllocated') {
-      const { total, borneByAssociation, members } = data as never as Record<'total' | 'borneByAssociation', Money> &
-        Allocation;
-      remaining.set(allocation, { members, minor: total.minor - borneByAssociation.minor });
+      const { allocationId, total, borneByAssociation, members } = data;
+      remaining.set(allocationId, { members, minor: total.minor - borneByAssociation.minor });
     }
     if (type !== 'MemberCostAllocated') return [];
-    const { lines, amount, enterpriseId } = data as never as {
-      lines: AllocatedLine[];
-      amount: Money;
-      enterpriseId: EnterpriseId;
-    };
-    const before = remaining.get(allocation);
+    const { allocationId, lines, amount, enterpriseId } = data;
+    const before = remaining.get(allocationId);
     const remainder = before && { members: before.members - 1, minor: before.minor - amount.minor };
-    if (remainder) remaining.set(allocation, remainder);
+    if (remainder) remaining.set(allocationId, remainder);
     const faults = lines
       .filter((part) => !isExact(part))
       .map(({ lineId }) => `${enterpriseId} is charged too much or too little of ${lineId}`);

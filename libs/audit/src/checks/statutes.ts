@@ -1,15 +1,15 @@
 // Checks votes and guarantees of consortia.
 import { compareWithRule, leverageRefusal, type Consortium, type ConsortiumEvent } from '@jointly/domain';
-import type { DataOfType, RecordedEvent } from '@jointly/kernel';
+import type { DataOfType } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 type Counted = DataOfType<ConsortiumEvent, 'VotesCounted'>;
 
 /** A rule on the result of every vote. */
 const checkEachVote =
-  (faultsIn: (counted: Counted) => readonly string[]): Invariant =>
-  ({ type, data }: RecordedEvent) =>
-    type === 'VotesCounted' ? faultsIn(data as unknown as Counted) : [];
+  (faultsIn: (counted: Counted) => readonly string[]): Invariant<ConsortiumEvent> =>
+  ({ type, data }) =>
+    type === 'VotesCounted' ? faultsIn(data) : [];
 
 /** Checks that as many votes were counted as members were present. */
 export const votesOnce = checkEachVote(({ electorate, present, votesFor, votesAgainst, abstained }) =>

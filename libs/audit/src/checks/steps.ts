@@ -1,5 +1,5 @@
 // Checks the order of steps, and that two people took part where two are needed.
-import { allProposals, confirmedPaperCommandId, lookUp } from '@jointly/domain';
+import { allProposals, confirmedPaperCommandId, lookUp, type NetworkEvent } from '@jointly/domain';
 import type { RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
@@ -72,18 +72,12 @@ const approvedProposals = (event: RecordedEvent): readonly string[] =>
  * The signed lists that an event of a network is about. They are one proposal, but different people may have recorded
  * its enterprises, and only those that are confirmed count.
  */
-function signedLists({ type, data }: RecordedEvent): readonly string[] | undefined {
-  const { networkId, enterpriseId, enterpriseIds, leadership } = data as unknown as NetworkData;
-  if (type === 'NetworkJoined' || type === 'NetworkLeft') return [`${networkId} ${enterpriseId}`];
+function signedLists(event: RecordedEvent): readonly string[] | undefined {
+  const { type, data } = event as RecordedEvent<NetworkEvent>;
+  if (type === 'NetworkJoined' || type === 'NetworkLeft') return [`${data.networkId} ${data.enterpriseId}`];
   if (type !== 'NetworkConfirmed') return undefined;
+  const { networkId, enterpriseIds, leadership } = data;
   return [...enterpriseIds.map((id) => `${networkId} ${id}`), ...(leadership ? [leadership.electionId] : [])];
-}
-
-interface NetworkData {
-  readonly networkId: string;
-  readonly enterpriseId: string;
-  readonly enterpriseIds: readonly string[];
-  readonly leadership?: { readonly electionId: string };
 }
 
 /**

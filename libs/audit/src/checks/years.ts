@@ -1,17 +1,15 @@
 import type { YearEvent } from '@jointly/domain';
-import type { DataOfType, RecordedEvent, StreamId } from '@jointly/kernel';
+import { getOrAdd, type DataOfType, type StreamId } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 type Year = DataOfType<YearEvent, 'YearClosed'>;
 
 /** Each closed year begins where the one before it ends, and has ended. Only the latest is reopened. */
-export function yearsInOrder(): Invariant {
+export function yearsInOrder(): Invariant<YearEvent> {
   const books = new Map<StreamId, { readonly all: Year[]; readonly closed: Year[] }>();
-  return (event) => {
-    const { type, data, stream, recordedAt } = event as RecordedEvent<YearEvent>;
+  return ({ type, data, stream, recordedAt }) => {
     if (type !== 'YearClosed' && type !== 'YearReopened') return [];
-    const { all, closed } = books.get(stream) ?? { all: [], closed: [] };
-    books.set(stream, { all, closed });
+    const { all, closed } = getOrAdd(books, stream, () => ({ all: [], closed: [] }));
     if (type === 'YearReopened')
       return closed.pop()?.yearEndsAt === data.yearEndsAt
         ? []

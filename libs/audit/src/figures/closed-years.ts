@@ -1,6 +1,6 @@
 // Derives the balances of closed years from the log alone.
 import { getAccountingDate, associationBook, type AccountEvent, type EntryLine, type YearEvent } from '@jointly/domain';
-import type { Instant, RecordedEvent } from '@jointly/kernel';
+import { addTo, getOrAdd, type Instant, type RecordedEvent } from '@jointly/kernel';
 
 interface ClosedYear {
   readonly book: string;
@@ -19,13 +19,12 @@ export class ClosedYears {
     const event = recorded as RecordedEvent<AccountEvent | YearEvent>;
     if (event.type !== 'ItemPosted' && event.type !== 'YearClosed') return;
     const { book = associationBook } = event.data;
-    const postings = this.postings.get(book) ?? [];
-    this.postings.set(book, postings);
+    const postings = getOrAdd(this.postings, book, () => []);
     if (event.type === 'ItemPosted') return void postings.push([getAccountingDate(event), event.data.lines]);
     const { yearEndsAt: endsAt } = event.data;
     const sums = new Map<string, number>();
     for (const [date, lines] of postings)
-      for (const { account, minor } of date < endsAt ? lines : []) sums.set(account, (sums.get(account) ?? 0) + minor);
+      for (const { account, minor } of date < endsAt ? lines : []) addTo(sums, account, minor);
     this.closed.push({ book, endsAt, balances: Object.fromEntries([...sums].filter(([, minor]) => minor !== 0)) });
   }
 }

@@ -10,6 +10,7 @@ import {
 } from '@jointly/domain';
 import {
   formatMoney,
+  getOrAdd,
   instant,
   formatFigure,
   latest,
@@ -121,11 +122,11 @@ export class Explained {
     return this.names.of;
   }
 
-  private takeEvent({ sequence, event, place }: Entry): void {
-    if (!event && place.association !== platform) this.hidden++;
+  private takeEvent(entry: Entry): void {
+    if (!entry.event && entry.place.association !== platform) this.hidden++;
     // The state of a stream is unknown after a hidden or missing event.
-    if (!event || !this.history.isNext(place)) this.history.hide(place.stream);
-    if (!event || this.history.isHidden(place.stream)) return;
+    if (!this.history.admit(entry)) return;
+    const { sequence, event, place } = entry;
     const happened = this.history.upcast(event);
     this.asOf = latest(this.asOf, event.recordedAt);
     const { before, after } = this.history.add(happened);
@@ -152,11 +153,11 @@ export class Explained {
     // Of automatic consequences, only those for this enterprise are listed.
     if (enterpriseId === undefined ? happened.metadata.actor === systemActor : !this.isAsked(enterpriseId)) return;
     const { id } = parseStreamId(place.stream);
-    this.eventsByAction.set(id, [...(this.eventsByAction.get(id) ?? []), { sequence, event: happened }]);
+    getOrAdd(this.eventsByAction, id, () => []).push({ sequence, event: happened });
   }
 
   private addToFigure(name: AskedFigure, step: NumberedEvent): void {
-    this.eventsByFigure.set(name, [...(this.eventsByFigure.get(name) ?? []), step]);
+    getOrAdd(this.eventsByFigure, name, () => []).push(step);
   }
 
   private isAskedAccount(account: string): boolean {

@@ -4,6 +4,7 @@ import { sortBy } from 'es-toolkit';
 import { FoldInParts, folds, participation, reliability, reliabilityRules, savings } from '@jointly/indicators';
 import type { AccountEvent, AssociationRules } from '@jointly/domain';
 import {
+  addTo,
   canonicalJson,
   latest,
   money,
@@ -59,10 +60,8 @@ export class Figures {
     const { type, data } = event as RecordedEvent<AccountEvent>;
     // Only the association's own book is among the figures. Items in the books of consortia name their `book`.
     if (type !== 'ItemPosted' || data.book !== undefined) return;
-    for (const { account, minor } of data.lines) {
-      const key = `${account} ${data.amount.currency}`;
-      this.minorByAccount.set(key, (this.minorByAccount.get(key) ?? 0) + minor);
-    }
+    for (const { account, minor } of data.lines)
+      addTo(this.minorByAccount, `${account} ${data.amount.currency}`, minor);
   }
 
   /** All figures as they are shown, by name. */

@@ -2,7 +2,7 @@
 import { associationStream, factsIn, type ActiveAssociation } from '@jointly/domain';
 import { forecastCheck, forecastsOf, reliabilityRules } from '@jointly/indicators';
 import type { DatedObligationFact, ForecastCheck } from '@jointly/indicators';
-import { latest, platform, type AssociationId, type Instant } from '@jointly/kernel';
+import { getOrAdd, latest, platform, type AssociationId, type Instant } from '@jointly/kernel';
 import type { Entry } from '../entry';
 import { History } from '../history';
 
@@ -20,10 +20,10 @@ export class ForecastReplay {
   private readonly history = new History();
   private readonly associations = new Map<AssociationId, Replayed>();
 
-  take({ sequence, event, place }: Entry): void {
-    if (place.association === platform) return;
-    if (!event || !this.history.isNext(place)) this.history.hide(place.stream);
-    if (!event || this.history.isHidden(place.stream)) return void this.hidden++;
+  take(entry: Entry): void {
+    if (entry.place.association === platform) return;
+    if (!this.history.admit(entry)) return void this.hidden++;
+    const { sequence, event, place } = entry;
     const happened = this.history.upcast(event);
     const { before, after } = this.history.add(happened);
     const known = this.associations.get(place.association);
@@ -32,12 +32,8 @@ export class ForecastReplay {
       known?.facts ?? new Map<string, DatedObligationFact[]>(),
     ];
     this.associations.set(place.association, { asOf, sequence, facts });
-    for (const fact of factsIn(before, happened, after)) {
-      if (!('obligation' in fact)) continue;
-      const ofMember = facts.get(fact.enterprise) ?? [];
-      ofMember.push({ ...fact, recordedAt: asOf });
-      facts.set(fact.enterprise, ofMember);
-    }
+    for (const fact of factsIn(before, happened, after))
+      if ('obligation' in fact) getOrAdd(facts, fact.enterprise, () => []).push({ ...fact, recordedAt: asOf });
   }
 
   /** The result for each association, by its present rules. */
