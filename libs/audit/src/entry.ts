@@ -1,5 +1,5 @@
 // The events of a log as an auditor reads them.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import {
   eventOf,
   formatVersion,
@@ -51,5 +51,5 @@ export function damageMessage(error: unknown): string {
 export function hideEntry(entry: Entry): Entry {
   if (!entry.event) return entry;
   const [place, rest] = leafParts(entry.body);
-  return entryOf(entry.sequence, `[${place},"${createHash('sha256').update(rest).digest('base64url')}"]`);
+  return entryOf(entry.sequence, `[${place},"${hash('sha256', rest, 'base64url')}"]`);
 }

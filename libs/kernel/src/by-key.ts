@@ -22,10 +22,12 @@ export function indexBy<Item, Field extends keyof Item>(items: Iterable<Item>, f
   return index;
 }
 
+export const idsOf = <Id>(items: readonly { readonly id: Id }[]): Id[] => items.map(({ id }) => id);
+
 /** What `Map`, `WeakMap` and caches have in common. */
 interface Keyed<Key, Value> {
   get(key: Key): Value | undefined;
-  set(key: Key, value: Value): unknown;
+  set(key: Key, value: NoInfer<Value>): unknown;
 }
 
 /** The value under a key. If there is none, `create` makes it, and it is kept. */

@@ -1,5 +1,5 @@
 // Stores the photos and PDFs that support claims.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import type { Evidence } from '@jointly/domain';
 import { NamedError, type AssociationId, type PersonId } from '@jointly/kernel';
 import type { SharedFiles } from '@jointly/privacy';
@@ -38,7 +38,7 @@ export const paperTypeOf = (bytes: Buffer): string | undefined =>
 /** The reference to a paper. @throws UnsupportedPaper */
 export function evidenceOf(bytes: Buffer): Evidence {
   if (!paperTypeOf(bytes)) throw new UnsupportedPaper('Evidence is a PDF or a photo: JPEG, PNG, WebP or HEIC.');
-  const sha256 = createHash('sha256').update(bytes).digest('hex');
+  const sha256 = hash('sha256', bytes, 'hex');
   return { uri: `${paperScheme}${sha256}`, sha256 };
 }
 

@@ -1,5 +1,5 @@
 import { blocksWithin, type Asset } from '@jointly/domain';
-import type { RecordedEvent } from '@jointly/kernel';
+import { idsOf, type RecordedEvent } from '@jointly/kernel';
 
 /** Checks that no two parties have an asset at the same time. `stateAfter` is the asset's state after the event. */
 export function bookings({ stream, type, data }: RecordedEvent, stateAfter: unknown): readonly string[] {
@@ -13,5 +13,5 @@ export function bookings({ stream, type, data }: RecordedEvent, stateAfter: unkn
   const takenTimes = blocks.filter(({ of }) => of !== 'DOWNTIME' || (type !== 'BookingReleased' && !booking!.usage));
   const others = takenTimes.filter(({ id }) => id !== data['bookingId']);
   const holdsIt = takenTimes.length > others.length;
-  return holdsIt && others.length > 0 ? [`it overlaps with ${others.map(({ id }) => id).join(' and ')}`] : [];
+  return holdsIt && others.length > 0 ? [`it overlaps with ${idsOf(others).join(' and ')}`] : [];
 }

@@ -11,7 +11,7 @@ import {
   type RoundData,
   type RoundEvent,
 } from '@jointly/domain';
-import { addTo, Decimal, parseStreamId, sumMinor, type RecordedEvent } from '@jointly/kernel';
+import { addTo, Decimal, parseStreamId, sumDecimalsBy, sumMinor, type RecordedEvent } from '@jointly/kernel';
 import type { Invariant } from './check';
 
 /**
@@ -32,7 +32,7 @@ function allotmentFaults(
     return mostFor(line?.most ?? line?.quantity).lt(quantity);
   });
   const isAboveOrder = mostFor(order?.lines.get(article)?.quantity).lt(
-    Decimal.sum(0, ...shares.map(({ quantity }) => quantity)),
+    sumDecimalsBy(shares, ({ quantity }) => quantity),
   );
   return [
     ...above.map(({ enterpriseId }) => `${enterpriseId} is allotted more of ${article} than it accepted`),

@@ -1,5 +1,5 @@
 // Computes the figures of an association again, to compare them with those that a server showed.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { sortBy } from 'es-toolkit';
 import { FoldInParts, folds, participation, reliability, reliabilityRules, savings } from '@jointly/indicators';
 import type { AccountEvent, AssociationRules } from '@jointly/domain';
@@ -38,8 +38,7 @@ export const formulaOf = (figure: string): number | undefined =>
   ]).get(figure);
 
 /** The hash of a figure. A field that is null and one that is absent give different hashes. */
-export const digestOf = (figure: unknown): string =>
-  createHash('sha256').update(canonicalJson(figure)).digest('base64url');
+export const digestOf = (figure: unknown): string => hash('sha256', canonicalJson(figure), 'base64url');
 
 /** Computes an association's figures and books from its events, by the formulas of the server. */
 export class Figures {

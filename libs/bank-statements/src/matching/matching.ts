@@ -1,7 +1,7 @@
 // Suggests what each payment on a bank's list is for.
 import { uniq } from 'es-toolkit';
 import { findPaymentReferences } from '@jointly/domain';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, idsOf } from '@jointly/kernel';
 import type { Bill, Known, OpenItem } from './known-data';
 import type { BankRow } from '../list';
 import { OpenItems } from './open-items';
@@ -93,7 +93,7 @@ function toMatch(
   partyIds: readonly string[],
   open: OpenItems,
 ): Match {
-  const itemIds = items.slice(0, maxItems).map(({ id }) => id);
+  const itemIds = idsOf(items.slice(0, maxItems));
   if (isSure) open.take(itemIds[0]!, amount);
   const certainty = isSure ? 'SURE' : items.length > 0 ? 'CHOOSE' : 'UNKNOWN';
   return { certainty, itemIds, ...(partyIds.length === 1 && { partyId: partyIds[0]! }) };
@@ -102,5 +102,5 @@ function toMatch(
 /** A sure match that uses up all of these items. */
 function settleSeveral(items: readonly OpenItem[], open: OpenItems): Match {
   for (const { id } of items) open.take(id, `${open.leftOf(id)}`);
-  return { certainty: 'SURE', itemIds: items.map(({ id }) => id), partyId: items[0]!.partyId };
+  return { certainty: 'SURE', itemIds: idsOf(items), partyId: items[0]!.partyId };
 }

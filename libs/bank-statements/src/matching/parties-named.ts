@@ -1,6 +1,6 @@
 // Finds the parties that the text of a payment names.
 import { uniq } from 'es-toolkit';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, idsOf } from '@jointly/kernel';
 import { isMonthName, wordsOf } from '@jointly/tables';
 import type { Known, KnownParty, Payment } from './known-data';
 
@@ -34,7 +34,7 @@ function partyFinder(parties: readonly KnownParty[]): (text: string) => string[]
     );
     // A party that is named in full takes precedence over others that share a word with it.
     const inFull = named.filter(isInFull);
-    return uniq((inFull.length > 0 ? inFull : named).map(({ id }) => id));
+    return uniq(idsOf(inFull.length > 0 ? inFull : named));
   };
 }
 

@@ -8,6 +8,7 @@ import {
   observedAt,
   paymentOutcome,
   shareOfValue,
+  sumMinor,
   type EnterpriseId,
   type Instant,
 } from '@jointly/kernel';
@@ -126,7 +127,7 @@ function observedParts(account: OpenAccount, { itemId, minor, left, open, lapsed
  */
 function withoutUnsigned(parts: ObservedPart[], { observed, left }: Item, dueAt: Instant): ObservedPart[] {
   if (!observed?.unsigned) return parts;
-  let unsigned = Math.max(0, observed.unsigned - left + sumBy(parts, ({ minor }) => minor));
+  let unsigned = Math.max(0, observed.unsigned - left + sumMinor(parts));
   return sortBy(parts, ['outcome', ({ unpaid }) => (unpaid ? 0 : 1)]).flatMap((part) => {
     const minor = part.outcome === '1' || part.outcome === neutral ? 0 : Math.min(unsigned, part.minor);
     unsigned -= minor;

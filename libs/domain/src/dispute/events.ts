@@ -17,6 +17,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   personIdSchema,
   reasonSchema,
 } from '../framework/schemas';
@@ -57,10 +58,7 @@ export const DisputeOpened = defineEvent(
       moneySchema,
       'The amount of an account item. Above zero, the member owes it. Absent if the dispute is not about an amount.',
     ),
-    handledBy: described(
-      Type.Array(personIdSchema, { maxItems: 20 }),
-      'The people who recorded it. None of them can decide on it.',
-    ),
+    handledBy: described(listSchema(personIdSchema, 20), 'The people who recorded it. None of them can decide on it.'),
     endsAt: described(instantSchema, 'When the dispute ends if nobody decides on it.'),
   },
 );

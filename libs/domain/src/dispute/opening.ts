@@ -1,5 +1,5 @@
 // How a dispute begins, and what both sides can add to it.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import {
   accept,
   canonicalJson,
@@ -22,6 +22,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   personIdSchema,
   reasonSchema,
   objectSchema,
@@ -53,7 +54,7 @@ const { action } = DisputeOpened.schema.properties;
 const foundLine = objectSchema({
   action: described(action, 'The joint action that it belongs to.'),
   dueAt: described(instantSchema, 'The deadline of the commitment, before any days of grace.'),
-  handledBy: described(Type.Array(personIdSchema, { maxItems: 20 }), 'The officer who entered it.'),
+  handledBy: described(listSchema(personIdSchema, 20), 'The officer who entered it.'),
 });
 
 const opening = objectSchema({

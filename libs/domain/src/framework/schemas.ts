@@ -1,5 +1,5 @@
 // Schemas of single fields, which commands and events of all kinds share.
-import { FormatRegistry, Type, type TProperties, type Static, type TObject } from '@sinclair/typebox';
+import { FormatRegistry, Type, type TProperties, type Static, type TObject, type TSchema } from '@sinclair/typebox';
 import {
   described,
   emailPattern,
@@ -22,6 +22,13 @@ export type FieldValues<Fields extends TProperties> = Static<TObject<Fields>>;
 /** One of these words. */
 export const oneOfSchema = <const Words extends readonly string[]>(words: Words) =>
   Type.Unsafe<Words[number]>(Type.String({ pattern: `^(${words.join('|')})$` }));
+
+/** A list with a limit on its length. */
+export const listSchema = <Item extends TSchema>(item: Item, maxItems: number) => Type.Array(item, { maxItems });
+
+/** The same with at least one item. */
+export const nonEmptyListSchema = <Item extends TSchema>(item: Item, maxItems: number) =>
+  Type.Array(item, { minItems: 1, maxItems });
 
 /** A whole number within these limits, which are included. */
 export const integerBetween = (minimum: number, maximum: number) => Type.Integer({ minimum, maximum });

@@ -17,7 +17,15 @@ import {
   type EnterpriseId,
   type Money,
 } from '@jointly/kernel';
-import { idSchema, instantSchema, objectSchema, positiveIntegerSchema, textSchema } from '../framework/schemas';
+import {
+  idSchema,
+  instantSchema,
+  listSchema,
+  nonEmptyListSchema,
+  objectSchema,
+  positiveIntegerSchema,
+  textSchema,
+} from '../framework/schemas';
 import { roundedPart } from '../parts/tax';
 
 /** The categories of the streams whose events can bill members. */
@@ -65,8 +73,8 @@ export const memberInvoiceSchema = objectSchema({
   corrects: optional(idSchema, 'The earlier billing whose invoice to this member is corrected.'),
   deliveredAt: instantSchema,
   dueAt: instantSchema,
-  lines: Type.Array(billedLineSchema, { minItems: 1, maxItems: 1400 }),
-  taxes: Type.Array(billedTaxSchema, { maxItems: 500 }),
+  lines: nonEmptyListSchema(billedLineSchema, 1400),
+  taxes: listSchema(billedTaxSchema, 500),
   total: described(moneySchema, 'The sum of lines and taxes. Below zero for a credit note.'),
   prepaid: optional(moneySchema, 'The part of the total that was asked for before the order.'),
   lastOf: optional(positiveIntegerSchema, 'Only on the last invoice of a billing: how many it has.'),

@@ -1,10 +1,10 @@
 import { Type } from '@sinclair/typebox';
 import { described, named, optional, personal } from '@jointly/kernel';
-import { objectSchema, textSchema } from '../framework/schemas';
+import { listSchema, objectSchema, textSchema } from '../framework/schemas';
 
 /** Whoever approves an imported list sees where it differs from the file. */
 export const editedRowsSchema = described(
-  Type.Array(
+  listSchema(
     named(
       'EditedRow',
       'A row of an imported list that somebody corrected or left out.',
@@ -14,7 +14,7 @@ export const editedRowsSchema = described(
         corrected: optional(textSchema(200), 'What it was corrected to. Absent if the row was left out.'),
       }),
     ),
-    { maxItems: 500 },
+    500,
   ),
   'The rows of the file that were corrected or left out, 500 at most.',
 );

@@ -4,7 +4,7 @@ import { defineCommand, defineEvent, described, named, recordAs, type Aggregate,
 import { mayKeepBooks, type AssociationLookups } from '../authority';
 import { evolveByType } from '../framework/fold-table';
 import { bookField, bookOfCommand, withAssociation } from '../framework/lookups';
-import { objectSchema, textSchema } from '../framework/schemas';
+import { listSchema, objectSchema, textSchema } from '../framework/schemas';
 import { listChoicesStream } from '../framework/streams';
 
 const word = (description: string) => described(Type.String({ maxLength: 30 }), description);
@@ -33,8 +33,8 @@ export const listAnswerSchema = named(
 export const rememberedFields = {
   list: described(textSchema(200), 'The kind of list and whose it is, such as "prices" and the supplier’s id.'),
   layout: word('Identifies the headings of the list.'),
-  columns: described(Type.Array(columnChoiceSchema, { maxItems: 60 }), 'The columns that were chosen.'),
-  answers: described(Type.Array(listAnswerSchema, { maxItems: 20 }), 'The answers that were given.'),
+  columns: described(listSchema(columnChoiceSchema, 60), 'The columns that were chosen.'),
+  answers: described(listSchema(listAnswerSchema, 20), 'The answers that were given.'),
 };
 const fields = { ...rememberedFields, ...bookField };
 const input = objectSchema(fields);

@@ -1,7 +1,7 @@
 // What a supplier asks: prices that fall with the quantity, and when it wants its money.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import { described, enumSchema, named, quantityValueSchema, type Decimal } from '@jointly/kernel';
-import { objectSchema } from '../framework/schemas';
+import { nonEmptyListSchema, objectSchema } from '../framework/schemas';
 import { unitPriceSchema, type UnitPrice } from '../framework/price';
 
 /** From `from` units on, every unit of the order costs `unitPrice`, not only those above `from`. */
@@ -14,7 +14,7 @@ export const tierSchema = named(
   }),
 );
 export type Tier = Static<typeof tierSchema>;
-export const scheduleSchema = Type.Array(tierSchema, { minItems: 1, maxItems: 30 });
+export const scheduleSchema = nonEmptyListSchema(tierSchema, 30);
 
 /**
  * The price of the highest tier that the quantity reaches; it applies to every unit. Undefined below the first tier.

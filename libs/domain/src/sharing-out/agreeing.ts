@@ -1,6 +1,6 @@
 // A coordinator records how the surplus of a joint action is to be shared.
 import type { Static } from '@sinclair/typebox';
-import { described, Decimal, defineCommand, accept, type Policy } from '@jointly/kernel';
+import { described, defineCommand, accept, sumDecimalsBy, type Policy } from '@jointly/kernel';
 import { requiresRole, isNotClusterAgent, type AssociationLookups, type PolicyOn } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { objectSchema, idSchema } from '../framework/schemas';
@@ -26,7 +26,7 @@ const actionExists: AgreementRule = (_command, _state, known) =>
   actionIn(known) ? undefined : refusal('NOTHING_TO_SHARE_OF');
 
 const reservesGetAtMostAll: AgreementRule = ({ data: { reserves } }) =>
-  Decimal.sum(0, ...reserves.map(({ share }) => share)).gt(1) ? refusal('TOO_MUCH_PUT_ASIDE') : undefined;
+  sumDecimalsBy(reserves, ({ share }) => share).gt(1) ? refusal('TOO_MUCH_PUT_ASIDE') : undefined;
 
 export const AgreeOnSharing = defineCommand<
   Agreement,

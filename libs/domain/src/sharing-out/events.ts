@@ -16,6 +16,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   personIdSchema,
   objectSchema,
   shareSchema,
@@ -47,7 +48,7 @@ const reserveSchema = named(
 
 /** The order in which a surplus is shared, after earlier losses are covered. */
 export const sharingTerms = {
-  reserves: described(Type.Array(reserveSchema, { maxItems: 10 }), 'The reserves, which are filled first.'),
+  reserves: described(listSchema(reserveSchema, 10), 'The reserves, which are filled first.'),
   interest: optional(
     shareSchema,
     'The yearly interest on paid-up capital, as far as the surplus allows: "0.05" is 5 %. Absent for none.',
@@ -114,7 +115,7 @@ export const distributionFields = {
   carried: described(moneySchema, 'What was left from before. Below zero it is a loss, which is covered first.'),
   surplus: described(moneySchema, 'The amount that is shared out.'),
   method: described(sharingMethodSchema, 'The measure by which it is shared.'),
-  putAside: described(Type.Array(putAsideSchema, { maxItems: 10 }), 'The reserves’ parts.'),
+  putAside: described(listSchema(putAsideSchema, 10), 'The reserves’ parts.'),
 };
 
 export const DistributionProposed = defineEvent(
@@ -124,7 +125,7 @@ export const DistributionProposed = defineEvent(
     ...ofAction,
     distributionId: idSchema,
     ...distributionFields,
-    parts: Type.Array(surplusPartSchema, { maxItems: mostParts }),
+    parts: listSchema(surplusPartSchema, mostParts),
     proposedBy: personIdSchema,
   },
 );

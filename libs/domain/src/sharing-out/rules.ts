@@ -5,6 +5,7 @@ import {
   Decimal,
   ifSet,
   latest,
+  millisecondsBetween,
   money,
   negateMoney,
   days,
@@ -112,9 +113,7 @@ function computeInterest(pool: Pool, now: Instant, available: number): Parts {
     const capitalYears = balances.reduce((total, { at, minor }, index) => {
       const from = latest(at, closed.countedAt ?? at);
       const until = balances[index + 1]?.at ?? now;
-      return until > from
-        ? total.plus(new Decimal(minor).times(Date.parse(until) - Date.parse(from)).div(yearMs))
-        : total;
+      return until > from ? total.plus(new Decimal(minor).times(millisecondsBetween(from, until)).div(yearMs)) : total;
     }, new Decimal(0));
     if (capitalYears.gte(1)) weights.set(enterpriseId, capitalYears.floor().toNumber());
   }

@@ -1,6 +1,6 @@
 // Adds and subtracts periods of time.
 import { sortBy, sumBy } from 'es-toolkit';
-import { Decimal, earliest, latest, type Instant } from '@jointly/kernel';
+import { Decimal, earliest, latest, millisecondsBetween, type Instant } from '@jointly/kernel';
 import type { Period } from '../participation/membership';
 
 /** Periods in order that neither overlap nor touch. Hours are counted in this form, so that none is counted twice. */
@@ -46,4 +46,4 @@ const lastInstant = '9999-12-31T23:59:59.999Z' as Instant;
 
 /** The exact number of hours. */
 export const hoursOf = (spans: Spans): Decimal =>
-  new Decimal(sumBy(spans, ({ from, until }) => Date.parse(until) - Date.parse(from))).div(3_600_000);
+  new Decimal(sumBy(spans, ({ from, until }) => millisecondsBetween(from, until))).div(3_600_000);

@@ -1,5 +1,13 @@
 import { sumBy } from 'es-toolkit';
-import { Decimal, earliest, latest, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
+import {
+  Decimal,
+  earliest,
+  latest,
+  millisecondsBetween,
+  type EnterpriseId,
+  type Fact,
+  type Instant,
+} from '@jointly/kernel';
 
 /** A membership from `from` until before `until`, which is null while it lasts. */
 interface MembershipSpan {
@@ -38,7 +46,7 @@ export const eligibleIn = (state: MembershipState, period: Period, minimumShare:
     return memberTime > 0 && new Decimal(memberTime).gte(new Decimal(minimumShare).times(durationMs(period)));
   });
 
-const durationMs = ({ from, until }: Period): number => Date.parse(until) - Date.parse(from);
+const durationMs = ({ from, until }: Period): number => millisecondsBetween(from, until);
 
 const overlapMs = (span: MembershipSpan, { from, until }: Period): number =>
   Math.max(0, durationMs({ from: latest(span.from, from), until: earliest(span.until ?? until, until) }));

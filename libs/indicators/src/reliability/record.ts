@@ -7,6 +7,7 @@ import {
   enumSchema,
   groupBy,
   instantSchema,
+  millisecondsBetween,
   money,
   moneySchema,
   named,
@@ -85,7 +86,7 @@ export type MemberRecord = Static<typeof recordShape>;
 function daysLate(obligation: Obligation, asOf: Instant): number | null {
   const payments = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
   const until = isOverdue(obligation, asOf) ? asOf : payments.sort().at(-1);
-  const late = until ? Date.parse(until) - Date.parse(obligation.dueAt) : 0;
+  const late = until ? millisecondsBetween(obligation.dueAt, until) : 0;
   return late > 0 ? Math.ceil(late / days(1)) : null;
 }
 

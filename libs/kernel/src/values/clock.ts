@@ -53,6 +53,9 @@ const isCalendarDay = (day: string | undefined): boolean => {
 
 export const later = (from: Instant, milliseconds: number): Instant => instant(Date.parse(from) + milliseconds);
 
+/** Negative if `until` is the earlier one. */
+export const millisecondsBetween = (from: string, until: string): number => Date.parse(until) - Date.parse(from);
+
 export const days = (count: number): number => count * 86_400_000;
 
 export const earliest = (a: Instant, b: Instant): Instant => (a < b ? a : b);

@@ -2,8 +2,8 @@ import type { KeyObject } from 'node:crypto';
 import { uniq } from 'es-toolkit';
 import {
   isSealed,
+  oncePerState,
   parseStreamId,
-  type EventDefinition,
   type JsonObject,
   type JsonValue,
   type SealedField,
@@ -43,7 +43,7 @@ export function createSealer(
   secrets: Pick<Secrets, 'hash' | 'fingerprint'>,
   onLostKey: (keyId: string) => void = () => undefined,
 ): Sealer & Opener {
-  const planOf = cachedSealPlans();
+  const planOf = oncePerState(sealPlan);
   const findKey: FindKey = (keyId) => {
     try {
       return store.find(keyId);
@@ -112,12 +112,4 @@ function openerWith(findKey: FindKey): Opener {
 export function keysIn(value: JsonValue): string[] {
   if (typeof value !== 'object' || value === null) return [];
   return isSealed(value) ? [value.keyId] : Object.values(value).flatMap(keysIn);
-}
-
-function cachedSealPlans(): (definition: EventDefinition) => ReturnType<typeof sealPlan> {
-  const plans = new Map<EventDefinition, ReturnType<typeof sealPlan>>();
-  return (definition) => {
-    if (!plans.has(definition)) plans.set(definition, sealPlan(definition));
-    return plans.get(definition);
-  };
 }

@@ -1,6 +1,15 @@
 // Who owes how much, and for how long.
 import { idSchema } from '@jointly/domain';
-import { addMoney, days, described, groupBy, money, moneySchema, type Instant } from '@jointly/kernel';
+import {
+  addMoney,
+  days,
+  described,
+  groupBy,
+  millisecondsBetween,
+  money,
+  moneySchema,
+  type Instant,
+} from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../document';
 import { standingAt, type ItemDocument } from './documents';
 
@@ -27,7 +36,7 @@ const ages = ['notDue', 'upTo30Days', 'upTo60Days', 'upTo90Days', 'over90Days'] 
 function classifyAge(item: ItemDocument, at: Instant): (typeof ages)[number] {
   if (standingAt(item, at) !== 'OVERDUE') return 'notDue';
   // The number of begun periods of 30 days is the index in `ages`: 1 for the first 30 days.
-  return ages[Math.ceil((Date.parse(at) - Date.parse(item.dueAt!)) / days(30))] ?? 'over90Days';
+  return ages[Math.ceil(millisecondsBetween(item.dueAt!, at) / days(30))] ?? 'over90Days';
 }
 
 /** Adds up these open items of each party, by their age at a time. */

@@ -1,7 +1,7 @@
 // Accounting dates as days of the association. A payment that is entered for today has the day's first moment, and
 // still comes after this morning's bill.
 import type { AssociationEvent } from '@jointly/domain';
-import type { Instant } from '@jointly/kernel';
+import { getOrAdd, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Recorded } from '@jointly/projections';
 import type { AccountTables } from './tables';
 
@@ -15,6 +15,6 @@ const formats = new Map<string, Intl.DateTimeFormat>();
 export function localDay(at: Instant, { timeZones }: AccountTables): string {
   const { timeZone } = timeZones.getOrThrow(wholeAssociation);
   // Swedish writes days as ISO 8601 does.
-  if (!formats.has(timeZone)) formats.set(timeZone, new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short' }));
-  return formats.get(timeZone)!.format(Date.parse(at));
+  const format = getOrAdd(formats, timeZone, () => new Intl.DateTimeFormat('sv', { timeZone, dateStyle: 'short' }));
+  return format.format(Date.parse(at));
 }

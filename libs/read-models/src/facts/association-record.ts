@@ -1,7 +1,7 @@
 // The cases from which the association's own record is counted, as far as they come from joint actions.
 import { flatMapAsync, uniq } from 'es-toolkit';
 import { isLeftOut, leastMembers, type Observed, type Period, type Stake } from '@jointly/indicators';
-import type { Fact } from '@jointly/kernel';
+import { idsOf, type Fact } from '@jointly/kernel';
 import { sql, type RawBuilder } from 'kysely';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
@@ -25,10 +25,7 @@ export class AssociationRecordQueries {
         .where(sql<boolean>`EXISTS (SELECT 1 FROM json_each(document, '$.state') WHERE value ->> 'committed')`)
         .limit(leastMembers)
         .execute();
-      members.set(
-        actionId,
-        found.map(({ id }) => id),
-      );
+      members.set(actionId, idsOf(found));
     }
     return (actionId) => members.get(actionId) ?? [];
   }

@@ -12,6 +12,7 @@ import {
 } from '@jointly/domain';
 import {
   formatFigure,
+  getOrAdd,
   isSealed,
   LogRestored,
   systemActor,
@@ -44,9 +45,7 @@ export function writeSentence(event: RecordedEvent, surroundings: Surroundings) 
   const t = translatorFor('en');
   const found = new Map<string, TypedValue[]>();
   const summary = t.event(event.type, (name) => {
-    if (!found.has(name)) found.set(name, findValues(name, event, surroundings));
-    return found
-      .get(name)!
+    return getOrAdd(found, name, () => findValues(name, event, surroundings))
       .map(({ value }) => formatFigure((value ?? t('event.erased')) as never))
       .join(', ');
   });

@@ -10,8 +10,7 @@ import {
   type Period,
 } from '@jointly/indicators';
 import { depreciation, openings } from '@jointly/domain';
-import { Decimal, earliest, instantSchema, latest, money, described, type Money } from '@jointly/kernel';
-import { sumBy } from 'es-toolkit';
+import { Decimal, earliest, instantSchema, latest, money, described, sumMinor, type Money } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import { defineDocument, type DocumentOf } from '../document';
 import type { AssetDocument, LedgerRow } from './documents';
@@ -94,11 +93,7 @@ function sumLedger(
   ledger: readonly LedgerRow[],
   { currency, meterUnit }: AssetDocument,
 ): Omit<CostAccount, 'depreciation' | 'usedHours'> {
-  const sum = (rows: readonly LedgerRow[]): Money =>
-    money(
-      sumBy(rows, ({ minor }) => minor),
-      currency,
-    );
+  const sum = (rows: readonly LedgerRow[]): Money => money(sumMinor(rows), currency);
   const rowsOfKind = (kind: LedgerRow['kind']): LedgerRow[] => ledger.filter((row) => row.kind === kind);
   const usage = rowsOfKind('USE');
   const units = usage.reduce((total, row) => total.plus(row.units ?? 0), new Decimal(0));

@@ -1,5 +1,5 @@
 // Finds the key with which a program sends a request. A key is no person: it opens the event feed, perhaps names, and nothing else.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import {
   associationStream,
   keyStatusOf,
@@ -23,7 +23,7 @@ export const isKeySecret = (token: string): boolean => token.startsWith(prefix);
 export const formatSecret = (association: AssociationId, random: string): string => `${prefix}${association}.${random}`;
 
 /** A secret has 256 bits that nobody can guess, so a fast hash is enough. */
-export const hashSecret = (secret: string): string => createHash('sha256').update(secret).digest('base64url');
+export const hashSecret = (secret: string): string => hash('sha256', secret, 'base64url');
 
 export const keysOnlyRead = (): Fault =>
   new Fault(
@@ -58,8 +58,8 @@ const unknownKey = (): BadToken => new BadToken('This key is not valid here. Che
 
 /** @throws BadToken unless the holder's key works now */
 export async function requireActiveKey({ subject }: TokenHolder, models: AllReadModels): Promise<KeyWithStatus> {
-  const [association, hash] = subject.split(' ');
-  const key = (await loadKeys(models.of(association as AssociationId))).find(({ secretHash }) => secretHash === hash);
+  const [association, hashed] = subject.split(' ');
+  const key = (await loadKeys(models.of(association as AssociationId))).find(({ secretHash }) => secretHash === hashed);
   if (!key) throw unknownKey();
   if (key.status !== 'ACTIVE') throw new BadToken(whyNot[key.status]);
   return key;

@@ -1,6 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { LRUCache } from 'lru-cache';
-import { associationId, parseStreamId, type AssociationId, type PersonId, type StreamId } from '@jointly/kernel';
+import {
+  associationId,
+  getOrAdd,
+  parseStreamId,
+  type AssociationId,
+  type PersonId,
+  type StreamId,
+} from '@jointly/kernel';
 import type { Position } from '@jointly/event-store';
 import { hasSessionEnded, identityStream, personStream, type IdentityState, type PersonState } from '@jointly/domain';
 import type { TokenHolder, Installation } from '@jointly/installation';
@@ -126,14 +133,9 @@ export class Viewers {
 
   private getIdentityStream({ issuer, subject }: TokenHolder, association: AssociationId): StreamId {
     const key = JSON.stringify([association, issuer, subject]);
-    const known = this.streams.get(key);
-    if (known) return known;
-    const stream = identityStream(
-      association,
-      this.installation.keys.secrets.identityKey(association, issuer, subject),
+    return getOrAdd(this.streams, key, () =>
+      identityStream(association, this.installation.keys.secrets.identityKey(association, issuer, subject)),
     );
-    this.streams.set(key, stream);
-    return stream;
   }
 }
 

@@ -1,5 +1,5 @@
 // Carries out the entries of a list one by one.
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { maxBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { Envelope } from '../graphql/types/mutation-payload';
@@ -34,7 +34,7 @@ export async function carryOutEach<Item>(
     for (const index of group) {
       const item = items[index]!;
       const key = JSON.stringify([idempotencyKey, nameOf(item, index)]);
-      const itemEnvelope = { idempotencyKey: createHash('sha256').update(key).digest('base64url') };
+      const itemEnvelope = { idempotencyKey: hash('sha256', key, 'base64url') };
       answers[index] = await take(item, itemEnvelope, `${field}.${index}`);
     }
   });

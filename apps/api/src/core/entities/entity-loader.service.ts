@@ -1,4 +1,4 @@
-import { oncePerState } from '@jointly/kernel';
+import { getOrAdd, oncePerState } from '@jointly/kernel';
 import { Injectable } from '@nestjs/common';
 import DataLoader from 'dataloader';
 import type { RequestContext } from '../graphql/context';
@@ -15,9 +15,8 @@ export class EntityLoader {
   constructor(private readonly queries: Queries) {}
 
   load(context: RequestContext, type: string, id: string): Promise<object | null> {
-    const loaders = this.loadersOf(context);
-    const loader = loaders.get(type) ?? new DataLoader((ids) => this.queries.ask(context, getEntityQuery(type), ids));
-    loaders.set(type, loader);
-    return loader.load(id);
+    const create = () =>
+      new DataLoader((ids: readonly string[]) => this.queries.ask(context, getEntityQuery(type), ids));
+    return getOrAdd(this.loadersOf(context), type, create).load(id);
   }
 }

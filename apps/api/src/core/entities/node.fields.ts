@@ -1,6 +1,6 @@
 // Finds things of any type by their ids, for viewers who may see them.
 import { flatMapAsync } from 'es-toolkit';
-import { groupBy } from '@jointly/kernel';
+import { groupBy, idsOf } from '@jointly/kernel';
 import { readModels } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { Node } from '../graphql/types/interfaces';
@@ -19,7 +19,7 @@ export async function nodesShownTo(viewer: Viewer, ids: readonly string[], model
   const idsByType = [...groupBy(ids, typeOfId)];
   const found = await flatMapAsync(idsByType, ([type, idsOfType]) => load(type, idsOfType));
   // The id of an account item can begin with that of its cause, as in `consortium_…_held`.
-  const foundIds = new Set(found.map(({ id }) => id));
+  const foundIds = new Set(idsOf(found));
   const itemIds = ids.filter((id) => !foundIds.has(id) && typeOfId(id) !== 'AccountItem' && /_.*_/.test(id));
   return itemIds.length > 0 ? [...found, ...(await load('AccountItem', itemIds))] : found;
 }

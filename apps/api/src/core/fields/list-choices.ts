@@ -1,7 +1,7 @@
 // What a person says about a list that was not understood, and the columns that they decide by.
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
-import { columnChoiceSchema, listAnswerSchema } from '@jointly/domain';
+import { columnChoiceSchema, listAnswerSchema, listSchema } from '@jointly/domain';
 import { described, named, optional } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { cellPattern, UnreadableTable, type ListChoices } from '@jointly/tables';
@@ -26,15 +26,15 @@ export const listChoicesSchema = named(
   'What a person says about a list that was not understood. It applies to the first table of the list.',
   Type.Object({
     columns: optional(
-      Type.Array(columnChoiceSchema, { maxItems: 60 }),
+      listSchema(columnChoiceSchema, 60),
       'Columns that contain something else than they were taken for.',
     ),
-    cells: optional(Type.Array(cellCorrection, { maxItems: 500 }), 'Corrected cells, 500 at most.'),
+    cells: optional(listSchema(cellCorrection, 500), 'Corrected cells, 500 at most.'),
     leftOut: optional(
-      Type.Array(Type.String({ maxLength: 70 }), { maxItems: 10_000 }),
+      listSchema(Type.String({ maxLength: 70 }), 10_000),
       'The rows that are not imported, such as "6" or "Seed!6".',
     ),
-    answers: optional(Type.Array(listAnswerSchema, { maxItems: 20 }), 'Answers to questions about the list.'),
+    answers: optional(listSchema(listAnswerSchema, 20), 'Answers to questions about the list.'),
   }),
 );
 

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { Controller, Get, Header, Req, Res } from '@nestjs/common';
@@ -66,15 +66,13 @@ async function render(): Promise<GraphiqlPage> {
     '<div id="root"></div>',
     () => `<div id="root"></div><script>${fragmentToken}</script>`,
   );
-  const etag = `"${createHash('sha256').update(html).digest('base64url')}"`;
+  const etag = `"${hash('sha256', html, 'base64url')}"`;
   return { html, packed: await promisify(gzip)(html), etag, policy: contentSecurityPolicy(html) };
 }
 
 /** Allows only the scripts of this page, by their hashes. The editor creates its own styles and workers. */
 function contentSecurityPolicy(html: string): string {
-  const hashes = [...html.matchAll(inlineScripts)].map(
-    ([, script]) => `'sha256-${createHash('sha256').update(script!).digest('base64')}'`,
-  );
+  const hashes = [...html.matchAll(inlineScripts)].map(([, script]) => `'sha256-${hash('sha256', script!, 'base64')}'`);
   return [
     "default-src 'none'",
     `script-src ${hashes.join(' ')} blob:`,

@@ -1,13 +1,13 @@
 // Checks the periods that queries ask for.
 import type { Period } from '@jointly/indicators';
 import { localTime, type Slot } from '@jointly/domain';
-import { days, earliest, instant, type Instant } from '@jointly/kernel';
+import { days, earliest, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { badInput } from '../http/fault';
 
 /** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
 export function requirePeriod({ start: from, end: until }: Slot, maxDays: number): Period {
   if (from >= until) throw badInput('end must be after start.', { field: 'end' });
-  if (Date.parse(until) - Date.parse(from) > days(maxDays))
+  if (millisecondsBetween(from, until) > days(maxDays))
     throw badInput(`start and end may be ${maxDays} days apart at most. Ask for less at once.`, { field: 'end' });
   return { from, until };
 }

@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { QueryBus, QueryHandler, type IQueryHandler } from '@nestjs/cqrs';
 import { Inject, Injectable } from '@nestjs/common';
 import { isDamage, type Position } from '@jointly/event-store';
-import type { AssociationId } from '@jointly/kernel';
+import { getOrAdd, type AssociationId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
 import type { Installation, AllReadModels } from '@jointly/installation';
 import { associationUnknown, Viewers, type AssociationPerson } from '../auth/viewers.service';
@@ -99,8 +99,7 @@ export class Queries {
     definition: QueryDefinition<NoInfer<Args>, Answer>,
     args: Args,
   ): Promise<Answer> {
-    const asking = this.asking.get(context) ?? this.identifyReader(context);
-    this.asking.set(context, asking);
+    const asking = getOrAdd(this.asking, context, () => this.identifyReader(context));
     const { viewer, takesPart, limit, atLeast, recorded } = await asking;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
     if (limit?.allows && !(await limit.allows(args as object))) throw forbidden(limit.message);

@@ -1,6 +1,6 @@
 // What an auditor's permit opens, and what it keeps closed.
 import { associationBook, bookOf, qualityMarkStream, titledStream } from '@jointly/domain';
-import { parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
+import { getOrAdd, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { sendLook } from './inspect';
 import type { OpensUnderPermit, Viewer } from './viewer';
@@ -31,10 +31,7 @@ async function isCovered({ association, permit }: Viewer, id: string, { log, his
 /** Opens what the permit covers, after the look is recorded. Each request asks once for each id. */
 export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
   const asked = new Map<string, Promise<boolean>>();
-  return (viewer, id) => {
-    if (!asked.has(id)) asked.set(id, openAndRecord(viewer, id, models));
-    return asked.get(id)!;
-  };
+  return (viewer, id) => getOrAdd(asked, id, () => openAndRecord(viewer, id, models));
 }
 
 async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {

@@ -1,5 +1,12 @@
 import { uniq } from 'es-toolkit';
-import type { AssociationId, EnterpriseId, Instant, StreamState, PersonId } from '@jointly/kernel';
+import {
+  getOrAdd,
+  type AssociationId,
+  type EnterpriseId,
+  type Instant,
+  type StreamState,
+  type PersonId,
+} from '@jointly/kernel';
 import {
   actsFor,
   associationStream,
@@ -90,11 +97,8 @@ export class Viewer {
 
   /** Reads something once, for all parts of a request that need it. `reader` and `about` together identify it. */
   once<Answer>(reader: object, about: string, read: () => Promise<Answer>): Promise<Answer> {
-    const known = this.answers.get(reader) ?? new Map<string, Promise<unknown>>();
-    this.answers.set(reader, known);
-    const answer = known.get(about) ?? read();
-    known.set(about, answer);
-    return answer as Promise<Answer>;
+    const known = getOrAdd(this.answers, reader, () => new Map());
+    return getOrAdd(known, about, read) as Promise<Answer>;
   }
 
   /**

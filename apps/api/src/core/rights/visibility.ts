@@ -1,6 +1,7 @@
 // Hides what a viewer may not see of other members.
 import type { TProperties, TSchema } from '@sinclair/typebox';
 import { mapAsync } from 'es-toolkit';
+import { getOrAdd } from '@jointly/kernel';
 import type { Viewer } from './viewer';
 
 /** What a viewer may see of others in a joint action. Absent rights are not given. */
@@ -64,10 +65,9 @@ const guardedFieldsCache = new Map<TProperties, readonly [string, TSchema][]>();
 
 /** The restricted fields of a shape, and fields that contain one. Other fields need no check. */
 function listGuardedFields({ properties }: TSchema): readonly [string, TSchema][] {
-  const known = guardedFieldsCache.get(properties as TProperties);
-  const fields = known ?? Object.entries(properties as TProperties).filter(([, schema]) => isGuarded(schema));
-  guardedFieldsCache.set(properties as TProperties, fields);
-  return fields;
+  return getOrAdd(guardedFieldsCache, properties as TProperties, () =>
+    Object.entries(properties as TProperties).filter(([, schema]) => isGuarded(schema)),
+  );
 }
 
 const isGuarded = (schema: TSchema): boolean =>

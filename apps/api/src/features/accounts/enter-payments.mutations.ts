@@ -13,6 +13,7 @@ import {
   idSchema,
   incomeCategorySchema,
   newItemId,
+  nonEmptyListSchema,
   objectSchema,
   RejectItem,
   type Evidence,
@@ -122,7 +123,7 @@ const description =
   'A treasurer or coordinator enters payments that were received, such as those of a bank statement, or orders payments. Each counts once another person confirms it. Payments that `userErrors` does not name were entered.';
 
 const input = Type.Object({
-  payments: described(Type.Array(payment, { minItems: 1, maxItems: 50 }), 'The payments, 50 at most.'),
+  payments: described(nonEmptyListSchema(payment, 50), 'The payments, 50 at most.'),
   evidence: optional(
     evidenceSchema,
     'The evidence of all payments that name none, such as the photo of a cash sheet. Members can’t open it.',

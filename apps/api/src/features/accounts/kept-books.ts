@@ -2,7 +2,7 @@
 import { flatMapAsync } from 'es-toolkit';
 import { associationBook, EnterPayment } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { ifSet } from '@jointly/kernel';
+import { idsOf, ifSet } from '@jointly/kernel';
 import { wholeList } from '@jointly/read-models';
 import { refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
@@ -20,7 +20,7 @@ export const inKeptBooks =
   async (search) => {
     const { viewer, models } = search;
     const { entries } = await models.consortia.consortia(wholeList);
-    return flatMapAsync([null, ...entries.map(({ id }) => id)], async (book) =>
+    return flatMapAsync([null, ...idsOf(entries)], async (book) =>
       (await mayEnterOn(associationBook, book, viewer, models)) ? find(book, search) : [],
     );
   };

@@ -1,5 +1,6 @@
 // Finds out which payments a bank's list has. It is the evidence of no others.
 import { partyFinderAmong } from '@jointly/bank-statements';
+import { millisecondsBetween } from '@jointly/kernel';
 import { accounts, directory } from '@jointly/read-models';
 import { Fault } from '../../core/http/fault';
 import { defineQuery } from '../../core/queries/query';
@@ -42,7 +43,7 @@ export const areListed = defineQuery({
           !row.currency &&
           row.direction === direction &&
           Number(row.amount) === Number(amount.amount) &&
-          Math.abs(Date.parse(`${row.day}T12:00Z`) - Date.parse(paidAt)) <= sameDay &&
+          Math.abs(millisecondsBetween(paidAt, `${row.day}T12:00Z`)) <= sameDay &&
           (party.kind !== 'MEMBER' || row.named.length === 0 || row.named.includes(party.id)),
       );
       return place >= 0 && rows.splice(place, 1).length > 0;

@@ -1,6 +1,6 @@
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
-import { indexBy, type EnterpriseId } from '@jointly/kernel';
+import { idsOf, indexBy, type EnterpriseId } from '@jointly/kernel';
 import {
   bulkPurchasePhase,
   compareOffers,
@@ -195,7 +195,7 @@ const maxSuppliers = 100;
 export async function partsOfPurchase(id: string, models: ReadModels) {
   const state = await loadPurchase(id, models);
   const suppliers = await models.directory.suppliers({ first: maxSuppliers });
-  const supplierId = suppliers.entries.filter(({ status }) => status === 'ACTIVE').map(({ id }) => id);
+  const supplierId = idsOf(suppliers.entries.filter(({ status }) => status === 'ACTIVE'));
   if (state.status === 'ABSENT') return { supplierId };
   const { baselines, offers, deliveries, invoices, conflicts } = state;
   return {

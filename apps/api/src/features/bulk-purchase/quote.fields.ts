@@ -16,7 +16,7 @@ import {
   type Quote,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { oncePerState, ifSet, money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import { getOrAdd, oncePerState, ifSet, money, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
 import { bulkPurchases, commitmentShape } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DecimalText } from '../../core/graphql/types/scalars';
@@ -118,10 +118,7 @@ function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity
 const quotesOf = oncePerState((_purchase: Purchase) => new Map<string, Quote | null>());
 
 function cachedQuote(purchase: Purchase, key: string, compute: () => Quote | null): Quote | null {
-  const known = quotesOf(purchase);
-  const answer = known.get(key) ?? compute();
-  known.set(key, answer);
-  return answer;
+  return getOrAdd(quotesOf(purchase), key, compute);
 }
 
 export const counts = defineField(commitmentShape, 'counts', {

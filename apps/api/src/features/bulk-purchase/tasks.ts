@@ -13,6 +13,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
+import { idsOf } from '@jointly/kernel';
 import { refusalNow } from '../../core/queries/refusal';
 import { stateLoader } from '../../core/queries/states';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
@@ -68,7 +69,7 @@ export const findMissingAnswers: FindTasks = async (search) => {
   if (own.length === 0) return [];
   const filter = { phases: ['OPEN', 'COMMITTING'] } as const;
   const { entries } = await models.bulkPurchases.actions(wholeList, filter);
-  const ids = entries.map(({ id }) => id);
+  const ids = idsOf(entries);
   return flatMapAsync(own, async (enterpriseId) => {
     const parts = await models.bulkPurchases.memberParts(enterpriseId, ids);
     return flatMapAsync(entries, async (action) => {

@@ -1,5 +1,5 @@
 // Writes a calendar in the format that calendar programs read.
-import { oneLine, type AssociationId, type Instant } from '@jointly/kernel';
+import { millisecondsBetween, oneLine, type AssociationId, type Instant } from '@jointly/kernel';
 import { escape, ICalCalendar, ICalEventStatus, ICalEventTransparency } from 'ical-generator';
 
 /** What a calendar program shows as one entry. */
@@ -48,7 +48,7 @@ export function writeCalendar({ association, name, events }: Feed): string {
       status: ICalEventStatus[status],
       transparency: status === 'CANCELLED' ? ICalEventTransparency.TRANSPARENT : ICalEventTransparency.OPAQUE,
       // This number has to rise with every change. It is computed from the time, since changes are not counted.
-      sequence: Math.floor((Date.parse(changedAt) - Date.parse(firstSequence)) / 1_000),
+      sequence: Math.floor(millisecondsBetween(firstSequence, changedAt) / 1_000),
       stamp: new Date(changedAt),
       lastModified: new Date(changedAt),
     });

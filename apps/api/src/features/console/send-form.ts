@@ -7,7 +7,7 @@ import {
   type GraphQLSchema,
 } from 'graphql';
 import { bidSchema, type Evidence } from '@jointly/domain';
-import type { JsonObject } from '@jointly/kernel';
+import { getOrAdd, type JsonObject } from '@jointly/kernel';
 import { asSignedList, evidenceOf, joinedPaper, maxScanBytes, UnsupportedPaper } from '@jointly/papers';
 import type { ApiError, BidLink, Refusal, Sent, Server } from '@jointly/console-contract';
 import { domainData } from '../../core/graphql/types/input';
@@ -90,11 +90,7 @@ export const sendingBids =
 /** Stores each document once, even if it is attached to many rows. */
 export function storingOnce(keep: (paper: Buffer) => Promise<Evidence>): Store {
   const stored = new Map<File, Promise<Evidence>>();
-  return (files) => {
-    const evidence = stored.get(files[0]!) ?? joinPaper(files).then(keep);
-    stored.set(files[0]!, evidence);
-    return evidence;
-  };
+  return (files) => getOrAdd(stored, files[0]!, () => joinPaper(files).then(keep));
 }
 
 const joinPaper = async (files: readonly File[]): Promise<Buffer> =>

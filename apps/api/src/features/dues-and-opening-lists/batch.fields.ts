@@ -1,5 +1,5 @@
 // Runs of dues and opening lists, for people who keep the book.
-import { money, moneySchema } from '@jointly/kernel';
+import { addTo, money, moneySchema } from '@jointly/kernel';
 import { accounts, batches, batchLineShape, batchShape, wholeList, type BatchDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
@@ -39,7 +39,7 @@ async function owedByBatch(book: string | null, models: ReadModels) {
   } as const;
   const owed = new Map<string | undefined, number>();
   for (const { batchId, open } of (await models.accounts.items(wholeList, only)).entries)
-    owed.set(batchId, (owed.get(batchId) ?? 0) + open.minor);
+    addTo(owed, batchId, open.minor);
   return owed;
 }
 

@@ -9,7 +9,7 @@ import {
   type AccountGroup,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { described, earliest, money, moneySchema, type Instant } from '@jointly/kernel';
+import { described, earliest, idsOf, money, moneySchema, type Instant } from '@jointly/kernel';
 import {
   wholeList,
   agedDebts,
@@ -92,7 +92,7 @@ export const bookSummary = defineField('Query', 'bookSummary', {
       reserves: -sumGroups('RESERVES'),
     };
     const amounts = mapValues(figures, (minor) => money(minor, book.currency));
-    return { ...amounts, advances: advances.map(({ id }) => id), yearEndsAt };
+    return { ...amounts, advances: idsOf(advances), yearEndsAt };
   },
 });
 

@@ -12,7 +12,7 @@ import {
   type Period,
 } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
-import { instant, type Instant } from '@jointly/kernel';
+import { idsOf, instant, type Instant } from '@jointly/kernel';
 import { accounts, directory, facts } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
@@ -41,7 +41,7 @@ async function findCases(period: Period, models: ReadModels): Promise<Observed[]
   const invoices = items.filter(({ of }) => of === 'suppliersPaid');
   const membersOf = await associationRecord.someCommitted(invoices.flatMap(({ actionId }) => actionId ?? []));
   const parties = uniq(items.map(({ partyId }) => partyId));
-  const members = new Set<string>((await models.directory.enterprisesById(parties)).map((one) => one.id));
+  const members = new Set<string>(idsOf(await models.directory.enterprisesById(parties)));
   return [
     ...invoices.map((one) => ({ ...one, members: membersOf(one.actionId ?? '') })),
     ...items.filter(({ partyId }) => members.has(partyId)).map((one) => ({ ...one, members: [one.partyId] })),

@@ -10,7 +10,7 @@ import {
   type Ratio,
   type Reliability,
 } from '@jointly/indicators';
-import { latest, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { idsOf, latest, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { directory, facts, wholeList, type LogTime } from '@jointly/read-models';
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { JointAction } from '../../core/graphql/types/interfaces';
@@ -63,7 +63,7 @@ export const participationRate = defineField('Query', 'participationRate', {
     const from = permitted.start ? latest(start, permitted.start) : start;
     const until = permittedMoment(viewer, { asOf: end })!;
     const members = clusterId && (await models.directory.enterprises(wholeList, { clusterId })).entries;
-    const among = members ? members.map(({ id }) => id) : undefined;
+    const among = members ? idsOf(members) : undefined;
     return (await models.indicators.participationRate({ from, until }, among)).figure;
   },
 });

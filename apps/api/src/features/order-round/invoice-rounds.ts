@@ -1,7 +1,6 @@
 // One invoice for several rounds is recorded as a part in each of them.
-import { Type } from '@sinclair/typebox';
 import { mapAsync, omit, sumBy, uniq } from 'es-toolkit';
-import { grossAmountOf, idSchema, RecordRoundInvoice, roundRefusal, uninvoiced } from '@jointly/domain';
+import { grossAmountOf, idSchema, listSchema, RecordRoundInvoice, roundRefusal, uninvoiced } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { money, optional, type Money } from '@jointly/kernel';
 import { orderRounds } from '@jointly/read-models';
@@ -11,7 +10,7 @@ import { loadRound } from './reading';
 
 export const otherRoundsField = {
   otherRoundIds: optional(
-    Type.Array(idSchema, { maxItems: 30 }),
+    listSchema(idSchema, 30),
     'The supplier’s other rounds that the invoice covers as agreed. `total` is then the whole invoice, and all differences belong to this round.',
   ),
 };

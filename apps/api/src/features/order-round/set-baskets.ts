@@ -1,10 +1,11 @@
 // The baskets of several members from one signed list.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import {
   basketLinesSchema,
   evidenceSchema,
   idSchema,
   memberIdSchema,
+  nonEmptyListSchema,
   objectSchema,
   membersRefusal,
   SetBasket,
@@ -27,7 +28,7 @@ const listedBasket = named(
 
 const input = objectSchema({
   roundId: described(idSchema, 'The round, as `orderRounds` lists it.'),
-  baskets: described(Type.Array(listedBasket, { minItems: 1, maxItems: 100 }), 'The baskets, 100 at most.'),
+  baskets: described(nonEmptyListSchema(listedBasket, 100), 'The baskets, 100 at most.'),
   evidence: optional(evidenceSchema, 'The signed list. A leader who acts for all these members needs none.'),
 });
 

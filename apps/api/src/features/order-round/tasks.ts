@@ -1,6 +1,7 @@
 // What officers and members have to do in order rounds.
 import { orderRound, SetBasket, standingPapers } from '@jointly/domain';
 import { flatMapAsync } from 'es-toolkit';
+import { idsOf } from '@jointly/kernel';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import { askToAnswer, type FindTasks } from '../joint-actions/tasks';
@@ -35,7 +36,7 @@ export const findBasketsToFill: FindTasks = async ({ own, models }) => {
   const { entries } = await models.orderRounds.rounds(wholeList, { phase: 'OPEN' });
   const enterprises = entries.length > 0 ? await models.directory.enterprisesById(own) : [];
   return flatMapAsync(entries, async ({ id, clusterId, closesAt: dueAt }) => {
-    const asked = enterprises.filter((one) => one.clusterId === clusterId).map((one) => one.id);
+    const asked = idsOf(enterprises.filter((one) => one.clusterId === clusterId));
     const answers = await models.orderRounds.roundAnswers(id, asked);
     return askToAnswer(asked, answers, { definition: SetBasket, input: { roundId: id }, subjectId: id, dueAt });
   });

@@ -1,5 +1,6 @@
 import { uniq } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
+import { getOrAdd } from '@jointly/kernel';
 import { hasEnded } from './has-ended';
 
 /** The names of the people who represent each enterprise now. */
@@ -10,6 +11,6 @@ export async function loadDelegateNames(models: ReadModels): Promise<ReadonlyMap
   const names = new Map(persons.map(({ id, name: sealedName }) => [id, models.name(sealedName)]));
   const found = new Map<string, (string | null)[]>();
   for (const { enterpriseId, personId } of current)
-    found.set(enterpriseId, [...(found.get(enterpriseId) ?? []), names.get(personId) ?? null]);
+    getOrAdd(found, enterpriseId, () => []).push(names.get(personId) ?? null);
   return found;
 }

@@ -1,6 +1,6 @@
 // The mutations that create, correct and erase associations, people and enterprises.
 import { Type } from '@sinclair/typebox';
-import { optional, platform, named, described, type JsonObject } from '@jointly/kernel';
+import { idsOf, optional, platform, named, described, type JsonObject } from '@jointly/kernel';
 import {
   AppointDelegate,
   clusterIdSchema,
@@ -11,6 +11,7 @@ import {
   nameSchema,
   newMandateId,
   newPersonId,
+  nonEmptyListSchema,
   personIdSchema,
   RegisterEnterprise,
   RegisterPerson,
@@ -60,7 +61,7 @@ const otherBooks = defineQuery({
   waitsFor: [consortia],
   latest: true,
   answer: async (_viewer, _args: object, models): Promise<string[]> =>
-    (await models.consortia.consortia(wholeList)).entries.map(({ id }) => id),
+    idsOf((await models.consortia.consortia(wholeList)).entries),
 });
 
 /**
@@ -110,7 +111,7 @@ export const registrationMutations = [
         ...association,
         coordinator: described(person, 'Its first coordinator.'),
         officers: described(
-          Type.Array(officer, { minItems: 1, maxItems: 20 }),
+          nonEmptyListSchema(officer, 20),
           'The other officers from the first day. At least one is needed, because every later role takes two people of the association.',
         ),
       }),

@@ -1,6 +1,7 @@
 // Finds a cluster and its joint actions.
 import type { ClusterDocument, Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import { idsOf } from '@jointly/kernel';
 import { notFound } from '../../core/http/fault';
 import { jointActions } from '../joint-actions/joint-action.fields';
 import type { Viewer } from '../../core/rights/viewer';
@@ -23,7 +24,7 @@ export async function listClusterActions(viewer: Viewer, clusterId: string, mode
   const ids: string[] = [];
   for (let after: string | null = null; ;) {
     const { nodes, pageInfo } = await jointActions.answer(viewer, { first: 100, after, clusterId }, models);
-    ids.push(...nodes.map(({ id }) => id));
+    ids.push(...idsOf(nodes));
     if (!pageInfo.hasNextPage) return ids;
     after = pageInfo.endCursor;
   }

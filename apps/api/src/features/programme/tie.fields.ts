@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { Type, type Static } from '@sinclair/typebox';
 import { enterpriseIdSchema, idSchema, shareSchema } from '@jointly/domain';
-import { described, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { described, idsOf, type EnterpriseId, type Instant } from '@jointly/kernel';
 import {
   accounts,
   clusterShape,
@@ -58,7 +58,7 @@ export const ties = defineField(clusterShape, 'ties', {
   async answer(viewer, { id, start, end }, models): Promise<Static<typeof tiesShape> | null> {
     if (!viewer.seesTotals) return null;
     const { entries } = await models.directory.enterprises(wholeList, { clusterId: id, membership: 'MEMBER' });
-    const ids = entries.map((one) => one.id);
+    const ids = idsOf(entries);
     const seesNames = viewer.seesMembers || (viewer.rules.networkNames === 'AGENTS_TOO' && viewer.holds('CDA'));
     const enterpriseIds = seesNames ? ids : shuffled(ids);
     const members = new Set<string>(enterpriseIds);
@@ -91,7 +91,7 @@ export const ties = defineField(clusterShape, 'ties', {
 /** In a random order. Everybody can list the members, so a place in the usual order would reveal a member's name. */
 const shuffled = (ids: readonly EnterpriseId[]): EnterpriseId[] => {
   const drawn = ids.map((id) => ({ id, at: randomUUID() }));
-  return sortBy(drawn, ['at']).map(({ id }) => id);
+  return idsOf(sortBy(drawn, ['at']));
 };
 
 const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
@@ -101,11 +101,11 @@ const wasMember = ({ memberships }: EnterpriseDocument, at: Instant): boolean =>
 export async function membersOverTime(clusterId: string, moments: readonly Instant[], models: ReadModels) {
   const { entries } = await models.directory.enterprises(wholeList, { clusterId });
   const all = await models.ties.all();
-  const ids = new Set<string>(entries.map(({ id }) => id));
+  const ids = new Set<string>(idsOf(entries));
   const ofCluster = all.filter(({ parties }) => parties.some((one) => ids.has(one)));
   const unaided = await withoutAgents(ofCluster, models);
   return moments.map((at) => {
-    const members = new Set<string>(entries.filter((one) => wasMember(one, at)).map(({ id }) => id));
+    const members = new Set<string>(idsOf(entries.filter((one) => wasMember(one, at))));
     const earlierTies = all.filter(({ recordedAt }) => recordedAt <= at);
     const unaidedSoFar = unaided.filter(
       ({ recordedAt, parties }) => recordedAt <= at && parties.some((one) => members.has(one)),

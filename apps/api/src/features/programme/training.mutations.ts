@@ -1,8 +1,8 @@
 // Records trainings together with the trainers and workers who are not entered yet.
-import { Type } from '@sinclair/typebox';
 import {
   CorrectTraining,
   guestSchema,
+  listSchema,
   maxGuests,
   newPersonId,
   newTrainingId,
@@ -15,9 +15,7 @@ import { mutation, type MutationOptions } from '../../core/commands/mutation';
 import { returns } from './programme.mutations';
 
 const newGuests = optional(
-  Type.Array(named('TrainingGuest', 'A trainer or a worker who came to a training.', guestSchema), {
-    maxItems: maxGuests,
-  }),
+  listSchema(named('TrainingGuest', 'A trainer or a worker who came to a training.', guestSchema), maxGuests),
   'Trainers and workers who came and are not entered yet. They are entered as people, and added to `guestIds`.',
 );
 

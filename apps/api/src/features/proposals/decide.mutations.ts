@@ -6,6 +6,7 @@ import {
   ConfirmMandate,
   ConfirmRole,
   idSchema,
+  nonEmptyListSchema,
   refusal,
   reasonSchema,
 } from '@jointly/domain';
@@ -46,10 +47,7 @@ const description =
   'Approves or rejects proposals of other people, such as an award, a payment, a booking, a baseline, an invoice, a distribution, a role or a signed paper. Each decision is independent. Decisions that `userErrors` does not name were carried out.';
 
 const input = Type.Object({
-  decisions: described(
-    Type.Array(decision, { minItems: 1, maxItems: 50 }),
-    'The decisions, one for each proposal, 50 at most.',
-  ),
+  decisions: described(nonEmptyListSchema(decision, 50), 'The decisions, one for each proposal, 50 at most.'),
 });
 
 type Decision = Static<typeof decision>;

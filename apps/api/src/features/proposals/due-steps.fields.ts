@@ -1,6 +1,7 @@
 // What a joint action waits for, and for whom.
 import { mapAsync, uniq } from 'es-toolkit';
 import { associationBook } from '@jointly/domain';
+import { idsOf } from '@jointly/kernel';
 import { accounts } from '@jointly/read-models';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import { defineField } from '../../core/fields/define-field';
@@ -43,7 +44,7 @@ export const dueSteps = defineField(JointAction, 'dueSteps', {
       return { personId, own: keepsBook ? [...own, 'enterPayments'] : own };
     });
     const [proposal] = await actionProposals.answer(viewer, { id }, models);
-    const deciders = proposal && (await whoMayDecide.answer(viewer, proposal, models)).map((one) => one.id);
+    const deciders = proposal && idsOf(await whoMayDecide.answer(viewer, proposal, models));
     // The check of a gain holds nothing up, so it is due only if somebody can make it.
     const awaitsApproval = proposal?.kind === 'GAIN' ? deciders?.length : proposal;
     return uniq(awaitsApproval ? ['decide', ...steps] : steps).map((command) => ({

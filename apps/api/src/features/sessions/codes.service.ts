@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { flatMapAsync, mapAsync } from 'es-toolkit';
 import type { Clock, Refusal } from '@jointly/kernel';
@@ -16,7 +16,7 @@ export type Session = Omit<SessionGrant, 'expiresAt'>;
 
 /** The same login and the same text always give the same id. */
 export const deriveSessionId = (subject: string, text: string): string =>
-  `session_${createHash('sha256').update(`${subject} ${text}`).digest('hex').slice(0, 32)}`;
+  `session_${hash('sha256', `${subject} ${text}`, 'hex').slice(0, 32)}`;
 
 /** Checks the sign-in codes of both pages and apps, under the same limits. */
 @Injectable()

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { SharedFiles } from '@jointly/privacy';
 import type { Installation } from '@jointly/installation';
+import { addTo } from '@jointly/kernel';
 import { INSTALLATION } from '../../core/installation/tokens';
 
 /** The most tries per half. If one half is known, ten guesses of the other succeed once in three million times. */
@@ -21,7 +22,7 @@ export class WrongCodes {
   }
 
   async add(half: string): Promise<void> {
-    this.localTries.set(half, (this.localTries.get(half) ?? 0) + 1);
+    addTo(this.localTries, half, 1);
     await this.files.change(this.fileName(half), (before = Buffer.alloc(0)) =>
       Buffer.concat([before, Buffer.from('.')]),
     );

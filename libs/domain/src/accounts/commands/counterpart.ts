@@ -1,7 +1,7 @@
 // Money that passes between two books is entered in one of them. Once it is confirmed there, the system enters its
 // counterpart in the other, where one officer confirms it. The same holds for its reversals.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, days, defineCommand, ifSet, negateMoney, type Instant } from '@jointly/kernel';
+import { accept, days, defineCommand, ifSet, millisecondsBetween, negateMoney, type Instant } from '@jointly/kernel';
 import { defineProcessManager } from '../../framework/process-manager';
 import { accountStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
@@ -24,7 +24,7 @@ function listSamePayments({ items, entered }: OpenAccount, minor: number, at: In
   const waiting = [...entered.values()].map((one) => ({ ...one, minor: one.amount.minor, left: 1 }));
   return [...allItems(items), ...waiting].filter(
     ({ paidAt, left, ...one }) =>
-      paidAt && left > 0 && one.minor === minor && Math.abs(Date.parse(paidAt) - Date.parse(at)) <= timeInTransit,
+      paidAt && left > 0 && one.minor === minor && Math.abs(millisecondsBetween(at, paidAt)) <= timeInTransit,
   );
 }
 

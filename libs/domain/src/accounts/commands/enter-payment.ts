@@ -1,9 +1,8 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
-import { Type } from '@sinclair/typebox';
 import { accept, ifSet, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { idSchema, instantSchema, nameSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, listSchema, nameSchema, objectSchema } from '../../framework/schemas';
 import { bookOf } from '../../framework/streams';
 import { evidenceSchema } from '../../parts/evidence';
 import { moneyPlaceSchema } from '../chart';
@@ -91,7 +90,7 @@ export const EnterPayment = accountCommand({
     ),
     obligationId: optional(idSchema, 'The item that it pays. Absent for the item that is due first.'),
     furtherObligationIds: optional(
-      Type.Array(idSchema, { maxItems: 50 }),
+      listSchema(idSchema, 50),
       'For one payment of several items: those that it pays after `obligationId`, in this order.',
     ),
     ...foreignFields,

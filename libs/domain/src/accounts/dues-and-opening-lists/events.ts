@@ -11,7 +11,16 @@ import {
   type DataOfType,
   type EventOf,
 } from '@jointly/kernel';
-import { amountSchema, idSchema, instantSchema, nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import {
+  amountSchema,
+  idSchema,
+  instantSchema,
+  listSchema,
+  nameSchema,
+  nonEmptyListSchema,
+  objectSchema,
+  reasonSchema,
+} from '../../framework/schemas';
 import { editedRowsAbout } from '../../lists/edited-rows';
 import { evidenceAbout } from '../../parts/evidence';
 import { categoryAccountSchema } from '../chart';
@@ -71,7 +80,7 @@ const runFields = {
 export const duesFields = {
   ...runFields,
   rates: described(
-    Type.Array(duesRateSchema, { maxItems: 100 }),
+    listSchema(duesRateSchema, 100),
     'A member pays the first rate that fits it, and no dues if none does.',
   ),
   joiningFee: optional(amountSchema, 'What a new member pays once. Absent if there is no such fee.'),
@@ -102,7 +111,7 @@ const ofBatch = {
 const entries = {
   ...ofBatch,
   datedAt: described(instantSchema, 'The accounting date of all lines.'),
-  lines: Type.Array(lineSchema, { minItems: 1, maxItems: mostBatchLines }),
+  lines: nonEmptyListSchema(lineSchema, mostBatchLines),
 };
 
 /** What the accounts need to post the lines. Dues and other charges have a title and one due date. */

@@ -1,5 +1,5 @@
 // The opening list of a book that existed before: its money, its open items, its capital and its loans.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import {
   accept,
   canonicalJson,
@@ -15,7 +15,7 @@ import { spendingRefusal } from '../../book-owner/spending';
 import { firstRefusalIn } from '../../framework/first-refusal';
 import { bookOfCommand } from '../../framework/lookups';
 import { absoluteAmount } from '../../framework/proposals';
-import { instantSchema, objectSchema } from '../../framework/schemas';
+import { instantSchema, nonEmptyListSchema, objectSchema } from '../../framework/schemas';
 import { editedRowsSchema } from '../../lists/edited-rows';
 import type { AssociationState } from '../../parties/association/state';
 import { evidenceSchema } from '../../parts/evidence';
@@ -99,7 +99,7 @@ export const ProposeOpeningList = batchCommand({
     'A treasurer or coordinator enters what the association had, was owed and owed before its books began here. It counts once another person approves it, and is no income, cost or saving. What is left after debts, loans and capital goes to the free reserve. Members are told of their lines and can dispute them.',
   fields: {
     datedAt: described(instantSchema, 'The accounting date: the day of the last balance sheet, such as 31 December.'),
-    lines: described(Type.Array(lineSchema, { minItems: 1, maxItems: mostBatchLines }), 'The lines, 3,000 at most.'),
+    lines: described(nonEmptyListSchema(lineSchema, mostBatchLines), 'The lines, 3,000 at most.'),
     evidence: optional(evidenceSchema, 'The last balance sheet, or the list as the assembly accepted it.'),
     editedRows: optional(editedRowsSchema),
   },

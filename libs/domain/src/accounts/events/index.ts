@@ -1,5 +1,4 @@
 // The events of an account. Amounts have the view of the book: above zero, the party owes it.
-import { Type } from '@sinclair/typebox';
 import {
   defineEvent,
   moneySchema,
@@ -14,6 +13,7 @@ import {
   countSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   optionalFlag,
   positiveIntegerSchema,
@@ -76,11 +76,11 @@ const item = {
 /** Changes on the account beside the item itself. */
 const effects = {
   matches: described(
-    Type.Array(matchChangeSchema, { maxItems: 1000 }),
+    listSchema(matchChangeSchema, 1000),
     'How much of each debit a credit now settles; negative if less than before. An item and its reversal settle each other and are not listed.',
   ),
-  standing: described(Type.Array(standingSchema, { maxItems: 1000 }), 'The items whose open amounts may have changed.'),
-  takings: optional(Type.Array(takingSchema, { maxItems: 1000 }), 'The joint actions whose money changed.'),
+  standing: described(listSchema(standingSchema, 1000), 'The items whose open amounts may have changed.'),
+  takings: optional(listSchema(takingSchema, 1000), 'The joint actions whose money changed.'),
 };
 
 export const ItemEntered = defineEvent(
@@ -91,12 +91,12 @@ export const ItemEntered = defineEvent(
     partyId: described(idSchema, 'The party’s id again, as the subject of the encrypted fields below.'),
     categoryName: optional(nameSchema, 'What the book called the category then, if it had given it a name.'),
     meantFor: optional(idSchema, 'The item that it pays first.'),
-    alsoFor: optional(Type.Array(idSchema, { maxItems: 50 }), 'The items that it pays next.'),
+    alsoFor: optional(listSchema(idSchema, 50), 'The items that it pays next.'),
     replaces: optional(
       idSchema,
       'A wrong entry of the same party that this one corrects. On approval, that one is reversed with its own date.',
     ),
-    takesUp: optional(Type.Array(idSchema, { maxItems: 51 }), 'The bills whose notices of payment it answers.'),
+    takesUp: optional(listSchema(idSchema, 51), 'The bills whose notices of payment it answers.'),
     settledAmount: optional(moneySchema, 'What `foreignAmount` settles of the bill, at the rate of the bill.'),
     instalments: optional(positiveIntegerSchema, 'The number of monthly parts in which a loan is paid back.'),
     reference: optional(
@@ -138,7 +138,7 @@ export const ItemPosted = defineEvent(
     ...effects,
     /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */
     lines: described(
-      Type.Array(entryLineSchema, { maxItems: 4 }),
+      listSchema(entryLineSchema, 4),
       'A double entry: debits are above zero, and the sum is zero. An account’s balance is the sum of its lines. Empty if nothing of the item is left.',
     ),
   },

@@ -1,7 +1,6 @@
 // Events of an account that move no money, but matter for the member's record: evidence, and paying ahead.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, described, moneySchema, personal } from '@jointly/kernel';
-import { amountSchema, idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
+import { amountSchema, idSchema, instantSchema, listSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 import { ofAccount, takingSchema, wholeActionSchema } from './schemas';
 
@@ -36,7 +35,7 @@ export const WaiverChanged = defineEvent(
     ...ofAccount,
     action: wholeActionSchema,
     amount: described(amountSchema, 'The whole waiver from now on. Zero if it has ended.'),
-    takings: Type.Array(takingSchema, { maxItems: 1 }),
+    takings: listSchema(takingSchema, 1),
   },
 );
 

@@ -1,6 +1,16 @@
 // Computes the figures of a record for a lender from the member's account alone, so that an audit can repeat it.
 import { sortBy, sumBy } from 'es-toolkit';
-import { days, Decimal, formatMoney, later, latest, money, type Instant } from '@jointly/kernel';
+import {
+  days,
+  Decimal,
+  formatMoney,
+  later,
+  latest,
+  millisecondsBetween,
+  money,
+  sumMinor,
+  type Instant,
+} from '@jointly/kernel';
 import { isOwnUse, isUnbilled, settlingCredits } from '../facts';
 import { isPrepayment } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
@@ -21,12 +31,11 @@ interface Bill {
   readonly parts: readonly Part[];
 }
 
-const sumParts = (parts: readonly { readonly minor: number }[]): number => sumBy(parts, ({ minor }) => minor);
-const unpaidAmount = ({ parts }: Bill): number => sumParts(parts.filter(({ settledAt }) => !settledAt));
+const unpaidAmount = ({ parts }: Bill): number => sumMinor(parts.filter(({ settledAt }) => !settledAt));
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
 const countDaysLate = (dueAt: Instant, at: Instant): number =>
-  Math.max(0, Math.ceil((Date.parse(at) - Date.parse(dueAt)) / days(1)));
+  Math.max(0, Math.ceil(millisecondsBetween(dueAt, at) / days(1)));
 
 function splitBySettlement(account: OpenAccount, { itemId, open }: Item, isStrict: boolean): Part[] {
   const settled = settlingCredits(account, itemId).map(({ credit: by, minor }): Part => ({
@@ -61,7 +70,7 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
   return {
     billedAt: item.datedAt!,
     dueAt,
-    amount: format(sumParts(parts)),
+    amount: format(sumMinor(parts)),
     unpaid: format(unpaidAmount(bill)),
     payments,
     daysPastDue: Math.max(0, ...parts.map(({ settledAt }) => countDaysLate(dueAt, settledAt ?? now))),
@@ -100,7 +109,7 @@ function averageDaysLate(bills: readonly Bill[], now: Instant): string {
     ),
   );
   const weighted = known.reduce((all, { minor, late }) => all.plus(new Decimal(minor).times(late)), new Decimal(0));
-  return weighted.div(sumParts(known) || 1).toFixed(1);
+  return weighted.div(sumMinor(known) || 1).toFixed(1);
 }
 
 const twoYears = days(731);
@@ -124,7 +133,7 @@ export function computeAccountFigures(
     const within = bills.filter(({ dueAt }) => countDaysLate(dueAt, now) >= least && countDaysLate(dueAt, now) <= most);
     return format(sumBy(within, ({ item }) => item.open));
   };
-  const totalOf = (is: (part: Part) => boolean) => format(sumParts(bills.flatMap(({ parts }) => parts).filter(is)));
+  const totalOf = (is: (part: Part) => boolean) => format(sumMinor(bills.flatMap(({ parts }) => parts).filter(is)));
   return {
     currency,
     startsAt,

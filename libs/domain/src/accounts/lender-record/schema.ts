@@ -1,7 +1,7 @@
 // What a record for a lender states. It names no goods, no prices and no other members.
 import { Type, type Static } from '@sinclair/typebox';
 import { described, named, optional } from '@jointly/kernel';
-import { currencySchema, instantSchema, objectSchema } from '../../framework/schemas';
+import { currencySchema, instantSchema, listSchema, objectSchema } from '../../framework/schemas';
 
 export const maxBills = 1000;
 
@@ -48,7 +48,7 @@ export const paymentFiguresSchema = named(
     currency: described(currencySchema, 'The currency of all amounts, ISO 4217.'),
     startsAt: described(instantSchema, 'The beginning of the 24 months.'),
     issuedAt: described(instantSchema, 'When the record was made. The period ends then.'),
-    bills: described(Type.Array(billSchema, { maxItems: maxBills }), 'The bills, the earliest due first.'),
+    bills: described(listSchema(billSchema, maxBills), 'The bills, the earliest due first.'),
     billed: amount('The sum of the bills.'),
     highestBalance: amount('The most that was unpaid of these bills at one time.'),
     owed: amount('What is open now, due or not. Write-offs are not in it.'),

@@ -1,8 +1,8 @@
 // What a joint action asks an account to post, and the debt that results.
-import { Type } from '@sinclair/typebox';
 import { ifSet, optional, moneySchema, instantSchema, later, days, type Money, type Instant } from '@jointly/kernel';
 import {
   idSchema,
+  listSchema,
   nameSchema,
   amountSchema,
   optionalFlag,
@@ -39,7 +39,7 @@ export const obligationFields = {
   /** The amount on that document, if it is in another currency. */
   foreignAmount: optional(moneySchema),
   /** The numbers of earlier documents that it corrects. */
-  formerDocuments: optional(Type.Array(nameSchema, { maxItems: mostFormerDocuments })),
+  formerDocuments: optional(listSchema(nameSchema, mostFormerDocuments)),
   /** An earlier obligation, or a correction of one, that is cancelled first. */
   undoes: optional(idSchema),
   /** The part of the cancelled item that is still owed. */
@@ -52,7 +52,7 @@ export const obligationFields = {
   /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
   revises: optionalFlag(),
   /** For a voided document: the numbers of those that were approved beside it, and may have taken its place. */
-  replacedBy: optional(Type.Array(nameSchema, { maxItems: mostFormerDocuments })),
+  replacedBy: optional(listSchema(nameSchema, mostFormerDocuments)),
   ...dateField,
 };
 

@@ -1,6 +1,5 @@
 // Two people close or reopen a year of a book. Accounts are streams of their own and never wait for this one, so the
 // order of the log decides which postings a closed year contains.
-import { Type } from '@sinclair/typebox';
 import {
   accept,
   described,
@@ -17,7 +16,7 @@ import type { AssociationLookups } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { idSchema, instantSchema, objectSchema, reasonSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, nonEmptyListSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { evidenceSchema } from '../../parts/evidence';
 import { calendarLater } from '../../parts/time-zone';
 import { entryAmountRefusal } from '../commands/entries';
@@ -142,6 +141,6 @@ export const SetAccountNumbers = yearCommand({
   type: 'SetAccountNumbers',
   description:
     'A treasurer or coordinator sets the numbers under which the journal lists accounts. Groups that are left out keep their numbers. No amount changes. One person is enough: it changes no money, rights or evidence.',
-  fields: { numbers: described(Type.Array(numberedGroup, { minItems: 1, maxItems: 100 }), 'The new numbers.') },
+  fields: { numbers: described(nonEmptyListSchema(numberedGroup, 100), 'The new numbers.') },
   decide: recordAs('AccountNumbersSet'),
 });

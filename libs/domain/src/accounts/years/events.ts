@@ -4,6 +4,7 @@ import { defineEvent, described, moneySchema, optional, personal, type EventOf }
 import {
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   objectSchema,
   optionalFlag,
@@ -79,11 +80,9 @@ export const AccountNumbersSet = defineEvent(
   'The numbers were set under which the journal lists groups of accounts.',
   {
     book,
-    numbers: Type.Array(
+    numbers: listSchema(
       objectSchema({ group: Type.String({ pattern: '^[A-Z_]{1,60}$' }), number: accountNumberSchema }),
-      {
-        maxItems: 100,
-      },
+      100,
     ),
   },
 );

@@ -1,7 +1,16 @@
 // Ends a campaign: what was spent, who saved what, and which money goes back.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { accept, Decimal, inputRefusal, money, optional, type EnterpriseId, type StreamState } from '@jointly/kernel';
+import {
+  accept,
+  Decimal,
+  inputRefusal,
+  money,
+  optional,
+  sumDecimalsBy,
+  type EnterpriseId,
+  type StreamState,
+} from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { coordinatorsAndTreasurers, type AssociationLookups } from '../../authority';
 import { shareLoss, openOrRaisedFundings, maxContributions } from '../../funding/rules';
@@ -59,13 +68,13 @@ function computeSavings(
     sumBy(lines, (line) => line.alone!.minor),
     campaign.currency,
   );
-  const spentOnLines = Decimal.sum(0, ...lines.map(({ name }) => spentOn(campaign, name)));
+  const spentOnLines = sumDecimalsBy(lines, ({ name }) => spentOn(campaign, name));
   // How much of the spent money comes from each pledge and grant.
   const borne = shareLoss(fundings, spent, { isSpent: true });
   const cost = spentOnLines.div(enterpriseIds.length);
   return enterpriseIds.map((enterpriseId) => {
     const pledges = fundings.flatMap(({ contributions }) => contributions.get(enterpriseId)?.pledgeId ?? []);
-    const paid = Decimal.sum(0, ...pledges.map((id) => borne.get(id)?.minor ?? 0));
+    const paid = sumDecimalsBy(pledges, (id) => borne.get(id)?.minor ?? 0);
     // What members paid also covers the other budget lines, in proportion to what was spent.
     const paidForLines = paid.times(spentOnLines).div(spent.minor);
     const subsidy = cost.minus(paidForLines);

@@ -19,6 +19,7 @@ import {
   idSchema,
   instantSchema,
   nameSchema,
+  nonEmptyListSchema,
   optionalFlag,
   reasonSchema,
   objectSchema,
@@ -46,7 +47,7 @@ export const CampaignOpened = defineEvent(
 
 export const budgetFields = {
   lines: described(
-    Type.Array(
+    nonEmptyListSchema(
       named(
         'BudgetLine',
         'A line of a campaign’s budget.',
@@ -59,7 +60,7 @@ export const budgetFields = {
           ),
         }),
       ),
-      { minItems: 1, maxItems: 50 },
+      50,
     ),
     'The lines. Each name can occur only once.',
   ),

@@ -2,6 +2,7 @@
 import {
   Decimal,
   roundMoney,
+  sumDecimalsBy,
   sumMoney,
   type Currency,
   type EnterpriseId,
@@ -93,7 +94,7 @@ export const worthOf = ({ currency }: Sale, graded: readonly Graded[], prices: P
 };
 
 export const totalOf = (all: readonly Pick<Graded, 'quantity'>[]): Decimal =>
-  Decimal.sum(0, ...all.map(({ quantity }) => quantity.value));
+  sumDecimalsBy(all, ({ quantity }) => quantity.value);
 
 /** The part of a promise that binds the member at these prices. Grades below its least price do not. */
 export const findBindingPromises = (

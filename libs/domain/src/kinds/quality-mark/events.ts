@@ -7,6 +7,7 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   nameSchema,
   positiveIntegerSchema,
   reasonSchema,
@@ -40,7 +41,7 @@ export const MarkCriteriaChanged = defineEvent(
 
 /** The products that a member applies for and is licensed for. */
 export const licenceFields = {
-  products: described(Type.Array(nameSchema, { maxItems: 20 }), 'Its products that carry the mark.'),
+  products: described(listSchema(nameSchema, 20), 'Its products that carry the mark.'),
   criteriaVersion: described(
     positiveIntegerSchema,
     'Which edition of the mark’s criteria applies. Each change raises the number.',

@@ -14,7 +14,14 @@ import {
 } from '@jointly/kernel';
 import { personIsKnown, requiresOperator, type PersonLookups, type PlatformLookups } from '../../authority';
 import { refusal, noSuch } from '../../framework/refusals';
-import { currencySchema, nameSchema, personIdSchema, objectSchema, type FieldValues } from '../../framework/schemas';
+import {
+  currencySchema,
+  nameSchema,
+  nonEmptyListSchema,
+  personIdSchema,
+  objectSchema,
+  type FieldValues,
+} from '../../framework/schemas';
 import { personStream, platformStream } from '../../framework/streams';
 import { timeZoneRefusal } from '../../parts/time-zone';
 import type { PersonState } from '../person/state';
@@ -38,7 +45,7 @@ const createAssociationFields = {
   locale: optional(localeSchema, 'Its language, as a tag of BCP 47: am-ET, fr-SN.'),
   personId: described(personIdSchema, 'Its first coordinator.'),
   officers: described(
-    Type.Array(objectSchema({ personId: personIdSchema, role: roleField }), { minItems: 1, maxItems: 20 }),
+    nonEmptyListSchema(objectSchema({ personId: personIdSchema, role: roleField }), 20),
     'The other officers from the first day. At least one is needed, because every later role takes two people.',
   ),
   rules: optional(someRulesSchema, 'Its rules. Rules that are left out get their default values.'),

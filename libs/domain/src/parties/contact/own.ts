@@ -1,8 +1,8 @@
 // People keep their own telephone number and e-mail address up to date.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import { accept, defineCommand, optional, ifSet, type CommandId, type PersonId } from '@jointly/kernel';
 import { personIsKnown, type PersonLookups } from '../../authority';
-import { emailSchema, objectSchema, phoneSchema } from '../../framework/schemas';
+import { emailSchema, listSchema, objectSchema, phoneSchema } from '../../framework/schemas';
 import { personStream } from '../../framework/streams';
 import type { PersonState } from '../person/state';
 import type { PersonEvent } from '../person/events';
@@ -13,7 +13,7 @@ import { lookUpActor } from '../../framework/lookups';
 const input = objectSchema({
   phone: optional(phoneSchema, 'Their new telephone number.'),
   email: optional(emailSchema, 'Their new e-mail address.'),
-  removes: optional(Type.Array(contactSchema, { maxItems: 2 }), 'What they can’t be reached by any more.'),
+  removes: optional(listSchema(contactSchema, 2), 'What they can’t be reached by any more.'),
 });
 
 type ContactChanges = Static<typeof input>;

@@ -1,7 +1,6 @@
 // Two entries of one enterprise or person are joined. These events are in the stream of the duplicate.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, described, type EventOf } from '@jointly/kernel';
-import { enterpriseIdSchema, idSchema, personIdSchema } from '../../framework/schemas';
+import { enterpriseIdSchema, idSchema, listSchema, personIdSchema } from '../../framework/schemas';
 
 export const duplicateIdSchema = described(
   idSchema,
@@ -11,9 +10,9 @@ export const duplicateIdSchema = described(
 export const joinFields = {
   duplicateId: duplicateIdSchema,
   originalId: described(idSchema, 'The entry that stays, with its name, contacts and history.'),
-  personIds: described(Type.Array(personIdSchema, { maxItems: 100 }), 'For an enterprise: the duplicate’s delegates.'),
+  personIds: described(listSchema(personIdSchema, 100), 'For an enterprise: the duplicate’s delegates.'),
   enterpriseIds: described(
-    Type.Array(enterpriseIdSchema, { maxItems: 100 }),
+    listSchema(enterpriseIdSchema, 100),
     'For a person: the enterprises that the duplicate acts for.',
   ),
 };

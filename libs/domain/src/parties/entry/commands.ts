@@ -1,6 +1,6 @@
 // Corrects names and titles, and erases personal data.
 import { omit } from 'es-toolkit';
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
@@ -20,7 +20,15 @@ import type { AccountState } from '../../accounts/state/account';
 import type { BookOwnerState } from '../../book-owner/state';
 import { withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
-import { emailSchema, idSchema, keyedHashSchema, nameSchema, phoneSchema, objectSchema } from '../../framework/schemas';
+import {
+  emailSchema,
+  idSchema,
+  keyedHashSchema,
+  listSchema,
+  nameSchema,
+  phoneSchema,
+  objectSchema,
+} from '../../framework/schemas';
 import {
   accountStream,
   associationStream,
@@ -86,7 +94,7 @@ const correction = objectSchema({
   name: optional(nameSchema, 'The correct name or title.'),
   phone: optional(phoneSchema, 'The correct telephone number of the person or supplier.'),
   email: optional(emailSchema, 'The correct e-mail address of the person or supplier.'),
-  removes: optional(Type.Array(contactSchema, { maxItems: 2 }), 'What the person can’t be reached by any more.'),
+  removes: optional(listSchema(contactSchema, 2), 'What the person can’t be reached by any more.'),
   ...personDetails,
   village: optional(nameSchema, 'The enterprise’s correct village or town.'),
   identity: optional(keyedHashSchema, 'The keyed hash of the person’s login.'),
@@ -162,7 +170,7 @@ const erasure = objectSchema({
   id: described(idSchema, 'The id of the person, enterprise or supplier.'),
   reason: erasureReasonSchema,
   // The API fills this in. Clients can't.
-  books: optional(Type.Array(idSchema, { maxItems: 1000 }), 'The consortia that have books of their own.'),
+  books: optional(listSchema(idSchema, 1000), 'The consortia that have books of their own.'),
 });
 type Erasure = Static<typeof erasure>;
 type Lookups = AssociationLookups & PlatformLookups & Readonly<Record<string, StreamState>>;

@@ -1,7 +1,14 @@
 // The events of the messages to a person.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, described, type EventOf } from '@jointly/kernel';
-import { idSchema, integerBetween, objectSchema, optionalFlag, personIdSchema } from '../../framework/schemas';
+import {
+  idSchema,
+  integerBetween,
+  listSchema,
+  objectSchema,
+  optionalFlag,
+  personIdSchema,
+} from '../../framework/schemas';
 import { contactSchema } from '../contact/events';
 
 /** The most tasks that one message can be about. */
@@ -23,7 +30,7 @@ export const MessageClaimed = defineEvent(
     /** Also the id under which the message is sent. A message that is sent again keeps it. */
     messageId: idSchema,
     /** The tasks that wait for the person, each with its subject, its mutation, for whom it is, and its deadline. */
-    about: Type.Array(Type.String({ maxLength: 400 }), { maxItems: mostInMessage }),
+    about: listSchema(Type.String({ maxLength: 400 }), mostInMessage),
     /** Set if nothing is sent, because the tasks waited before messages began. */
     isOld: optionalFlag(),
     /** The short link of a text message: a keyed hash of its random code, and the page that it opens. */
@@ -49,7 +56,7 @@ export const MessageRefused = defineEvent(
 
 /** What a person can choose about messages. */
 export const messageChoice = {
-  stopped: described(Type.Array(contactSchema, { maxItems: 2 }), 'The ways on which they want no messages.'),
+  stopped: described(listSchema(contactSchema, 2), 'The ways on which they want no messages.'),
   hour: optional(integerBetween(7, 20), 'The hour of the daily message, by the association’s clocks; 8 if absent.'),
   language: optional(Type.String({ pattern: '^[a-z]{2}$' }), 'Their language; the association’s if absent.'),
 };

@@ -1,5 +1,5 @@
 // The messages that a person got, and how the person wants to get them.
-import { days, ifSet, later, type Instant } from '@jointly/kernel';
+import { days, ifSet, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { evolveByType } from '../../framework/fold-table';
 import type { Contact } from '../contact/state';
 import { messageChoice, type MessageEvent } from './events';
@@ -44,7 +44,7 @@ export const isOpen = ({ isDone, since }: Message, now: Instant): boolean =>
 
 /** When a message that was not sent may be tried again: after 1, 4, 16 minutes and so on. */
 export const nextTry = ({ since, triedAt }: Message): Instant =>
-  later(triedAt, Math.max(60_000, 3 * (Date.parse(triedAt) - Date.parse(since))));
+  later(triedAt, Math.max(60_000, 3 * millisecondsBetween(since, triedAt)));
 
 /** The newest message that reached the person, or that did not have to be sent. */
 export const lastTold = ({ last, lastDone }: MessagesState): Message | undefined => (last?.isDone ? last : lastDone);

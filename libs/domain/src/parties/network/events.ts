@@ -1,5 +1,5 @@
 // The events of a network of enterprises.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import { defineEvent, optional, described, type EventOf } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
@@ -7,6 +7,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   objectSchema,
   optionalFlag,
@@ -17,7 +18,7 @@ import { mandateScopesSchema } from '../enterprise/events';
 
 /** The most enterprises that one leader can act for, since a change of the leader lists all of them in one event. */
 export const maxEnterprisesOfLeader = 500;
-const enterpriseIds = Type.Array(enterpriseIdSchema, { maxItems: maxEnterprisesOfLeader });
+const enterpriseIds = listSchema(enterpriseIdSchema, maxEnterprisesOfLeader);
 
 /** What a leader may do for the enterprises of the network. */
 export const leadershipFields = {

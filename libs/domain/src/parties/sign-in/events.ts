@@ -1,7 +1,6 @@
 // The events of the codes with which people sign in.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, type EventOf } from '@jointly/kernel';
-import { idSchema, instantSchema, personIdSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, nonEmptyListSchema, personIdSchema } from '../../framework/schemas';
 import { contactSchema } from '../contact/events';
 
 /** The largest number of people on one sheet. */
@@ -12,7 +11,7 @@ export const SignInSheetPrepared = defineEvent(
   'A coordinator prepared a sheet of one-time codes for people to sign in with. Nobody has the codes yet.',
   {
     sheetId: idSchema,
-    personIds: Type.Array(personIdSchema, { minItems: 1, maxItems: mostOnSheet }),
+    personIds: nonEmptyListSchema(personIdSchema, mostOnSheet),
     /** The end of the meeting that the codes are for. */
     expiresAt: optional(instantSchema),
   },

@@ -1,7 +1,7 @@
 // The diagnostic study of a cluster: where it stands.
 import { Type } from '@sinclair/typebox';
 import { defineEvent, described, named, optional } from '@jointly/kernel';
-import { idSchema, nameSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, listSchema, nameSchema, objectSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 import { declineReasonSchema } from '../../parts/decline-reason';
 
@@ -36,9 +36,9 @@ export const studyFields = {
   weaknesses: described(findings, 'What it lacks.'),
   opportunities: described(findings, 'What it could use.'),
   threats: described(findings, 'What could harm it.'),
-  demand: optional(Type.Array(demandSchema, { maxItems: 50 }), 'What buyers ask for. Absent if it was not assessed.'),
+  demand: optional(listSchema(demandSchema, 50), 'What buyers ask for. Absent if it was not assessed.'),
   capacities: optional(
-    Type.Array(capacitySchema, { maxItems: 50 }),
+    listSchema(capacitySchema, 50),
     'What support institutions can do. Absent if it was not assessed.',
   ),
 };

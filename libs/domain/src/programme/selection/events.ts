@@ -17,6 +17,7 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   nameSchema,
   objectSchema,
   reasonSchema,
@@ -91,7 +92,7 @@ const ClustersSelected = defineEvent(
   {
     programmeId: idSchema,
     clusterIds: clusterIdsSchema,
-    ranking: Type.Array(rankSchema, { maxItems: maxClusters }),
+    ranking: listSchema(rankSchema, maxClusters),
     reason: optional(personal(reasonSchema, 'programmeId')),
     evidence: evidenceAbout('programmeId'),
   },

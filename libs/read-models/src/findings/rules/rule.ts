@@ -1,6 +1,6 @@
 // What all rules have in common.
 import { sortBy } from 'es-toolkit';
-import { days, ifSet, later, money, sumMinor, type Money } from '@jointly/kernel';
+import { days, ifSet, later, millisecondsBetween, money, sumMinor, type Money } from '@jointly/kernel';
 import type { FindingRule } from '../documents';
 import type { Found, Observed, Purchase, Step } from '../observed';
 
@@ -37,8 +37,7 @@ export const toPart = ({
 export const addUp = (amounts: readonly Money[]): Money =>
   money(Math.min(1e15, sumMinor(amounts)), amounts[0]!.currency);
 
-export const hoursBetween = (from: string, to: string): number =>
-  Math.floor((Date.parse(to) - Date.parse(from)) / 3_600_000);
+export const hoursBetween = (from: string, to: string): number => Math.floor(millisecondsBetween(from, to) / 3_600_000);
 
 /** A period is judged by this many events at most, so that the work stays in proportion to the number of events. */
 const mostInPeriod = 200;

@@ -1,5 +1,5 @@
 // Keeps bookings up to date until the asset is handed over.
-import { earliest, sealedAt, type Instant, type SealedAt } from '@jointly/kernel';
+import { earliest, millisecondsBetween, sealedAt, type Instant, type SealedAt } from '@jointly/kernel';
 import { omit } from 'es-toolkit';
 import { changeFolds, withSealPlaces } from '../../documents';
 import type { BookingDocument, BookingEnding } from '../booking-documents';
@@ -120,7 +120,7 @@ export function noteLength(
   until: Instant,
   tables: AssetTables,
 ): void {
-  const length = Date.parse(until) - Date.parse(from);
+  const length = millisecondsBetween(from, until);
   if (length > tables.files.getOrThrow(event.data.assetId).longestBooking)
     updateAssetDetails(event, tables, { longestBooking: length });
 }

@@ -1,7 +1,7 @@
 // Makes the enums of the API.
 import { registerEnumType } from '@nestjs/graphql';
 import { mapValues } from 'es-toolkit';
-import type { WordList } from '@jointly/kernel';
+import { getOrAdd, type WordList } from '@jointly/kernel';
 
 /** Makes an enum of the API from words of the domain. */
 export function enumType<const Word extends string>(
@@ -27,7 +27,5 @@ export function toEnum<Word extends string>({
   description,
   words,
 }: WordList<Word>): { readonly [W in Word]: W } {
-  const values = (enums.get(words) as { readonly [W in Word]: W } | undefined) ?? enumType(title, description, words);
-  enums.set(words, values);
-  return values;
+  return getOrAdd(enums, words, () => enumType(title, description, words)) as { readonly [W in Word]: W };
 }

@@ -3,7 +3,7 @@ import type { Type } from '@nestjs/common';
 import { Field, InputType } from '@nestjs/graphql';
 import type { TObject, TProperties, TSchema } from '@sinclair/typebox';
 import { unitPrice } from '@jointly/domain';
-import { Decimal, InvalidMoney, parseMoney, type JsonObject, type JsonValue } from '@jointly/kernel';
+import { Decimal, getOrAdd, InvalidMoney, parseMoney, type JsonObject, type JsonValue } from '@jointly/kernel';
 import { toApiType } from './schema-types';
 
 /**
@@ -31,9 +31,7 @@ export function inputType(name: string, { properties, required, description = ''
 /** The input type of an object inside an input or an argument. */
 export function nestedInputType(schema: TObject, place: string): object {
   if (!schema.title) throw new TypeError(`${place} has no name for the API. Give its schema one with named().`);
-  const part = parts.get(schema.properties) ?? inputType(`${schema.title}Input`, schema);
-  parts.set(schema.properties, part);
-  return part;
+  return getOrAdd(parts, schema.properties, () => inputType(`${schema.title}Input`, schema));
 }
 
 /**

@@ -3,7 +3,7 @@
 import { flatMapAsync, mapAsync, sortBy } from 'es-toolkit';
 import { allottedTo, isWeighed, lightestFor, plannedFor } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { Decimal, ifSet, indexBy, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, ifSet, indexBy, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
 import { wholeList, type OrderRoundDocument } from '@jointly/read-models';
 import { loadRound } from '../../order-round/reading';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
@@ -66,10 +66,7 @@ async function newsFor(
   });
   const cuts = lines.filter(({ isCut }) => isCut);
   // The total shortfall. If it changes, the cut is news again.
-  const version = Decimal.sum(
-    0,
-    ...cuts.map(({ ordered, gets }) => new Decimal(ordered.value).minus(gets.value)),
-  ).toFixed();
+  const version = sumDecimalsBy(cuts, ({ ordered, gets }) => new Decimal(ordered.value).minus(gets.value)).toFixed();
   const about = { subjectId, title };
   const found: FoundNews[] = [];
   if (at && lines.some(({ gets }) => gets.value !== '0'))

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { ArrayMaxSize } from 'class-validator';
 import { enterpriseIdSchema } from '@jointly/domain';
-import { described, enumSchema, nullable } from '@jointly/kernel';
+import { described, enumSchema, idsOf, nullable } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
 import { Arg } from '../../../core/fields/arg-decorators';
 import { domainData, nestedInputType } from '../../../core/graphql/types/input';
@@ -63,7 +63,7 @@ function listDifferences(
 }
 
 function shown(plan: Plan, row: Listed) {
-  const enterpriseIds = ('known' in plan ? [plan.known] : 'like' in plan ? plan.like : []).map(({ id }) => id);
+  const enterpriseIds = idsOf('known' in plan ? [plan.known] : 'like' in plan ? plan.like : []);
   if (plan.is !== 'KNOWN') return { outcome: plan.is, enterpriseIds, differences: [] };
   return {
     outcome: changesSomething(plan) ? 'CHANGED' : 'UNCHANGED',

@@ -1,6 +1,15 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { mapValues } from 'es-toolkit';
-import { emailSchema, enterpriseIdSchema, nameSchema, personDetails, phoneSchema, textSchema } from '@jointly/domain';
+import {
+  emailSchema,
+  enterpriseIdSchema,
+  listSchema,
+  nameSchema,
+  nonEmptyListSchema,
+  personDetails,
+  phoneSchema,
+  textSchema,
+} from '@jointly/domain';
 import { named, optional, type JsonObject } from '@jointly/kernel';
 import { visibleText } from '@jointly/tables';
 import type { Ask } from '../../../core/queries/query';
@@ -18,14 +27,14 @@ export const listedSchema = named(
     registrationNumber: optional(textSchema(100), 'Its registration or tax number. Absent if it has none.'),
     village: optional(nameSchema, 'Its village or town.'),
     person: optional(nameSchema, 'The person who acts for it. Absent if the member’s name is the name of a person.'),
-    phones: optional(Type.Array(phoneSchema, { maxItems: 6 }), 'The telephone numbers of that person.'),
+    phones: optional(listSchema(phoneSchema, 6), 'The telephone numbers of that person.'),
     email: optional(emailSchema, 'The e-mail address of that person.'),
     ...details,
   }),
 );
 export type Listed = Static<typeof listedSchema>;
 
-export const membersSchema = Type.Array(listedSchema, { minItems: 1, maxItems: 2_000 });
+export const membersSchema = nonEmptyListSchema(listedSchema, 2_000);
 
 /** Copied cells come with blanks and invisible marks around them, and with telephone numbers in any form. */
 export function tidied(data: JsonObject, ask: Ask): Promise<JsonObject> {

@@ -1,5 +1,4 @@
 // Events about baselines, offers and the award of a purchase.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
 import { exchangeSchema } from '../../../parts/exchange';
@@ -8,7 +7,9 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   nameSchema,
+  nonEmptyListSchema,
   personIdSchema,
   positiveIntegerSchema,
   reasonSchema,
@@ -32,7 +33,7 @@ export const BaselineDeclared = defineEvent(
     purchaseId: idSchema,
     baselineId: idSchema,
     ...baselineFields,
-    memberPrices: optional(Type.Array(memberPriceSchema, { minItems: 1, maxItems: 1000 })),
+    memberPrices: optional(nonEmptyListSchema(memberPriceSchema, 1000)),
     evidence: evidenceAbout('purchaseId'),
   },
 );
@@ -53,10 +54,7 @@ export const BaselineRejected = defineEvent(
 export const offerFields = {
   supplierId: described(idSchema, 'The supplier, as the register lists it.'),
   tiers: described(scheduleSchema, 'The price per unit at each quantity.'),
-  charges: described(
-    Type.Array(offerChargeSchema, { maxItems: 20 }),
-    'Charges for the whole order, on top of the price list.',
-  ),
+  charges: described(listSchema(offerChargeSchema, 20), 'Charges for the whole order, on top of the price list.'),
   minimumOrder: optional(quantitySchema, 'The smallest quantity that the supplier delivers.'),
   expiresAt: described(instantSchema, 'Until when its prices are binding.'),
   deliveryDays: optional(integerBetween(1, 365), 'The number of days from the order to the delivery.'),

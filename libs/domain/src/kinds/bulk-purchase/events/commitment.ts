@@ -7,6 +7,7 @@ import {
   countSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   oneOfSchema,
   optionalFlag,
@@ -33,7 +34,7 @@ export const CommitmentMade = defineEvent(
     ...commitmentFields,
     consent: consentSchema,
     /** What the member would pay alone for this quantity, by each verified baseline. */
-    baselines: Type.Array(frozenBaselineSchema, { maxItems: 10 }),
+    baselines: listSchema(frozenBaselineSchema, 10),
     /** The most that the member would pay with all costs, as things were when it committed. */
     estimatedCost: moneySchema,
     waiver: waiverField,

@@ -8,7 +8,9 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
+  nonEmptyListSchema,
   oneOfSchema,
   optionalFlag,
   personIdSchema,
@@ -108,7 +110,7 @@ export const InvoiceRecorded = defineEvent(
     awaitsApproval: optionalFlag(),
     supplierId: idSchema,
     number: nameSchema,
-    lines: Type.Array(invoiceLineSchema, { minItems: 1, maxItems: 50 }),
+    lines: nonEmptyListSchema(invoiceLineSchema, 50),
     total: moneySchema,
     foreignAmount,
     recovered,
@@ -170,7 +172,7 @@ export const CostsAllocated = defineEvent(
     purchaseId: idSchema,
     allocationId: idSchema,
     /** Invoices that were voided after they were shared are reversed. */
-    invoiceIds: Type.Array(idSchema, { minItems: 1, maxItems: 50 }),
+    invoiceIds: nonEmptyListSchema(idSchema, 50),
     /** The allocation that this one reverses, if it is about one voided invoice. */
     undoes: optional(idSchema),
     total: moneySchema,
@@ -205,16 +207,16 @@ export const MemberCostAllocated = defineEvent(
     /** The number of the invoice. Absent if several were shared together. */
     document: optional(nameSchema),
     formerDocuments: optional(
-      Type.Array(nameSchema, { maxItems: 10 }),
+      listSchema(nameSchema, 10),
       'The numbers of earlier invoices that this one corrects. What disputes decided about them still counts.',
     ),
     replacedBy: optional(
-      Type.Array(nameSchema, { maxItems: 10 }),
+      listSchema(nameSchema, 10),
       'For a voided invoice: the numbers of invoices that were approved beside it. What disputes decided moves to the one that corrects it.',
     ),
     revises: optionalFlag('Set for the difference after a hand-out. What disputes decided still counts.'),
     acceptedQuantity: quantitySchema,
-    lines: Type.Array(allocatedLineSchema, { minItems: 1, maxItems: 500 }),
+    lines: nonEmptyListSchema(allocatedLineSchema, 500),
     /** The change of the amount above the member's maximum price, which the association pays. */
     relief: moneySchema,
     /** The change of the member's total charge for the purchase: the sum of the lines minus the relief. */

@@ -1,8 +1,8 @@
 // Events of a hand-out: what members really took, where that differs from their part by the shortage rule.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, described, named, optional, personal, quantitySchema } from '@jointly/kernel';
 import {
   idSchema,
+  listSchema,
   memberIdSchema,
   objectSchema,
   positiveIntegerSchema,
@@ -11,7 +11,7 @@ import {
 import { evidenceAbout } from '../../../parts/evidence';
 import { partsSchema } from '../../../parts/appends';
 
-export const takenSchema = Type.Array(
+export const takenSchema = listSchema(
   named(
     'QuantityTaken',
     'What one member took.',
@@ -20,7 +20,7 @@ export const takenSchema = Type.Array(
       quantity: described(quantitySchema, 'All that it took. It can be zero.'),
     }),
   ),
-  { maxItems: 2_000 },
+  2_000,
 );
 
 export const HandOutRecorded = defineEvent(

@@ -3,6 +3,7 @@ import {
   addMoney,
   allocate,
   Decimal,
+  getOrAdd,
   groupBy,
   money,
   quantityOf,
@@ -80,10 +81,7 @@ export function allocateInvoices(
   const passes = chosen.flatMap((invoiceId) => planPasses(purchase, invoiceId));
   const lines = new Map<EnterpriseId, AllocatedLine[]>();
   for (const pass of passes)
-    for (const [id, line] of invoiceLines(purchase, pass)) {
-      if (!lines.has(id)) lines.set(id, []);
-      lines.get(id)!.push(line);
-    }
+    for (const [id, line] of invoiceLines(purchase, pass)) getOrAdd(lines, id, () => []).push(line);
   const isCorrection = chosen.every((id) => isSharedAgain(getOrThrow(purchase.invoices, id)));
   // If invoices are only shared again, members whose part stays the same get no bill.
   const billed = sortedById(lines).filter(([, memberLines]) => !isCorrection || changesPart(memberLines));

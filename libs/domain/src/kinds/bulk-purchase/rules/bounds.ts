@@ -1,6 +1,6 @@
 // These limits ensure that every later decision, deadline and translation of events into facts can compute with exact
 // numbers.
-import { Decimal, money, type Money, type Refusal } from '@jointly/kernel';
+import { Decimal, money, sumDecimalsBy, type Money, type Refusal } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
 import { highestPrice } from './pricing';
 import { refusal } from '../refusals';
@@ -23,7 +23,7 @@ export const amountRefusal = (amount: Decimal, field: string): Refusal | undefin
 /** The highest total for this quantity, at the highest price of all tiers. */
 export function highestTotal({ tiers, charges }: Priced, { currency }: Purchase, quantity: Decimal) {
   const goods = inMinor(highestPrice(tiers).times(quantity), currency);
-  return goods.plus(Decimal.sum(0, ...charges.map(({ amount }) => amount.minor)));
+  return goods.plus(sumDecimalsBy(charges, ({ amount }) => amount.minor));
 }
 
 /** The highest price that this quantity could cost alone, by any baseline that was not rejected, in minor units. */

@@ -1,5 +1,5 @@
 // Compares a supplier's invoices with what was agreed.
-import { Decimal, money, quantityToDecimal } from '@jointly/kernel';
+import { Decimal, money, quantityToDecimal, sumDecimalsBy } from '@jointly/kernel';
 import { exactAmount } from '../../../framework/price';
 import { atRate } from '../state/exchange';
 import type { Purchase } from '../state/purchase';
@@ -21,7 +21,7 @@ export function agreedAndInvoiced(purchase: Purchase): { readonly agreed: Decima
   const valid = [...invoices.values()].filter((invoice) => !invoice.voided && invoice.supplierId === supplierId);
   return {
     agreed: Decimal.sum(goods, ...charges.map(({ amount }) => amount.minor)),
-    invoiced: Decimal.sum(0, ...valid.map(({ lines }) => netOfAll(lines, purchase.currency).minor)),
+    invoiced: sumDecimalsBy(valid, ({ lines }) => netOfAll(lines, purchase.currency).minor),
   };
 }
 

@@ -1,5 +1,5 @@
 import { sortBy } from 'es-toolkit';
-import { Decimal, quantityToDecimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import { Decimal, quantityToDecimal, sumDecimalsBy, type EnterpriseId, type Quantity } from '@jointly/kernel';
 import { inMinor } from '../../../parts/amounts';
 import { roundedPart } from '../../../parts/tax';
 import { pricePerUnit, priceTimes, type UnitPrice } from '../../../framework/price';
@@ -47,7 +47,7 @@ const payable = (minor: Decimal): Decimal => (minor.lt(1) ? minor.ceil() : minor
 export function poolCost(offer: Priced, { terms, currency, fee: rate }: Purchase, quantity: Decimal): PoolCost {
   const goods = payable(inMinor(priceTimes(estimatedUnitPrice(offer.tiers, quantity), quantity), currency));
   const isByHead = ({ kind }: Offer['charges'][number]): boolean => terms.allocation[kind] === 'EQUAL';
-  const sum = (charges: Offer['charges']): Decimal => Decimal.sum(0, ...charges.map(({ amount }) => amount.minor));
+  const sum = (charges: Offer['charges']): Decimal => sumDecimalsBy(charges, ({ amount }) => amount.minor);
   const byQuantity = goods.plus(sum(offer.charges.filter((charge) => !isByHead(charge))));
   const byHead = sum(offer.charges.filter(isByHead));
   const fee = roundedPart(byQuantity.plus(byHead), rate);

@@ -1,5 +1,5 @@
 // Sealed bids: suppliers are invited, bid in secret, and two people open all bids together.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import {
   accept,
   days,
@@ -19,7 +19,7 @@ import { secondPersonRefusal } from '../../../framework/approval';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
-import { idSchema, objectionSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
+import { idSchema, listSchema, objectionSchema, reasonSchema, objectSchema } from '../../../framework/schemas';
 import { supplierStream } from '../../../framework/streams';
 import type { SupplierState } from '../../../parties/supplier/state';
 import { hasNoConflict } from '../../../parts/conflict';
@@ -241,7 +241,7 @@ export const RecordBids = purchaseCommand({
   type: 'RecordBids',
   description: 'The bids are recorded, after two people agreed to open them. It takes two people.',
   isStep: true,
-  fields: { bids: Type.Array(openedBid, { maxItems: mostSuppliers }) },
+  fields: { bids: listSchema(openedBid, mostSuppliers) },
   allowed: [officers],
   rules: [bidsAreSealed, ({ tender }) => (isOpeningAgreed(tender) ? undefined : refusal('SAME_PERSON'))],
   decide: ({ id, data: { purchaseId, bids } }, purchase) =>

@@ -2,7 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import { defineEvent, optional, described } from '@jointly/kernel';
 import { foreignCurrencySchema } from '../../../parts/exchange';
-import { idSchema, instantSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
+import { idSchema, instantSchema, listSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
 
 export const mostSuppliers = 20;
 
@@ -16,7 +16,7 @@ export const invitationFields = {
   specification: optional(reasonSchema, 'What exactly is wanted, such as quality and packing.'),
   delivery: described(nameSchema, 'Where and when to deliver.'),
   currencies: optional(
-    Type.Array(foreignCurrencySchema, { maxItems: 5 }),
+    listSchema(foreignCurrencySchema, 5),
     'Other currencies in which suppliers may bid, each at a rate that is fixed now.',
   ),
   tellsPrice: optional(Type.Boolean(), 'Whether all invited suppliers are told the winning price per unit.'),

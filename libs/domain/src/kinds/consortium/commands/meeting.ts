@@ -1,5 +1,4 @@
 // Meetings of a consortium's members: calling and cancelling them, and their minutes.
-import { Type } from '@sinclair/typebox';
 import { accept, ifSet, money, newIdOf, optional, described, type Instant, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { isNotClusterAgent, type AssociationLookups } from '../../../authority';
@@ -7,7 +6,7 @@ import { evidenceSchema } from '../../../parts/evidence';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { withAssociation } from '../../../framework/lookups';
-import { idSchema } from '../../../framework/schemas';
+import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
 import { calendarLater } from '../../../parts/time-zone';
 import { calledFields, motionSchema, NetAssetsNoted, type Motion } from '../events';
 import { refusal } from '../refusals';
@@ -91,10 +90,7 @@ export const CallMeeting = consortiumCommand({
     'An officer or a coordinator calls the members to a meeting. Who can vote is fixed when it begins. The system carries out what passes. One person is enough: only the members’ votes decide.',
   fields: {
     ...calledFields,
-    agenda: optional(
-      Type.Array(motionSchema, { minItems: 1, maxItems: 50 }),
-      'The agenda, in this order. Absent for a second call.',
-    ),
+    agenda: optional(nonEmptyListSchema(motionSchema, 50), 'The agenda, in this order. Absent for a second call.'),
     secondCallOf: optional(
       idSchema,
       'The meeting whose items without a quorum are called a second time. The quorum of a second call applies.',

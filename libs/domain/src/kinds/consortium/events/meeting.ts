@@ -8,6 +8,7 @@ import {
   instantSchema,
   integerBetween,
   nameSchema,
+  nonEmptyListSchema,
   optionalFlag,
   personIdSchema,
   objectSchema,
@@ -65,7 +66,7 @@ export const MeetingCalled = defineEvent('MeetingCalled', 'The members were call
   ...calledFields,
   /** The earlier meeting that lacked a quorum for these items. */
   secondCallOf: optional(idSchema),
-  items: Type.Array(objectSchema({ itemId: idSchema, motion: motionSchema }), { minItems: 1, maxItems: 50 }),
+  items: nonEmptyListSchema(objectSchema({ itemId: idSchema, motion: motionSchema }), 50),
 });
 
 export const MeetingCancelled = defineEvent('MeetingCancelled', 'A meeting was cancelled.', ofMeeting);

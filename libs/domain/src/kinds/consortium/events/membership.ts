@@ -1,5 +1,4 @@
 // Events about the members of a consortium: their shares, their money, and the officers they elect.
-import { Type } from '@sinclair/typebox';
 import { defineEvent, moneySchema, optional, described, enumSchema } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
@@ -8,6 +7,7 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   optionalFlag,
   personIdSchema,
   objectSchema,
@@ -106,7 +106,7 @@ export const SharesRedeemed = defineEvent(
     redemptionId: idSchema,
     cause: redemptionCause,
     unpaid: described(
-      Type.Array(objectSchema({ chargeId: idSchema, paid: amountSchema }), { maxItems: 1000 }),
+      listSchema(objectSchema({ chargeId: idSchema, paid: amountSchema }), 1000),
       'The unpaid shares that it still owed the association since the founding, with what it had paid of each. It no longer owes the rest.',
     ),
     amount: described(

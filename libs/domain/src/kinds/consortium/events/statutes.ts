@@ -11,13 +11,15 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   nameSchema,
+  nonEmptyListSchema,
   objectSchema,
   positiveIntegerSchema,
 } from '../../../framework/schemas';
 import { foreignCurrencySchema } from '../../../parts/exchange';
 import { statutesRuleSchema } from '../../../book-owner/schemas';
-export const statutesRulesSchema = Type.Array(statutesRuleSchema, { minItems: 1, maxItems: 100 });
+export const statutesRulesSchema = nonEmptyListSchema(statutesRuleSchema, 100);
 
 const version = positiveIntegerSchema;
 
@@ -46,7 +48,7 @@ export const ConsortiumProposed = defineEvent(
     /** The days that members have to pay for shares, by the association's rules at this time. */
     paymentDueDays: dayCountSchema,
     /** The legal limits. Statutes may be stricter, but never less strict. */
-    law: Type.Array(statutesRuleSchema, { maxItems: 100 }),
+    law: listSchema(statutesRuleSchema, 100),
     rules: statutesRulesSchema,
   },
 );

@@ -1,7 +1,7 @@
 // The fields of a rule pack: what the law of a country requires of a consortium’s statutes.
 import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, described } from '@jointly/kernel';
-import { nameSchema, objectSchema } from '../../../framework/schemas';
+import { nameSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import { statutesRuleSchema } from '../../../book-owner/schemas';
 
 const year = Type.Integer({ minimum: 1000, maximum: 9999, must: 'be a year' });
@@ -20,7 +20,7 @@ const lawRuleSchema = named(
 export const packFields = {
   name: described(nameSchema, 'The kind of consortium that it applies to.'),
   rules: described(
-    Type.Array(lawRuleSchema, { minItems: 1, maxItems: 100 }),
+    nonEmptyListSchema(lawRuleSchema, 100),
     'Its rules. The founders write the rules for which there is no source.',
   ),
 };

@@ -1,5 +1,4 @@
 // Members' goods are sent to the buyer in lots, and judged there.
-import { Type } from '@sinclair/typebox';
 import {
   newIdOf,
   named,
@@ -23,7 +22,7 @@ import { firstRefusalIn } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountAt } from '../../../framework/price';
 import { noSuch } from '../../../framework/refusals';
-import { objectSchema, idSchema, nameSchema } from '../../../framework/schemas';
+import { listSchema, objectSchema, idSchema, nameSchema } from '../../../framework/schemas';
 import { moneyRefusal, amountRefusal, inMinor } from '../../../parts/amounts';
 import { isNoDelegate } from '../../../parts/another-person';
 import { evidenceSchema } from '../../../parts/evidence';
@@ -94,7 +93,7 @@ export const SendSaleLot = saleCommand({
   fields: {
     lotId: optional(idSchema, 'The lot to change. Absent for a new one.'),
     reference: described(nameSchema, 'The number of its waybill.'),
-    deliveries: described(Type.Array(inLot, { maxItems: 500 }), 'All deliveries in the lot. Empty to dissolve it.'),
+    deliveries: described(listSchema(inLot, 500), 'All deliveries in the lot. Empty to dissolve it.'),
   },
   allowed: [requiresRole('INSPECTOR', 'COORDINATOR')],
   rules: [canBeSent, isWeighedByOthers],

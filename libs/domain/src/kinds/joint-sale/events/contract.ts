@@ -1,5 +1,5 @@
 // Events of a joint sale from its opening to the contract with a buyer.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import { defineEvent, moneySchema, named, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import { itemSchema } from '../../../parts/item';
@@ -9,6 +9,7 @@ import {
   currencySchema,
   idSchema,
   instantSchema,
+  listSchema,
   reasonSchema,
   objectSchema,
 } from '../../../framework/schemas';
@@ -41,10 +42,7 @@ const promisedSchema = named(
 export type Promised = Static<typeof promisedSchema>;
 
 export const promiseFields = {
-  promised: described(
-    Type.Array(promisedSchema, { maxItems: 20 }),
-    'The quantities by grade. Empty to withdraw the promise.',
-  ),
+  promised: described(listSchema(promisedSchema, 20), 'The quantities by grade. Empty to withdraw the promise.'),
 };
 
 export const SalePromised = defineEvent(

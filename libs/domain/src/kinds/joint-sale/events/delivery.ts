@@ -7,6 +7,7 @@ import {
   amountSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   plotSchema,
   objectSchema,
@@ -19,10 +20,7 @@ export const saleDeliveryFields = {
   grade: gradeSchema,
   quantity: described(quantitySchema, 'The weight.'),
   weighedAt: described(instantSchema, 'The time of weighing.'),
-  plots: optional(
-    Type.Array(plotSchema, { maxItems: 50 }),
-    'The plots where it grew, by their codes in the group’s own register.',
-  ),
+  plots: optional(listSchema(plotSchema, 50), 'The plots where it grew, by their codes in the group’s own register.'),
 };
 
 export const SaleDelivered = defineEvent(
@@ -73,7 +71,7 @@ export const SaleLotSent = defineEvent(
     lotId: idSchema,
     reference: nameSchema,
     /** The latest weight of each delivery. */
-    deliveries: Type.Array(lotDelivery, { maxItems: 500 }),
+    deliveries: listSchema(lotDelivery, 500),
   },
 );
 

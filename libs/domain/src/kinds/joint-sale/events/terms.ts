@@ -3,7 +3,14 @@ import { Type, type Static } from '@sinclair/typebox';
 import { named, optional, quantitySchema, described, enumSchema } from '@jointly/kernel';
 import { exchangeSchema, type Exchange } from '../../../parts/exchange';
 import { unitPriceSchema } from '../../../framework/price';
-import { enterpriseIdSchema, idSchema, reasonSchema, objectSchema, shareSchema } from '../../../framework/schemas';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  listSchema,
+  reasonSchema,
+  objectSchema,
+  shareSchema,
+} from '../../../framework/schemas';
 
 export const saleIdField = { saleId: idSchema };
 export const saleMemberFields = { ...saleIdField, enterpriseId: enterpriseIdSchema };
@@ -20,7 +27,7 @@ const gradePriceSchema = named(
   'The price of one grade.',
   objectSchema({ grade: gradeSchema, unitPrice: described(unitPriceSchema, 'The price per unit.') }),
 );
-export const pricesSchema = Type.Array(gradePriceSchema, { maxItems: 20 });
+export const pricesSchema = listSchema(gradePriceSchema, 20);
 type Prices = Static<typeof pricesSchema>;
 
 export const exchange = optional(exchangeSchema, 'The rate, if the prices are in another currency than the sale.');

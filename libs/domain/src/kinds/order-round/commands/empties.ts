@@ -3,7 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
 import { accept, Decimal, described, optional } from '@jointly/kernel';
 import { requiresMembership, requiresRole, type MemberLookups } from '../../../authority';
-import { enterpriseIdSchema, type FieldValues } from '../../../framework/schemas';
+import { enterpriseIdSchema, nonEmptyListSchema, type FieldValues } from '../../../framework/schemas';
 import { articleQuantitySchema } from '../events/billing';
 import { minorAt, partRefusal } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
@@ -27,7 +27,7 @@ const most = 100;
 const empties = {
   enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it. It needs no basket.'),
   lines: described(
-    Type.Array(articleQuantitySchema, { minItems: 1, maxItems: most }),
+    nonEmptyListSchema(articleQuantitySchema, most),
     'All that it has returned of these articles in this round. Zero takes an entry back.',
   ),
   isFromEarlierRounds: optional(Type.Boolean(), 'Has to be true if it returns more than it took in this round.'),

@@ -4,7 +4,7 @@ import { uniq } from 'es-toolkit';
 import { accept, Decimal, described, named, optional, type Refusal, type StreamState } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { enterpriseIdSchema, objectSchema } from '../../../framework/schemas';
+import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
 import { enterpriseStream } from '../../../framework/streams';
 import { isMember, type EnterpriseState } from '../../../parties/enterprise/state';
 import { evidenceSchema } from '../../../parts/evidence';
@@ -42,7 +42,7 @@ const takingSchema = named(
   objectSchema({
     enterpriseId: described(enterpriseIdSchema, 'The member enterprise, as the register lists it. It needs no basket.'),
     lines: described(
-      Type.Array(articleQuantitySchema, { minItems: 1, maxItems: handOutLimits.each }),
+      nonEmptyListSchema(articleQuantitySchema, handOutLimits.each),
       'Its quantities. Articles that are left out stay as they were.',
     ),
   }),
@@ -50,7 +50,7 @@ const takingSchema = named(
 type Taking = Static<typeof takingSchema>;
 
 const handOut = objectSchema({
-  members: described(Type.Array(takingSchema, { minItems: 1, maxItems: 150 }), 'The members, 150 at most at once.'),
+  members: described(nonEmptyListSchema(takingSchema, 150), 'The members, 150 at most at once.'),
   isAdded: optional(Type.Boolean(), 'True for leftovers: the quantities are added to what the members have taken.'),
   evidence: optional(
     evidenceSchema,

@@ -28,6 +28,7 @@ import {
   amountSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   objectSchema,
   shareSchema,
@@ -91,7 +92,7 @@ const invoice = {
     'The lines that differ from the received quantity that is not invoiced yet, the agreed price or the listed rate of tax. For another supplier: all lines. For a credit note: those that it changes.',
   ),
   freight: optional(amountSchema, 'The whole freight without tax, if it differs from the order or the invoice.'),
-  freeLines: optional(Type.Array(freeLineSchema, { maxItems: most }), 'Its lines that are no articles, 30 at most.'),
+  freeLines: optional(listSchema(freeLineSchema, most), 'Its lines that are no articles, 30 at most.'),
   isPart: optional(
     Type.Boolean(),
     'True if the paper also covers other rounds. Lines and total are this round’s part.',

@@ -1,9 +1,8 @@
 // A coordinator turns the baskets into one order.
-import { Type } from '@sinclair/typebox';
 import { accept, described, money, named, optional, refuse, type Instant, type Refusal } from '@jointly/kernel';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { memberIdSchema, nameSchema, objectSchema, type FieldValues } from '../../../framework/schemas';
+import { listSchema, memberIdSchema, nameSchema, objectSchema, type FieldValues } from '../../../framework/schemas';
 import { supplyAgreementStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import { orderedInLastYear, type Agreement, type AgreementLookups } from '../agreement/state';
@@ -35,9 +34,9 @@ const leftOutSchema = named(
   }),
 );
 const ordering = {
-  leftOut: optional(Type.Array(leftOutSchema, { maxItems: 300 }), 'Baskets to leave out, 300 at most.'),
+  leftOut: optional(listSchema(leftOutSchema, 300), 'Baskets to leave out, 300 at most.'),
   roundUp: optional(
-    Type.Array(articleCodeSchema, { maxItems: 200 }),
+    listSchema(articleCodeSchema, 200),
     'Articles that are rounded up to a full case, although members accept too little of it. The association bears the rest.',
   ),
 };

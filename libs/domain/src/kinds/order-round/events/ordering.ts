@@ -9,6 +9,7 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   nameSchema,
   objectSchema,
   optionalFlag,
@@ -90,7 +91,7 @@ export const basketLineSchema = named(
 );
 export type BasketLine = Static<typeof basketLineSchema>;
 
-export const basketLinesSchema = Type.Array(basketLineSchema, { maxItems: 200 });
+export const basketLinesSchema = listSchema(basketLineSchema, 200);
 
 const basketFields = {
   ...ofMember,

@@ -1,5 +1,5 @@
 // An article of a price list, and which articles are valid.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import { compact } from 'es-toolkit';
 import {
   currencyDigits,
@@ -12,7 +12,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
+import { nonEmptyListSchema, objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../parts/amounts';
 import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
 import { unitPriceSchema, type UnitPrice } from '../../../framework/price';
@@ -36,7 +36,7 @@ export const articleSchema = named(
     weight: optional(quantityValueSchema, 'The weight of one unit, if freight is shared by weight.'),
     taxRate: described(shareSchema, 'The rate of tax: "0.06" is 6 %.'),
     tiers: described(
-      Type.Array(tierSchema, { minItems: 1, maxItems: 5 }),
+      nonEmptyListSchema(tierSchema, 5),
       'Its prices, which fall as the order grows. The first applies from zero, and is the list price.',
     ),
     priceAlone: optional(unitPriceSchema, 'What a member would pay alone. Savings are measured against it.'),

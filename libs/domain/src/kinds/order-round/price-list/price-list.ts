@@ -19,7 +19,7 @@ import { firstRefusalIn } from '../../../framework/first-refusal';
 import { evolveByType } from '../../../framework/fold-table';
 import { withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
-import { idSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
+import { idSchema, nonEmptyListSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
 import { priceListStream } from '../../../framework/streams';
 import { editedRowsSchema } from '../../../lists/edited-rows';
 import { evidenceAbout, evidenceSchema } from '../../../parts/evidence';
@@ -31,7 +31,7 @@ export const articleLimits = { inList: 10_000, inRequest: 500 } as const;
 const partFields = {
   supplierId: supplierIdSchema,
   articles: described(
-    Type.Array(articleSchema, { minItems: 1, maxItems: articleLimits.inRequest }),
+    nonEmptyListSchema(articleSchema, articleLimits.inRequest),
     'The next articles, 500 at most. A list can have 10,000.',
   ),
   isLast: described(Type.Boolean({ default: true }), 'Whether the list is complete with them.'),

@@ -1,5 +1,5 @@
 // Shares each article among the baskets: after the order, after the receipt, and when goods come late.
-import { allocateQuantity, Decimal } from '@jointly/kernel';
+import { allocateQuantity, Decimal, sumDecimalsBy } from '@jointly/kernel';
 import { firstThatFit } from '../../../parts/appends';
 import type { RoundEvent } from '../events';
 import type { Article } from '../price-list/article';
@@ -20,7 +20,7 @@ interface Claim {
  * decided by the round's number and the baskets' numbers, never by generated ids.
  */
 function shareSteps(round: Round, article: string, claims: readonly Claim[], field: 'wanted' | 'more', steps: Decimal) {
-  if (steps.gte(Decimal.sum(0, ...claims.map((claim) => claim[field])))) return claims.map((claim) => claim[field]);
+  if (steps.gte(sumDecimalsBy(claims, (claim) => claim[field]))) return claims.map((claim) => claim[field]);
   // Nothing is left, so every claim gets zero.
   if (steps.isZero()) return claims.map(() => steps);
   const shares = claims.map((claim) => ({ id: String(claim.basket.number), weight: claim[field] }));
@@ -69,7 +69,7 @@ function allotLateGoods(round: Round, article: Article, claims: readonly Claim[]
   const unit = isWeighed(article) ? Decimal.pow(10, -unitDecimals) : step;
   const ordered = orderedOf(round, code);
   const received = Decimal.min(receivedOf(round, code), heaviestFor(article, ordered));
-  const planned = Decimal.sum(0, ...claims.map(({ basket }) => plannedFor(round, basket.enterpriseId, code)));
+  const planned = sumDecimalsBy(claims, ({ basket }) => plannedFor(round, basket.enterpriseId, code));
   const lacks = claims.map(({ basket, basket: { enterpriseId } }) => {
     const allotted = allottedTo(round, enterpriseId, code);
     const due = Decimal.max(received, ordered).times(allotted).div(ordered).toNearest(unit, Decimal.ROUND_DOWN);

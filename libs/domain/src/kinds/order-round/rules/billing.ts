@@ -1,6 +1,6 @@
 // Bills all members of a round: shares the freight, and finds what the association bears.
 import { mapValues, sumBy } from 'es-toolkit';
-import { allocate, Decimal, ifSet, money, sumMinor, type EnterpriseId } from '@jointly/kernel';
+import { allocate, Decimal, ifSet, money, sumDecimalsBy, sumMinor, type EnterpriseId } from '@jointly/kernel';
 import { invoiceTotal, type BilledLine } from '../../../invoices/content';
 import { firstThatFit } from '../../../parts/appends';
 import type { RoundData, RoundEvent } from '../events';
@@ -28,7 +28,7 @@ function freightWeights({ billing, terms }: Round, articles: Articles, goods: Go
   // Terms that an earlier version approved may lack weights.
   const isByWeight = terms.freightBy === 'WEIGHT' && [...goods.values()].flat().every(unitWeight);
   const measure = (lines: BilledLine[]): string =>
-    isByWeight ? Decimal.sum(0, ...lines.map(lineWeight)).toFixed() : String(sumMinor(lines));
+    isByWeight ? sumDecimalsBy(lines, lineWeight).toFixed() : String(sumMinor(lines));
   return [...goods].flatMap(([{ enterpriseId }, lines]) =>
     lines.length > 0 ? { enterpriseId, weight: measure(lines) } : [],
   );

@@ -1,6 +1,6 @@
 // The suppliers' invoices beside what was received and agreed.
 import { sumBy } from 'es-toolkit';
-import { oncePerState, Decimal, groupBy, ifSet, indexBy, sumMinor } from '@jointly/kernel';
+import { oncePerState, Decimal, groupBy, ifSet, indexBy, sumDecimalsBy, sumMinor } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
 import { sumWithTax } from '../../../invoices/content';
 import type { FreeLine, InvoicedLine } from '../events/billing';
@@ -46,8 +46,7 @@ export const together = (...all: readonly Invoiced[]): Invoiced => ({
 
 export const invoicedIn = (round: Round): Invoiced => together(...standingPapers(round).values());
 
-const quantityIn = (lines: readonly InvoicedLine[] = []): Decimal =>
-  Decimal.sum(0, ...lines.map(({ quantity }) => quantity));
+const quantityIn = (lines: readonly InvoicedLine[] = []): Decimal => sumDecimalsBy(lines, ({ quantity }) => quantity);
 
 const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper) => isForGoods(round, paper));
 

@@ -1,6 +1,6 @@
 // What a member agreed to take, and when it has to sign a slip for more.
 import { sumBy } from 'es-toolkit';
-import { Decimal, indexBy, type EnterpriseId } from '@jointly/kernel';
+import { Decimal, indexBy, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
 import type { ArticleQuantity } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
@@ -73,6 +73,6 @@ export function unsignedAmount(
   });
   // Empties that the member returned don't make these goods cheaper.
   const charged = sums.total - sumBy(lines, ({ kind, minor }) => (kind === 'EMPTIES' ? minor : 0));
-  const sumOf = (part: 'whole' | 'unsigned') => Decimal.sum(0, ...values.map((value) => value[part]));
+  const sumOf = (part: 'whole' | 'unsigned') => sumDecimalsBy(values, (value) => value[part]);
   return values.length === 0 ? 0 : sumOf('unsigned').times(charged).div(sumOf('whole')).round().toNumber();
 }

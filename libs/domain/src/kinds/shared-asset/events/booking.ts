@@ -9,6 +9,7 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   nameSchema,
   oneOfSchema,
   personIdSchema,
@@ -163,10 +164,7 @@ export const BookingExcused = defineEvent(
 export const displacementFields = {
   cause: displacementCauseSchema,
   causeId: optional(idSchema, 'The downtime, the maintenance, or the booking whose asset was not returned in time.'),
-  alternatives: described(
-    Type.Array(slotSchema, { maxItems: 5 }),
-    'Slots of the same length that were free at that time.',
-  ),
+  alternatives: described(listSchema(slotSchema, 5), 'Slots of the same length that were free at that time.'),
 };
 
 export const BookingDisplaced = defineEvent(
@@ -202,7 +200,7 @@ export const RecurringBookingRequested = defineEvent(
     first: slotSchema,
     booked: integerBetween(1, occurrenceLimit),
     skipped: described(
-      Type.Array(skipped, { maxItems: occurrenceLimit }),
+      listSchema(skipped, occurrenceLimit),
       'The occurrences that were not available, if the others were booked.',
     ),
   },

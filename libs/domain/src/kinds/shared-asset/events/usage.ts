@@ -9,6 +9,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   oneOfSchema,
   optionalFlag,
@@ -121,7 +122,7 @@ const bill = {
   tariffId: optional(idSchema),
   ...billFields,
   /** The comparisons with hiring elsewhere and with owning alone, if their rates were verified before the hand-over. */
-  baselines: Type.Array(objectSchema({ baselineId: idSchema, ...comparisonFields }), { maxItems: 2 }),
+  baselines: listSchema(objectSchema({ baselineId: idSchema, ...comparisonFields }), 2),
 };
 
 export const UsageBilled = defineEvent(

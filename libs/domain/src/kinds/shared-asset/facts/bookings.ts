@@ -1,6 +1,7 @@
 // Facts about bookings: an enterprise commits itself to use the asset, and to return it in time.
 import {
   Decimal,
+  millisecondsBetween,
   neutral,
   observedWithin,
   type AssociationId,
@@ -110,7 +111,7 @@ type Duty = 'BOOKING' | 'RETURN';
 
 const obligationTerms = ({ bookingId, start, end, noShowAt, returnGraceHours }: Booking, duty: Duty) =>
   duty === 'BOOKING'
-    ? { obligation: bookingId, dueAt: start, grace: Date.parse(noShowAt) - Date.parse(start) }
+    ? { obligation: bookingId, dueAt: start, grace: millisecondsBetween(start, noShowAt) }
     : { obligation: `${bookingId}_return`, dueAt: end, grace: returnGraceHours * 3_600_000 };
 
 /** The party to which the obligation is owed. An owner owes nothing to itself, and its own bookings prove nothing. */

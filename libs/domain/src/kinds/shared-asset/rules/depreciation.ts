@@ -4,6 +4,7 @@ import {
   days,
   Decimal,
   later,
+  millisecondsBetween,
   money,
   subtractMoney,
   type Deadline,
@@ -29,7 +30,7 @@ export function depreciation(acquisition: Acquisition, from: Instant, until: Ins
 
 function lossUntil({ acquiredAt, price, salvage, lifeYears }: Acquisition, at: Instant): Money {
   const life = days(lifeYears * daysPerYear);
-  const age = Math.min(life, Math.max(0, Date.parse(at) - Date.parse(acquiredAt)));
+  const age = Math.min(life, Math.max(0, millisecondsBetween(acquiredAt, at)));
   const lost = new Decimal(price.minor - salvage.minor).times(age).div(life);
   return money(lost.toDecimalPlaces(0).toNumber(), price.currency);
 }
@@ -50,7 +51,7 @@ const farFuture = '9999' as Instant;
 /** If several entries were due, they are combined into one. */
 export function depreciationEvents({ assetId, acquisition }: Asset, now: Instant): SharedAssetEvent[] {
   const from = acquisition!.depreciatedUntil!;
-  const intervalsPassed = Math.floor((Date.parse(now) - Date.parse(from)) / entryInterval);
+  const intervalsPassed = Math.floor(millisecondsBetween(from, now) / entryInterval);
   const until = later(from, intervalsPassed * entryInterval);
   return [{ type: 'AssetDepreciated', data: { assetId, until, amount: depreciation(acquisition!, from, until) } }];
 }

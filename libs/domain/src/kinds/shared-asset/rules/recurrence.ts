@@ -1,6 +1,6 @@
 // The times of a series of bookings, such as every second Monday.
 import type { Temporal } from 'temporal-polyfill';
-import { later, type Instant, type Refusal } from '@jointly/kernel';
+import { later, millisecondsBetween, type Instant, type Refusal } from '@jointly/kernel';
 import { localTime } from '../../../parts/time-zone';
 import { instantOf } from './local-time';
 import { refusal } from '../refusals';
@@ -29,7 +29,7 @@ export function occurrences(series: Series, timeZone: string, maxSlots: number):
     // If the clocks skip this time, the end is not after the start. The usual length then gives the end.
     slots.push({
       start: slotStart,
-      end: slotEnd > slotStart ? slotEnd : later(slotStart, Date.parse(end) - Date.parse(start)),
+      end: slotEnd > slotStart ? slotEnd : later(slotStart, millisecondsBetween(start, end)),
     });
     slotStart = instantOf(firstStart.add({ [units[every]]: slots.length * interval }));
   }

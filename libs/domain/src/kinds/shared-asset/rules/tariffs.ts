@@ -2,6 +2,7 @@
 import {
   days,
   Decimal,
+  millisecondsBetween,
   money,
   moneyToDecimal,
   quantityOf,
@@ -43,7 +44,7 @@ export const isDearer = (tariff: TariffTerms, other: TariffTerms): boolean =>
 export const tariffNoticePeriod = ({ rules, bookings }: Asset): number =>
   bookings.reduce(
     (longest, booking) =>
-      isUpcoming(booking) ? Math.max(longest, Date.parse(booking.start) - Date.parse(booking.cutOffAt)) : longest,
+      isUpcoming(booking) ? Math.max(longest, millisecondsBetween(booking.cutOffAt, booking.start)) : longest,
     rules.cutOffHours * 3_600_000,
   ) + days(1);
 
@@ -78,7 +79,7 @@ export const oneBooking: Quantity = { value: '1', unit: 'booking' };
 
 /** Whole minutes. An incomplete minute is not counted. */
 export const minutesBetween = (from: Instant, until: Instant): number =>
-  Math.max(0, Math.floor((Date.parse(until) - Date.parse(from)) / 60_000));
+  Math.max(0, Math.floor(millisecondsBetween(from, until) / 60_000));
 
 /** With 6 decimals: 50 minutes are 0.833333 h. */
 export const hours = (minutes: number): Quantity =>

@@ -1,6 +1,6 @@
 // Adds bookings to an asset and changes them, together with everything that follows from their status.
 import { Set as Ids } from 'immutable';
-import { days, Decimal, earliest, later, type Instant } from '@jointly/kernel';
+import { days, Decimal, earliest, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { dayOf, withoutBlock, withBlock, type Block } from './calendar';
 import type { Slot } from '../events/schemas';
@@ -26,7 +26,7 @@ const countedStatuses: readonly BookingStatus[] = [...occupyingStatuses, 'NO_SHO
 
 export const countsToQuota = ({ status }: Booking): boolean => countedStatuses.includes(status);
 
-export const minutesOf = ({ start, end }: Slot): number => (Date.parse(end) - Date.parse(start)) / 60_000;
+export const minutesOf = ({ start, end }: Slot): number => millisecondsBetween(start, end) / 60_000;
 
 /** The part of the booked time that is released if the enterprise keeps some of it. */
 export const partReleased = (booking: Slot, kept?: Slot): Decimal =>

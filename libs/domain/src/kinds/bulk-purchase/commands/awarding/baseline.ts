@@ -1,5 +1,4 @@
 // Baselines say what members would pay alone. Savings are measured against them.
-import { Type } from '@sinclair/typebox';
 import {
   accept,
   days,
@@ -14,7 +13,7 @@ import {
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
-import { idSchema, objectionSchema, type FieldValues } from '../../../../framework/schemas';
+import { idSchema, nonEmptyListSchema, objectionSchema, type FieldValues } from '../../../../framework/schemas';
 import { isMemberBasis } from '../../rules/baseline';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { baselineFields } from '../../events';
@@ -28,7 +27,7 @@ import { isDeclaredByAnother, isQuotedAlready, newBaselineId, oldestDays } from 
 const declaration = {
   ...baselineFields,
   memberPrices: optional(
-    Type.Array(memberPriceSchema, { minItems: 1, maxItems: 1000 }),
+    nonEmptyListSchema(memberPriceSchema, 1000),
     'The price that each member paid, if the basis is what members paid.',
   ),
   evidence: described(evidenceSchema, 'The quote or list.'),

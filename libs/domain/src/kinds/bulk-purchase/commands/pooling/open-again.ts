@@ -8,6 +8,7 @@ import {
   inputRefusal,
   isInstant,
   later,
+  millisecondsBetween,
   optional,
   type Instant,
   type Policy,
@@ -35,8 +36,6 @@ const again = objectSchema({
 });
 type Again = Static<typeof again>;
 type Lookups = AssociationLookups & { readonly previous: StreamState<BulkPurchaseState> };
-
-const millisecondsBetween = (from: Instant, to: Instant): number => Date.parse(to) - Date.parse(from);
 
 /** The last terms of the earlier purchase, with all deadlines moved by the same time. */
 function repeatedTerms({ terms, openedAt }: Purchase, given: Again, now: Instant): Terms {

@@ -1,5 +1,4 @@
 // Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
-import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import {
   accept,
@@ -11,6 +10,7 @@ import {
   optional,
   described,
   subtractMoney,
+  sumDecimalsBy,
   type Money,
 } from '@jointly/kernel';
 import {
@@ -25,7 +25,14 @@ import {
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { bookOfCommand, withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
-import { amountSchema, idSchema, instantSchema, nameSchema, type FieldValues } from '../../../../framework/schemas';
+import {
+  amountSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  nonEmptyListSchema,
+  type FieldValues,
+} from '../../../../framework/schemas';
 import { accountStream, associationBook } from '../../../../framework/streams';
 import { moneyRefusal } from '../../../../parts/amounts';
 import { evidenceSchema } from '../../../../parts/evidence';
@@ -51,7 +58,7 @@ const invoice = {
   number: described(nameSchema, 'The number that the supplier printed on it. A supplier uses each only once.'),
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
   lines: described(
-    Type.Array(newInvoiceLineSchema, { minItems: 1, maxItems: 50 }),
+    nonEmptyListSchema(newInvoiceLineSchema, 50),
     'Its lines. If the awarded offer is in another currency, they can all be in that one, and count at the offer’s rate.',
   ),
   total: optional(
@@ -126,7 +133,10 @@ const isWithinBounds: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
   const others = [...purchase.invoices.values()].filter(({ voided }) => !voided);
   const { lines } = convertedInvoice(purchase, data);
   const amounts = [...lines.map(({ amount }) => amount), ...others.map(({ total }) => total)];
-  return amountRefusal(Decimal.sum(0, ...amounts.map(({ minor }) => minor)), 'lines');
+  return amountRefusal(
+    sumDecimalsBy(amounts, ({ minor }) => minor),
+    'lines',
+  );
 };
 
 const mayRecordInvoices: readonly PolicyOn<AssociationLookups & SupplierLookups & AccountLookups>[] = [
