@@ -68,11 +68,15 @@ export const withSealPlaces = <Data>(data: Data, place: SealPlace): WithSealPlac
   return Object.fromEntries(fields) as WithSealPlaces<Data>;
 };
 
+/** The same for all data of an event. */
+export const dataWithSealPlaces = <E extends SealPlace & { readonly data: unknown }>(event: E) =>
+  withSealPlaces<E['data']>(event.data, event);
+
 /**
  * The functions that change a read model's tables, by event type. If an event type has none, the code does not compile.
  */
-export type FoldsInto<Tables, E extends DomainEvent, Type extends E['type'] = E['type']> = {
-  readonly [One in Type]: (event: RecordedOfType<E, One>, tables: Tables) => void;
+export type FoldsInto<Tables, E extends DomainEvent> = {
+  readonly [Type in E['type']]: (event: RecordedOfType<E, Type>, tables: Tables) => void;
 };
 
 /** A document's new values after an event, by event type. */

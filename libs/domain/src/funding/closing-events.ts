@@ -1,16 +1,7 @@
 // The events by which a funding closes, and by which its money goes back.
-import {
-  ifSet,
-  later,
-  days,
-  partId,
-  money,
-  subtractMoney,
-  type Instant,
-  type EnterpriseId,
-  type Money,
-} from '@jointly/kernel';
+import { ifSet, later, days, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
 import { isWithdrawal, consentIn, rejectLapsedPapers, type PaperEvent } from '../authority';
+import type { ByEnterprise } from '../framework/lookups';
 import type { FundingEvent } from './events';
 import { currentFunding, isReached, amountsToCall, fundingIds, totalPledged, totalGranted } from './rules';
 import type { Funding, FundingHistory } from './state';
@@ -57,10 +48,7 @@ export function closingEvents(
   ];
 }
 
-const withoutContributions = (
-  funding: Funding,
-  members: readonly { readonly enterpriseId: EnterpriseId }[],
-): Funding => ({
+const withoutContributions = (funding: Funding, members: readonly ByEnterprise[]): Funding => ({
   ...funding,
   contributions: funding.contributions.deleteAll(members.map(({ enterpriseId }) => enterpriseId)),
 });

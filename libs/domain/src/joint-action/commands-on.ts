@@ -34,7 +34,7 @@ import {
 } from '../authority';
 import { splitApproval, type Approval } from '../framework/approval';
 import { requireExisting, type Absent } from '../framework/existing';
-import { enterpriseOfCommand, withAssociation, withEnterprise } from '../framework/lookups';
+import { enterpriseOfCommand, withAssociation, withEnterprise, type ByEnterprise } from '../framework/lookups';
 import { enterpriseIdSchema, idSchema, objectSchema, type FieldValues } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
 import type { Role } from '../parties/association/roles';
@@ -242,7 +242,7 @@ export function commandsOn<
      * events name the member as `enterpriseId`.
      */
     leavingCommand: (leaving: Leaving<Action, E>) => ({
-      ...define<ItsId & { readonly enterpriseId: EnterpriseId }, MemberLookups>(
+      ...define<ItsId & ByEnterprise, MemberLookups>(
         {
           ...leaving,
           lookups: withEnterprise,

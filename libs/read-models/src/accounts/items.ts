@@ -2,7 +2,7 @@
 import { getAccountingDate, paymentOfDifference, absoluteAmount } from '@jointly/domain';
 import { ifSet, money, sealedAt } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { withSealPlaces } from '../documents';
+import { dataWithSealPlaces } from '../documents';
 import { isWriteOff, type ItemDocument } from './documents';
 import { describeMovement } from './movements';
 import { dateOpenAmounts } from './open-by-date';
@@ -58,7 +58,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
 
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
   const { itemId, meantFor = null, alsoFor = [], takesUp, countsFrom, replaces } = event.data;
-  const { reference = null, reason = null, evidence } = withSealPlaces(event.data, event);
+  const { reference = null, reason = null, evidence } = dataWithSealPlaces(event);
   tables.items.put(itemId, {
     ...newItem(event, tables),
     status: 'ENTERED',

@@ -2,7 +2,7 @@
 import type { AccountEvent } from '@jointly/domain';
 import { sealedAt, ifSet } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { withSealPlaces, type FoldsInto } from '../documents';
+import { dataWithSealPlaces, type FoldsInto } from '../documents';
 import type { ItemDocument } from './documents';
 import type { AccountTables, EventOfType } from './tables';
 import { changedBy } from './items';
@@ -20,7 +20,7 @@ function changeNotice(event: Recorded<NoticeEvent>, tables: AccountTables, chang
 export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
   PaymentReported: (event, tables) => {
     const { itemId, amount, paidAt, through, pauseEndsAt = null } = event.data;
-    const { reference = null, evidence } = withSealPlaces(event.data, event);
+    const { reference = null, evidence } = dataWithSealPlaces(event);
     const paymentNotice: Notice = {
       status: 'OPEN',
       amount,

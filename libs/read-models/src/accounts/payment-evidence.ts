@@ -1,13 +1,13 @@
 // Keeps the evidence that is added to a payment after it was confirmed.
 import type { AccountEvent } from '@jointly/domain';
 import { omit } from 'es-toolkit';
-import { withSealPlaces, type FoldsInto } from '../documents';
+import { dataWithSealPlaces, type FoldsInto } from '../documents';
 import type { AccountTables } from './tables';
 import { changedBy } from './items';
 
 export const evidenceFolds: FoldsInto<AccountTables, Extract<AccountEvent, { type: `PaymentEvidence${string}` }>> = {
   PaymentEvidenceAdded: (event, tables) => {
-    const { itemId, evidence: addedEvidence } = withSealPlaces(event.data, event);
+    const { itemId, evidence: addedEvidence } = dataWithSealPlaces(event);
     tables.items.update(itemId, { addedEvidence, ...changedBy(event) });
   },
   PaymentEvidenceConfirmed: ({ data: { itemId } }, { items }) => {

@@ -2,7 +2,14 @@
 import type { BulkPurchaseEvent } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
-import { changeFolds, withChangesWhere, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import {
+  changeFolds,
+  dataWithSealPlaces,
+  withChangesWhere,
+  documentsUnchanged,
+  withSealPlaces,
+  type FoldsInto,
+} from '../documents';
 import type { PurchaseDocument } from './documents';
 import type { BulkPurchaseTables } from './tables';
 
@@ -17,7 +24,7 @@ const update = (
 type Invoice = PurchaseDocument['invoices'][number];
 
 function withOffer(event: EventOfType<'OfferRecorded' | 'PaperBidEntered'>, { offers }: PurchaseDocument) {
-  const { offerId: id, ...offer } = withSealPlaces(event.data, event);
+  const { offerId: id, ...offer } = dataWithSealPlaces(event);
   // A bid on paper is not valid until another person has confirmed it.
   return { offers: [...offers, { id, ...offer, expired: event.type === 'PaperBidEntered' }] };
 }
@@ -53,7 +60,7 @@ export const purchaseFolds = {
   ...changeFolds(update)({
     TermsChanged: ({ data }) => ({ terms: data.terms }),
     BaselineDeclared: (event, { baselines }) => {
-      const { baselineId: id, ...declared } = withSealPlaces(event.data, event);
+      const { baselineId: id, ...declared } = dataWithSealPlaces(event);
       const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
       return { baselines: [...baselines, { id, ...declared, ...status }] };
     },
@@ -71,7 +78,7 @@ export const purchaseFolds = {
     PaperBidConfirmed: setExpired(false),
     OfferExpired: setExpired(true),
     AwardProposed: (event) => {
-      const { approvalsNeeded: approvalsOutstanding, ...proposed } = withSealPlaces(event.data, event);
+      const { approvalsNeeded: approvalsOutstanding, ...proposed } = dataWithSealPlaces(event);
       const decisions = { proposedById: event.metadata.actor, approvedByIds: [], approvalsOutstanding };
       return { award: { ...proposed, ...decisions } };
     },
@@ -98,7 +105,7 @@ export const purchaseFolds = {
     PurchaseFailed: ({ data }) => ({ endReason: data.reason }),
     BulkPurchaseCancelled: ({ data }) => ({ endReason: data.reason }),
     DeliveryRecorded: (event, { deliveries }) => {
-      const { deliveryId: id, quantity, reference, evidence } = withSealPlaces(event.data, event);
+      const { deliveryId: id, quantity, reference, evidence } = dataWithSealPlaces(event);
       const note = ifSet({ reference, evidence });
       const delivery = { id, quantity, ...note, recordedAt: event.occurredAt };
       return {
@@ -111,7 +118,7 @@ export const purchaseFolds = {
       deliveries: withChangesWhere(
         deliveries,
         { id: event.data.deliveryId },
-        { inspection: withSealPlaces(event.data, event) },
+        { inspection: dataWithSealPlaces(event) },
       ),
     }),
     InspectionWithdrawn: ({ data }, { deliveries }) => ({

@@ -2,7 +2,7 @@
 import { account, campaign, funding, type AccountEvent, type CampaignEvent, type FundingEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
-import { listed, withChangesWhere, withSealPlaces } from '../documents';
+import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
 
 type EventOfType<Type extends CampaignEvent['type']> = RecordedOfType<CampaignEvent, Type>;
@@ -16,7 +16,7 @@ const folds: {
   CampaignBudgetApproved: (_event, { proposedBudget: budget }) => ({ budget, proposedBudget: null }),
   CampaignBudgetRejected: () => ({ proposedBudget: null }),
   CampaignCostRecorded: (event, { costs }) => {
-    const { costId: id, awaitsApproval, ...cost } = withSealPlaces(event.data, event);
+    const { costId: id, awaitsApproval, ...cost } = dataWithSealPlaces(event);
     return { costs: [...costs, { id, ...cost, status: awaitsApproval ? 'WAITING' : 'COUNTED' }] };
   },
   CampaignCostApproved: ({ data: { costId: id } }, { costs }) => ({

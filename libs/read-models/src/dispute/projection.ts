@@ -2,7 +2,7 @@
 import { dispute, type DisputeEvent } from '@jointly/domain';
 import { ifSet, money } from '@jointly/kernel';
 import { defineProjection, type Recorded, type RecordedOfType, type Writers, type Change } from '@jointly/projections';
-import { changeFolds, listed, withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, dataWithSealPlaces, listed, withChangesWhere, applyFold, type FoldsInto } from '../documents';
 import type { DisputeDocument } from './documents';
 
 const tables = {
@@ -48,7 +48,7 @@ const folds: FoldsInto<Tables, DisputeEvent> = {
     DisputeStatementAdded: (event, { statements }) => ({ statements: [...statements, toStatement(event)] }),
     DisputeWithdrawn: (_event, known) => endUndecided(known, 'WITHDRAWN'),
     DisputeOutcomeProposed: (event, { status, outcomes }) => {
-      const { outcomeId: id, amount, excused, grounds } = withSealPlaces(event.data, event);
+      const { outcomeId: id, amount, excused, grounds } = dataWithSealPlaces(event);
       const proposed = { ...ifSet({ amount }), ...(excused && { excused }), grounds };
       const decision = { proposedById: event.metadata.actor, decidedById: null, decidedAt: null };
       return {
@@ -87,7 +87,7 @@ const withDecision = (
 function toStatement(
   event: EventOfType<'DisputeOpened' | 'DisputeStatementAdded'>,
 ): DisputeDocument['statements'][number] {
-  const { statement, evidence = null } = withSealPlaces(event.data, event);
+  const { statement, evidence = null } = dataWithSealPlaces(event);
   return { saidById: event.metadata.actor, saidAt: event.occurredAt, statement, evidence };
 }
 

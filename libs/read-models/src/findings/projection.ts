@@ -8,7 +8,7 @@ import {
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
-import { withSealPlaces } from '../documents';
+import { dataWithSealPlaces } from '../documents';
 import { hasId } from './documents';
 import { mostSteps, observedKinds, type Observed } from './observed';
 import { observeApprovals, observeRules } from './observe/controls';
@@ -46,7 +46,7 @@ export const findings = defineProjection({
 
 /** The finding is kept with its note, since later events can make it disappear. */
 function addNote(event: Recorded<FindingEvent>, { notes, observed, observedIds }: Tables): void {
-  const { findingId, personId: writtenById, note: text } = withSealPlaces(event.data, event);
+  const { findingId, personId: writtenById, note: text } = dataWithSealPlaces(event);
   const byKind = observedKinds.map((kind) => [kind, observedIds.get(kind)?.ids.map((id) => observed.get([kind, id]))]);
   const finding =
     applyRules(allRules, Object.fromEntries(byKind) as Observed).find((one) => hasId(one, findingId)) ??

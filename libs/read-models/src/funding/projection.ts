@@ -9,7 +9,7 @@ import {
   type Writers,
   type Change,
 } from '@jointly/projections';
-import { changeFolds, listed, withChangesWhere, applyFold, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, dataWithSealPlaces, listed, withChangesWhere, applyFold, type FoldsInto } from '../documents';
 import type { FundingDocument, PledgeDocument } from './documents';
 
 const tables = {
@@ -66,7 +66,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
       };
     },
     GrantRecorded: (event, { grants }) => {
-      const { grantId: id, grantor, amount, goesBack, party } = withSealPlaces(event.data, event);
+      const { grantId: id, grantor, amount, goesBack, party } = dataWithSealPlaces(event);
       const grant = {
         id,
         grantor,
@@ -85,7 +85,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
       return { outcome, closedAt: event.occurredAt, pledges: withoutCall(pledges) };
     },
     FundingCancelled: (event, { closedAt, grants, pledges }) => {
-      const { lost, isSpent, reason } = withSealPlaces(event.data, event);
+      const { lost, isSpent, reason } = dataWithSealPlaces(event);
       const outcome = isSpent ? ('SPENT' as const) : ('CANCELLED' as const);
       const ending = { outcome, lost, cancellationReason: reason ?? null };
       // The part of a pledge or grant that was spent or lost is `borne` by its giver: here all of it. Separate events

@@ -18,7 +18,7 @@ import {
   type RecordedOfType,
   type StreamStates,
 } from '@jointly/projections';
-import { listed, withSealPlaces } from '../documents';
+import { dataWithSealPlaces, listed } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
 
 /** What lists and pages need and the sale's own state does not contain. */
@@ -70,7 +70,7 @@ function withEvidence(
   { papers }: Extras,
   event: RecordedOfType<JointSaleEvent, 'SaleOfferRecorded'>,
 ): Extras['papers'] {
-  const { buyerId, evidence } = withSealPlaces(event.data, event);
+  const { buyerId, evidence } = dataWithSealPlaces(event);
   return { ...papers, [buyerId]: evidence };
 }
 

@@ -1,7 +1,7 @@
 // How the events of price lists and supply agreements change their documents.
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
 import type { Recorded, Change } from '@jointly/projections';
-import { changeFolds, documentsUnchanged, withChangesWhere, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, dataWithSealPlaces, documentsUnchanged, withChangesWhere, type FoldsInto } from '../documents';
 import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
 import type { RoundTables } from './tables';
 
@@ -26,7 +26,7 @@ const withoutCurrent = ({ versions }: SupplyAgreementDocument) => ({
 export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEvent> = {
   ArticlesListed: (event, { priceLists }) => {
     const { sequence: since, occurredAt: importedAt } = event;
-    const { priceListId: id, supplierId, articles, isLast: isComplete, file } = withSealPlaces(event.data, event);
+    const { priceListId: id, supplierId, articles, isLast: isComplete, file } = dataWithSealPlaces(event);
     const known = priceLists.get(id) ?? {
       id,
       supplierId,
@@ -42,7 +42,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
     });
   },
   SupplyTermsProposed: (event, { agreements }) => {
-    const { agreementId: id, supplierId, code, pricesAlone, ...terms } = withSealPlaces(event.data, event);
+    const { agreementId: id, supplierId, code, pricesAlone, ...terms } = dataWithSealPlaces(event);
     const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
     const known = agreements.get(id) ?? { ...first, versions: [], interests: [] };
     const version: SupplyVersionDocument = {
@@ -69,16 +69,16 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
       return { ...before, ...approved };
     },
     SupplyTermsRejected: (event, known) => {
-      const { version, reason: rejection } = withSealPlaces(event.data, event);
+      const { version, reason: rejection } = dataWithSealPlaces(event);
       return withVersion(known, version, { status: 'REJECTED', rejection });
     },
     SupplyTermsLapsed: ({ data }, known) => withVersion(known, data.version, { status: 'LAPSED' }),
     SupplyAgreementEnded: (event, known) => {
-      const { reason: endReason } = withSealPlaces(event.data, event);
+      const { reason: endReason } = dataWithSealPlaces(event);
       return { ...withoutCurrent(known), hasEnded: true, endReason };
     },
     SupplierInterestStated: (event, { interests }) => {
-      const { personId, reason } = withSealPlaces(event.data, event);
+      const { personId, reason } = dataWithSealPlaces(event);
       return { interests: [...interests, { personId, reason }] };
     },
     SupplierInterestEnded: ({ data }, { interests }) => ({

@@ -2,7 +2,14 @@
 import type { RoundEvent } from '@jointly/domain';
 import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
-import { changeFolds, documentsUnchanged, withChangesWhere, withSealPlaces, type FoldsInto } from '../documents';
+import {
+  changeFolds,
+  dataWithSealPlaces,
+  documentsUnchanged,
+  withChangesWhere,
+  withSealPlaces,
+  type FoldsInto,
+} from '../documents';
 import type { AnswerDocument, OrderRoundDocument } from './documents';
 import type { RoundTables } from './tables';
 
@@ -88,7 +95,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
     storeAnswer(event, tables, { status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY' }),
   BasketDropped: (event, tables) => storeAnswer(event, tables, { status: 'EMPTY' }),
   BasketLeftOut: (event, tables) =>
-    storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: withSealPlaces(event.data, event).reason }),
+    storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: dataWithSealPlaces(event).reason }),
   ArticleAllotted: documentsUnchanged,
   RoundGoodsHandedOut: ({ data: { roundId, enterpriseId }, sequence, occurredAt }, { rounds, handOuts }) => {
     rounds.update(roundId, { work: 'WAITS' });
@@ -111,7 +118,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
       orderTotal: data.total,
     }),
     OrderRoundCancelled: (event) => {
-      const { reason: cancelReason } = withSealPlaces(event.data, event);
+      const { reason: cancelReason } = dataWithSealPlaces(event);
       return { phase: 'CANCELLED', work: 'NONE', calledOffAt: event.occurredAt, cancelReason };
     },
     OrderRoundFailed: ({ occurredAt }) => ({ phase: 'FAILED', work: 'NONE', calledOffAt: occurredAt }),

@@ -1,7 +1,7 @@
 // Keeps the directory's clusters up to date, with their plans, trainings, partners and the reports of their firms.
 import { readinessOf, type ClusterEvent, type FirmReportEvent } from '@jointly/domain';
 import type { Recorded, Change } from '@jointly/projections';
-import { withChangesWhere, changeFolds, withSealPlaces, type FoldsInto } from '../documents';
+import { dataWithSealPlaces, withChangesWhere, changeFolds, type FoldsInto } from '../documents';
 import type { ClusterDocument } from './cluster-documents';
 import type { DirectoryTables } from './tables';
 
@@ -48,11 +48,11 @@ export const clusterFolds: FoldsInto<
       publishedYears: [],
     }),
   TrainingRecorded: (event, { trainings }) => {
-    const { trainingId: id, ...training } = withSealPlaces(event.data, event);
+    const { trainingId: id, ...training } = dataWithSealPlaces(event);
     trainings.put(id, { id, ...training });
   },
   TrainingCorrected: (event, { trainings }) => {
-    const { trainingId: id, ...training } = withSealPlaces(event.data, event);
+    const { trainingId: id, ...training } = dataWithSealPlaces(event);
     trainings.put(id, { id, evidence: trainings.getOrThrow(id).evidence, ...training });
   },
   TrainingRemoved: ({ data }, { trainings }) => trainings.update(data.trainingId, { isRemoved: true }),
@@ -60,7 +60,7 @@ export const clusterFolds: FoldsInto<
   FirmReportWithdrawn: noteReport,
   ...changeFolds(updateCluster)({
     ClusterStageProposed: (event) => {
-      const { to, evidence } = withSealPlaces(event.data, event);
+      const { to, evidence } = dataWithSealPlaces(event);
       return { proposedStage: to, proposedEvidence: evidence };
     },
     ClusterStageChanged: (event, { proposedEvidence = null }) => ({
@@ -72,43 +72,43 @@ export const clusterFolds: FoldsInto<
     }),
     ClusterStageRejected: () => ({ proposedStage: null }),
     ClusterStudied: (event, { firstStudiedAt = event.occurredAt }) => {
-      const { clusterId: _, ...study } = withSealPlaces(event.data, event);
+      const { clusterId: _, ...study } = dataWithSealPlaces(event);
       return {
         firstStudiedAt,
         study: { ...study, studiedAt: event.occurredAt },
       };
     },
     ClusterPlanAdopted: (event, { plans }) => {
-      const { clusterId: _, ...plan } = withSealPlaces(event.data, event);
+      const { clusterId: _, ...plan } = dataWithSealPlaces(event);
       return { plans: [...plans, { ...plan, adoptedAt: event.occurredAt }] };
     },
     ClusterFigureReported: (event, { figures }) => {
-      const { clusterId: _, figureId: id, ...figure } = withSealPlaces(event.data, event);
+      const { clusterId: _, figureId: id, ...figure } = dataWithSealPlaces(event);
       return { figures: [...figures, { id, ...figure }] };
     },
     ClusterFigureVoided: ({ data }, { figures }) => ({
       figures: figures.filter(({ id }) => id !== data.figureId),
     }),
     ClusterBodySeated: (event, { bodies }) => {
-      const { clusterId: _, ...seatedBody } = withSealPlaces(event.data, event);
+      const { clusterId: _, ...seatedBody } = dataWithSealPlaces(event);
       const newBodies = seatedBody.seats.length > 0 ? [seatedBody] : [];
       return {
         bodies: [...bodies.filter(({ body }) => body !== seatedBody.body), ...newBodies],
       };
     },
     ClusterMinutesRecorded: (event, { minutes }) => {
-      const { clusterId: _, minutesId: id, ...newMinutes } = withSealPlaces(event.data, event);
+      const { clusterId: _, minutesId: id, ...newMinutes } = dataWithSealPlaces(event);
       return { minutes: [...minutes, { id, ...newMinutes }] };
     },
     ClusterMinutesVoided: ({ data }, { minutes }) => ({
       minutes: minutes.filter(({ id }) => id !== data.minutesId),
     }),
     ClusterDutyAgreed: (event, { duties }) => {
-      const { clusterId: _, dutyId: id, ...duty } = withSealPlaces(event.data, event);
+      const { clusterId: _, dutyId: id, ...duty } = dataWithSealPlaces(event);
       return { duties: [...duties, { id, ...duty, outcome: 'OPEN' }] };
     },
     ClusterDutySettled: (event, { duties }) => {
-      const { clusterId: _, dutyId, ...settled } = withSealPlaces(event.data, event);
+      const { clusterId: _, dutyId, ...settled } = dataWithSealPlaces(event);
       return {
         duties: withChangesWhere(duties, { id: dutyId }, settled),
       };
@@ -122,7 +122,7 @@ export const clusterFolds: FoldsInto<
       twins: [...twins, { id, name, territory, results: [] }],
     }),
     TwinningResultRecorded: (event, { twins }) => {
-      const { clusterId: _, twinId, resultId: id, ...result } = withSealPlaces(event.data, event);
+      const { clusterId: _, twinId, resultId: id, ...result } = dataWithSealPlaces(event);
       return {
         twins: twins.map((one) => (one.id === twinId ? { ...one, results: [...one.results, { id, ...result }] } : one)),
       };

@@ -19,7 +19,7 @@ import {
 } from '@jointly/domain';
 import { parseStreamId, type DataOfType, type Instant } from '@jointly/kernel';
 import { wholeAssociation, type Change, type Recorded } from '@jointly/projections';
-import { changeFolds, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
 import type { AssociationDocument } from './documents';
 import { clusterFolds } from './cluster-folds';
@@ -110,7 +110,7 @@ const enterpriseFolds: FoldsInto<
 > = {
   EnterpriseRegistered: (event, { enterprises }) => {
     const { association, occurredAt: registeredAt, sequence: since } = event;
-    const { enterpriseId: id, village = null, memberNumber = null, ...entered } = withSealPlaces(event.data, event);
+    const { enterpriseId: id, village = null, memberNumber = null, ...entered } = dataWithSealPlaces(event);
     const nothingYet = { village, memberNumber, membership: 'NONE', memberships: [] } as const;
     enterprises.put(id, { association, id, ...entered, ...nothingYet, registeredAt, since });
   },
@@ -132,7 +132,7 @@ const enterpriseFolds: FoldsInto<
   MandateConfirmed: ({ data, metadata }, { mandates }) =>
     mandates.update(data.mandateId, { given: 'CONFIRMED_ON_BEHALF', confirmedById: metadata.actor }),
   PlotLocated: (event, tables) => {
-    const { latitude, longitude, plot } = withSealPlaces(event.data, event);
+    const { latitude, longitude, plot } = dataWithSealPlaces(event);
     const located = latitude && longitude ? [{ plot, latitude, longitude }] : [];
     tables.enterprises.update(event.data.enterpriseId, ({ plots = [] }) => ({
       plots: [...plots.filter((other) => other.plot !== plot), ...located],

@@ -11,7 +11,7 @@ import {
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type Change } from '@jointly/projections';
 import { omit, uniq } from 'es-toolkit';
-import { changeFolds, documentsUnchanged, withSealPlaces, type FoldsInto } from '../documents';
+import { changeFolds, dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../documents';
 import type { WithCorrections } from './corrections';
 import type { PersonDocument } from './documents';
 import { joinFolds } from './join-folds';
@@ -50,7 +50,7 @@ const updatePerson = (
 
 const contactFolds: FoldsInto<DirectoryTables, ContactEvent> = changeFolds(updatePerson)({
   ContactProposed: (event) => {
-    const { phone: newPhone, email: newEmail } = withSealPlaces(event.data, event);
+    const { phone: newPhone, email: newEmail } = dataWithSealPlaces(event);
     return ifSet({ newPhone, newEmail });
   },
   ContactConfirmed: ({ data }, { newPhone, newEmail, confirmedContacts }) => {
@@ -76,7 +76,7 @@ const endCorrection = (event: Recorded<CorrectionEvent>, tables: DirectoryTables
 const correctionFolds: FoldsInto<DirectoryTables, CorrectionEvent> = {
   CorrectionProposed: (event, tables) => {
     const field = fieldOfDetail[event.data.detail];
-    const value = withSealPlaces(event.data, event)[field];
+    const value = dataWithSealPlaces(event)[field];
     updateEntry(event, tables, ({ corrections }) => ({ corrections: { ...corrections, [field]: value } }));
   },
   CorrectionConfirmed: endCorrection,
@@ -97,7 +97,7 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   ...contactFolds,
   ...correctionFolds,
   EntryCorrected: (event, tables) => {
-    const entry = omit(withSealPlaces(event.data, event), ['subjectId', 'identity']);
+    const entry = omit(dataWithSealPlaces(event), ['subjectId', 'identity']);
     updateEntry(event, tables, () => entry);
   },
   EntryErased: (event, tables) => {
@@ -106,7 +106,7 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
     updateEntry(event, tables, () => ({ name: null, corrections: undefined, ...known }));
   },
   PersonRegistered: (event, { persons }) => {
-    const { personId: id, identity: _, ...entered } = withSealPlaces(event.data, event);
+    const { personId: id, identity: _, ...entered } = dataWithSealPlaces(event);
     persons.put(id, { id, ...nothingKnown, ...entered });
   },
   LoginConfirmed: documentsUnchanged,
@@ -119,7 +119,7 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
   LostPhoneConfirmed: documentsUnchanged,
   LostPhoneCancelled: documentsUnchanged,
   SupplierRegistered: (event, { suppliers }) => {
-    const { supplierId: id, institution = null, ...entered } = withSealPlaces(event.data, event);
+    const { supplierId: id, institution = null, ...entered } = dataWithSealPlaces(event);
     suppliers.put(id, {
       id,
       institution,

@@ -8,7 +8,7 @@ import {
   type StreamStates,
 } from '@jointly/projections';
 import { ifSet } from '@jointly/kernel';
-import { listed, withSealPlaces } from '../documents';
+import { dataWithSealPlaces, listed } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
 
 /** `since` is the number of the first event about a mark or a holder. */
@@ -51,7 +51,7 @@ export const qualityMarks = defineProjection({
 type EventOfType<Type extends QualityMarkEvent['type']> = RecordedOfType<QualityMarkEvent, Type>;
 
 function toCriteria(event: EventOfType<'QualityMarkSetUp' | 'MarkCriteriaChanged'>, mark: QualityMark) {
-  const { requirements, years, evidence } = withSealPlaces(event.data, event);
+  const { requirements, years, evidence } = dataWithSealPlaces(event);
   // `mark.years` has one entry for each version of the criteria.
   return { version: mark.years.length, requirements, years, evidence, decidedAt: event.occurredAt };
 }
@@ -61,14 +61,14 @@ type Audits = NonNullable<MarkHolderDocument['audits']>;
 function auditsAfter(audits: Audits, event: Recorded<QualityMarkEvent>): Audits {
   if (event.type === 'MarkAudited') return [...audits, toAudit(event)];
   if (event.type !== 'MarkNoticeAnswered') return audits;
-  const { reply } = withSealPlaces(event.data, event);
+  const { reply } = dataWithSealPlaces(event);
   // A member can only answer the latest audit of its licence.
   const answeredAudit = audits.findLast(({ subject }) => subject === 'LICENCE');
   return audits.map((audit) => (audit === answeredAudit ? { ...audit, reply } : audit));
 }
 
 function toAudit(event: EventOfType<'MarkAudited'>): Audits[number] {
-  const { auditId: id, subject, passed, findings, evidence, decision, decidableAt } = withSealPlaces(event.data, event);
+  const { auditId: id, subject, passed, findings, evidence, decision, decidableAt } = dataWithSealPlaces(event);
   return {
     id,
     subject,

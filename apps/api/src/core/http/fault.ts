@@ -55,6 +55,8 @@ type FaultReader = (error: Error) => Fault | undefined;
 
 const seconds = (milliseconds: number): number => Math.max(1, Math.ceil(milliseconds / 1_000));
 
+const unavailable = ({ message }: Error): Fault => new Fault('UNAVAILABLE', message, 503);
+
 /** Faults for errors of the libraries below, by the name of their class. */
 const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: number }) => Fault>> = {
   Overloaded: ({ message, retryAfterMs = 1_000 }) =>
@@ -69,10 +71,10 @@ const faultsByName: Readonly<Record<string, (error: Error & { retryAfterMs?: num
     ),
   LogStopped: () =>
     new Fault('UNAVAILABLE', 'The log can’t be written at the moment. Nothing was recorded. Try again later.', 503),
-  LogUnreachable: ({ message }) => new Fault('UNAVAILABLE', message, 503),
-  BucketUnreachable: ({ message }) => new Fault('UNAVAILABLE', message, 503),
-  BidsMissing: ({ message }) => new Fault('UNAVAILABLE', message, 503),
-  ProviderUnreachable: ({ message }) => new Fault('UNAVAILABLE', message, 503),
+  LogUnreachable: unavailable,
+  BucketUnreachable: unavailable,
+  BidsMissing: unavailable,
+  ProviderUnreachable: unavailable,
   UnsupportedPaper: ({ message }) => new Fault('UNSUPPORTED_MEDIA_TYPE', message, 415),
   NotReadableYet: ({ message, retryAfterMs = 1_000 }) =>
     new Fault('UNAVAILABLE', message, 503, { retryAfter: seconds(retryAfterMs) }),

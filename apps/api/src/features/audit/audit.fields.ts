@@ -1,6 +1,6 @@
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { checkpointKey, formatNoteKey, shortCheckpoint, signCheckpoint } from '@jointly/audit';
+import { checkpointKey, formatNoteKey, shortCheckpoint, signedCheckpoint } from '@jointly/audit';
 import { factsOfFigure } from '@jointly/indicators';
 import { described, enumSchema, type EnterpriseId } from '@jointly/kernel';
 import { defineDocument, facts, history, historyEntryShape, type HistoryEntry } from '@jointly/read-models';
@@ -93,16 +93,16 @@ export const checkpoint = defineField('Query', 'checkpoint', {
   waitsFor: [],
   async answer(viewer, _args, models) {
     await inspect(viewer, { at: 'CHECKPOINT' }, models);
-    const { log, signingKey } = models;
+    const { log } = models;
     // The events of each association are hashed in a Merkle tree of their own.
     const tree = log.trees().find(({ association }) => association === viewer.association);
     if (!tree) throw notFound('association');
-    const { logId, restoreEpoch: epoch } = log.identity;
+
     return {
       size: tree.size,
-      note: signCheckpoint({ ...tree, logId, epoch }, signingKey),
+      note: signedCheckpoint(log, tree, models).note,
       onPaper: shortCheckpoint(tree),
-      key: formatNoteKey(checkpointKey(logId, signingKey)),
+      key: formatNoteKey(checkpointKey(log.identity.logId, models.signingKey)),
     };
   },
 });

@@ -3,6 +3,7 @@ import { chunk } from 'es-toolkit';
 import { InviteEnterprises, isMember, mostInvitedAtOnce, OpenBulkPurchaseAgain } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import type { MutationHandler } from '../../core/commands/handler';
+import type { Identified } from '../../core/entities/entity-registry';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import { loadEnterprise, loadPurchase } from '../../core/queries/states';
@@ -10,7 +11,7 @@ import { loadEnterprise, loadPurchase } from '../../core/queries/states';
 /** The enterprises that were invited to a purchase and are still members. */
 const invitedMembers = defineQuery({
   waitsFor: [],
-  async answer(_viewer, { id }: { readonly id: string }, models): Promise<string[]> {
+  async answer(_viewer, { id }: Identified, models): Promise<string[]> {
     const state = await loadPurchase(id, models);
     const invited = state.status === 'ABSENT' ? [] : [...state.invitations.keys()].sort();
     return filterAsync(invited, async (one) => isMember(await loadEnterprise(one, models)));

@@ -1,5 +1,4 @@
 // The review of the money, for officers and for auditors of a period.
-import { ArgsType } from '@nestjs/graphql';
 import { described, indexBy, type Instant } from '@jointly/kernel';
 import { defineDocument, findings, reviewLineFields, type ReviewLine } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
@@ -19,7 +18,6 @@ const lineShape = defineDocument('ReviewLine', 'An entry that an auditor of the 
   entry: described(logEntryShape, 'The event that entered it, with its people and its papers.'),
 });
 
-@ArgsType()
 class ReviewArgs extends PageArgs {
   @OptionalArg(DateTime, 'Only what is dated or was entered from then on.')
   periodStartsAt?: Instant | null;

@@ -1,5 +1,5 @@
 // The association's own record, which every member may see.
-import { ArgsType, Int } from '@nestjs/graphql';
+import { Int } from '@nestjs/graphql';
 import { Max, Min } from 'class-validator';
 import { uniq } from 'es-toolkit';
 import { localTime } from '@jointly/domain';
@@ -19,7 +19,6 @@ import { defineField } from '../../core/fields/define-field';
 import { inspect } from '../../core/rights/inspect';
 import { association } from '../parties/association.fields';
 
-@ArgsType()
 class YearArgs {
   @OptionalArg(Int, 'The calendar year, such as 2026. Absent for the year of the last finished quarter.')
   @Min(2000)

@@ -1,5 +1,6 @@
 import { memberParticipationShape, recordShape, reliabilityShape, savingsShape } from '@jointly/indicators';
 import { enterpriseShape } from '@jointly/read-models';
+import type { Identified } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery, type QueryDefinition } from '../../core/queries/query';
 import { participation, record, reliability, savings } from './indicators.fields';
@@ -14,7 +15,7 @@ const ofEnterprise = <Figure, Shown>(
 ) =>
   defineQuery({
     waitsFor,
-    async answer(viewer, { id: enterpriseId }: { readonly id: string }, models): Promise<Shown | null> {
+    async answer(viewer, { id: enterpriseId }: Identified, models): Promise<Shown | null> {
       if (!(await viewer.sees(enterpriseId))) return null;
       return shown(await answer(viewer, { enterpriseId }, models)) ?? null;
     },

@@ -12,6 +12,7 @@ import type { ItemDocument } from '@jointly/read-models';
 import DataLoader from 'dataloader';
 import type { ReadModels } from '@jointly/installation';
 import { oncePerState } from '@jointly/kernel';
+import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { defineField } from '../../core/fields/define-field';
 
@@ -33,7 +34,7 @@ const numbersFor = oncePerState(
 
 const numberOfItem = defineQuery({
   waitsFor: [memberInvoices],
-  answer: (viewer, { id }: { readonly id: string }, models) => numbersFor(viewer, models).load(id),
+  answer: (viewer, { id }: Identified, models) => numbersFor(viewer, models).load(id),
 });
 
 export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {

@@ -2,7 +2,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ID } from '@nestjs/graphql';
 import { Type } from '@sinclair/typebox';
-import { checkpointKey, EventProver, formatNoteKey, signCheckpoint } from '@jointly/audit';
+import { checkpointKey, EventProver, formatNoteKey, signedCheckpoint } from '@jointly/audit';
 import {
   idSchema,
   instantSchema,
@@ -105,9 +105,9 @@ export const paymentRecord = defineField('Query', 'paymentRecord', {
 /** It reads every leaf of the association's tree. Other requests are answered meanwhile. */
 async function proveRecord(issued: IssuedRecord, { log, signingKey }: ReadModels): Promise<string> {
   const tree = log.trees().find(({ association }) => association === issued.association)!;
-  const { logId, restoreEpoch: epoch } = log.identity;
+
   const sequence = log.sequenceOf(issued)!;
-  const prover = new EventProver(sequence, signCheckpoint({ ...tree, logId, epoch }, signingKey));
+  const prover = new EventProver(sequence, signedCheckpoint(log, tree, { signingKey }).note);
   for (const row of log.rows(issued.association, 1, tree.size)) {
     prover.add(row);
     if (row.sequence % 1000 === 0) await nextTurn();

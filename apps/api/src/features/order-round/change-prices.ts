@@ -19,6 +19,7 @@ import { MalformedCommand } from '@jointly/event-store';
 import { described, ifSet, optional } from '@jointly/kernel';
 import { orderRounds, type SupplyVersionDocument } from '@jointly/read-models';
 import type { MutationHandler, SendCommand } from '../../core/commands/handler';
+import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { proposeTerms } from './propose-terms';
 import { loadArticles, loadPriceList } from './reading';
@@ -78,7 +79,7 @@ const newestVersion = defineQuery({
 const articlesOfList = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
-  async answer(_viewer, { id }: { readonly id: string }, models) {
+  async answer(_viewer, { id }: Identified, models) {
     const [list] = await models.orderRounds.priceListsById([id]);
     if (!list) throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'price list', field: 'priceListId' })]);
     return loadArticles(id, models);

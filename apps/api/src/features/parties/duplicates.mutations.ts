@@ -8,13 +8,14 @@ import type { MutationContext, MutationHandler } from '../../core/commands/handl
 import { mutation } from '../../core/commands/mutation';
 import { Node } from '../../core/graphql/types/interfaces';
 import { changedEntity } from '../../core/commands/payload';
+import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { hasEnded } from './has-ended';
 
 const duplicateEntry = defineQuery({
   waitsFor: [directory, history],
   latest: true,
-  async answer(_viewer, { id }: { readonly id: string }, models) {
+  async answer(_viewer, { id }: Identified, models) {
     const isPerson = id.startsWith('person_');
     const [types, [entry], all] = await Promise.all([
       models.history.typesAbout(id),

@@ -4,13 +4,14 @@ import { clusterShape, directory } from '@jointly/read-models';
 import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
+import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import type { YearArgs } from './firm-report.fields';
 import { smallestGroup } from './training.fields';
 
 const returns = [changedEntity(clusterShape, ({ data }) => data['clusterId'] as string)];
 
-type OfYear = YearArgs & { readonly id: string };
+type OfYear = YearArgs & Identified;
 
 const hasEnoughReports = defineQuery({
   waitsFor: [directory],

@@ -2,7 +2,7 @@
 import { associationBook, type YearEvent } from '@jointly/domain';
 import { latest, type Instant } from '@jointly/kernel';
 import { withChange, type Change, type RecordedOfType } from '@jointly/projections';
-import { documentsUnchanged, withSealPlaces, type FoldsInto } from '../../documents';
+import { dataWithSealPlaces, documentsUnchanged, type FoldsInto } from '../../documents';
 import { localDay } from '../days';
 import type { AccountTables } from '../tables';
 import type { BookYears, Closing } from './documents';
@@ -47,7 +47,7 @@ function changeYears({ data }: BookEvent, { years }: AccountTables, update: Chan
 export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
   YearClosingProposed: (event, tables) => {
     const { yearChangeId, yearStartsAt: startsAt, yearEndsAt: endsAt, cashCounted, countedAt } = event.data;
-    const { note = null, evidence = null } = withSealPlaces(event.data, event);
+    const { note = null, evidence = null } = dataWithSealPlaces(event);
     const proposedById = event.metadata.actor;
     const proposed = { yearChangeId, startsAt, endsAt, proposedById, cashCounted, countedAt, note, evidence };
     changeYears(event, tables, { proposed, waiting: { yearChangeId, endsAt } });

@@ -14,7 +14,7 @@ import {
 } from '@jointly/domain';
 import { canonicalJson, groupBy, ifSet, indexBy, money, parseStreamId, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
-import { withSealPlaces } from '../../documents';
+import { dataWithSealPlaces } from '../../documents';
 import { toStep, type Award, type LimitsKept, type Purchase, type Step } from '../observed';
 import { observation, type Tables } from '../tables';
 
@@ -76,7 +76,7 @@ function toAward(
   state: PurchaseState,
   tables: Tables,
 ): Award {
-  const { offerId, supplierId, estimatedValue: value, limit, reason } = withSealPlaces(event.data, event);
+  const { offerId, supplierId, estimatedValue: value, limit, reason } = dataWithSealPlaces(event);
   const compared = (compareOffers(state)?.offers ?? []).flatMap(({ offerId: id, total, unitPrice }) =>
     offers.filter((offer) => offer.offerId === id).map((offer) => ({ ...offer, total, unitPrice })),
   );

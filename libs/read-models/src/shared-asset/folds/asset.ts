@@ -1,7 +1,7 @@
 // Keeps an asset's file up to date. It contains the details: opening hours, tariffs and prices for comparison.
 import { sortBy } from 'es-toolkit';
 import { sealedAt } from '@jointly/kernel';
-import { changeFolds, withChangesWhere, documentsUnchanged, withSealPlaces } from '../../documents';
+import { changeFolds, dataWithSealPlaces, withChangesWhere, documentsUnchanged } from '../../documents';
 import type { AssetDetails } from '../file-documents';
 import { updateAssetDetails, type AssetFolds, type EventOfType } from './update';
 import { noteReading } from './readings';
@@ -39,7 +39,7 @@ export const assetFolds = {
       };
     },
     HireBaselineDeclared: (event, { hireBaselines }) => {
-      const { assetId: _, baselineId: id, declaredBy: declaredById, ...declared } = withSealPlaces(event.data, event);
+      const { assetId: _, baselineId: id, declaredBy: declaredById, ...declared } = dataWithSealPlaces(event);
       const baseline = { id, ...declared, declaredById, verifiedById: null, verifiedAt: null };
       return { hireBaselines: [...hireBaselines, baseline] };
     },

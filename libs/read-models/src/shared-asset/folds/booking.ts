@@ -1,7 +1,7 @@
 // Keeps bookings up to date until the asset is handed over.
 import { earliest, millisecondsBetween, sealedAt, type Instant, type SealedAt } from '@jointly/kernel';
 import { omit } from 'es-toolkit';
-import { changeFolds, withSealPlaces } from '../../documents';
+import { changeFolds, dataWithSealPlaces, withSealPlaces } from '../../documents';
 import type { BookingDocument, BookingEnding } from '../booking-documents';
 import type { AssetTables } from '../tables';
 import { updateBooking, updateAssetDetails, type AssetFolds, type EventOfType } from './update';
@@ -25,7 +25,7 @@ export const bookingFolds = {
     series.put(id, { id, ...requested, releasedBecause: null });
   },
   SeriesReleased: (event, { series }) => {
-    const { seriesId, reason: releasedBecause = null } = withSealPlaces(event.data, event);
+    const { seriesId, reason: releasedBecause = null } = dataWithSealPlaces(event);
     series.update(seriesId, { releasedBecause });
   },
   ...changeFolds(updateBooking)({
@@ -54,7 +54,7 @@ export const bookingFolds = {
       return { ...asEnded(event, 'DISPLACED'), displacement, displacedBy };
     },
     WaitlistLeft: (event) => {
-      const { cause, reason = null } = withSealPlaces(event.data, event);
+      const { cause, reason = null } = dataWithSealPlaces(event);
       return asEnded(event, statusAfterWaiting[cause], { cause, reason });
     },
   }),
@@ -62,7 +62,7 @@ export const bookingFolds = {
 
 /** If a booking was released with its whole series, the reason that was given for the series. */
 function reasonOf(event: EventOfType<'BookingReleased'>, { series }: AssetTables): SealedAt | null {
-  const { seriesId, reason = null } = withSealPlaces(event.data, event);
+  const { seriesId, reason = null } = dataWithSealPlaces(event);
   return seriesId === undefined ? reason : series.getOrThrow(seriesId).releasedBecause;
 }
 

@@ -1,20 +1,20 @@
 // Keeps the downtimes and the maintenance of an asset up to date.
 import { sealedAt } from '@jointly/kernel';
 import { withChange, type Change } from '@jointly/projections';
-import { documentsUnchanged, withSealPlaces } from '../../documents';
+import { dataWithSealPlaces, documentsUnchanged } from '../../documents';
 import type { BlockDocument, MaintenanceDocument } from '../block-documents';
 import type { AssetTables } from '../tables';
 import { type AssetFolds, type EventOfType, updateAssetDetails } from './update';
 
 export const upkeepFolds = {
   DowntimeReported: (event, { blocks }) => {
-    const { downtimeId: id, reportedBy: reportedById, ...downtime } = withSealPlaces(event.data, event);
+    const { downtimeId: id, reportedBy: reportedById, ...downtime } = dataWithSealPlaces(event);
     const started = { of: 'DOWNTIME', id, ...downtime, end: null, reportedById, takesTime: true } as const;
     blocks.put([downtime.assetId, id], { ...started, ...firstRecorded(event) });
   },
   // It is listed with the damages, which competitors don't see. It becomes a downtime once somebody confirms it.
   BreakdownReported: (event, tables) => {
-    const { downtimeId: id, bookingId, summary } = withSealPlaces(event.data, event);
+    const { downtimeId: id, bookingId, summary } = dataWithSealPlaces(event);
     const damage = { id, bookingId, summary, reportedById: event.metadata.actor, at: event.occurredAt };
     updateAssetDetails(event, tables, ({ damages }) => ({ damages: [...damages, damage] }));
   },

@@ -1,6 +1,6 @@
 // Keeps bookings up to date from the hand-over of the asset to the bill.
 import { Decimal, earliest, latest } from '@jointly/kernel';
-import { withSealPlaces, documentsUnchanged } from '../../documents';
+import { dataWithSealPlaces, documentsUnchanged } from '../../documents';
 import type { BillDocument } from '../booking-documents';
 import type { LedgerRow } from '../documents';
 import type { AssetTables } from '../tables';
@@ -10,7 +10,7 @@ import { correctReading, noteReading } from './readings';
 
 export const usageFolds = {
   AssetHandedOver: (event, tables) => {
-    const handOver = { ...withSealPlaces(event.data, event), recordedById: event.metadata.actor };
+    const handOver = { ...dataWithSealPlaces(event), recordedById: event.metadata.actor };
     updateBooking(event, tables, ({ start, end }) => ({
       status: 'IN_USE',
       takenFrom: earliest(start, handOver.at),
@@ -24,7 +24,7 @@ export const usageFolds = {
   },
   ReturnOverdue: (event, tables) => updateBooking(event, tables, { overdueAt: event.occurredAt }),
   AssetReturned: (event, tables) => {
-    const returned = { ...withSealPlaces(event.data, event), recordedById: event.metadata.actor };
+    const returned = { ...dataWithSealPlaces(event), recordedById: event.metadata.actor };
     updateBooking(event, tables, ({ end, overdueAt }) => ({
       status: 'RETURNED',
       // the asset was back in time, and only the record was late
@@ -74,7 +74,7 @@ export const usageFolds = {
     appendToLedger({ ...event, occurredAt: waivedAt }, 'FEE', -event.data.amount.minor, null, tables);
   },
   DamageReported: (event, tables) => {
-    const { assetId: _, damageId: id, reportedBy: reportedById, ...damage } = withSealPlaces(event.data, event);
+    const { assetId: _, damageId: id, reportedBy: reportedById, ...damage } = dataWithSealPlaces(event);
     updateAssetDetails(event, tables, ({ damages }) => ({
       damages: [...damages, { id, ...damage, reportedById, at: event.occurredAt }],
     }));

@@ -1,6 +1,7 @@
-import { accept, described, optional, type EnterpriseId } from '@jointly/kernel';
+import { accept, described, optional } from '@jointly/kernel';
 import type { OnBehalf } from '../../../../authority';
 import { isWithdrawal } from '../../../../authority/unconfirmed-commands';
+import type { ByEnterprise } from '../../../../framework/lookups';
 import { reasonSchema } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
 import type { BulkPurchaseEvent } from '../../events';
@@ -10,7 +11,7 @@ import type { Purchase } from '../../state/purchase';
 import { leaverPurchaseCommand, memberPurchaseCommand } from '../purchase-command';
 import { declineReasonSchema } from '../../../../parts/decline-reason';
 
-type Withdrawing = OnBehalf & { readonly enterpriseId: EnterpriseId };
+type Withdrawing = OnBehalf & ByEnterprise;
 
 const hasSomethingToWithdraw: PurchaseRule<Withdrawing> = (purchase, command, known) => {
   const { demandClosed, demands, commitments, confirmation } = purchase;
