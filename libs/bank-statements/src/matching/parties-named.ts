@@ -1,6 +1,6 @@
 // Finds the parties that the text of a payment names.
 import { uniq } from 'es-toolkit';
-import { groupBy, idsOf } from '@jointly/kernel';
+import { getOrAdd, groupBy, idsOf } from '@jointly/kernel';
 import { isMonthName, wordsOf } from '@jointly/tables';
 import type { Known, KnownParty, Payment } from './known-data';
 
@@ -14,8 +14,7 @@ function partyFinder(parties: readonly KnownParty[]): (text: string) => string[]
     words: uniq(significantWords(name)).filter((word) => word.length > 2 || /\d/.test(word)),
   }));
   const partiesByWord = new Map<string, Set<string>>();
-  for (const { id, words } of all)
-    for (const word of words) partiesByWord.set(word, (partiesByWord.get(word) ?? new Set()).add(id));
+  for (const { id, words } of all) for (const word of words) getOrAdd(partiesByWord, word, () => new Set()).add(id);
   const countParties = (word: string): number => partiesByWord.get(word)!.size;
   const isUnique = (word: string): boolean => countParties(word) === 1 && /\p{L}/u.test(word);
   // Each party is looked up by its rarest words only, since "press" would find hundreds.

@@ -1,5 +1,5 @@
 // The account of one party in one book: what the party owes and is owed, item by item.
-import { days, later, money, type Aggregate, type Deadline } from '@jointly/kernel';
+import { daysAfter, money, type Aggregate, type Deadline } from '@jointly/kernel';
 import { requireExisting } from '../framework/existing';
 import { getOrThrow } from '../framework/get-or-throw';
 import { collectCommands } from '../framework/collect';
@@ -29,7 +29,7 @@ function deadlines(state: AccountState): readonly Deadline[] {
     if (!item.observed || isInFirstDispute) return [];
     const dueAt = currentDueDate(state.items, item);
     const hasLapsed = item.lapsed === dueAt;
-    return dueAt && !hasLapsed ? [{ name: item.itemId, due: later(dueAt, days(item.observed.graceDays)) }] : [];
+    return dueAt && !hasLapsed ? [{ name: item.itemId, due: daysAfter(dueAt, item.observed.graceDays) }] : [];
   });
 }
 

@@ -1,8 +1,7 @@
 import { sortBy, sumBy, uniq } from 'es-toolkit';
 import type { Discharge, ObligationFact } from '@jointly/indicators';
 import {
-  days,
-  later,
+  daysAfter,
   money,
   neutral,
   observedAt,
@@ -118,7 +117,7 @@ function observedParts(account: OpenAccount, { itemId, minor, left, open, lapsed
   }));
   // If the due date was changed after the grace period of the old one had ended, the member has time again.
   if (lapsed !== dueAt || open === 0) return settled;
-  return [...settled, { minor: open, outcome: '0', observedAt: later(dueAt, days(graceDays)), unpaid: true }];
+  return [...settled, { minor: open, outcome: '0', observedAt: daysAfter(dueAt, graceDays), unpaid: true }];
 }
 
 /**
@@ -146,7 +145,7 @@ function observeCredit(credit: Item, { dueAt, graceDays }: Due): Observation {
   if (payer ?? guaranteed) return { outcome: '0', observedAt: paidAt ? observedAt(dueAt, paidAt, graceDays) : dueAt };
   const at = countsFrom ?? paidAt ?? datedAt!;
   // Money that the association owed the member says nothing about the member. After the grace period it is a late payment.
-  if (kind === 'OBLIGATION' && at <= later(dueAt, days(graceDays))) return { outcome: neutral, observedAt: dueAt };
+  if (kind === 'OBLIGATION' && at <= daysAfter(dueAt, graceDays)) return { outcome: neutral, observedAt: dueAt };
   return { outcome: paymentOutcome(dueAt, at, graceDays), observedAt: observedAt(dueAt, at, graceDays), paidAt: at };
 }
 

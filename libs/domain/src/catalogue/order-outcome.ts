@@ -1,5 +1,5 @@
 // Says whether an order came as the members were promised: at the confirmed price, and in time.
-import { days, Decimal, later, latest, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
+import { daysAfter, Decimal, latest, sumMinor, type Instant, type RecordedEvent } from '@jointly/kernel';
 import { onTime } from '../kinds/bulk-purchase/rules/supplier-record';
 import type { Purchase } from '../kinds/bulk-purchase/state/purchase';
 import { minorAt } from '../kinds/order-round/price-list/article';
@@ -46,7 +46,7 @@ function roundPricesHeld({ bills, order }: Round): boolean | null {
 }
 
 /** Goods are expected on a day, not at a minute. */
-const isOnTheDay = (arrivedAt: Instant, expectedAt: Instant): boolean => arrivedAt < later(expectedAt, days(1));
+const isOnTheDay = (arrivedAt: Instant, expectedAt: Instant): boolean => arrivedAt < daysAfter(expectedAt, 1);
 
 function purchaseOutcome(purchase: Purchase, of: OrderOutcome['of']): OrderOutcome {
   const arrivals = [...purchase.deliveries.values()].map(({ arrivedAt }) => arrivedAt);

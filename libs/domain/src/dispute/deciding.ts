@@ -2,9 +2,8 @@
 import { omit } from 'es-toolkit';
 import {
   accept,
-  days,
+  daysAfter,
   ifSet,
-  later,
   newId,
   optional,
   described,
@@ -139,7 +138,7 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
     rules: [isNotErased, isOwed],
     decide: ({ now }, { of: disputeIds, proposed, outcomeId: replaces }, { association }) => {
       const outcome = omit(proposed!, ['by']);
-      const dueAt = later(now, days(getRules(association).paymentDueDays));
+      const dueAt = daysAfter(now, getRules(association).paymentDueDays);
       return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...ifSet({ replaces }), dueAt } });
     },
   },

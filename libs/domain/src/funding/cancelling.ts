@@ -1,8 +1,7 @@
 // Money of a funding goes back because its plan was given up, or because the joint action is over.
 import {
   accept,
-  days,
-  later,
+  daysAfter,
   money,
   newId,
   optional,
@@ -89,7 +88,7 @@ function endingEvents(
   ending: Ending,
   borne: ReadonlyMap<string, Money>,
 ) {
-  const terms = { borne, returnId: newId('return', id), dueAt: later(now, days(funding.paymentDueDays)) };
+  const terms = { borne, returnId: newId('return', id), dueAt: daysAfter(now, funding.paymentDueDays) };
   const event: FundingEvent = { type: 'FundingCancelled', data: { ...ending, ...fundingIds(fund, funding) } };
   return [event, ...returnEvents(fund, funding, terms)];
 }

@@ -1,5 +1,5 @@
 // The events by which a funding closes, and by which its money goes back.
-import { ifSet, later, days, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
+import { daysAfter, ifSet, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
 import { isWithdrawal, consentIn, rejectLapsedPapers, type PaperEvent } from '../authority';
 import type { ByEnterprise } from '../framework/lookups';
 import type { FundingEvent } from './events';
@@ -24,7 +24,7 @@ export function closingEvents(
   const withdrawals = [...history.words.filter(isWithdrawal).values()];
   const funding = withoutContributions(currentFunding(history), withdrawals);
   const reached = isReached(funding);
-  const dueAt = later(at, days(funding.paymentDueDays));
+  const dueAt = daysAfter(at, funding.paymentDueDays);
   const parts = amountsToCall(funding);
   const ids = fundingIds(history, funding);
   const called = sortedContributions(funding).flatMap(([enterpriseId, { pledgeId }]): FundingEvent[] => {

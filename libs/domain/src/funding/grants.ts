@@ -2,10 +2,9 @@
 import { omit } from 'es-toolkit';
 import {
   accept,
-  days,
+  daysAfter,
   Decimal,
   ifSet,
-  later,
   money,
   newId,
   newIdOf,
@@ -79,7 +78,7 @@ export const RecordGrant = fundingCommand({
   decide: ({ id, data }, fund) => {
     const { grantorId, ...grant } = omit(data, ['actionId']);
     const funding = currentFunding(fund);
-    const dueAt = later(funding.closesAt, days(funding.paymentDueDays));
+    const dueAt = daysAfter(funding.closesAt, funding.paymentDueDays);
     const debt = grantorId !== undefined && { party: supplierParty(grantorId) };
     return accept({
       type: 'GrantRecorded',
@@ -197,7 +196,7 @@ export const BridgeGrant = fundingCommand({
     const party = findParty(partyId, known);
     const bridge = party && { bridge: { party, itemId: newId('charge', id) } };
     const replaces = grant.bridge && { replaces: grant.bridge };
-    const due = { amount: grant.owed, dueAt: later(now, days(funding.paymentDueDays)) };
+    const due = { amount: grant.owed, dueAt: daysAfter(now, funding.paymentDueDays) };
     return accept({
       type: 'GrantBridged',
       data: { ...fundingIds(fund, funding), grantId, ...bridge, ...replaces, ...due, evidence },

@@ -1,5 +1,5 @@
 // To whom a cost is owed: a supplier, or the book's own account if no supplier is named.
-import { days, ifSet, later, optional, type Command, type Instant, type StreamState } from '@jointly/kernel';
+import { daysAfter, ifSet, optional, type Command, type Instant, type StreamState } from '@jointly/kernel';
 import { getRules, type AssociationLookups, type PolicyOn } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
@@ -41,6 +41,6 @@ export const supplierDebt = (
   { association }: AssociationLookups,
 ) => {
   const { supplierId, dueAt } = data;
-  const usual = later(now, days(getRules(association).paymentDueDays));
+  const usual = daysAfter(now, getRules(association).paymentDueDays);
   return { ...ifSet({ supplierId }), dueAt: dueAt ?? usual };
 };

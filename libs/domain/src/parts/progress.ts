@@ -1,9 +1,8 @@
 // Shows members how full a pool is, without revealing what any of them takes.
 import { Map } from 'immutable';
 import {
-  days,
+  daysAfter,
   defineEvent,
-  later,
   quantityToDecimal,
   described,
   type Deadline,
@@ -71,7 +70,7 @@ export function withChangedPart(progress: Progress, { data, metadata, occurredAt
   );
   const isDue = progress.dueAt === undefined && persons.size >= fewestFirms;
   const changedBy = progress.changedBy.set(enterpriseId, person);
-  return { ...progress, changedBy, persons, ...(isDue && { dueAt: later(occurredAt, days(1)) }) };
+  return { ...progress, changedBy, persons, ...(isDue && { dueAt: daysAfter(occurredAt, 1) }) };
 }
 
 function decrementCount(persons: Progress['persons'], person: string): Progress['persons'] {

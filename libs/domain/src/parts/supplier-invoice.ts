@@ -1,5 +1,5 @@
 // What holds for a supplier's invoice in every kind of purchase.
-import { days, later, type Instant, type Refusal } from '@jointly/kernel';
+import { daysAfter, type Instant, type Refusal } from '@jointly/kernel';
 import { hasDocument } from '../accounts/state/balances';
 import type { AccountLookups } from '../authority';
 import { refusal } from '../framework/refusals';
@@ -25,4 +25,4 @@ const daysAfterDelivery = { ON_DELIVERY: 0, IN_30_DAYS: 30, IN_60_DAYS: 60 };
  * @param deliveredAt when the goods arrived or, until then, when they are expected
  */
 export const dueByTerms = (payment: PaymentTime, deliveredAt: Instant, now: Instant): Instant =>
-  payment === 'BEFORE_LOADING' ? now : later(deliveredAt, days(daysAfterDelivery[payment]));
+  payment === 'BEFORE_LOADING' ? now : daysAfter(deliveredAt, daysAfterDelivery[payment]);

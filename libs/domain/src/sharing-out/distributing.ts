@@ -1,6 +1,5 @@
 // One person proposes a distribution of the surplus, and another one approves it.
-import { sumBy } from 'es-toolkit';
-import { accept, ifSet, newIdOf, optional, partId, described, type Instant } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, optional, partId, described, sumAmounts, type Instant } from '@jointly/kernel';
 import { isNotClusterAgent, requiresRole, mayKeepBooks, type AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { withAssociation } from '../framework/lookups';
@@ -71,7 +70,7 @@ const hasSurplusToShare: ProposingRule = (pool, { data, now }, known) => {
   if (method === 'KEPT') return undefined;
   if (parts.length > mostParts) return refusal('TOO_MANY_PARTS', { parts: parts.length, most: mostParts });
   // The parts add up to less than the surplus if it is to be shared by a measure that nobody has yet, such as use.
-  const shared = sumBy([...parts, ...putAside], ({ amount }) => amount.minor);
+  const shared = sumAmounts([...parts, ...putAside]);
   // The sentence has no place for the method. Programs get it beside the sentence.
   const values = { by: method, first: firstStep[method] };
   return shared === surplus.minor ? undefined : refusal('NOBODY_TO_SHARE', values);

@@ -9,6 +9,7 @@ import {
   money,
   negateMoney,
   days,
+  sumAmounts,
   type EnterpriseId,
   type Instant,
   type Money,
@@ -52,7 +53,7 @@ export function computeDistribution(pool: Pool, { shares, covered, now }: Circum
   const costs = -sumTakings(recent, ['cost']);
   const whole = unsharedSurplus(pool, covered);
   const putAside = fillReserves(pool, whole);
-  const afterReserves = whole - sumBy(putAside, ({ amount }) => amount.minor);
+  const afterReserves = whole - sumAmounts(putAside);
   const interestParts = computeInterest(pool, now, Math.max(0, afterReserves));
   const rest = afterReserves - sumParts(interestParts);
   const weights = agreedWeights(terms.rest, recent, shares);

@@ -1,4 +1,5 @@
 import type { TSchema } from '@sinclair/typebox';
+import { getOrAdd } from '../by-key';
 import { NamedError } from '../named-error';
 import type { DomainEvent, EventDefinition, RecordedEvent, StoredEvent } from './event';
 import { LogRestored } from './log-restored';
@@ -61,8 +62,7 @@ export class EventRegistry {
 
   /** Why an event of the log, after upcasting, does not fit its schema; undefined if it fits. @throws UnknownEvent */
   schemaError(event: DomainEvent): string | undefined {
-    const schema = this.stored.get(event.type) ?? asStored(this.definition(event.type).schema);
-    this.stored.set(event.type, schema);
+    const schema = getOrAdd(this.stored, event.type, () => asStored(this.definition(event.type).schema));
     return findSchemaViolation(event, schema)?.message;
   }
 

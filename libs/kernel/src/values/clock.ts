@@ -58,6 +58,11 @@ export const millisecondsBetween = (from: string, until: string): number => Date
 
 export const days = (count: number): number => count * 86_400_000;
 
+/** These days have 24 hours each, whatever the clocks of a time zone do. */
+export const daysAfter = (from: Instant, count: number): Instant => later(from, days(count));
+
+export const daysBefore = (from: Instant, count: number): Instant => daysAfter(from, -count);
+
 export const earliest = (a: Instant, b: Instant): Instant => (a < b ? a : b);
 
 export const latest = (a: Instant, b: Instant): Instant => (a > b ? a : b);

@@ -104,6 +104,10 @@ export const sumMoney = (amounts: readonly Money[], currency: Currency): Money =
 /** The sum in minor units of amounts, items or lines that have the same currency. */
 export const sumMinor = (all: readonly { readonly minor: number }[]): number => sumBy(all, ({ minor }) => minor);
 
+/** The same for things that each have an `amount`. */
+export const sumAmounts = (all: readonly { readonly amount: Money }[]): number =>
+  sumBy(all, ({ amount }) => amount.minor);
+
 function sameCurrency(a: Money, b: Money): Money {
   if (a.currency !== b.currency) throw new InvalidMoney(`${a.currency} and ${b.currency} can't be added.`);
   return b;

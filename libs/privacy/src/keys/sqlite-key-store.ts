@@ -2,7 +2,7 @@ import { createSecretKey, randomBytes, type KeyObject } from 'node:crypto';
 import { chmodSync, existsSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { LRUCache } from 'lru-cache';
-import { canonicalJson, NamedError, type AssociationId, type KeyRecord } from '@jointly/kernel';
+import { canonicalJson, getOrAdd, NamedError, type AssociationId, type KeyRecord } from '@jointly/kernel';
 import { unwrap, wrap } from '../gcm';
 import { keyIdOf, newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
 import { isLogSecret, logSecretPurpose, logSecretRecord } from './log-secret';
@@ -251,11 +251,11 @@ export class SqliteKeyStore implements KeyStore {
 
   private open(row: Row): DataKey | 'destroyed' {
     if (!row.wrapped) return 'destroyed';
-    const cached = this.openedKeys.get(row.id);
-    if (cached) return cached;
-    const key = { id: row.id, secret: createSecretKey(unwrap(this.wrapping, row.wrapped, rowBinding(row))) };
-    this.openedKeys.set(key.id, key);
-    return key;
+    const { id, wrapped } = row;
+    return getOrAdd(this.openedKeys, id, () => ({
+      id,
+      secret: createSecretKey(unwrap(this.wrapping, wrapped, rowBinding(row))),
+    }));
   }
 
   /**

@@ -3,6 +3,7 @@ import Database from 'better-sqlite3';
 import type { CompiledQuery, DatabaseConnection, QueryResult } from 'kysely';
 import { LRUCache } from 'lru-cache';
 import { isDamage, type Position } from '@jointly/event-store';
+import { getOrAdd } from '@jointly/kernel';
 import type { ProjectionStatus } from './status';
 
 /** Where readers report damage of a file, and learn how far it is and whether it was made again. */
@@ -82,9 +83,7 @@ export class ReadModelFile implements DatabaseConnection {
   }
 
   private prepared(sql: string): Database.Statement<unknown[]> {
-    const statement = this.statements.get(sql) ?? this.database.prepare<unknown[]>(sql);
-    this.statements.set(sql, statement);
-    return statement;
+    return getOrAdd(this.statements, sql, () => this.database.prepare<unknown[]>(sql));
   }
 
   streamQuery(): never {

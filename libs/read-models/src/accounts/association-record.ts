@@ -1,6 +1,6 @@
 // The cases from which the association's own record is counted, as far as they come from its accounts.
 import type { Observed, Period } from '@jointly/indicators';
-import { days, later, type Instant } from '@jointly/kernel';
+import { daysAfter, daysBefore, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { parseDocument } from '../documents';
 import type { Reader } from '../reader';
@@ -31,10 +31,10 @@ function* listCases(item: Item, isWrittenOff: boolean): Generator<Omit<Observed,
   const { kind, dueAt, settledAt, paidAt, recordedAt, disputeId } = item;
   const caseDueAt = (at: Instant) => ({ at, counts: settledAt !== null && settledAt <= at && !isWrittenOff });
   const since = owedSince(item);
-  if (since) yield { of: 'membersPaid', ...caseDueAt(later(since, days(daysToPay))) };
+  if (since) yield { of: 'membersPaid', ...caseDueAt(daysAfter(since, daysToPay)) };
   if (kind === 'INVOICE' && dueAt && !disputeId) yield { of: 'suppliersPaid', ...caseDueAt(dueAt) };
   if (isReceived(item) && paidAt)
-    yield { of: 'recordedPromptly', at: recordedAt, counts: recordedAt <= later(paidAt, days(daysToRecord)) };
+    yield { of: 'recordedPromptly', at: recordedAt, counts: recordedAt <= daysAfter(paidAt, daysToRecord) };
 }
 
 /** Finds out what the association paid and recorded in time, in its own book. */
@@ -51,7 +51,7 @@ export class PromptnessQueries {
       .select(sql<string>`json_object(${sql.join(pairs)})`.as('document'))
       .where('kind', 'in', ['CREDIT', 'INVOICE', 'PAYMENT_IN', 'DEPOSIT', 'WRITE_OFF'])
       .where('minor', '>', 0)
-      .where(lastTime, '>=', later(from, -days(daysToPay)))
+      .where(lastTime, '>=', daysBefore(from, daysToPay))
       .where(sql<boolean>`("datedAt" < ${until} OR kind = 'WRITE_OFF')`)
       .execute();
     const items = found.map(parseDocument<Item>);

@@ -20,10 +20,9 @@ const tables = {
   lines: documents<{ readonly lines: readonly BatchLineDocument[] }>(),
 };
 type Tables = Writers<typeof tables>;
-type EventOfType<Type extends BatchEvent['type']> = RecordedOfType<BatchEvent, Type>;
 
 function addBatch(
-  event: EventOfType<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>,
+  event: RecordedOfType<BatchEvent, 'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>,
   tables: Tables,
   ofKind: Pick<BatchDocument, 'kind' | 'dues' | 'evidence'>,
 ): void {

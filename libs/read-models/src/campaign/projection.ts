@@ -5,11 +5,13 @@ import { defineProjection, withChange, type Recorded, type Change, type Recorded
 import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
 
-type EventOfType<Type extends CampaignEvent['type']> = RecordedOfType<CampaignEvent, Type>;
 type LaterType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
 
 const folds: {
-  readonly [Type in LaterType]: (event: EventOfType<Type>, known: CampaignDocument) => Partial<CampaignDocument>;
+  readonly [Type in LaterType]: (
+    event: RecordedOfType<CampaignEvent, Type>,
+    known: CampaignDocument,
+  ) => Partial<CampaignDocument>;
 } = {
   TitleCorrected: ({ data: { title } }) => ({ title }),
   CampaignBudgetProposed: ({ data: { lines, assetIds } }) => ({ proposedBudget: { lines, assetIds } }),
@@ -44,7 +46,11 @@ const fundingAfter: Readonly<Record<string, boolean>> = {
   FundingCancelled: false,
 };
 
-function newCampaign({ data, occurredAt: openedAt, sequence: since }: EventOfType<'CampaignOpened'>): CampaignDocument {
+function newCampaign({
+  data,
+  occurredAt: openedAt,
+  sequence: since,
+}: RecordedOfType<CampaignEvent, 'CampaignOpened'>): CampaignDocument {
   const { campaignId: id, ...terms } = data;
   return {
     id,

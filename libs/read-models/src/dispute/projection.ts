@@ -12,9 +12,8 @@ const tables = {
   ]),
 };
 type Tables = Writers<typeof tables>;
-type EventOfType<Type extends DisputeEvent['type'] = DisputeEvent['type']> = RecordedOfType<DisputeEvent, Type>;
 
-const update = ({ data }: EventOfType, { disputes }: Tables, change: Change<DisputeDocument>): void =>
+const update = ({ data }: Recorded<DisputeEvent>, { disputes }: Tables, change: Change<DisputeDocument>): void =>
   disputes.update(data.disputeId, change);
 
 const folds: FoldsInto<Tables, DisputeEvent> = {
@@ -79,13 +78,13 @@ const withDecision = (
     data,
     metadata: { actor: decidedById },
     occurredAt: decidedAt,
-  }: EventOfType<'DisputeOutcomeTurnedDown' | 'DisputeDecided'>,
+  }: RecordedOfType<DisputeEvent, 'DisputeOutcomeTurnedDown' | 'DisputeDecided'>,
   outcomes: Outcomes,
   status: Outcomes[number]['status'],
 ): Outcomes => withChangesWhere(outcomes, { id: data.outcomeId }, { status, decidedById, decidedAt });
 
 function toStatement(
-  event: EventOfType<'DisputeOpened' | 'DisputeStatementAdded'>,
+  event: RecordedOfType<DisputeEvent, 'DisputeOpened' | 'DisputeStatementAdded'>,
 ): DisputeDocument['statements'][number] {
   const { statement, evidence = null } = dataWithSealPlaces(event);
   return { saidById: event.metadata.actor, saidAt: event.occurredAt, statement, evidence };

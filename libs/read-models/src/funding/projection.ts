@@ -16,10 +16,9 @@ const tables = {
   fundings: listed<FundingDocument, 'action'>({ action: ({ action }) => action.id }, [['action']]),
 };
 type Tables = Writers<typeof tables>;
-type EventOfType<Type extends FundingEvent['type'] = FundingEvent['type']> = RecordedOfType<FundingEvent, Type>;
 
 /** Changes a funding, and computes its totals from the pledges and grants that are in effect. */
-const update = ({ data }: EventOfType, { fundings }: Tables, change: Change<FundingDocument>): void =>
+const update = ({ data }: Recorded<FundingEvent>, { fundings }: Tables, change: Change<FundingDocument>): void =>
   fundings.update(data.fundingId, (known) => {
     const funding = withChange(known, change);
     const { target } = funding;
@@ -33,7 +32,8 @@ const update = ({ data }: EventOfType, { fundings }: Tables, change: Change<Fund
   });
 
 const updatePledge = (
-  event: EventOfType<
+  event: RecordedOfType<
+    FundingEvent,
     | 'PledgeWithdrawn'
     | 'PledgeLapsed'
     | 'ContributionCalled'
@@ -48,7 +48,7 @@ const updatePledge = (
   }));
 
 const updateGrant = (
-  event: EventOfType<'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned'>,
+  event: RecordedOfType<FundingEvent, 'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned'>,
   tables: Tables,
   change: Change<FundingDocument['grants'][number]>,
 ): void =>
@@ -120,7 +120,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
   }),
 };
 
-const newFunding = ({ data, sequence: since }: EventOfType<'FundingOpened'>): FundingDocument => {
+const newFunding = ({ data, sequence: since }: RecordedOfType<FundingEvent, 'FundingOpened'>): FundingDocument => {
   const { fundingId: id, action, target, closesAt } = data;
   const nothing = money(0, target.currency);
   return {

@@ -48,9 +48,10 @@ export const qualityMarks = defineProjection({
   },
 });
 
-type EventOfType<Type extends QualityMarkEvent['type']> = RecordedOfType<QualityMarkEvent, Type>;
-
-function toCriteria(event: EventOfType<'QualityMarkSetUp' | 'MarkCriteriaChanged'>, mark: QualityMark) {
+function toCriteria(
+  event: RecordedOfType<QualityMarkEvent, 'QualityMarkSetUp' | 'MarkCriteriaChanged'>,
+  mark: QualityMark,
+) {
   const { requirements, years, evidence } = dataWithSealPlaces(event);
   // `mark.years` has one entry for each version of the criteria.
   return { version: mark.years.length, requirements, years, evidence, decidedAt: event.occurredAt };
@@ -67,7 +68,7 @@ function auditsAfter(audits: Audits, event: Recorded<QualityMarkEvent>): Audits 
   return audits.map((audit) => (audit === answeredAudit ? { ...audit, reply } : audit));
 }
 
-function toAudit(event: EventOfType<'MarkAudited'>): Audits[number] {
+function toAudit(event: RecordedOfType<QualityMarkEvent, 'MarkAudited'>): Audits[number] {
   const { auditId: id, subject, passed, findings, evidence, decision, decidableAt } = dataWithSealPlaces(event);
   return {
     id,

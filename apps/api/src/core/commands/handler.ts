@@ -1,5 +1,6 @@
 // What the steps of a mutation get, and what they return.
-import type { Outcome, Position } from '@jointly/event-store';
+import { refusal } from '@jointly/domain';
+import { MalformedCommand, type Outcome, type Position } from '@jointly/event-store';
 import type { TokenHolder } from '@jointly/installation';
 import {
   NamedError,
@@ -111,3 +112,7 @@ export class CommandRefused extends NamedError {
     super(outcome.refusal!.message);
   }
 }
+
+/** Refuses a mutation because the id in one of its fields names no such thing. */
+export const unknownId = (thing: string, field: string): MalformedCommand =>
+  new MalformedCommand([refusal('NOT_FOUND', { thing, field })]);

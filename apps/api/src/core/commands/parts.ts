@@ -1,8 +1,6 @@
 // Completes commands about a part, such as a booking, with the ids that follow from it.
 import { Type, type TObject } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
-import { MalformedCommand } from '@jointly/event-store';
-import { refusal } from '@jointly/domain';
 import { ifSet, type JsonObject } from '@jointly/kernel';
 import { history } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -10,6 +8,7 @@ import type { UserError } from '../graphql/types/mutation-payload';
 import { eventAt } from '../queries/event-at';
 import { getEntityQuery } from '../entities/entity-registry';
 import { defineQuery, type Ask } from '../queries/query';
+import { unknownId } from './handler';
 
 /** Something within a whole that commands name by its id, such as a delivery of a purchase. */
 export interface Part {
@@ -51,7 +50,7 @@ export async function findFollowingFields({ asked: _, ...part }: NamedPart, id: 
   const entity = part.entity?.title;
   const request = { ...part, entity, id };
   const found = (await ask(fieldsOfPart, request)) ?? (await ask(latestFieldsOfPart(entity), request)) ?? ifUnknown;
-  if (!found) throw new MalformedCommand([refusal('NOT_FOUND', { thing: field.slice(0, -'Id'.length), field })]);
+  if (!found) throw unknownId(field.slice(0, -'Id'.length), field);
   return found;
 }
 

@@ -10,7 +10,7 @@ import {
 import type { ReadModels } from '@jointly/installation';
 import type { Viewer } from '../rights/viewer';
 
-type Who = Pick<Viewer, 'association' | 'person'>;
+export type Who = Pick<Viewer, 'association' | 'person'>;
 
 /** The command that a person would send at a point in time. */
 export const draftCommand = (

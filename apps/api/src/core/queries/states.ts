@@ -15,6 +15,8 @@ import {
 } from '@jointly/domain';
 import type { AssociationId, PersonId, StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
+import { notFound } from '../http/fault';
+import type { AssociationDocument } from '@jointly/read-models';
 
 /** Makes the function that loads the state of a thing by its id. */
 export const stateLoader =
@@ -30,3 +32,10 @@ export const loadAsset = stateLoader<SharedAssetState>(sharedAssetStream);
 
 export const loadSignIn = async ({ association, load }: ReadModels): Promise<SignInState> =>
   (await load<SignInState>(signInStream(association))).state;
+
+/** The association as the read model `directory` has it. @throws Fault NOT_FOUND */
+export async function requireAssociation({ directory }: ReadModels): Promise<AssociationDocument> {
+  const found = await directory.association();
+  if (!found) throw notFound('association');
+  return found;
+}

@@ -49,7 +49,7 @@ async function loadReaderNow(who: Who, current: ReadModels): Promise<Reader> {
 export async function findPart(viewer: Viewer, models: ReadModels): Promise<Reader> {
   const inFull = { viewer, takesPart: true };
   if (viewer.roles.some((role) => role !== 'AUDITOR')) return inFull;
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   const leftAt = own.length > 0 && (await findLeaving(own, models));
   if (leftAt === undefined || (await keepsSomething(viewer, models))) return inFull;
   if (leftAt) return { ...inFull, limit: limitOfFormer(viewer, own, leftAt, models) };

@@ -32,10 +32,9 @@ import {
   type Role,
   type RoleGrant,
 } from '@jointly/domain';
-import type { Load, ReadModels } from '@jointly/installation';
-import type { DirectoryQueries } from '@jointly/read-models';
+import type { ReadModels } from '@jointly/installation';
 import { filterAsync } from '../queries/filter-async';
-import { Fault } from '../http/fault';
+import { Fault, notFound } from '../http/fault';
 
 /** Whether the viewer's permit opens this joint action or book. If so, the look has been recorded. */
 export type OpensUnderPermit = (viewer: Viewer, id: string) => Promise<boolean>;
@@ -63,7 +62,7 @@ export class Viewer {
     readonly association: AssociationId,
     readonly person: PersonId,
     private readonly state: Extract<AssociationState, { status: 'ACTIVE' }>,
-    private readonly load: Load,
+    private readonly models: Pick<ReadModels, 'load' | 'directory'>,
     private readonly now: Instant,
     private readonly access: Access,
     /** The consortium whose book they read. */
@@ -75,14 +74,15 @@ export class Viewer {
   ) {}
 
   /** @throws Fault ASSOCIATION_UNKNOWN for the installation itself, whose operators belong to no association */
-  static async of(person: PersonId, { association, load, clock }: ReadModels, access: Access = {}): Promise<Viewer> {
+  static async of(person: PersonId, models: ReadModels, access: Access = {}): Promise<Viewer> {
+    const { association, load, clock } = models;
     const { state } = await load<AssociationState>(associationStream(association));
     if (state.status === 'ABSENT')
       throw new Fault(
         'ASSOCIATION_UNKNOWN',
         `${association} is no association. Name one that you act in, in the header Jointly-Association.`,
       );
-    return new Viewer(association, person, state, load, clock.now(), access);
+    return new Viewer(association, person, state, models, clock.now(), access);
   }
 
   /** The person who recorded how they sign in, and who could therefore have signed in as them. */
@@ -112,7 +112,7 @@ export class Viewer {
     const owner =
       book === associationBook
         ? viewer.owner
-        : await this.load<ConsortiumState>(consortiumStream(this.association, book));
+        : await this.models.load<ConsortiumState>(consortiumStream(this.association, book));
     const { start, end } = this.permit?.scope ?? {};
     return viewer.with(owner, viewer.place, viewer.isAuditing && !(id === book && (start ?? end)));
   }
@@ -128,12 +128,12 @@ export class Viewer {
   private async withRolesIn(id: string): Promise<Viewer> {
     if (!this.isLimited) return this;
     const stream = titledStream({ association: this.association, data: { id } });
-    return this.with(this.owner, stream && placeOf((await this.load(stream)).state, {}));
+    return this.with(this.owner, stream && placeOf((await this.models.load(stream)).state, {}));
   }
 
   private with(owner: StreamState<ConsortiumState> | undefined, place: Place | undefined, isAuditing = false): Viewer {
-    const { association, person, state, load, now, access } = this;
-    return new Viewer(association, person, state, load, now, access, owner, place, isAuditing);
+    const { association, person, state, models, now, access } = this;
+    return new Viewer(association, person, state, models, now, access, owner, place, isAuditing);
   }
 
   private get grants(): readonly RoleGrant[] {
@@ -203,13 +203,13 @@ export class Viewer {
 
   /** Whether they have a valid mandate of the enterprise, of any scope. */
   async actsFor(enterprise: string): Promise<boolean> {
-    const { state } = await this.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
+    const { state } = await this.models.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
     return actsFor(state, this.person, this.now);
   }
 
   /** Whether they act for the enterprise only because they were elected, such as the leader of its network. */
   async isOnlyElectedFor(enterprise: string): Promise<boolean> {
-    const { state } = await this.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
+    const { state } = await this.models.load<EnterpriseState>(enterpriseStream(this.association, enterprise));
     if (state.status === 'ABSENT') return false;
     return !actsFor(
       { ...state, mandates: state.mandates.filter(({ isElected }) => !isElected) },
@@ -219,12 +219,12 @@ export class Viewer {
   }
 
   /** The viewer's enterprises. They are found in a read model and then confirmed by the log. */
-  ownEnterprises(directory: DirectoryQueries): Promise<EnterpriseId[]> {
-    return this.once(directory, 'own', () => this.findOwnEnterprises(directory));
+  ownEnterprises(): Promise<EnterpriseId[]> {
+    return this.once(Viewer, 'own', () => this.findOwnEnterprises());
   }
 
-  private async findOwnEnterprises(directory: DirectoryQueries): Promise<EnterpriseId[]> {
-    const mandates = await directory.mandatesOfPerson(this.person);
+  private async findOwnEnterprises(): Promise<EnterpriseId[]> {
+    const mandates = await this.models.directory.mandatesOfPerson(this.person);
     const candidates = uniq(mandates.map(({ enterpriseId }) => enterpriseId));
     return filterAsync(candidates, (enterprise) => this.actsFor(enterprise));
   }
@@ -232,5 +232,10 @@ export class Viewer {
   /** Whether they may see the figures of this enterprise. */
   async sees(enterprise: string): Promise<boolean> {
     return this.seesMembers || (await this.actsFor(enterprise));
+  }
+
+  /** @throws Fault NOT_FOUND unless they may see the figures of this enterprise */
+  async mustSee(enterprise: string): Promise<void> {
+    if (!(await this.sees(enterprise))) throw notFound('enterprise');
   }
 }

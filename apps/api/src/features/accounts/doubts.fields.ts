@@ -13,7 +13,7 @@ import {
 import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { DecimalText } from '../../core/graphql/types/scalars';
-import { association } from '../parties/association.fields';
+import { requireAssociation } from '../../core/queries/states';
 import { BookArgs, toStoredBook } from './book.args';
 import { keepsBook, requireBookkeeper } from './book-rights';
 import { findDoubts, parseAmount, toEntry, type MovingItem } from './doubts';
@@ -64,7 +64,7 @@ export const entryDoubts = defineField('Query', 'entryDoubts', {
   waitsFor: [accounts],
   async answer(viewer, args, models) {
     await requireBookkeeper(viewer, args.book);
-    const amount = parseAmount(args.amount, await association.answer(viewer, {}, models), 'amount');
+    const amount = parseAmount(args.amount, await requireAssociation(models), 'amount');
     const minor = args.direction === 'IN' ? amount.minor : -amount.minor;
     const moved = args.isUnpaid ? {} : { [args.through?.toLowerCase() ?? 'bank']: minor };
     return findDoubts({ ...args, ...amount, bookId: toStoredBook(args.book), minor, moved }, models);

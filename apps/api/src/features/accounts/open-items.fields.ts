@@ -51,7 +51,7 @@ export const myObligations = defineField('Query', 'myObligations', {
   deprecationReason: 'Use `Enterprise.bills`, as in `me { enterprises { bills { id } } }`.',
   type: [itemShape],
   waitsFor: [accounts, directory],
-  answer: async (viewer, _args, models) => loadBills(await viewer.ownEnterprises(models.directory), models),
+  answer: async (viewer, _args, models) => loadBills(await viewer.ownEnterprises(), models),
 });
 
 export const bills = defineField(enterpriseShape, 'bills', {

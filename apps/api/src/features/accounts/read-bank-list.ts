@@ -5,7 +5,7 @@ import { readListInThread } from '@jointly/tables';
 import { bank, withFeeRows } from '@jointly/bank-statements';
 import { checkedChoices, decodeContent, refuseUnreadable, withAnswers } from '../../core/fields/list-choices';
 import { badInput, forbidden } from '../../core/http/fault';
-import { association } from '../parties/association.fields';
+import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import type { BankRowsArgs } from './bank-list.args';
 import { keepsBook } from './book-rights';
@@ -15,7 +15,7 @@ export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: R
   const { text, file, book, dayOrder, decimalMark } = args;
   if (!(await keepsBook(viewer, book))) throw forbidden('Only people who keep the books can use bank statements.');
   if ((typeof text === 'string') === (typeof file === 'string')) throw badInput('Send either `text` or `file`.');
-  const { currency, timeZone } = await association.answer(viewer, {}, models);
+  const { currency, timeZone } = await requireAssociation(models);
   const choices = checkedChoices(args.choices, bank.meanings);
   const list = await readListInThread(bank, {
     content: decodeContent(args),

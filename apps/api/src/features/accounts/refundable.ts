@@ -1,9 +1,8 @@
 // Finds the money that the association has to pay back to members.
 import { associationBook, bookOf, type BookingStatus, type BulkPurchasePhase } from '@jointly/domain';
-import type { EnterpriseId } from '@jointly/kernel';
+import { sumAmounts, type EnterpriseId } from '@jointly/kernel';
 import { wholeList, type ItemDocument, type ParticipantDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { sumBy } from 'es-toolkit';
 import { filterAsync } from '../../core/queries/filter-async';
 import { searchLimit } from '../joint-actions/tasks';
 
@@ -65,7 +64,7 @@ async function hasUnbilledBooking(enterprise: EnterpriseId, models: ReadModels) 
 /** Whether the member will get a bill for its part in a purchase underway. */
 function isStillBilled({ response, demand, commitment, allocations }: ParticipantDocument, phase: BulkPurchasePhase) {
   // After a wrong invoice was taken back, nothing is charged until the right one is recorded.
-  const charged = sumBy(allocations, ({ amount }) => amount.minor);
+  const charged = sumAmounts(allocations);
   if (charged !== 0 || response === 'DECLINED') return false;
   return commitment ? commitment.status === 'BINDING' : demand !== null && untilOrder.includes(phase);
 }

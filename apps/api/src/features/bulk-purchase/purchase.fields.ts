@@ -153,7 +153,7 @@ export const participant = defineField(bulkPurchaseShape, 'part', {
 });
 
 async function ownParts(viewer: Viewer, purchase: string, models: ReadModels): Promise<ParticipantDocument[]> {
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   const parts = await mapAsync(own, (enterprise) => models.bulkPurchases.participant(purchase, enterprise));
   return parts.filter((part) => part !== undefined);
 }

@@ -52,7 +52,7 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
   cost: 1_000,
   waitsFor: [bulkPurchases],
   async answer(viewer, { purchaseId, enterpriseId, quantity }, models) {
-    if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+    await viewer.mustSee(enterpriseId);
     const state = await loadPurchase(purchaseId, models);
     if (state.status === 'ABSENT') throw notFound('bulk purchase');
     if (state.status !== 'UNDERWAY') return null;
@@ -63,7 +63,7 @@ export const whatWillIPay = defineField('Query', 'whatWillIPay', {
     if (!wanted) return null;
     const maySeeTotals = seesTotals(await viewer.withRightsIn(purchaseId), state);
     const compute = () => visibleQuote(state, member, wanted, maySeeTotals);
-    const found = quantity ? compute() : cachedQuote(state, `${member} ${maySeeTotals}`, compute);
+    const found = quantity ? compute() : getOrAdd(quotesOf(state), `${member} ${maySeeTotals}`, compute);
     return (
       found && { ...found, prepayment: await expectedPrepayment(state, member, found.present.total, viewer, models) }
     );
@@ -116,10 +116,6 @@ function visibleQuote(purchase: Purchase, member: EnterpriseId, wanted: Quantity
  * state, so outdated quotes are never found and are garbage-collected.
  */
 const quotesOf = oncePerState((_purchase: Purchase) => new Map<string, Quote | null>());
-
-function cachedQuote(purchase: Purchase, key: string, compute: () => Quote | null): Quote | null {
-  return getOrAdd(quotesOf(purchase), key, compute);
-}
 
 export const counts = defineField(commitmentShape, 'counts', {
   description:

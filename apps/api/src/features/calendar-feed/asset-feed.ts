@@ -22,7 +22,7 @@ export async function assetFeed(
   if (!asset) return undefined;
   const now = models.clock.now();
   const takenTimes = await models.sharedAssets.calendar(id, windowAround(now), now);
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   const t = await loadTranslator(models);
   const eventOf = (entry: CalendarEntry): FeedEvent => {
     // An entry without an enterprise is not a booking, but a downtime, for example.

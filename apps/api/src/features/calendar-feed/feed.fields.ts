@@ -37,7 +37,7 @@ async function grantOfAsset(viewer: Viewer, id: string, models: ReadModels): Pro
   if (!asset) throw notFound('shared asset');
   const grant = newGrant(viewer, { kind: 'ASSET', id }, models);
   if (viewer.seesTotals || asset.custodianIds.includes(viewer.person)) return grant;
-  const under = await findMandate(viewer, await viewer.ownEnterprises(models.directory), models);
+  const under = await findMandate(viewer, await viewer.ownEnterprises(), models);
   if (!under)
     throw forbidden(
       'Only officers who see totals, custodians and people who act for an enterprise can have a calendar.',

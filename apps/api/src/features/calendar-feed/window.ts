@@ -1,7 +1,7 @@
-import { days, later, type Instant } from '@jointly/kernel';
+import { daysAfter, daysBefore, type Instant } from '@jointly/kernel';
 
 /** The period that a feed shows: one month back and half a year ahead. */
 export const windowAround = (now: Instant): { readonly from: Instant; readonly until: Instant } => ({
-  from: later(now, -days(31)),
-  until: later(now, days(184)),
+  from: daysBefore(now, 31),
+  until: daysAfter(now, 184),
 });

@@ -10,24 +10,20 @@ import type { Viewer } from '../../core/rights/viewer';
 import { actionFundings } from '../funding/funding.queries';
 
 /** Contributions and sales of each member are visible to people who keep the accounts, and to the member itself. */
-export async function campaignVisibility(person: Viewer, id: string, models: ReadModels): Promise<Visibility> {
+export async function campaignVisibility(person: Viewer, id: string): Promise<Visibility> {
   // A role that is limited to other joint actions does not count here.
   const viewer = await person.within(id);
-  const own = await person.ownEnterprises(models.directory);
+  const own = await person.ownEnterprises();
   return { own, all: viewer.seesMembers, totals: viewer.seesTotals };
 }
 
 /** The campaigns without the fields that the viewer may not see. */
-const visibleTo = (
-  viewer: Viewer,
-  found: readonly CampaignDocument[],
-  models: ReadModels,
-): Promise<CampaignDocument[]> =>
-  mapAsync(found, async (one) => visiblePart(await campaignVisibility(viewer, one.id, models), campaignShape, one));
+const visibleTo = (viewer: Viewer, found: readonly CampaignDocument[]): Promise<CampaignDocument[]> =>
+  mapAsync(found, async (one) => visiblePart(await campaignVisibility(viewer, one.id), campaignShape, one));
 
 /** Returns the campaigns with these ids, without those that do not exist. */
 export const campaignsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  visibleTo(viewer, await models.campaigns.campaignsById(ids), models);
+  visibleTo(viewer, await models.campaigns.campaignsById(ids));
 
 export const campaignList = defineField('Query', 'campaigns', {
   description: 'The campaigns of an association, the newest first.',
@@ -36,7 +32,7 @@ export const campaignList = defineField('Query', 'campaigns', {
   waitsFor: [campaigns, directory],
   async answer(viewer, args, models): Promise<Connection<CampaignDocument>> {
     const page = await models.campaigns.campaigns(pageRequest(args));
-    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries, models) });
+    return connectionOf({ ...page, entries: await visibleTo(viewer, page.entries) });
   },
 });
 

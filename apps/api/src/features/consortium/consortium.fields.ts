@@ -41,7 +41,7 @@ async function findVisibility(
   { id, officers }: ConsortiumDocument,
   models: ReadModels,
 ): Promise<Visibility> {
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   const isOfficer = officers.some(({ personId }) => personId === viewer.person);
   const holdings = await models.consortia.capTable(id);
   // A role that is limited to other joint actions does not count here.

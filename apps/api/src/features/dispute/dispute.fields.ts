@@ -17,10 +17,8 @@ import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
 import { defineQuery } from '../../core/queries/query';
 import { peopleShownTo } from '../parties/association.fields';
-import { refusalNow } from '../../core/queries/refusal';
+import { refusalNow, type Who } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
-
-type Who = Pick<Viewer, 'association' | 'person'>;
 
 /**
  * Why somebody can't decide in a dispute: a member for which they act or acted, or something that they recorded about

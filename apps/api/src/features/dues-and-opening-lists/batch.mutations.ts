@@ -1,4 +1,3 @@
-import { MalformedCommand } from '@jointly/event-store';
 import {
   associationBook,
   bookOf,
@@ -6,13 +5,12 @@ import {
   ProposeCharges,
   ProposeDues,
   ProposeOpeningList,
-  refusal,
   ReverseBatch,
   type Party,
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
-import { isRepeat, type CreatedId } from '../../core/commands/handler';
+import { isRepeat, unknownId, type CreatedId } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { defineQuery } from '../../core/queries/query';
 import { keepsBook } from '../accounts/book-rights';
@@ -50,9 +48,6 @@ const lineOfUnknownParty = defineQuery({
   },
 });
 
-const unknownParty = (field: string) =>
-  new MalformedCommand([refusal('NOT_FOUND', { thing: 'member or supplier', field })]);
-
 /** Another person decides on each of these, with the mutation `decide`. */
 export const batchMutations = [
   mutation(ProposeDues, {
@@ -65,7 +60,8 @@ export const batchMutations = [
       const chosen = new Set(data['memberIds'] as string[]);
       const lines = [...chosen].map((id) => ({ party: { kind: 'MEMBER', id } }));
       const { place } = await work.ask(lineOfUnknownParty, { ...data, lines });
-      if (place >= 0 && !(await isRepeat(work, ProposeCharges, data))) throw unknownParty(`memberIds.${place}`);
+      if (place >= 0 && !(await isRepeat(work, ProposeCharges, data)))
+        throw unknownId('member or supplier', `memberIds.${place}`);
       const members = await work.ask(payersOfDues, data);
       const isForAll = members.length > 0 && members.every(({ id }) => chosen.has(id));
       return work.send(ProposeCharges, { ...data, isForAll });
@@ -75,7 +71,8 @@ export const batchMutations = [
     creates,
     handle: async (work, data) => {
       const { place } = await work.ask(lineOfUnknownParty, data);
-      if (place >= 0 && !(await isRepeat(work, ProposeOpeningList, data))) throw unknownParty(`lines.${place}.party`);
+      if (place >= 0 && !(await isRepeat(work, ProposeOpeningList, data)))
+        throw unknownId('member or supplier', `lines.${place}.party`);
       return work.send(ProposeOpeningList, data);
     },
   }),

@@ -18,11 +18,12 @@ import {
   moneySchema,
   named,
   nullable,
+  sumAmounts,
   type Instant,
 } from '@jointly/kernel';
 import { consortia, defineDocument, directory, wholeList } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { sortBy, sumBy } from 'es-toolkit';
+import { sortBy } from 'es-toolkit';
 import { Arg } from '../../core/fields/arg-decorators';
 import { domainData, nestedInputType } from '../../core/graphql/types/input';
 import { badInput } from '../../core/http/fault';
@@ -70,10 +71,7 @@ export const payersOfDues = defineQuery({
 });
 
 function toPreview(found: ReturnType<typeof computeDues>, currency: string) {
-  const total = sumBy(
-    found.flatMap(({ charges }) => charges),
-    ({ amount }) => amount.minor,
-  );
+  const total = sumAmounts(found.flatMap(({ charges }) => charges));
   const members = found.map(({ memberId: enterpriseId, charges, withoutDues = null }) => {
     const findAmount = (wanted: string) => charges.find(({ kind }) => kind === wanted)?.amount ?? null;
     return { enterpriseId, dues: findAmount('DUES'), joiningFee: findAmount('JOINING_FEE'), withoutDues };

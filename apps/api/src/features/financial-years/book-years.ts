@@ -9,7 +9,7 @@ import {
   type FinancialYear,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { days, earliest, later, type Instant, type Money } from '@jointly/kernel';
+import { daysAfter, daysBefore, earliest, type Instant, type Money } from '@jointly/kernel';
 import {
   accounts,
   classInStatement,
@@ -44,7 +44,7 @@ export const isYearWithin = (
   { periodStartsAt: start, periodEndsAt: end }: BookPeriod,
   { now }: Book,
   { startsAt, endsAt }: FinancialYear,
-): boolean => (!start || start < later(startsAt, days(1))) && (!end || earliest(endsAt, now) < later(end, days(1)));
+): boolean => (!start || start < daysAfter(startsAt, 1)) && (!end || earliest(endsAt, now) < daysAfter(end, 1));
 
 /** Checks no rights. */
 export async function readBook(id: string, models: ReadModels) {
@@ -83,7 +83,7 @@ export function describeYear(
     endsAt,
     status,
     isNextToClose: status === 'OPEN' && (closedUntil ?? startsAt) === startsAt,
-    wasKept: (firstDate ?? now) < later(endsAt, -days(1)),
+    wasKept: (firstDate ?? now) < daysBefore(endsAt, 1),
     isLatestClosed: endsAt === closedUntil,
     proposalId: years.waiting?.endsAt === endsAt ? proposalOn(years.waiting.yearChangeId) : null,
     closings: years.closings.filter((closing) => closing.startsAt === startsAt),

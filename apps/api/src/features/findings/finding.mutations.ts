@@ -1,6 +1,5 @@
-import { AnswerFinding, refusal } from '@jointly/domain';
-import { MalformedCommand } from '@jointly/event-store';
-import { isRepeat } from '../../core/commands/handler';
+import { AnswerFinding } from '@jointly/domain';
+import { isRepeat, unknownId } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { isUnknownFinding } from './finding.fields';
 
@@ -8,8 +7,7 @@ export const findingMutations = [
   mutation(AnswerFinding, {
     handle: async (work, data) => {
       const isUnknown = await work.ask(isUnknownFinding, data['findingId'] as string);
-      if (isUnknown && !(await isRepeat(work, AnswerFinding, data)))
-        throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'finding', field: 'findingId' })]);
+      if (isUnknown && !(await isRepeat(work, AnswerFinding, data))) throw unknownId('finding', 'findingId');
       return work.send(AnswerFinding, data);
     },
   }),

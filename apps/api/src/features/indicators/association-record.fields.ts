@@ -16,8 +16,8 @@ import { idsOf, instant, type Instant } from '@jointly/kernel';
 import { accounts, directory, facts } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
+import { requireAssociation } from '../../core/queries/states';
 import { inspect } from '../../core/rights/inspect';
-import { association } from '../parties/association.fields';
 
 class YearArgs {
   @OptionalArg(Int, 'The calendar year, such as 2026. Absent for the year of the last finished quarter.')
@@ -68,7 +68,7 @@ export const record = defineField('Query', 'associationRecord', {
   async answer(viewer, asked, models): Promise<AssociationRecord> {
     // An auditor gets the quarters within the permit's period.
     const { start, end } = viewer.isAuditing ? await inspect(viewer, { at: 'FIGURES' }, models) : {};
-    const { timeZone } = await association.answer(viewer, {}, models);
+    const { timeZone } = await requireAssociation(models);
     const now = models.clock.now();
     const isShown = ({ from, until }: Period): boolean =>
       until <= now && from >= (start ?? from) && until <= (end ?? until);

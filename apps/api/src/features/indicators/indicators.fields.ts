@@ -16,7 +16,6 @@ import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { jointActions } from '../joint-actions/joint-action.fields';
-import { notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { permittedMoment, requireScope, visibleFigure } from './permitted-scope';
@@ -103,7 +102,7 @@ export const savingsInAction = defineField(JointAction, 'savings', {
   waitsFor,
   async answer(viewer, { id: actionId, ...asked }, models) {
     if (!asked.enterpriseId && viewer.seesTotals) return savings.answer(viewer, { actionId }, models);
-    const enterpriseId = asked.enterpriseId ?? (await viewer.ownEnterprises(models.directory))[0];
+    const enterpriseId = asked.enterpriseId ?? (await viewer.ownEnterprises())[0];
     if (!enterpriseId || !(await viewer.sees(enterpriseId))) return null;
     return savings.answer(viewer, { actionId, enterpriseId }, models);
   },
@@ -127,7 +126,7 @@ export const reliability = defineField('Query', 'reliability', {
   cost: 100,
   waitsFor,
   async answer(viewer, { enterpriseId, asOf }, models): Promise<Reliability & LogTime> {
-    if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+    await viewer.mustSee(enterpriseId);
     if (asOf) return (await models.records.overTime(enterpriseId as EnterpriseId, [asOf]))[0]!;
     const { figure, ...time } = await models.indicators.reliability(enterpriseId as EnterpriseId);
     return { ...figure, ...time };
@@ -137,7 +136,7 @@ export const reliability = defineField('Query', 'reliability', {
 export const record = defineQuery({
   waitsFor,
   async answer(viewer, { enterpriseId }: { readonly enterpriseId: string }, models) {
-    if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+    await viewer.mustSee(enterpriseId);
     return models.records.record(enterpriseId as EnterpriseId);
   },
 });

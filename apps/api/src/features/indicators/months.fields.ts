@@ -5,9 +5,9 @@ import { described, instantSchema, nullable, type Instant } from '@jointly/kerne
 import { defineDocument } from '@jointly/read-models';
 import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { association } from '../parties/association.fields';
 import { defineField } from '../../core/fields/define-field';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
+import { requireAssociation } from '../../core/queries/states';
 import { participation } from './indicators.fields';
 import { permittedMoment, requireScope, visibleFigure } from './permitted-scope';
 import { SubjectArgs } from './scope.args';
@@ -48,7 +48,7 @@ export const figuresByMonth = defineField('Query', 'figuresByMonth', {
   async answer(viewer, { start, end, ...asked }, models) {
     const period = requirePeriod({ start, end }, maxMonths * 31);
     const scope = await requireScope(viewer, asked, models);
-    const { timeZone } = await association.answer(viewer, {}, models);
+    const { timeZone } = await requireAssociation(models);
     const ends = [...listMonthEnds(period.from, permittedMoment(viewer, { asOf: end })!, timeZone)];
     const { formulaVersion } = savingsIndicator;
     const { enterprise, ...narrower } = scope;

@@ -4,7 +4,7 @@ import { earliest, ifSet, type EnterpriseId, type Instant } from '@jointly/kerne
 import type { Scope } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { inspect } from '../../core/rights/inspect';
-import { forbidden, notFound } from '../../core/http/fault';
+import { forbidden } from '../../core/http/fault';
 import type { Viewer } from '../../core/rights/viewer';
 import { requireCluster, findClusterScope } from '../programme/cluster-actions';
 import type { ScopeArgs } from './scope.args';
@@ -28,7 +28,7 @@ export async function requireScope(person: Viewer, args: ScopeArgs, models: Read
     const { start } = await inspect(viewer, { at: 'FIGURES', about: actionId ?? clusterId ?? enterpriseId }, models);
     return { ...scope, ...ifSet({ start }) };
   }
-  if (enterpriseId && !(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+  if (enterpriseId) await viewer.mustSee(enterpriseId);
   if (!enterpriseId && !viewer.seesTotals)
     throw forbidden('Only people with a role can see the figures of all members together. Name your enterprise.');
   return scope;

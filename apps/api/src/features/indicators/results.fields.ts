@@ -7,8 +7,8 @@ import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
+import { requireAssociation } from '../../core/queries/states';
 import { withinPermit } from '../accounts/book-rights';
-import { association } from '../parties/association.fields';
 import { requireCluster, findClusterScope } from '../programme/cluster-actions';
 import { participation } from './indicators.fields';
 
@@ -42,7 +42,7 @@ export const results = defineField('Query', 'results', {
     const { periodStartsAt: start, periodEndsAt: end } = permitted;
     const period = requirePeriod({ start, end }, maxYears * 366);
     if (clusterId) await requireCluster(clusterId, models);
-    const { timeZone, currency } = await association.answer(viewer, {}, models);
+    const { timeZone, currency } = await requireAssociation(models);
     const { entries } = await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {});
     const members = entries
       .filter(({ memberships }) =>

@@ -43,19 +43,15 @@ export const invoiceList = defineField('Query', 'memberInvoices', {
   cost: 200,
   waitsFor: [memberInvoices, directory],
   answer: async (viewer, args, models): Promise<Connection<MemberInvoiceDocument>> =>
-    connectionOf(await models.memberInvoices.list(pageRequest(args), await toFilter(viewer, args, models))),
+    connectionOf(await models.memberInvoices.list(pageRequest(args), await toFilter(viewer, args))),
 });
 
 /** Limits the arguments to what the viewer may see. */
-async function toFilter(
-  viewer: Viewer,
-  { actionId, book, enterpriseId }: InvoicesArgs,
-  models: ReadModels,
-): Promise<InvoiceFilter> {
+async function toFilter(viewer: Viewer, { actionId, book, enterpriseId }: InvoicesArgs): Promise<InvoiceFilter> {
   const { seesMembers } = await viewer.withRightsIn(actionId ?? book ?? associationBook);
   const where = actionId ? { actionId } : ifSet({ book: seesMembers ? (book ?? associationBook) : book });
   if (seesMembers) return { ...where, ...ifSet({ enterpriseId }) };
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   return { ...where, enterpriseId: enterpriseId ? own.filter((id) => id === enterpriseId) : own };
 }
 

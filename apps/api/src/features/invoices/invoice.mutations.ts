@@ -1,7 +1,6 @@
-import { ReplaceMemberInvoice, roundRefusal, SetBuyerDetails, SetSellerDetails } from '@jointly/domain';
-import { MalformedCommand } from '@jointly/event-store';
+import { ReplaceMemberInvoice, SetBuyerDetails, SetSellerDetails } from '@jointly/domain';
 import { enterpriseShape, memberInvoices } from '@jointly/read-models';
-import type { MutationHandler } from '../../core/commands/handler';
+import { unknownId, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { changedEntity } from '../../core/commands/payload';
 import { defineQuery } from '../../core/queries/query';
@@ -20,7 +19,7 @@ const replaceInvoice: MutationHandler = async (work, data) => {
   if (invoice?.itemId) return work.send(ReplaceMemberInvoice, command);
   // A person who may replace no invoice is told that first.
   await work.rehearsed().send(ReplaceMemberInvoice, command);
-  throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'invoice', field: 'invoiceId' })]);
+  throw unknownId('invoice', 'invoiceId');
 };
 
 export const invoiceMutations = [

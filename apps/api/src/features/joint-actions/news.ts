@@ -1,7 +1,7 @@
 // What features use to say what has happened to a member.
 import type { News } from '@jointly/console-contract';
 import type { ReadModels } from '@jointly/installation';
-import { days, later, type EnterpriseId, type Instant, type JsonObject } from '@jointly/kernel';
+import { daysBefore, type EnterpriseId, type Instant, type JsonObject } from '@jointly/kernel';
 import { nodesShownTo } from '../../core/entities/node.fields';
 import type { Viewer } from '../../core/rights/viewer';
 
@@ -16,7 +16,7 @@ export interface FoundNews extends Omit<News, 'enterpriseId'> {
 export type FindNews = (member: EnterpriseId, models: ReadModels, viewer: Viewer) => Promise<FoundNews[]>;
 
 /** News is told for a week. */
-export const startOfNews = ({ clock }: ReadModels): Instant => later(clock.now(), -days(7));
+export const startOfNews = ({ clock }: ReadModels): Instant => daysBefore(clock.now(), 7);
 
 export const isRecent = (at: Instant | null, models: ReadModels): boolean =>
   at !== null && at > startOfNews(models) && at <= models.clock.now();

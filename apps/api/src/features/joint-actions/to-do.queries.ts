@@ -54,7 +54,7 @@ export const toDo = defineQuery({
   // People can ask this even if they have no part in the association, since it is only about themselves.
   isAboutViewer: () => true,
   async answer(viewer, _args: object, models): Promise<ToDo[]> {
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     const finders = [
       ...registered.flatMap((one) => one.finders),
       findFundingTasks,

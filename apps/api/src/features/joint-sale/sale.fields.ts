@@ -47,7 +47,7 @@ export const saleDetails = defineFields(jointSaleShape, saleDetailsShape, {
   async answer(viewer, { id }, models): Promise<SaleDetails> {
     const details = await models.jointSales.details(id);
     if (!details) throw notFound('joint sale');
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     return visiblePart({ own, all: viewer.seesMembers, totals: viewer.seesTotals }, saleDetailsShape, details);
   },
 });
@@ -61,7 +61,7 @@ export const saleParts = defineField(jointSaleShape, 'parts', {
   waitsFor,
   async answer(viewer, { id, ...args }, models): Promise<Connection<SalePartDocument>> {
     if (viewer.seesMembers) return connectionOf(await models.jointSales.parts(id, pageRequest(args)));
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     return connectionOf(pageAmong(await models.jointSales.memberParts(id, own), args));
   },
 });
@@ -79,7 +79,7 @@ export const salePart = defineField(jointSaleShape, 'part', {
   waitsFor,
   async answer(viewer, { id, enterpriseId }, models): Promise<SalePartDocument | null> {
     if (enterpriseId && !(await viewer.sees(enterpriseId))) return null;
-    const enterpriseIds = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises(models.directory);
+    const enterpriseIds = enterpriseId ? [enterpriseId] : await viewer.ownEnterprises();
     return (await models.jointSales.memberParts(id, enterpriseIds))[0] ?? null;
   },
 });

@@ -34,7 +34,7 @@ export interface Identity {
 async function belongsTo(viewer: Viewer, consortiumId: string, models: ReadModels): Promise<boolean> {
   const state = await loadConsortium(consortiumId, models);
   if (state.status === 'ABSENT') return false;
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   return state.officers.has(viewer.person) || own.some((enterprise) => state.shares.has(enterprise));
 }
 

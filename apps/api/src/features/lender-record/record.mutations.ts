@@ -5,7 +5,7 @@ import { directory } from '@jointly/read-models';
 import type { MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { defineQuery } from '../../core/queries/query';
-import { association } from '../parties/association.fields';
+import { requireAssociation } from '../../core/queries/states';
 import type { Identity } from './record.fields';
 
 const input = objectSchema({
@@ -19,10 +19,10 @@ const input = objectSchema({
 /** The command refuses people who don't act for the enterprise, so nothing of this reaches them. */
 const registerEntry = defineQuery({
   waitsFor: [directory],
-  async answer(viewer, enterpriseId: string, models) {
+  async answer(_viewer, enterpriseId: string, models) {
     const [entry] = await models.directory.enterprisesById([enterpriseId]);
     return {
-      association: (await association.answer(viewer, {}, models)).name,
+      association: (await requireAssociation(models)).name,
       member: (entry && models.name(entry.name)) ?? '',
       memberNumber: entry?.memberNumber ?? null,
       memberships: (entry?.memberships ?? []).map(({ start, end }) => ({ startsAt: start, endsAt: end })),

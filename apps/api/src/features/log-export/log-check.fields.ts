@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
 import { faultIn, type LogRows, type LogTree } from '@jointly/event-store';
-import { oncePerState, days, described, later, optional, type AssociationId, type Instant } from '@jointly/kernel';
+import { daysAfter, oncePerState, described, optional, type AssociationId, type Instant } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf, type Frontier } from '@jointly/merkle';
 import { defineDocument } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -59,7 +59,7 @@ export const logCheck = defineField('Query', 'logCheck', {
     const { log, clock } = models;
     const all = progressIn(log);
     const [known, now] = [all.get(association), clock.now()];
-    const from = known && now < later(known.startedAt, days(1)) ? known : { startedAt: now, tree: emptyFrontier };
+    const from = known && now < daysAfter(known.startedAt, 1) ? known : { startedAt: now, tree: emptyFrontier };
     const stored = log.trees().find((tree) => tree.association === association)!;
     const progress = from.faultAt ? from : await continueCheck(log, stored, from);
     all.set(association, progress);

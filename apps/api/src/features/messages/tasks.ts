@@ -31,7 +31,7 @@ export interface Topic extends Task {
 /** Everything that a person could be told now, the most important first. */
 export async function topicsFor(person: PersonId, models: ReadModels): Promise<Topic[]> {
   const viewer = await Viewer.of(person, models);
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   // Everybody is told of a lost phone while they can object.
   const reports = own.length > 0 || viewer.hasOfficeAnywhere ? await loadReports(models) : [];
   const lostPhones = reports.flatMap(({ reportId: key, status }) =>

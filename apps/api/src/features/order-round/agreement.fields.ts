@@ -11,7 +11,7 @@ import {
   articleSchema,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { days, described, later, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
+import { days, daysAfter, described, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import {
   defineDocument,
   orderRounds,
@@ -134,9 +134,9 @@ const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound
 
 /** The last round's dates, moved by whole weeks until the deadline is at least a day away. */
 function nextDates(lastRound: OrderRoundDocument | undefined, now: Instant) {
-  if (!lastRound) return { closesAt: later(now, days(7)), deliveryAt: null };
+  if (!lastRound) return { closesAt: daysAfter(now, 7), deliveryAt: null };
   const weeks = Math.max(1, Math.ceil((Date.parse(now) + days(1) - Date.parse(lastRound.closesAt)) / days(7)));
-  const moved = (at: Instant): Instant => later(at, days(7 * weeks));
+  const moved = (at: Instant): Instant => daysAfter(at, 7 * weeks);
   return { closesAt: moved(lastRound.closesAt), deliveryAt: lastRound.deliveryAt ? moved(lastRound.deliveryAt) : null };
 }
 

@@ -16,7 +16,7 @@ import {
   type BasketLine,
   type Sums,
 } from '@jointly/domain';
-import { Decimal, indexBy, money, type Currency, type Money } from '@jointly/kernel';
+import { Decimal, indexBy, money, sumAmounts, type Currency, type Money } from '@jointly/kernel';
 import type { BasketStatus } from './basket-shapes';
 import type { LoadedRound } from './reading';
 
@@ -81,7 +81,7 @@ function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLi
     ...line,
     amount: money(minorAt(line.unitPrice, line.taken ?? line.quantity), currency),
   }));
-  const goods = sumBy(lines, ({ amount }) => amount.minor);
+  const goods = sumAmounts(lines);
   const charged = lines.map((line) => ({ ...line, quantity: line.taken ?? line.quantity }));
   return {
     lines,

@@ -26,7 +26,7 @@ const waitsFor = [orderRounds, directory];
 /** The baskets of these members. Credit, bill and the reason for leaving one out need the right to see its account. */
 async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[], viewer: Viewer, models: ReadModels) {
   const [{ round }, contentOf] = [loaded, basketContents(loaded)];
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
   const paidAhead = await paidAheadIn(round, models);
   const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
@@ -51,8 +51,8 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
 type OfMember = IdArgs & MemberArgs;
 
 /** The named member if the viewer may see its basket, or else the viewer's own. */
-async function memberAsked({ enterpriseId }: OfMember, seesAll: boolean, viewer: Viewer, models: ReadModels) {
-  const own = await viewer.ownEnterprises(models.directory);
+async function memberAsked({ enterpriseId }: OfMember, seesAll: boolean, viewer: Viewer) {
+  const own = await viewer.ownEnterprises();
   if (!enterpriseId) return own[0];
   return seesAll || own.includes(enterpriseId as EnterpriseId) ? (enterpriseId as EnterpriseId) : undefined;
 }
@@ -66,7 +66,7 @@ export const basket = defineField(orderRoundShape, 'basket', {
   waitsFor,
   async answer(viewer, args, models) {
     const loaded = await loadRound(args.id, models);
-    const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer, models);
+    const member = await memberAsked(args, seesBaskets(viewer, loaded.round), viewer);
     return member ? (await shownBaskets(loaded, [member], viewer, models))[0]! : null;
   },
 });
@@ -100,7 +100,7 @@ async function listMembers(
   viewer: Viewer,
   models: ReadModels,
 ): Promise<Connection<EnterpriseId>> {
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   const isSeen = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || own.includes(member);
   if (args.status === 'NO_ANSWER') {
     const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
@@ -144,7 +144,7 @@ export const lastBasket = defineField(orderRoundShape, 'lastBasket', {
   cost: 200,
   waitsFor,
   async answer(viewer, args, models) {
-    const member = await memberAsked(args, viewer.seesMembers, viewer, models);
+    const member = await memberAsked(args, viewer.seesMembers, viewer);
     const [round] = await models.orderRounds.roundsById([args.id]);
     if (!member || !round) return null;
     const only = { agreement: round.agreementId, status: ['FILLED', 'LEFT_OUT'] };

@@ -18,7 +18,7 @@ import {
 import { MalformedCommand } from '@jointly/event-store';
 import { described, ifSet, optional } from '@jointly/kernel';
 import { orderRounds, type SupplyVersionDocument } from '@jointly/read-models';
-import type { MutationHandler, SendCommand } from '../../core/commands/handler';
+import { unknownId, type MutationHandler, type SendCommand } from '../../core/commands/handler';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { proposeTerms } from './propose-terms';
@@ -47,8 +47,7 @@ const newestVersion = defineQuery({
     if (!viewer.holds('COORDINATOR'))
       throw new MalformedCommand([roundRefusal('NOT_PERMITTED', { who: 'somebody with the role coordinator' })]);
     const [agreement] = await models.orderRounds.agreementsById([agreementId]);
-    if (!agreement)
-      throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'supply agreement', field: 'agreementId' })]);
+    if (!agreement) throw unknownId('supply agreement', 'agreementId');
     const versions = agreement.versions.filter(({ status }) => status === 'PROPOSED' || status === 'CURRENT');
     if (!versions[0]) throw new MalformedCommand([roundRefusal('AGREEMENT_ENDED')]);
     const { priceListId, terms, evidence, reason = null, pricesAloneAt: quotedAt, pricesAloneEvidence } = versions[0];
@@ -81,7 +80,7 @@ const articlesOfList = defineQuery({
   latest: true,
   async answer(_viewer, { id }: Identified, models) {
     const [list] = await models.orderRounds.priceListsById([id]);
-    if (!list) throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'price list', field: 'priceListId' })]);
+    if (!list) throw unknownId('price list', 'priceListId');
     return loadArticles(id, models);
   },
 });

@@ -4,7 +4,7 @@ import { grossAmountOf, idSchema, listSchema, RecordRoundInvoice, roundRefusal, 
 import { MalformedCommand } from '@jointly/event-store';
 import { money, optional, type Money } from '@jointly/kernel';
 import { orderRounds } from '@jointly/read-models';
-import { allOrNothing, CommandRefused, type MutationHandler } from '../../core/commands/handler';
+import { allOrNothing, CommandRefused, unknownId, type MutationHandler } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
 import { loadRound } from './reading';
 
@@ -36,7 +36,7 @@ const recordParts = allOrNothing(async ({ ask, send }, data) => {
   const { total, otherRoundIds, isPart = false } = data as Input;
   const parts = await ask(findParts, data as Input);
   if (parts.length < uniq(otherRoundIds).length || 'credits' in data || 'supplierId' in data)
-    throw new MalformedCommand([roundRefusal('NOT_FOUND', { thing: 'order round', field: 'otherRoundIds' })]);
+    throw unknownId('order round', 'otherRoundIds');
   const [paper, others] = [omit(data, ['otherRoundIds']), sumBy(parts, (part) => part.total.minor)];
   // The first part is checked as a whole invoice is, so a number that was used before is refused.
   for (const [at, part] of parts.entries()) {

@@ -8,7 +8,6 @@ import {
   personShape,
   plotShape,
   roleGrantShape,
-  type AssociationDocument,
   type ClusterDocument,
   type MandateDocument,
   type PersonDocument,
@@ -21,6 +20,7 @@ import { IdArgs, PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { defineQuery } from '../../core/queries/query';
+import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 
 const waitsFor = [directory];
@@ -30,11 +30,7 @@ export const association = defineField('Query', 'association', {
   description: 'An association in which the viewer has a role or a mandate.',
   type: associationShape,
   waitsFor,
-  async answer(_viewer, _args, models): Promise<AssociationDocument> {
-    const found = await models.directory.association();
-    if (!found) throw notFound('association');
-    return found;
-  },
+  answer: (_viewer, _args, models) => requireAssociation(models),
 });
 
 /** Everybody in the association may know its officers. */
@@ -42,8 +38,8 @@ export const roleGrants = defineField(associationShape, 'roles', {
   description: 'The people with roles.',
   type: [roleGrantShape],
   waitsFor,
-  async answer(viewer, _args, models) {
-    const { grants } = await association.answer(viewer, {}, models);
+  async answer(_viewer, _args, models) {
+    const { grants } = await requireAssociation(models);
     return grants.map(({ clusterIds = [], actionIds = [], ...grant }) => ({
       ...grant,
       clusterIds,

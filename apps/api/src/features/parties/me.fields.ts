@@ -27,8 +27,8 @@ const meShape = defineDocument('Me', 'The viewer: the person who sends the reque
 const rolesAndMandates = defineQuery({
   waitsFor: [directory],
   isAboutViewer: () => true,
-  async answer(viewer, _args: object, models): Promise<Static<typeof meShape>> {
-    const enterpriseIds = await viewer.ownEnterprises(models.directory);
+  async answer(viewer, _args: object): Promise<Static<typeof meShape>> {
+    const enterpriseIds = await viewer.ownEnterprises();
     const electedEnterpriseIds = await filterAsync(enterpriseIds, (id) => viewer.isOnlyElectedFor(id));
     return { personId: viewer.person, roles: [...viewer.roles], enterpriseIds, electedEnterpriseIds };
   },

@@ -21,7 +21,7 @@ export const reports = defineField(clusterShape, 'firmReports', {
   waitsFor: [directory],
   async answer(viewer, { id, year }, models) {
     const all = await models.directory.firmReports(id, year);
-    const own = viewer.seesMembers ? undefined : await viewer.ownEnterprises(models.directory);
+    const own = viewer.seesMembers ? undefined : await viewer.ownEnterprises();
     return all.filter(({ enterpriseId }) => !own || own.includes(enterpriseId));
   },
 });

@@ -8,8 +8,8 @@ import { sumBy } from 'es-toolkit';
 import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
-import { association } from '../parties/association.fields';
 import { listMonthEnds, requirePeriod } from '../../core/lists/period';
+import { requireAssociation } from '../../core/queries/states';
 import { targetResults } from './programme.fields';
 import { nullIfHidden } from './period.args';
 import { membersOverTime, ties } from './tie.fields';
@@ -67,7 +67,7 @@ export const months = defineField(clusterShape, 'months', {
   async answer(viewer, { id, ...asked }, models): Promise<Static<typeof monthShape>[] | null> {
     if (!viewer.seesTotals) return null;
     const { from, until } = requirePeriod(asked, maxDays);
-    const { timeZone, currency } = await association.answer(viewer, {}, models);
+    const { timeZone, currency } = await requireAssociation(models);
     const ends = [...listMonthEnds(from, until, timeZone)];
     const { plans, minutes } = await requireCluster(id, models);
     const trainings = await models.directory.trainings(id);

@@ -63,7 +63,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
   waitsFor: [facts, directory, ...jointActions.waitsFor],
   async answer(viewer, { id, version, ...period }, models): Promise<TargetResult[] | null> {
     const { seesTotals } = viewer;
-    if (!seesTotals && (await viewer.ownEnterprises(models.directory)).length === 0) return null;
+    if (!seesTotals && (await viewer.ownEnterprises()).length === 0) return null;
     // Two close moments would show what one member did between them.
     const { start, end }: SomePeriodArgs = seesTotals ? period : {};
     const cluster = await requireCluster(id, models);

@@ -28,7 +28,7 @@ export const readiness = defineField(clusterShape, 'readiness', {
     const { ready: all, plans } = await requireCluster(id, models);
     const planned = new Set(plans.at(-1)?.activities.map(({ name }) => name));
     const ready = all.filter(({ activity }) => planned.has(activity));
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     const found = await models.directory.enterprisesById(ready.map(({ enterpriseId }) => enterpriseId));
     const members = new Set(found.flatMap(({ id, membership }) => (membership === 'MEMBER' ? id : [])));
     const visibleMembers = ready.filter(

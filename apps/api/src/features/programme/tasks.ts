@@ -1,6 +1,6 @@
 // The tasks of a programme: diagnostics of chosen clusters, and reports that are due.
 import { calendarLater, localTime, maxClusters, RecordClusterStudy, ReportFirmFigures } from '@jointly/domain';
-import { days, earliest, later, latest, type Instant } from '@jointly/kernel';
+import { daysAfter, earliest, later, latest, type Instant } from '@jointly/kernel';
 import type { ClusterDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from '../../core/rights/viewer';
@@ -38,7 +38,7 @@ function findReportsDue(viewer: Viewer, { id: subjectId, plans, figures }: Clust
     const lastWithout = plans.findLastIndex(({ targets }) =>
       targets.every((one) => one.name !== name || one.reporterId !== reporterId || one.every !== every),
     );
-    return later(latest(period.until, plans[lastWithout + 1]!.adoptedAt), days(daysToReport));
+    return daysAfter(latest(period.until, plans[lastWithout + 1]!.adoptedAt), daysToReport);
   });
   return due.length > 0 ? [{ command: 'reportClusterFigure', dueAt: due.reduce(earliest), subjectId }] : [];
 }

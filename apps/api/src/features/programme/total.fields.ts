@@ -8,7 +8,7 @@ import type { ReadModels } from '@jointly/installation';
 import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
-import { association } from '../parties/association.fields';
+import { requireAssociation } from '../../core/queries/states';
 import { readActedTogether } from './figures';
 import { smallestGroup } from './training.fields';
 
@@ -37,7 +37,7 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
   cost: 1_000,
   waitsFor: [facts, directory],
   async answer(viewer, { at }, models): Promise<Static<typeof totalsShape> | null> {
-    const { timeZone, currency } = await association.answer(viewer, {}, models);
+    const { timeZone, currency } = await requireAssociation(models);
     const local = localTime(at, timeZone);
     const first = local.with({ month: local.month - ((local.month - 1) % 3), day: 1 }).startOfDay();
     const start = instant(first.epochMilliseconds);

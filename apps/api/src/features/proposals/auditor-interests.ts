@@ -12,7 +12,7 @@ export async function auditorInterests(event: RecordedEvent, models: ReadModels)
   if (type !== 'RoleGranted' || !data.scope) return [];
   const { personId, scope } = data;
   const auditor = await Viewer.of(personId, models);
-  const members = await auditor.ownEnterprises(models.directory);
+  const members = await auditor.ownEnterprises();
   const isOfficer = auditor.roles.some((role) => role !== 'AUDITOR');
   const grounds = compact([members.length > 0 && 'AUDITOR_ACTS_FOR_MEMBER', isOfficer && 'AUDITOR_HOLDS_OFFICE']);
   return listChanges({}, { grounds, actsFor: members, isFullPermit: isFull(scope) }, {});

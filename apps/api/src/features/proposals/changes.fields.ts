@@ -41,7 +41,7 @@ const changesShown = defineQuery({
     const listed = listProposalChanges(event, whileOpen || undefined);
     const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
     const figures = whileOpen ? await closingFigures(event, models) : [];
-    const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, models);
+    const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer);
     return showChanges(visible, await formatterFor(visible, event, viewer, models));
   },
 });
@@ -59,10 +59,10 @@ const isContact = ({ field, value }: TypedValue): boolean =>
  * People without an office get no contacts, and no rows about other members. Contacts that are in the register already
  * are only for coordinators and treasurers, and nobody else confirms them with a role or a mandate.
  */
-async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer, models: ReadModels) {
+async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer) {
   if (viewer.seesMembers) return changes;
   const isOfficer = viewer.holds(...offices);
-  const own: readonly unknown[] = await viewer.ownEnterprises(models.directory);
+  const own: readonly unknown[] = await viewer.ownEnterprises();
   const isAboutAnother = (row: readonly TypedValue[]) =>
     row.length > 1 && row.some(({ field, value }) => field === 'enterpriseId' && !own.includes(value));
   const isWithheld = (one: TypedValue) => isContact(one) && (!isOfficer || one.value instanceof EntryDetail);

@@ -17,7 +17,7 @@ import { seesContacts } from '../parties/association.fields';
 import { requireNoHistory } from '../parties/duplicates.mutations';
 import { hashLogin, login } from '../parties/people';
 import { carryOutEach } from '../../core/commands/each';
-import type { Answer, MutationContext, MutationHandler } from '../../core/commands/handler';
+import { unknownId, type Answer, type MutationContext, type MutationHandler } from '../../core/commands/handler';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import type { Ask } from '../../core/queries/query';
 import { proposalsById } from './proposal.fields';
@@ -71,7 +71,7 @@ async function decideOnOne(
   { proposals, confirmsContacts }: Known,
 ): Promise<Outcome> {
   const proposal = proposals.find(({ id }) => id === proposalId);
-  if (!proposal) throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'proposal', field: 'proposalId' })]);
+  if (!proposal) throw unknownId('proposal', 'proposalId');
   const type = verdict === 'FOR' ? proposal.approve : proposal.reject;
   if (!type) throw new MalformedCommand([refusal('NOT_TURNED_DOWN')]);
   // Only rejections record a reason.

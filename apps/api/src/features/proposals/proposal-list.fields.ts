@@ -54,7 +54,7 @@ export const proposalList = defineField('Query', 'proposals', {
     const [kinds, statuses] = [oneOf(args.kinds), oneOf(args.statuses)];
     const isSearch = statuses ?? args.mine;
     // The database leaves out what can't be the viewer's, so that a short page does not read all proposals.
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     const naming = args.mine ? [viewer.person] : viewer.hasOfficeAnywhere ? undefined : [viewer.person, ...own];
     const found: ProposalDocument[] = [];
     for (let after: number | undefined, hasMore = true; hasMore && found.length < upToPage(args).first;) {
@@ -79,7 +79,7 @@ export const proposalList = defineField('Query', 'proposals', {
 const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 
 async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  const [own, { hasOfficeAnywhere }] = [await viewer.ownEnterprises(models.directory), viewer];
+  const [own, { hasOfficeAnywhere }] = [await viewer.ownEnterprises(), viewer];
   // This is cheap to check, and leaves few proposals of a member for the full rules.
   const possible = proposals.filter(
     ({ kind, enterpriseId, assetId, saleId }) =>
@@ -90,7 +90,7 @@ async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Vie
 
 async function isListed(one: ProposalDocument, { mine }: ProposalsArgs, viewer: Viewer, models: ReadModels) {
   if (mine) return one.proposedById === viewer.person;
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   const isInvolved = [one.proposedById, one.decidedBy].includes(viewer.person) || own.includes(one.enterpriseId!);
   return (isInvolved || viewer.hasOfficeAnywhere) && maySee(viewer, one, models);
 }

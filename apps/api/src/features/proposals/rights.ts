@@ -5,7 +5,7 @@ import type { ReadModels } from '@jointly/installation';
 import { ifSet, indexBy, type JsonObject } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
 import { filterAsync } from '../../core/queries/filter-async';
-import { refusalNow } from '../../core/queries/refusal';
+import { refusalNow, type Who } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { disputesShownTo, findInvolvement } from '../dispute/dispute.fields';
 
@@ -90,7 +90,7 @@ export async function addInvolvement(
   const { kind, subjectId, data } = proposal;
   if (kind === 'DISPUTE')
     return { ...proposal, data: { ...(await findInvolvement(subjectId, viewer, models)), ...data } };
-  const [memberId] = await viewer.ownEnterprises(models.directory);
+  const [memberId] = await viewer.ownEnterprises();
   return { ...proposal, data: { ...ifSet({ memberId }), ...data } };
 }
 
@@ -108,7 +108,7 @@ export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, mode
   const { kind, enterpriseId } = proposal;
   if (!(await rulesLetDecide(viewer, proposal, models))) return false;
   if (!enterpriseId || (kind !== 'WORD' && kind !== 'PHONE_ORDER')) return true;
-  const isRival = (await viewer.ownEnterprises(models.directory)).length > 0;
+  const isRival = (await viewer.ownEnterprises()).length > 0;
   if (!isRival || (await (await withRightsFor(proposal, viewer)).sees(enterpriseId))) return true;
   const { association, bookkeepers } = viewer;
   const instead = await filterAsync(bookkeepers, (person) => rulesLetDecide({ association, person }, proposal, models));
@@ -121,7 +121,7 @@ export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, mode
  * be, since it keeps reserving the party's credit. The same holds for a change that another one has overtaken.
  */
 export async function rulesLetDecide(
-  who: Pick<Viewer, 'association' | 'person'>,
+  who: Who,
   { approve, reject, data, kind, proposedById }: ProposalDocument,
   models: ReadModels,
 ): Promise<boolean> {

@@ -67,7 +67,7 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
   args: PageArgs,
   waitsFor: [qualityMarks, directory],
   async answer(viewer, { id, ...page }, models) {
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     const now = models.clock.now();
     const list = async (pageArgs: PageArgs) =>
       connectionOf(await models.qualityMarks.holders(id, pageRequest(pageArgs)), (holder) => ({

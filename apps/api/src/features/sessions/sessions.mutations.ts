@@ -1,7 +1,6 @@
-import { EndSession, refusal } from '@jointly/domain';
-import { MalformedCommand } from '@jointly/event-store';
+import { EndSession } from '@jointly/domain';
 import { defineMutation } from '../../core/commands/define-mutation';
-import type { Answer } from '../../core/commands/handler';
+import { unknownId, type Answer } from '../../core/commands/handler';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import { Sessions } from './sessions.service';
 
@@ -11,8 +10,7 @@ export const endSession = defineMutation(EndSession, {
   resolve: (input: Envelope & { readonly sessionId: string }, { run }, all): Promise<Answer> =>
     run(input, { sessionId: input.sessionId }, async (work, data) => {
       const session = { association: work.association, person: work.actor, id: input.sessionId };
-      if (!(await all.isKnown(session)))
-        throw new MalformedCommand([refusal('NOT_FOUND', { thing: 'session', field: 'sessionId' })]);
+      if (!(await all.isKnown(session))) throw unknownId('session', 'sessionId');
       const outcome = await work.send(EndSession, data);
       await all.unlist(session);
       return outcome;

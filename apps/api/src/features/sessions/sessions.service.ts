@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import { EndCopiedSession, EndSession, hasSessionEnded, type PersonState } from '@jointly/domain';
-import { days, later, type Instant } from '@jointly/kernel';
+import { daysAfter, type Instant } from '@jointly/kernel';
 import type { Installation } from '@jointly/installation';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { INSTALLATION } from '../../core/installation/tokens';
@@ -11,7 +11,7 @@ import type { Device } from './device';
 import { SessionFiles, type ListedSession, type Owner } from './session-files.service';
 
 /** A session ends if it is not used for this long. */
-export const idleUntil = (usedAt: Instant): Instant => later(usedAt, days(180));
+export const idleUntil = (usedAt: Instant): Instant => daysAfter(usedAt, 180);
 
 /** The most sessions of one person. A further one ends the one that was not used for the longest time. */
 const mostSessions = 100;

@@ -68,7 +68,7 @@ export const myBookings = defineField('Query', 'myBookings', {
   args: BookingsArgs,
   waitsFor,
   async answer(viewer, args, models): Promise<Connection<BookingDocument>> {
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     const filters = own.map((enterprise) => ({ enterprise }));
     return bookingPage(args, filters, models);
   },

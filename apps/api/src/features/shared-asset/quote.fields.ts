@@ -38,7 +38,7 @@ export const bookingQuote = defineField(assetShape, 'quote', {
   waitsFor: [],
   async answer(viewer, { id: assetId, ...wish }, models): Promise<Static<typeof bookingQuoteShape>> {
     const { enterpriseId, start, end } = wish;
-    if (!(await viewer.sees(enterpriseId))) throw notFound('enterprise');
+    await viewer.mustSee(enterpriseId);
     const state = await loadAsset(assetId, models);
     if (state.status === 'ABSENT') throw notFound('shared asset');
     const enterprise = await loadEnterprise(enterpriseId, models);

@@ -29,7 +29,7 @@ type Models = Pick<ReadModels, 'directory' | 'sharedAssets'>;
 export async function findVisibility(viewer: Viewer, asset: AssetFields, models: Models): Promise<AssetVisibility> {
   const all = await managesAsset(viewer, asset);
   const isOpenToMembers = asset.disclosure === 'OPEN';
-  const own = await viewer.ownEnterprises(models.directory);
+  const own = await viewer.ownEnterprises();
   // Roles in the association count here, except those that are limited to other joint actions. For an asset of a
   // consortium, offices in the consortium count as well, such as a seat on its board.
   const rights = [await viewer.within(asset.id), await viewer.withRightsIn(asset.id)];

@@ -66,7 +66,7 @@ export const inputToDecide = defineQuery({
   waitsFor: [directory],
   async answer(viewer, { command, personId, reportId }: Decision, models) {
     const definition = command === 'confirm' ? ConfirmLostPhone : CancelLostPhone;
-    const own = await viewer.ownEnterprises(models.directory);
+    const own = await viewer.ownEnterprises();
     const inputs = [{ personId, reportId }, ...own.map((memberId) => ({ personId, reportId, memberId }))];
     const [allowed] = await filterAsync(
       inputs,

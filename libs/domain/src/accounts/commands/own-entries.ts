@@ -4,10 +4,9 @@ import { Type } from '@sinclair/typebox';
 import { omit } from 'es-toolkit';
 import {
   accept,
-  days,
+  daysAfter,
   described,
   inputRefusal,
-  later,
   money,
   moneySchema,
   optional,
@@ -106,7 +105,7 @@ function decideEntry({ id, data }: Command<Entry>, known: Lookups, account: stri
   const goesOut = account.startsWith('expense') !== isRefund;
   const overspent = goesOut && spendingRefusal(known, { total: amount });
   if (overspent) return refuse(overspent);
-  const dueAt = data.dueAt ?? later(paidAt, days(getRules(known.association).paymentDueDays));
+  const dueAt = data.dueAt ?? daysAfter(paidAt, getRules(known.association).paymentDueDays);
   const booked = isUnpaid
     ? { kind: 'OBLIGATION' as const, against: account, datedAt: paidAt, dueAt }
     : { kind: 'TRANSFER' as const, against: through.toLowerCase(), to: account, paidAt };

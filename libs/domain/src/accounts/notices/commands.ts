@@ -1,5 +1,5 @@
 // A member reports a payment or takes the notice back, and an officer dismisses it.
-import { accept, days, described, later, moneySchema, optional, type Policy } from '@jointly/kernel';
+import { accept, daysAfter, described, moneySchema, optional, type Policy } from '@jointly/kernel';
 import type { MemberLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
@@ -81,7 +81,7 @@ export const ReportPayment = delegateCommand({
   rules: [isOpenBill, noNoticeWaits, isValidAmount, isPaidAlready],
   decide: ({ data, now }, account) => {
     const isFirst = !requireExisting(account).notices?.has(data.itemId);
-    const pause = isFirst && { pauseEndsAt: later(now, days(daysOfPause)) };
+    const pause = isFirst && { pauseEndsAt: daysAfter(now, daysOfPause) };
     return accept({
       type: 'PaymentReported',
       data: { ...data, ...partyAndBook(data), partyId: data.party.id, ...pause },

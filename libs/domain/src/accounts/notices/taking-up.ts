@@ -1,6 +1,6 @@
 // Which notices an officer's entry of a payment answers, and from when the payment counts for a member's reliability.
 import { uniq } from 'es-toolkit';
-import { days, later, sumMinor, type Instant } from '@jointly/kernel';
+import { daysAfter, daysBefore, sumMinor, type Instant } from '@jointly/kernel';
 import type { PaymentInput } from '../commands/entries';
 import { findItem, type AccountState, type Notice } from '../state/account';
 
@@ -8,7 +8,7 @@ import { findItem, type AccountState, type Notice } from '../state/account';
 export const isLapsedNotice = (
   notice: { readonly reportedAt: Instant; readonly evidence?: unknown },
   now: Instant,
-): boolean => !notice.evidence && later(notice.reportedAt, days(14)) < now;
+): boolean => !notice.evidence && daysAfter(notice.reportedAt, 14) < now;
 
 /** The notice of a bill that waits for an officer. An entry takes it up, unless that entry is rejected. */
 export function openNotice(account: AccountState, billId: string): Notice | undefined {
@@ -54,7 +54,7 @@ export function fieldsFromNotices(
   const knownAt = sumMinor(believed) >= payment.amount.minor ? times.at(-1)! : enteredAt;
   const { party, direction, paidAt, payer, evidence } = payment;
   const isOwnPayment = party.kind === 'MEMBER' && direction === 'IN' && !payer;
-  const countsFrom = later(knownAt, -days(daysWithoutEvidence));
+  const countsFrom = daysBefore(knownAt, daysWithoutEvidence);
   return {
     ...(isOwnPayment && !evidence && paidAt < countsFrom && { countsFrom }),
     ...(notices.length > 0 && { takesUp: notices.map(({ billId }) => billId) }),

@@ -1,7 +1,7 @@
 // Finds what an obligation changes on earlier items: those that it reduces, and the reductions by disputes that it takes
 // back or repeats.
 import { uniq, sumBy } from 'es-toolkit';
-import { money, type Money } from '@jointly/kernel';
+import { money, sumAmounts, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
 import type { OpenAccount } from '../state/account';
@@ -62,7 +62,7 @@ export function amountToCancel(account: OpenAccount, obligation: Obligation): Mo
   if (cancelledId === undefined || !items.has(cancelledId)) return undefined;
   const reversals = cancelledTogether(items, cancelledId).map((id) => buildReversal(account, itemId, id));
   const reductions = reductionsToTakeBack(items, obligation, cancelledId).map((id) => getOrThrow(items, id));
-  const minor = sumBy(reversals, ({ amount }) => amount.minor) - sumBy(reductions, ({ left }) => left);
+  const minor = sumAmounts(reversals) - sumBy(reductions, ({ left }) => left);
   if (minor === 0) return undefined;
   const kept = stillOwed?.minor ?? 0;
   // Cancelling a debt never increases what the party owes.

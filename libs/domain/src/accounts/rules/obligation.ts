@@ -1,5 +1,5 @@
 // What a joint action asks an account to post, and the debt that results.
-import { ifSet, optional, moneySchema, instantSchema, later, days, type Money, type Instant } from '@jointly/kernel';
+import { daysAfter, ifSet, optional, moneySchema, instantSchema, type Money, type Instant } from '@jointly/kernel';
 import {
   idSchema,
   listSchema,
@@ -72,7 +72,7 @@ export function newDebt(
   const countsForReliability = party.kind === 'MEMBER' && amount.minor > 0 && isJointAction(action);
   // `reference` has no effect any more, but the event requires it.
   const observed = countsForReliability && { observed: { graceDays, reference, ...ifSet({ unsigned }) } };
-  const usualDueAt = against === 'cost' && amount.minor < 0 ? later(now, days(paymentDueDays)) : now;
+  const usualDueAt = against === 'cost' && amount.minor < 0 ? daysAfter(now, paymentDueDays) : now;
   return {
     itemId,
     kind: 'OBLIGATION',

@@ -1,4 +1,4 @@
-import { days, later, type Deadline, type EnterpriseId } from '@jointly/kernel';
+import { daysAfter, type Deadline, type EnterpriseId } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { progressDeadline, progressDeadlines, progressPublished } from '../../parts/progress';
 import { purchaseFailedEvent } from './commands/confirmation';
@@ -33,7 +33,7 @@ export function purchaseDeadlines(state: BulkPurchaseState): readonly Deadline[]
 /** First commitments close. If the purchase can go ahead, some days follow in which it must be confirmed. */
 const commitmentDeadlines = ({ thresholdMet, terms }: Purchase): Deadline[] =>
   thresholdMet !== undefined
-    ? [{ name: confirmationDeadline, due: later(terms.commitmentsCloseAt, days(terms.confirmationDays)) }]
+    ? [{ name: confirmationDeadline, due: daysAfter(terms.commitmentsCloseAt, terms.confirmationDays) }]
     : [{ name: commitmentDeadline, due: terms.commitmentsCloseAt }];
 
 /** An offer with an approved award is accepted and no longer expires. */

@@ -1,6 +1,6 @@
 // Joins the state, the commands and the deadlines of an order round.
 import { sumBy } from 'es-toolkit';
-import { days, Decimal, later, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
+import { daysAfter, Decimal, type Aggregate, type Deadline, type Instant } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { plainSnapshot } from '../../framework/snapshot';
 import { confirmationCommands } from '../../joint-action/confirmation-commands';
@@ -14,7 +14,7 @@ import { evolveRound } from './evolve';
 import { basketsIn, type Round, type RoundState } from './state';
 
 /** The round fails unless it is ordered by this time, so that baskets don't bind their members for ever. */
-export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => later(closesAt, days(14));
+export const orderDueAt = ({ closesAt }: Pick<Round, 'closesAt'>): Instant => daysAfter(closesAt, 14);
 
 function deadlines(state: RoundState): Deadline[] {
   if (state.status === 'CLOSED') return [{ name: 'order', due: orderDueAt(state) }, ...phoneOrderDeadlines(state)];

@@ -1,10 +1,9 @@
 // How each event changes the state of a round.
 import { Map } from 'immutable';
 import {
-  days,
+  daysAfter,
   Decimal,
   ifSet,
-  later,
   type EnterpriseId,
   type EventId,
   type PersonId,
@@ -140,7 +139,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   },
   PhoneOrderTold: (round, { data: { wordId }, occurredAt }) => ({
     ...round,
-    phoneOrdersBindAt: (round.phoneOrdersBindAt ?? Map()).set(wordId, later(occurredAt, days(1))),
+    phoneOrdersBindAt: (round.phoneOrdersBindAt ?? Map()).set(wordId, daysAfter(occurredAt, 1)),
   }),
   BasketSet: (round, event) => {
     const { enterpriseId, lines, goods, limit, waiver, byPhone } = event.data;

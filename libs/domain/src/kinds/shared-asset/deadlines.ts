@@ -1,5 +1,5 @@
 // What happens to an asset at fixed times: requests lapse, returns become overdue, maintenance is due.
-import { type Deadline, type Instant, days, later } from '@jointly/kernel';
+import { daysAfter, type Deadline, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { requireExisting } from '../../framework/existing';
 import { feeFor, billEvents } from './rules/billing';
@@ -140,7 +140,7 @@ function notReturned(asset: Asset, booking: Booking): SharedAssetEvent {
   const times = {
     usedMinutes: minutesOf(booking),
     lateMinutes: 0,
-    reviewEndsAt: later(at, days(asset.rules.reviewDays)),
+    reviewEndsAt: daysAfter(at, asset.rules.reviewDays),
   };
   return { type: 'AssetReturned', data: { ...ids, ...asBooked, ...times, at } };
 }

@@ -1,6 +1,6 @@
 // What follows when a person has lost the phone with which they sign in. An officer reports it and a second person
 // confirms it. A day later each of the two gets one half of a new code, so everybody has a day to object.
-import { days, later, type Instant, type PersonId } from '@jointly/kernel';
+import { daysAfter, type Instant, type PersonId } from '@jointly/kernel';
 
 export interface LostPhone {
   readonly reportId: string;
@@ -11,15 +11,15 @@ export interface LostPhone {
 
 /** When the new code is valid. The end is exclusive. */
 export const codePeriodAfter = (confirmedAt: Instant) => ({
-  start: later(confirmedAt, days(1)),
-  end: later(confirmedAt, days(4)),
+  start: daysAfter(confirmedAt, 1),
+  end: daysAfter(confirmedAt, 4),
 });
 
 export type LostPhoneStatus = 'REPORTED' | 'CONFIRMED' | 'CODE_READY' | 'OVER';
 
 /** `OVER`: nobody confirmed the report within three days, or its code has expired. */
 export function lostPhoneStatus({ reportedAt, confirmed }: LostPhone, now: Instant): LostPhoneStatus {
-  if (!confirmed) return now < later(reportedAt, days(3)) ? 'REPORTED' : 'OVER';
+  if (!confirmed) return now < daysAfter(reportedAt, 3) ? 'REPORTED' : 'OVER';
   const { start, end } = codePeriodAfter(confirmed.at);
   return now < start ? 'CONFIRMED' : now < end ? 'CODE_READY' : 'OVER';
 }

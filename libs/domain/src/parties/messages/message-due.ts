@@ -1,5 +1,5 @@
 // Decides when a person gets a message about waiting tasks.
-import { days, later, type Instant } from '@jointly/kernel';
+import { daysAfter, later, type Instant } from '@jointly/kernel';
 import { isOpen, lastTold, nextTry, type MessagesState } from './state';
 
 /** A task of a person. */
@@ -32,7 +32,7 @@ export function isMessageDue(state: MessagesState, tasks: readonly Task[], now: 
   return newAmong(tasks, state, now).some((task) => hour === (choice.hour ?? 8) || isUrgent(task, now));
 }
 
-const isUrgent = ({ dueAt }: Task, at: Instant): boolean => dueAt === null || dueAt < later(at, days(1));
+const isUrgent = ({ dueAt }: Task, at: Instant): boolean => dueAt === null || dueAt < daysAfter(at, 1);
 
 /** The tasks that a message names: those that the person was not told of, and those that have become urgent since. */
 export function newAmong<Each extends Task>(tasks: readonly Each[], state: MessagesState, now: Instant): Each[] {

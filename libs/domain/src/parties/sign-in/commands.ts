@@ -3,6 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   days,
+  daysAfter,
   defineCommand,
   later,
   newIdOf,
@@ -48,7 +49,7 @@ const meetingIsNear: Policy<FieldValues<typeof preparationFields>, SignInState, 
   now,
   data: { expiresAt },
 }) =>
-  expiresAt !== undefined && (expiresAt <= now || expiresAt > later(now, days(32)))
+  expiresAt !== undefined && (expiresAt <= now || expiresAt > daysAfter(now, 32))
     ? refusal('MEETING_NOT_NEAR')
     : undefined;
 
@@ -148,7 +149,7 @@ export const SendSignInCode = defineCommand<Sending, SignInState, PersonLookups,
     // Each message costs money. A person who has five valid codes gets no other, and no error.
     if (validCodes.length >= 5) return accept();
     const { by: codeFrom } = person.state.contacts!.known[sentTo]!;
-    const expiresAt = later(now, days(1));
+    const expiresAt = daysAfter(now, 1);
     return accept({
       type: 'OwnSignInCodeGiven',
       data: { sheetId: newSheetId(id), personId, codeFrom, expiresAt, sentTo },

@@ -10,7 +10,7 @@ import {
   type SharedAssetEvent,
   type SupplierEvent,
 } from '@jointly/domain';
-import { days, later } from '@jointly/kernel';
+import { daysAfter, daysBefore } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
 import { toStep, type Found } from '../observed';
 import type { Entry } from '../review/documents';
@@ -35,7 +35,7 @@ export function observePayment(event: Recorded<AccountEvent>, tables: Tables): v
 }
 
 function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tables: Tables): void {
-  if (at <= later(datedAt, days(paper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper))) return;
+  if (at <= daysAfter(datedAt, paper ? lateAfterDays.withPaper : lateAfterDays.withoutPaper)) return;
   const [amount, variant] = [absoluteAmount(event.data.amount), paper ? 'WITH_PAPER' : 'WITHOUT_PAPER'] as const;
   tally(
     tables,
@@ -58,7 +58,7 @@ function noteIfAfterChange(event: Posted, { by, datedAt: paidAt }: Entry, tables
   for (const change of uniqBy(changes, ({ steps }) => steps[0]!.sequence)) {
     const { sequence, at } = change.steps[0]!;
     // People often give only the day of a payment, which is stored as its first moment.
-    if (paidAt <= later(at, -days(1)) || paidAt > later(at, days(daysAfterChange))) continue;
+    if (paidAt <= daysBefore(at, 1) || paidAt > daysAfter(at, daysAfterChange)) continue;
     tally(tables, 'CHANGE_BEFORE_PAYMENT', `${sequence} ${amount.currency}`, toStep(event), {
       ...change,
       amount: absoluteAmount(amount),

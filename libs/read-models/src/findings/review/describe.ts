@@ -1,6 +1,6 @@
 // Reads what the review needs from an event of any type.
 import { absoluteAmount, categoryOfAccount, isMoneyAccount, type AccountEvent, type Proposal } from '@jointly/domain';
-import { days, later, type DataOfType, type Instant, type Money } from '@jointly/kernel';
+import { daysAfter, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
 import { compact } from 'es-toolkit';
 import { withSealPlaces } from '../../documents';
@@ -76,7 +76,7 @@ export function describeEntry(event: Recorded, opened: Proposal | undefined, { e
   if (event.type.endsWith('Voided')) return { ...entry, id: event.eventId, undoes: ownId, datedAt: entry.at };
   // The cost of a joint run can't be entered with a paper.
   const lacksPaper = !entry.paper && !firstOf('runId') && (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL');
-  const isBackdated = later(entry.datedAt, days(backdatedAfterDays)) < entry.at;
+  const isBackdated = daysAfter(entry.datedAt, backdatedAfterDays) < entry.at;
   const mayBeOld = opened?.kind === 'OPENING_LIST' || opened?.kind === 'PAYMENT_EVIDENCE';
   return { ...entry, marks: compact([lacksPaper && 'NO_PAPER', isBackdated && !mayBeOld && 'BACKDATED'] as const) };
 }

@@ -1,4 +1,4 @@
-import { days, groupBy, later } from '@jointly/kernel';
+import { daysBefore, groupBy } from '@jointly/kernel';
 import { compact, maxBy, partition } from 'es-toolkit';
 import type { Found, Observed, Priced } from '../observed';
 import { sameGoods } from './goods';
@@ -27,7 +27,7 @@ type Price = ReturnType<typeof listPrices>[number];
 
 /** The highest of the last prices of other purchases in the year before a baseline. */
 function highestBefore(baseline: Price, earlier: readonly Price[]): Price | undefined {
-  const since = later(baseline.at, -days(comparedDays));
+  const since = daysBefore(baseline.at, comparedDays);
   return maxBy(
     earlier.slice(-mostCompared).filter(({ at, id }) => at >= since && id !== baseline.id),
     unitAmount,

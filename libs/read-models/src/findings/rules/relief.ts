@@ -1,6 +1,6 @@
 // The rule on write-offs and excuses.
 import { sumBy } from 'es-toolkit';
-import { days, groupBy, later } from '@jointly/kernel';
+import { daysAfter, groupBy } from '@jointly/kernel';
 import { inPeriods, type Rule } from './rule';
 
 /** A finding needs at least 3 write-offs or excuses of one member within a year, and half of those of all members. */
@@ -13,7 +13,7 @@ export const reliefForOneMember: Rule = ({ relief = [] }) => {
     inPeriods(ofMember, gathering.days, (steps) => {
       if (steps.length < gathering.least) return undefined;
       const { at: start, sequence: key } = steps[0]!;
-      const end = later(start, days(gathering.days));
+      const end = daysAfter(start, gathering.days);
       const outOf = sumBy(reliefs, ({ at }) => Number(start <= at && at <= end));
       const found = { key, steps, enterpriseId, count: steps.length, outOf };
       return steps.length >= gathering.share * outOf ? found : undefined;

@@ -1,6 +1,6 @@
 // What all rules have in common.
 import { sortBy } from 'es-toolkit';
-import { days, ifSet, later, millisecondsBetween, money, sumMinor, type Money } from '@jointly/kernel';
+import { daysAfter, ifSet, millisecondsBetween, money, sumMinor, type Money } from '@jointly/kernel';
 import type { FindingRule } from '../documents';
 import type { Found, Observed, Purchase, Step } from '../observed';
 
@@ -54,7 +54,7 @@ export function inPeriods<One extends Step>(
   const all = inOrder(steps);
   const found: Found[] = [];
   for (let first = 0; first < all.length;) {
-    const end = later(all[first]!.at, days(lengthInDays));
+    const end = daysAfter(all[first]!.at, lengthInDays);
     const period = all.slice(first, first + mostInPeriod).filter(({ at }) => at <= end);
     const one = find(period);
     if (one) found.push(one);

@@ -1,9 +1,10 @@
 // Makes GraphQL read documents as the read models store them.
 import { mapAsync } from 'es-toolkit';
-import { isObjectType, type GraphQLFieldResolver, type GraphQLSchema } from 'graphql';
+import type { GraphQLFieldResolver, GraphQLSchema } from 'graphql';
 import { formatMoney, type Money, type SealedAt } from '@jointly/kernel';
 import type { Link, LoadLinked } from '../types/links';
 import type { RequestContext } from '../context';
+import { objectTypesOf } from './object-types';
 
 /** The plain text of a sealed value; null once it was erased. */
 type Open = (sealed: SealedAt) => string | null;
@@ -43,8 +44,7 @@ export interface DocumentReader {
  * looked up only if a client asks for these fields.
  */
 export function documentFields(schema: GraphQLSchema, { open, linked }: DocumentReader): GraphQLSchema {
-  for (const type of Object.values(schema.getTypeMap())) {
-    if (!isObjectType(type)) continue;
+  for (const type of objectTypesOf(schema)) {
     for (const field of Object.values(type.getFields())) {
       const { sealed, link } = field.extensions as { readonly sealed?: true; readonly link?: Link };
       if (sealed) field.resolve = sealedResolver(field, open);

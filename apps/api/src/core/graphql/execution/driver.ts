@@ -2,8 +2,9 @@ import { Inject } from '@nestjs/common';
 import { GraphQLSchemaFactory, type GqlModuleOptions } from '@nestjs/graphql';
 import { ResolversExplorerService } from '@nestjs/graphql/dist/services/resolvers-explorer.service.js';
 import { MercuriusDriver } from '@nestjs/mercurius';
-import { isObjectType, lexicographicSortSchema, type GraphQLFieldResolver, type GraphQLSchema } from 'graphql';
+import { lexicographicSortSchema, type GraphQLFieldResolver, type GraphQLSchema } from 'graphql';
 import { completeObjectTypes } from '../types/output';
+import { objectTypesOf } from './object-types';
 
 type Resolver = GraphQLFieldResolver<unknown, unknown>;
 type Found = Resolver | { readonly subscribe: Resolver };
@@ -25,7 +26,7 @@ export class SchemaDriver extends MercuriusDriver {
     // Mercurius checks the schema, and one check is enough.
     const schema = await this.schemas.create(this.explorer.getAllCtors(), { skipCheck: true });
     const resolvers = this.explorer.explore() as Resolvers;
-    for (const type of Object.values(schema.getTypeMap()).filter(isObjectType)) {
+    for (const type of objectTypesOf(schema)) {
       const inherited = type.getInterfaces().map(({ name }) => resolvers[name]);
       const fieldResolvers = Object.assign({}, ...inherited, resolvers[type.name]) as NonNullable<Resolvers[string]>;
       for (const [name, field] of Object.entries(type.getFields()))

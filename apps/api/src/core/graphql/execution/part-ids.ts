@@ -14,6 +14,7 @@ import { groupBy, ifSet, partId } from '@jointly/kernel';
 import type { RequestContext } from '../context';
 import type { Link } from '../types/links';
 import { changeResult, type Field, type Values } from './change-result';
+import { objectTypesOf } from './object-types';
 
 export const cacheIdText = 'For caches: it is the same in each answer about this thing. `node` does not find it.';
 
@@ -39,11 +40,9 @@ const keysOf = (part: GraphQLObjectType, field: Field): string[] =>
 
 /** A type is a part if it has no id of its own, and only things with an id, or the viewer at the root, have it. */
 export function partIds(schema: GraphQLSchema): GraphQLSchema {
-  const uses = Object.values(schema.getTypeMap())
-    .filter(isObjectType)
-    .flatMap((owner) =>
-      Object.values<Field>(owner.getFields()).map((field) => ({ owner, field, ownerId: owner.getFields()['id'] })),
-    );
+  const uses = objectTypesOf(schema).flatMap((owner) =>
+    Object.values<Field>(owner.getFields()).map((field) => ({ owner, field, ownerId: owner.getFields()['id'] })),
+  );
   for (const [name, all] of groupBy(uses, ({ field }) => getNamedType(field.type).name)) {
     const part = schema.getType(name);
     if (!isObjectType(part) || part.getFields()['id'] || name.endsWith('Connection')) continue;

@@ -1,5 +1,5 @@
 // When a supplier's invoice has to be paid, if it names no date itself.
-import { days, later, latest, type Instant } from '@jointly/kernel';
+import { daysAfter, latest, type Instant } from '@jointly/kernel';
 import { dueByTerms } from '../../../parts/supplier-invoice';
 import type { Offer, Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';
@@ -15,4 +15,4 @@ const lastArrival = ({ deliveries }: Purchase): Instant | undefined =>
   deliveries.map(({ arrivedAt }) => arrivedAt).max();
 
 const expectedArrival = ({ confirmation }: Purchase, { deliveryDays = 0 }: Offer, now: Instant): Instant =>
-  latest(now, later(confirmation!.orderedAt, days(deliveryDays)));
+  latest(now, daysAfter(confirmation!.orderedAt, deliveryDays));

@@ -1,5 +1,5 @@
 // Money that members pay before the goods are ordered, and what they get back of it.
-import { days, Decimal, later, money, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { daysAfter, Decimal, money, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { prepaymentPrefix, type Waiver } from '../../../accounts/rules/waiver';
 import type { BulkPurchaseEvent } from '../events';
 import type { Commitment, Purchase } from '../state/purchase';
@@ -81,7 +81,7 @@ export const isAskedAgain = (purchase: Purchase, member: EnterpriseId): boolean 
 /** Until when members can answer if the price now exceeds their maximum. Undefined if it exceeds nobody's. */
 export const answersUntil = (purchase: Purchase): Instant | undefined =>
   purchase.leftOutAt !== undefined && outlookOf(purchase).released.size > 0
-    ? later(purchase.leftOutAt, days(daysToAnswer))
+    ? daysAfter(purchase.leftOutAt, daysToAnswer)
     : undefined;
 
 /** When each member gets back the rest of its prepayment after the purchase was closed. */
@@ -90,7 +90,7 @@ export const restDueDates = ({ closedAt, prepayments }: Purchase): readonly (rea
     ? []
     : [...prepayments]
         .filter(([, minor]) => minor > 0)
-        .map(([member]) => [member, later(closedAt, days(daysForInvoices))] as const);
+        .map(([member]) => [member, daysAfter(closedAt, daysForInvoices)] as const);
 
 /** Returns prepayments that no bill will use any more: the member buys nothing, or everything is billed. */
 export function restReturnEvents(purchase: Purchase, id: string): BulkPurchaseEvent[] {

@@ -1,5 +1,5 @@
 // Decides which invoices can be shared now, and makes the events that share them.
-import { days, later, money, sumMoney, ifSet, type Instant } from '@jointly/kernel';
+import { daysAfter, money, sumMoney, ifSet, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../parties/association/rules';
 import { maxMembersPerAppend, appendCount } from '../../../parts/appends';
@@ -86,7 +86,7 @@ export function costAllocationEvents(
 ): BulkPurchaseEvent[] {
   const { purchaseId, currency } = purchase;
   const taxRate = outputTax(purchase, rules);
-  const dueAt = later(now, days(paymentDueDays));
+  const dueAt = daysAfter(now, paymentDueDays);
   const { invoiceIds, total, fee, borneByAssociation, members: shares } = allocateInvoices(purchase, chosen, taxRate);
   // The amount is negative if costs are reversed. The reserve then gets back no more than it has paid.
   const fromReserve = Math.max(Math.min(borneByAssociation.minor, reserve), -purchase.fromReserve);

@@ -1,6 +1,6 @@
 // Says how a supplier kept its orders, from what happened in purchases and order rounds.
 import { Type, type Static } from '@sinclair/typebox';
-import { days, Decimal, later, named, optional, quantityToDecimal, described } from '@jointly/kernel';
+import { daysAfter, Decimal, named, optional, quantityToDecimal, described } from '@jointly/kernel';
 import { objectSchema, shareSchema } from '../../../framework/schemas';
 import type { Purchase } from '../state/purchase';
 import { isAboveContract } from './contract';
@@ -31,7 +31,7 @@ const roundingTolerance = '0.001';
 export const onTime = (purchase: Purchase): number[] => {
   const { deliveryDays } = awardedOffer(purchase)!;
   if (deliveryDays === undefined) return [];
-  const end = later(purchase.confirmation!.orderedAt, days(deliveryDays));
+  const end = daysAfter(purchase.confirmation!.orderedAt, deliveryDays);
   return [Number(purchase.deliveries.every(({ arrivedAt }) => arrivedAt <= end))];
 };
 

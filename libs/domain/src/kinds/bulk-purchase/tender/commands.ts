@@ -2,9 +2,8 @@
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
-  days,
+  daysAfter,
   ifSet,
-  later,
   newIdOf,
   optional,
   partId,
@@ -110,7 +109,7 @@ export const takesBids = (tender: Tender | undefined, now: string): boolean =>
 
 /** The invited suppliers that still have to be reminded, on the day before the deadline. */
 export const toRemind = (tender: Tender | undefined, now: Instant): string[] =>
-  takesBids(tender, now) && tender!.closesAt <= later(now, days(1))
+  takesBids(tender, now) && tender!.closesAt <= daysAfter(now, 1)
     ? tender!.supplierIds.filter((id) => !tender!.reminded.includes(id))
     : [];
 

@@ -1,5 +1,5 @@
 // Members sell their shares or leave, and the system follows what is paid for shares.
-import { accept, days, later, money, described, subtractMoney, recordAs, type EnterpriseId } from '@jointly/kernel';
+import { accept, daysAfter, money, described, subtractMoney, recordAs, type EnterpriseId } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -58,7 +58,7 @@ export const LeaveConsortium = memberConsortiumCommand({
     if (stays) return accept<ConsortiumEvent>({ type: 'LeaveWithdrawn', data: member });
     if (consortium.signatures.has(member.enterpriseId)) return accept({ type: 'SignatureWithdrawn', data: member });
     const noticeDays = ruleValue(neededRule(consortium, 'EXIT_NOTICE_DAYS'));
-    return accept({ type: 'LeaveAnnounced', data: { ...member, leavesAt: later(now, days(noticeDays)) } });
+    return accept({ type: 'LeaveAnnounced', data: { ...member, leavesAt: daysAfter(now, noticeDays) } });
   },
 });
 

@@ -1,8 +1,7 @@
 // Carries out the decisions of a consortium: the events that follow from each kind of motion.
 import {
-  days,
+  daysAfter,
   ifSet,
-  later,
   money,
   partId,
   subtractMoney,
@@ -33,7 +32,7 @@ export function sharesIssuedEvent(
   const charge = {
     chargeId: partId('charge', decisionId, enterpriseId),
     amount: multiplyMoney(sharePrice(consortium), shares),
-    dueAt: later(now, days(paymentDueDays)),
+    dueAt: daysAfter(now, paymentDueDays),
     // The association receives the money and holds it for the consortium.
     ...(isHeld && { held: true as const }),
   };
@@ -53,7 +52,7 @@ export function sharesRedeemedEvent(
     chargeId,
     paid: subtractMoney(amount, open),
   }));
-  const dueAt = later(now, days(ruleValue(neededRule(consortium, 'EXIT_PAID_DAYS'))));
+  const dueAt = daysAfter(now, ruleValue(neededRule(consortium, 'EXIT_PAID_DAYS')));
   const redemptionId = partId('redemption', `${consortiumId}_${now}`, enterpriseId);
   return {
     type: 'SharesRedeemed',
@@ -153,7 +152,7 @@ const accountsEvents: Effect = (consortium, { decisionId, motion }, now) => {
 
 /** Shared by the number of shares, exact to the minor unit. The treasurer has a week to pay it. */
 const dividendEvents: Effect = (consortium, { decisionId, motion }, now) => {
-  const dueAt = later(now, days(7));
+  const dueAt = daysAfter(now, 7);
   const parts = divideByShares(consortium, motion.amount!, decisionId);
   return [...parts].flatMap(([id, amount]): ConsortiumEvent[] => {
     const itemId = partId('dividend', decisionId, id);

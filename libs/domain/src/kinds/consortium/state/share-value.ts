@@ -1,6 +1,6 @@
 // What a share is worth. The consortium's `accounts` are its last annual accounts, not the accounts in its book.
 import { sumBy } from 'es-toolkit';
-import { Decimal, money, type Money } from '@jointly/kernel';
+import { Decimal, money, sumAmounts, type Money } from '@jointly/kernel';
 import { ruleOn } from '../../../book-owner/statutes';
 import { sharesWithValue, type Consortium, type AnnualAccounts } from './consortium';
 import { multiplyMoney, sharePrice, fractionOfAmount } from './statutes';
@@ -28,7 +28,7 @@ export const redemptionValue = (consortium: Consortium, shares: number): Money =
 /** The shares that were paid back since the last annual accounts, and what was paid for them in minor units. */
 function redeemedSinceAccounts({ redeemed }: Consortium): { shares: number; minor: number } {
   const all = [...redeemed.values()];
-  return { shares: sumBy(all, ({ shares }) => shares), minor: sumBy(all, ({ amount }) => amount.minor) };
+  return { shares: sumBy(all, ({ shares }) => shares), minor: sumAmounts(all) };
 }
 
 /**

@@ -1,5 +1,6 @@
 // Members' goods are sent to the buyer in lots, and judged there.
 import {
+  daysAfter,
   newIdOf,
   named,
   described,
@@ -12,8 +13,6 @@ import {
   roundMoney,
   newId,
   subtractMoney,
-  later,
-  days,
   type Quantity,
 } from '@jointly/kernel';
 import { requiresRole, isNotClusterAgent, getRules } from '../../../authority';
@@ -164,7 +163,7 @@ export const RecordSaleLotResult = saleCommand({
       amount,
       chargeId: newId('charge', id),
       difference: subtractMoney(amount, lot.result?.amount ?? money(0, sale.currency)),
-      dueAt: later(now, days(getRules(association).paymentDueDays)),
+      dueAt: daysAfter(now, getRules(association).paymentDueDays),
     };
     return accept({ type: 'SaleLotJudged', data: { ...data, ...charge } });
   },

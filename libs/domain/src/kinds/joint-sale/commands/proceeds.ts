@@ -3,8 +3,7 @@ import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import {
   accept,
-  days,
-  later,
+  daysAfter,
   money,
   newId,
   newIdOf,
@@ -99,7 +98,7 @@ export const ShareSaleProceeds = saleCommand({
     const { currency, terms, contract } = sale;
     const isFinal = isComplete(sale);
     const shareId = newId('charge', id);
-    const dueAt = later(now, days(getRules(association).paymentDueDays));
+    const dueAt = daysAfter(now, getRules(association).paymentDueDays);
     const shareFields = { saleId, shareId, dueAt, ...(isFinal && { isFinal: true as const }) };
     // Members may keep advances above what they earned. Others bear the difference, less what they have borne before.
     const keptAdvances = isFinal ? totalKeptAdvances(sale) - sale.borne : 0;

@@ -2,10 +2,9 @@
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
-  days,
+  daysAfter,
   defineCommand,
   described,
-  later,
   named,
   optional,
   type Instant,
@@ -74,7 +73,7 @@ const listIsComplete: Rule = ({ data }, _state, { priceList: { state } }) => {
 
 const hasValidTerms: Rule = ({ data: { terms, pricesAlone }, now }, _state, { association }) => {
   if (terms.expiresAt <= now) return refusal('DEADLINE_PASSED', { field: 'terms.expiresAt' });
-  if (terms.expiresAt > later(now, days(366))) return refusal('VALID_TOO_LONG');
+  if (terms.expiresAt > daysAfter(now, 366)) return refusal('VALID_TOO_LONG');
   if (terms.ceiling.minor === 0) return refusal('AMOUNT_NOT_POSITIVE', { field: 'terms.ceiling' });
   if (pricesAlone && pricesAlone.quotedAt > now)
     return refusal('OCCURRED_IN_THE_FUTURE', { field: 'pricesAlone.quotedAt' });
@@ -101,7 +100,7 @@ const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => {
 };
 
 const baselineBasis = ({ pricesAlone }: Input, now: Instant): BaselineBasis =>
-  pricesAlone && later(pricesAlone.quotedAt, days(oldestDays.STANDALONE!)) >= now ? 'STANDALONE' : 'BENCHMARK';
+  pricesAlone && daysAfter(pricesAlone.quotedAt, oldestDays.STANDALONE!) >= now ? 'STANDALONE' : 'BENCHMARK';
 
 /** Ends the proposal that waits, if there is one. */
 export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {

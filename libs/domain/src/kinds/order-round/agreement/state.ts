@@ -1,7 +1,7 @@
 // The state of a supply agreement: its approved and its proposed version, and what was ordered under it.
 import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
-import { days, later, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
+import { daysAfter, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { evolveByType } from '../../../framework/fold-table';
 import type { BaselineBasis } from '../../../parts/baseline';
 import type { AgreementEvent, SupplyTerms } from './events';
@@ -45,7 +45,7 @@ export const versionIdOf = (of: { readonly agreementId: string; readonly version
 
 /** What the orders of the last 365 days cost, in minor units. */
 export const orderedInLastYear = ({ orders }: Agreement, now: Instant): number =>
-  sumBy([...orders.values()], ({ orderedAt, minor }) => (later(orderedAt, days(365)) > now ? minor : 0));
+  sumBy([...orders.values()], ({ orderedAt, minor }) => (daysAfter(orderedAt, 365) > now ? minor : 0));
 
 const withoutProposal = (agreement: Agreement): Agreement => ({ ...agreement, proposed: undefined });
 

@@ -1,6 +1,6 @@
 // A treasurer bills the members, and bills them again after a correction.
 import { Type } from '@sinclair/typebox';
-import { accept, days, later, newIdOf, optional } from '@jointly/kernel';
+import { accept, daysAfter, newIdOf, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
@@ -80,7 +80,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
   ],
   decide: ({ id, now }, round, known) => {
     const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
-    const dueAt = later(now, days(getRules(known.association).paymentDueDays));
+    const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
     const billed = { ...billingOf(round, articlesOf(known), reserve), billingId: newBillingId(id), dueAt };
     return accept<RoundEvent>(
       { type: 'RoundBilled', data: billed },

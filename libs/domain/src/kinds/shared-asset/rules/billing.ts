@@ -1,6 +1,6 @@
 // Calculates what a use costs, and what the same use would have cost elsewhere.
 import {
-  days,
+  daysAfter,
   Decimal,
   earliest,
   ifSet,
@@ -101,7 +101,7 @@ export function feeFor(
   return [{ type: 'BookingFeeCharged', data }];
 }
 
-const dueAt = ({ paymentDueDays }: Booking, at: Instant): Instant => later(at, days(paymentDueDays));
+const dueAt = ({ paymentDueDays }: Booking, at: Instant): Instant => daysAfter(at, paymentDueDays);
 
 /** The cost of a use that has ended, by the tariff at its hand-over and its current readings. */
 function bill(asset: Asset, booking: Booking): Bill {

@@ -1,10 +1,9 @@
 // What follows when time of an asset is no longer available, or becomes free again.
 import { sortBy } from 'es-toolkit';
 import {
-  days,
+  daysAfter,
   deadlineEventId,
   ifSet,
-  later,
   systemActor,
   type AssociationId,
   type RecordedEvent,
@@ -73,7 +72,7 @@ function alternatives(asset: Asset, slot: Slot, bookings: readonly Booking[]): S
   return bookings.map((booking) => {
     const found = freeSlots(
       { rules: asset.rules, timeZone: asset.timeZone, calendar },
-      { from: slot.end, until: later(slot.end, days(31)), minutes: minutesOf(booking), count: 3 },
+      { from: slot.end, until: daysAfter(slot.end, 31), minutes: minutesOf(booking), count: 3 },
     );
     if (found[0]) calendar = withBlock(calendar, { id: booking.bookingId, of: 'BOOKING', ...found[0] });
     return found;

@@ -2,9 +2,8 @@
 // and what each participant pays.
 import {
   allocate,
-  days,
+  daysAfter,
   Decimal,
-  later,
   partId,
   quantityOf,
   quantityToDecimal,
@@ -132,7 +131,7 @@ export function costSharedEvents(
     const { quantity } = getOrThrow(run.participants, enterpriseId);
     const attendance = { quantity, at, attended: !absent.includes(enterpriseId), reference };
     const chargeId = partId('charge', costId, enterpriseId);
-    const charge = { chargeId, amount: parts.get(enterpriseId)!, dueAt: later(now, days(paymentDueDays)) };
+    const charge = { chargeId, amount: parts.get(enterpriseId)!, dueAt: daysAfter(now, paymentDueDays) };
     const replaces = replacedParts && { replaces: replacedParts.get(enterpriseId)!, revises: true as const };
     return { type: 'RunCostShared', data: { assetId, runId, enterpriseId, ...attendance, ...charge, ...replaces } };
   });

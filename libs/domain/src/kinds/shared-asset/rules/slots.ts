@@ -1,5 +1,5 @@
 // Finds out when an asset can be booked, and explains why not.
-import { days, earliest, instant, later, latest, type Instant, type Refusal } from '@jointly/kernel';
+import { days, daysAfter, earliest, instant, later, latest, type Instant, type Refusal } from '@jointly/kernel';
 import { calendarLater } from '../../../parts/time-zone';
 import { minutesOf } from '../state/bookings';
 import { blocksWithin, type Calendar } from '../state/calendar';
@@ -67,7 +67,7 @@ function spanRefusal(asset: Asset, slot: Slot, now: Instant): Refusal | undefine
  * the time zone can't change the answer.
  */
 const isTooFar = (asset: Asset, { start }: Slot, now: Instant): boolean =>
-  start > later(now, days(asset.rules.horizonDays - 2)) && start > horizonOf(asset, now);
+  start > daysAfter(now, asset.rules.horizonDays - 2) && start > horizonOf(asset, now);
 
 function timeRefusal({ start, end }: Slot, now: Instant): Refusal | undefined {
   if (!isOnTheMinute(start)) return refusal('NOT_ON_THE_MINUTE', { field: 'start' });
@@ -180,8 +180,8 @@ const roundUpToQuarterHour = (at: Instant): Instant => instant(Math.ceil(Date.pa
  */
 function* gaps(calendar: Calendar, { start, end }: Slot): Generator<Slot> {
   let freeFrom = start;
-  for (let from = start; from < end; from = later(from, days(7))) {
-    for (const block of blocksWithin(calendar, { start: from, end: earliest(end, later(from, days(7))) })) {
+  for (let from = start; from < end; from = daysAfter(from, 7)) {
+    for (const block of blocksWithin(calendar, { start: from, end: earliest(end, daysAfter(from, 7)) })) {
       if (freeFrom < block.start) yield { start: freeFrom, end: block.start };
       freeFrom = latest(freeFrom, block.end);
     }

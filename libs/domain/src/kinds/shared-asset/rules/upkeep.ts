@@ -1,5 +1,5 @@
 // When maintenance is due, and how many bookings one decision may displace.
-import { days, later, latest, type Deadline, type Instant, type Refusal } from '@jointly/kernel';
+import { daysAfter, latest, type Deadline, type Instant, type Refusal } from '@jointly/kernel';
 import { isUpcoming } from '../state/bookings';
 import { overlap } from '../state/calendar';
 import { isUnderway } from '../state/phase';
@@ -18,7 +18,7 @@ function dueByDate({ status, plan, maintenance }: Asset): Instant | undefined {
   if (status === 'RETIRED' || !plan || plan.due || plan.everyDays === undefined) return undefined;
   return [...maintenance.values()].reduce(
     (due, { end }) => latest(due, end),
-    later(plan.lastDoneAt, days(plan.everyDays)),
+    daysAfter(plan.lastDoneAt, plan.everyDays),
   );
 }
 

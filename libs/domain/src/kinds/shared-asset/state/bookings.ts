@@ -1,6 +1,6 @@
 // Adds bookings to an asset and changes them, together with everything that follows from their status.
 import { Set as Ids } from 'immutable';
-import { days, Decimal, earliest, later, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { daysBefore, Decimal, earliest, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { dayOf, withoutBlock, withBlock, type Block } from './calendar';
 import type { Slot } from '../events/schemas';
@@ -127,7 +127,7 @@ function nextDueAt(booking: Booking): Instant | undefined {
 }
 
 /** The earliest time at which the asset can be handed over for a booking: one day before its start. */
-export const firstHandOver = ({ start }: Slot): Instant => later(start, -days(1));
+export const firstHandOver = ({ start }: Slot): Instant => daysBefore(start, 1);
 
 /** The time after which a return counts as missed. */
 export const graceEnd = ({ end, returnGraceHours }: Booking): Instant => later(end, returnGraceHours * 3_600_000);

@@ -1,6 +1,6 @@
 // Keeps the state of an asset small.
 import type { List } from 'immutable';
-import { days, earliest, later, latest, type RecordedEvent, type Instant } from '@jointly/kernel';
+import { daysBefore, earliest, latest, type RecordedEvent, type Instant } from '@jointly/kernel';
 import { countsToQuota, firstHandOver, withoutBooking } from './bookings';
 import { dayOf } from './calendar';
 import type { Asset, Booking } from './asset';
@@ -32,13 +32,11 @@ function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant): Asset {
   return {
     ...kept,
     calendar: { byDay: kept.calendar.byDay.filter((_, day) => day >= firstDay) },
-    runs: kept.runs.filter(
-      ({ closedAt }) => closedAt === undefined || closedAt >= later(keepFrom, -days(runsKeptDays)),
-    ),
+    runs: kept.runs.filter(({ closedAt }) => closedAt === undefined || closedAt >= daysBefore(keepFrom, runsKeptDays)),
   };
 }
 
-const keptSince = (now: Instant): Instant => later(now, -days(keptDays));
+const keptSince = (now: Instant): Instant => daysBefore(now, keptDays);
 
 /**
  * Whether a decision about the booking is still possible. This depends on the time and not on what was removed already.

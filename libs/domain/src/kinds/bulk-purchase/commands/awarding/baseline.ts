@@ -1,8 +1,7 @@
 // Baselines say what members would pay alone. Savings are measured against them.
 import {
   accept,
-  days,
-  later,
+  daysBefore,
   optional,
   described,
   type EnterpriseId,
@@ -40,7 +39,7 @@ const noOfferYet: PurchaseRule = ({ offers }) => (offers.isEmpty() ? undefined :
 /** Prices change, so a reliable comparison needs a price from the time of the purchase. */
 const isRecentEnough: PurchaseRule<Declaration> = ({ openedAt }, { data: { basis, quotedAt } }) => {
   const oldest = oldestDays[basis];
-  return oldest === undefined || quotedAt >= later(openedAt, -days(oldest))
+  return oldest === undefined || quotedAt >= daysBefore(openedAt, oldest)
     ? undefined
     : refusal('BASELINE_TOO_OLD', { basis, days: oldest });
 };

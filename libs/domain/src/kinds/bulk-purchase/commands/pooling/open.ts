@@ -2,9 +2,8 @@
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
-  days,
+  daysAfter,
   defineCommand,
-  later,
   newId,
   described,
   type CommandId,
@@ -101,7 +100,7 @@ export const ChangeTerms = purchaseCommand({
 /** Members pay after commitments close. If some do not and the price rises, the others need time to answer. */
 function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }: Terms): Refusal | undefined {
   if (!prepayment) return undefined;
-  const latestDueAt = later(commitmentsCloseAt, days(confirmationDays - daysToAnswer));
+  const latestDueAt = daysAfter(commitmentsCloseAt, confirmationDays - daysToAnswer);
   const isInTime = prepayment.dueAt >= commitmentsCloseAt && prepayment.dueAt < latestDueAt;
   return isInTime ? undefined : refusal('PREPAYMENT_OUT_OF_TIME', { days: daysToAnswer });
 }

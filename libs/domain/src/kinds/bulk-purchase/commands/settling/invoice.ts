@@ -2,9 +2,8 @@
 import { sumBy } from 'es-toolkit';
 import {
   accept,
-  days,
+  daysAfter,
   Decimal,
-  later,
   money,
   newIdOf,
   optional,
@@ -195,7 +194,7 @@ export const RecordInvoice = purchaseCommand({
     // An association that adds tax to its members' charges gets the tax on its invoices back.
     const getsTaxBack = outputTax(purchase, rules) !== undefined;
     const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
-    const dueAt = data.dueAt ?? dueByOffer(purchase, data.supplierId, now) ?? later(now, days(paymentDueDays));
+    const dueAt = data.dueAt ?? dueByOffer(purchase, data.supplierId, now) ?? daysAfter(now, paymentDueDays);
     const waits = awaitsApproval(purchase, data.supplierId, net, invoiceTolerance) && {
       awaitsApproval: true as const,
     };

@@ -1,8 +1,7 @@
 // Records when an asset is out of service, and displaces the bookings in that time.
 import {
   accept,
-  days,
-  later,
+  daysAfter,
   newId,
   optional,
   described,
@@ -39,7 +38,7 @@ const longestDays = 366;
 
 /** The refusal if the asset can't be out of service for that long at once. */
 export const spanRefusal = ({ start, end }: Slot, field: string): Refusal | undefined =>
-  end <= later(start, days(longestDays)) ? undefined : refusal('TOO_LONG', { most: `${longestDays} days`, field });
+  end <= daysAfter(start, longestDays) ? undefined : refusal('TOO_LONG', { most: `${longestDays} days`, field });
 
 interface ExpectedEnd {
   readonly expectedEndAt: Instant;

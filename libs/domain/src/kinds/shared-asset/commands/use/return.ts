@@ -1,5 +1,5 @@
 // A custodian takes the asset back, and the use is billed.
-import { accept, days, later, type Command } from '@jointly/kernel';
+import { accept, daysAfter, type Command } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withEnterprise } from '../../../../framework/lookups';
 import { billEvents, useRefusal } from '../../rules/billing';
@@ -52,7 +52,7 @@ function returnedEvent(asset: Asset, { id, occurredAt: at, data }: Command<Retur
   const readingId = data.reading !== undefined && { readingId: newReadingId(id) };
   const times = {
     ...minutesOfUse(booking, { start: booking.usage!.handedOverAt, end: at }),
-    reviewEndsAt: later(at, days(asset.rules.reviewDays)),
+    reviewEndsAt: daysAfter(at, asset.rules.reviewDays),
   };
   return { type: 'AssetReturned', data: { ...data, ...readingId, ...times, at } };
 }
