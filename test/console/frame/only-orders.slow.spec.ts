@@ -59,12 +59,15 @@ test('The pages of an association that only orders speak of nothing that it has 
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   const village = await found(server, 'mill', 12, ['coordinator', 'treasurer']);
+  const open = await signedIn(server, village.by.coordinator);
+  const showsParticipation = async () => (await (await open('/mill/members')).text()).includes('Took part in');
+  expect(await showsParticipation()).toBe(false);
   await orderOnce(village);
   await caughtUp(server);
+  expect(await showsParticipation()).toBe(true);
   for (const person of [village.by.coordinator, village.by.treasurer, village.members[0]!.by])
     expect(await mentionsOfNotBegun(await signedIn(server, person))).toEqual([]);
 
-  const open = await signedIn(server, village.by.coordinator);
   const linksAt = async (path: string) =>
     [...parse(await (await open(path)).text()).querySelectorAll('main a')].map((link) => link.textContent.trim());
   expect(await linksAt('/mill/clusters')).toContain('Networks');

@@ -126,6 +126,10 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   });
   const filters = t.labels('people.members.filters', ['ALL', ...offered, 'FORMER']);
   const isNew = rows.nodes.length === 0 && address.search === '';
+  // Before the first joint action, only what members owe says anything.
+  const isWholeList = address.search === '' && rows.nodes.length === rows.totalCount;
+  const figures = figureColumns(visit);
+  const shown = isWholeList && !rows.nodes.some(hasHistory) ? { owed: figures['owed']! } : figures;
   const actions = isCoordinator(visit) && (
     <>
       <LinkButton href={linkTo('members', 'import')} look={isNew ? 'primary' : undefined}>
@@ -149,7 +153,7 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
       sort="name"
       sortable={sortable}
       fileCells={fileCells(visit)}
-      columns={{ ...contactColumns(visit), ...(seesFigures && figureColumns(visit)) }}
+      columns={{ ...contactColumns(visit), ...(seesFigures && shown) }}
       empty={<EmptyState icon="people" title={t('people.members.empty')} />}
     />,
   );
@@ -164,6 +168,9 @@ function withVisibleFigures(one: Member): Member {
   const figures = { participation: figure('participation'), record: figure('record'), savings: figure('savings') };
   return { id, name, memberNumber, village, mandates, ...figures, owed: figure('owed') };
 }
+
+const hasHistory = ({ participation, record, savings }: Member): boolean =>
+  Boolean(participation?.invited || record?.entries.length || savings?.length);
 
 function contactColumns(visit: MemberVisit): Columns {
   const { t, format, linkTo } = visit;
