@@ -110,7 +110,7 @@ test('A programme over several clusters, in the pages', async () => {
     const commission = await giveRole(server, village, 'chair', { role: 'COMMISSION' });
     const [page] = await signIn(server, village, [commission]);
     for (const kind of ['purchases', 'sales', 'campaigns', 'consortia']) {
-      await page.goto(`${clusters}/${village.clusterId}`);
+      await page.goto(`${server.url}/village/${kind}`);
       expect(await page.locator(`a[href="/village/${kind}/new"]`).count()).toBe(1);
       expect((await page.goto(`${server.url}/village/${kind}/new`))!.status()).toBe(200);
     }
