@@ -9,6 +9,8 @@ import { graphqlResponse, negotiate } from '../http/respond';
 export interface RequestContext {
   readonly holder: TokenHolder;
   readonly correlationId: string;
+  /** The operation that an HTTP request chooses from its document. */
+  readonly operationName?: string | null | undefined;
   /** The association that the request names. */
   readonly association?: string | undefined;
   /** A consistency token: answers must include everything up to it. */
@@ -51,7 +53,9 @@ export function requestContext(request: FastifyRequest, reply: FastifyReply): Re
     string,
     string
   >;
+  const parameters = request.method === 'POST' ? request.body : request.query;
   return {
+    operationName: (parameters as Pick<RequestContext, 'operationName'> | undefined)?.operationName,
     holder: request.holder!,
     correlationId: request.id,
     association,

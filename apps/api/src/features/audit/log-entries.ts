@@ -57,7 +57,9 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
       sequence,
       since: sequence,
       summary,
-      values: showValues(values, ({ value }) => ({ text: value })),
+      values: showValues(values, ({ value }) => ({
+        text: value === null ? null : String(value as string | number | boolean),
+      })),
       ...(await findCountedAmounts(event, steps, models)),
       // The system books an approved cost. That is no second approval.
       decisions: steps

@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import type { FieldChange, TypedValue } from '@jointly/domain';
 import { described, isSealed, type SealedField } from '@jointly/kernel';
 import { defineDocument } from '@jointly/read-models';
-import { fieldLabel as inWords, showChanges, valueShape } from '../proposals/change-shapes';
+import { fieldLabel as inWords, showChanges, valueShape, type ValueContent } from '../proposals/change-shapes';
 import type { Names } from './names';
 
 export const recordedFieldShape = defineDocument('RecordedField', 'A field of an event, or of what events led to.', {
@@ -23,11 +23,11 @@ const toLabel = (field: string): string => inWords(field.replace(/\b[A-Z_]{2,}\b
 /** Ids of events and hashes say nothing to people. */
 const isTechnical = (text: string): boolean => /^[0-9a-f-]{32,64}$|^[\w-]{43}$/.test(text);
 
-function toContent({ field, type, value }: TypedValue, names: Names, opens?: Opens): object | undefined {
+function toContent({ field, type, value }: TypedValue, names: Names, opens?: Opens): ValueContent | undefined {
   if (type === 'REFERENCE')
-    return names.has(value as string) ? { subjectId: value, text: names.get(value as string) } : undefined;
+    return names.has(value as string) ? { subjectId: String(value), text: names.get(value as string) } : undefined;
   // A state has no schema, so only the field's name shows that "ETB" is a currency and not a code.
-  if (/currency$/i.test(field)) return { type: 'TEXT', text: value };
+  if (/currency$/i.test(field)) return { type: 'TEXT', text: String(value) };
   if (!isSealed(value)) return isTechnical(String(value)) ? undefined : { text: String(value) };
   const text = opens?.(field, value);
   return text === undefined ? undefined : { text };

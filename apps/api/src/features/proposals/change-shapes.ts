@@ -61,14 +61,19 @@ const fieldOfType: Readonly<Record<string, string>> = {
   QUANTITY: 'quantity',
 };
 
-type ToContent = (value: TypedValue) => object | undefined;
+/** What is shown of a value that is neither a figure nor a time. */
+export interface ValueContent extends Partial<Pick<ChangeValue, 'type' | 'subjectId'>> {
+  readonly text: string | null | undefined;
+}
+
+type ToContent = (value: TypedValue) => ValueContent | undefined;
 
 /** Gives values the form of the API. Those without content are left out. */
 export const showValues = (values: readonly TypedValue[], toContent: ToContent, toLabel = fieldLabel): ChangeValue[] =>
   values.flatMap((one) => {
     const { field, type, value } = one;
     const content = type in fieldOfType ? { [fieldOfType[type]!]: value } : toContent(one);
-    return content ? [{ field, label: toLabel(field), type, ...content }] : [];
+    return content ? [{ field, label: toLabel(field), type, ...content } as ChangeValue] : [];
   });
 
 /** The same for changes. Those of which nothing remains are left out. */

@@ -20,7 +20,7 @@ import { withArticleNames } from '../order-round/proposed-articles';
 import { closingFigures } from '../financial-years/closing-figures';
 import { proposedPrices } from '../order-round/proposed-prices';
 import { auditorInterests } from './auditor-interests';
-import { changeShape, showChanges } from './change-shapes';
+import { changeShape, showChanges, type ValueContent } from './change-shapes';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, withRightsFor } from './rights';
 
@@ -90,7 +90,7 @@ async function findNamedEntries(changes: readonly FieldChange[], viewer: Viewer,
 async function formatterFor(changes: readonly FieldChange[], event: RecordedEvent, viewer: Viewer, models: ReadModels) {
   const entries = await findNamedEntries(changes, viewer, models);
   const plainText = (text: Entry['name']) => (typeof text === 'string' ? text : models.name(text ?? null));
-  return ({ type, value }: TypedValue): object | undefined => {
+  return ({ type, value }: TypedValue): ValueContent | undefined => {
     if (isSealed(value)) return { text: plainText(sealedAt(value, event)) };
     if (value instanceof EntryDetail) {
       const text = plainText(entries.get(value.id)?.[value.detail]);
@@ -98,7 +98,7 @@ async function formatterFor(changes: readonly FieldChange[], event: RecordedEven
     }
     const entry = entries.get(value as string);
     return type === 'REFERENCE'
-      ? { subjectId: value, text: plainText(entry?.name ?? entry?.title) }
+      ? { subjectId: String(value), text: plainText(entry?.name ?? entry?.title) }
       : { text: String(value) };
   };
 }

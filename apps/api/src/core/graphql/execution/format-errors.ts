@@ -1,32 +1,63 @@
 // Turns the errors of an operation that ran into those of the answer.
-import { GraphQLError, type ExecutionResult } from 'graphql';
-import type { FastifyReply } from 'fastify';
+import { sortBy } from 'es-toolkit';
+import { execute, type ExecutionResult, type GraphQLError } from 'graphql';
 import type { MercuriusContext } from 'mercurius';
 import { ifSet } from '@jointly/kernel';
-import { Fault } from '../../http/fault';
-import { errorBody, faultHeaders, graphqlResponse, negotiate, toFault, type ErrorBody } from '../../http/respond';
+import type { Fault } from '../../http/fault';
+import { errorBody, faultHeaders, toFault, type ErrorBody } from '../../http/respond';
 import { afterRecording, answerWithoutLists, type MutationRequest } from './recorded-mutations';
 
 type Failed = ExecutionResult & Required<Pick<ExecutionResult, 'errors'>>;
+
+interface Formatted {
+  readonly statusCode: number;
+  readonly response: ExecutionResult;
+}
 
 const asRequest = (context: MercuriusContext) => context as unknown as MutationRequest;
 
 /** The fault that has left a request without data. */
 const nulledBy = new WeakMap<MercuriusContext, Fault>();
 
+/** The requests whose compiled answer is replaced by the interpreter's. */
+const toInterpret = new WeakSet<MercuriusContext>();
+
+/** Mercurius calls this for an answer with errors, and then `finishAnswer` for every answer. */
+export function formatErrors(result: Failed, context: MercuriusContext): Formatted {
+  if (!mayHaveSurplusErrors(result)) return describeErrors(result, context);
+  toInterpret.add(context);
+  return { statusCode: context.reply.statusCode, response: result };
+}
+
+/**
+ * When a field fails that can't be null, the interpreter gives up the object around it. A compiled query goes on, and
+ * also reports the object's other errors. Its errors are known by having no `nodes`.
+ */
+const mayHaveSurplusErrors = ({ data, errors }: Failed): boolean =>
+  errors.length > 1 && errors.some(({ nodes, path = [] }) => !nodes && valueAt(data, path) === undefined);
+
+const valueAt = (data: unknown, path: readonly (string | number)[]): unknown =>
+  path.reduce((value, key) => (value as Record<string, unknown> | null | undefined)?.[key], data);
+
+/** Errors arise in no fixed order. They are listed by the place of their field in the document, and then by row. */
+const inDocumentOrder = (errors: readonly GraphQLError[]): GraphQLError[] =>
+  sortBy(errors, [
+    ({ locations }) => locations?.[0]?.line,
+    ({ locations }) => locations?.[0]?.column,
+    ({ path }) => path?.map((key) => String(key).padStart(9)).join(),
+  ]);
+
 /**
  * Errors of an operation that ran. The status is 200 if there is data too. Something that is missing, or that the
  * viewer may not see, is no error: it is null, and `extensions.withheld` gives the reason.
  */
-export function formatErrors(
-  result: Failed,
-  context: MercuriusContext,
-): { statusCode: number; response: ExecutionResult } {
+function describeErrors(result: Failed, context: MercuriusContext): Formatted {
   const { reply } = context;
   const data = result.data ?? null;
-  const faults = result.errors.map((error) => ({
+  // Without data, the last error is the cause.
+  const faults = (data ? inDocumentOrder(result.errors) : result.errors).map((error) => ({
     error,
-    fault: faultInVariables(error, reply) ?? toFault(error.originalError ?? error, reply.request),
+    fault: toFault(error.originalError ?? error, reply.request),
   }));
   if (!data) nulledBy.set(context, faults.at(-1)!.fault);
   for (const { fault } of faults) faultHeaders(fault, reply);
@@ -49,31 +80,24 @@ export function formatErrors(
   return { statusCode: data ? 200 : Math.max(...faults.map(({ fault }) => fault.status)), response };
 }
 
-/** Gives a decided mutation its payload back, if a fault in one of its lists has made it null. */
-export async function keepPayload(execution: { readonly data?: unknown }, context: MercuriusContext): Promise<void> {
-  const cause = !execution.data && asRequest(context).decided && nulledBy.get(context);
+/** Makes an answer again where that is needed. A mutation is not carried out again, and nothing is read twice. */
+export async function finishAnswer(answer: { readonly data?: unknown }, context: MercuriusContext): Promise<void> {
+  const request = asRequest(context);
+  if (toInterpret.has(context)) replaceAnswer(answer, await execute(request.sent), context);
+  const cause = !answer.data && request.decided && nulledBy.get(context);
   if (!cause) return;
-  const { data, errors = [] } = await answerWithoutLists(asRequest(context), cause);
-  if (!data) return;
-  const { statusCode, response } = formatErrors(Object.assign(execution, { data, errors }), context);
-  Object.assign(execution, { errors: response.errors });
+  // A decided mutation gets its payload back, if a fault in one of its lists has made it null.
+  const shortened = await answerWithoutLists(request, cause);
+  if (shortened.data) replaceAnswer(answer, shortened, context);
+}
+
+function replaceAnswer(answer: object, { data = null, errors = [] }: ExecutionResult, context: MercuriusContext): void {
+  const { statusCode, response } = describeErrors(Object.assign(answer, { data, errors }), context);
+  Object.assign(answer, { errors: response.errors });
   void context.reply.code(statusCode);
 }
 
 const isWithheld = ({ code }: Fault): boolean => code === 'NOT_FOUND' || code === 'FORBIDDEN';
-
-/**
- * A compiled query checks its variables when it runs. An error about them has no path in the answer, and nothing was
- * executed.
- */
-function faultInVariables(
-  { path, originalError, message }: GraphQLError,
-  { request }: FastifyReply,
-): Fault | undefined {
-  if (path || (originalError && !(originalError instanceof GraphQLError))) return undefined;
-  const status = negotiate(request.headers.accept) === graphqlResponse ? 400 : 200;
-  return new Fault('GRAPHQL_VALIDATION_FAILED', message, status);
-}
 
 export const located = ({ locations, path }: GraphQLError, body: ErrorBody): ErrorBody => ({
   ...body,

@@ -1,19 +1,20 @@
 import type { MercuriusDriverConfig } from '@nestjs/mercurius';
-import { GraphQLError, Location, type DocumentNode } from 'graphql';
+import { GraphQLError, type DocumentNode, type GraphQLSchema } from 'graphql';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { preValidationHookHandler } from 'mercurius';
 import { merge, sumBy } from 'es-toolkit';
 import { Fault } from '../../http/fault';
 import { errorBody, graphqlResponse, negotiate, sendFault } from '../../http/respond';
 import { requestContext, type RequestContext } from '../context';
 import { costOfDocument, costOfList, costOfParsing, costRule } from '../limits/cost';
 import { limitKeptDocuments } from '../limits/kept-documents';
+import { isCompilable } from './compilable';
 import { documentFields, type DocumentReader } from './document-fields';
 import { SchemaDriver } from './driver';
 import { leanFields } from './lean-fields';
 import { completeSchema } from './complete-schema';
 import { noSubscription } from '../limits/no-subscription';
-import { formatErrors, keepPayload, located } from './format-errors';
+import { finishAnswer, formatErrors, located } from './format-errors';
+import { invalidRequestCode, onlyText, requireExecutable } from './invalid-requests';
 import { recordedMutations, type MutationRequest } from './recorded-mutations';
 import { translatedRefusals } from './refusal-language';
 import { oneMutation } from '../limits/one-mutation';
@@ -29,24 +30,17 @@ export const limits = {
   usesBeforeCompiling: 10,
 };
 
-/** Options for the query compiler, which are missing in Mercurius's types. */
-interface Compiler {
-  readonly compilerOptions: { readonly disableLeafSerialization: boolean };
-}
-
 /**
  * The options of the GraphQL driver. Each document is parsed, checked and compiled once, and the result is kept.
  * @param reading opens sealed values and looks up linked things
  */
-export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): MercuriusDriverConfig & Compiler => ({
+export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): MercuriusDriverConfig => ({
   driver: SchemaDriver,
   transformSchema: (schema) =>
     completeSchema(translatedRefusals(documentFields(recordedMutations(leanFields(schema)), reading))),
   path: graphqlPath,
   graphiql: false,
   jit: limits.usesBeforeCompiling,
-  // Resolvers already return values of the right types. Checking each value again would take a tenth of the time.
-  compilerOptions: { disableLeafSerialization: true },
   allowBatchedQueries: false,
   queryDepth: limits.depth,
   validationRules: [costRule(limits.cost), oneMutation, noSubscription],
@@ -54,17 +48,12 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
   hooks: {
     // Only new documents are validated. They also pay for being parsed and checked (`costOfParsing`).
     preValidation: [onlyText, payingForParsing(budget), limitKeptDocuments()],
-    async preExecution(_schema, document, context, variables) {
-      const request = context as unknown as MutationRequest;
-      request.sent = { document, variables: variables ?? {} };
-      const cost = costOfDocument(document) + costOfList(totalTextLength(request.sent.variables));
-      budget.spend(request.holder, cost, request.isPage);
-    },
-    onResolution(execution, context) {
+    preExecution: prepareExecution(budget),
+    async onResolution(execution, context) {
+      await finishAnswer(execution, context);
       // The books answer for the permit's period, whichever dates are asked for.
       const { start, end } = (context as unknown as RequestContext).permitted ?? {};
       if (start ?? end) merge(execution, { extensions: { permittedPeriod: { start, end } } });
-      return keepPayload(execution, context);
     },
   },
   context: requestContext,
@@ -80,21 +69,27 @@ export const graphqlOptions = (reading: DocumentReader, budget: WorkBudget): Mer
 const payingForParsing = (budget: WorkBudget) => async (_schema: unknown, document: DocumentNode, context: object) =>
   budget.spend((context as RequestContext).holder, costOfParsing(document), 'isPage' in context);
 
+/** Checks a request, charges its cost, and decides whether its document may be compiled. */
+const prepareExecution =
+  (budget: WorkBudget) =>
+  async (schema: GraphQLSchema, document: DocumentNode, context: object, variableValues?: Record<string, unknown>) => {
+    const request = context as MutationRequest;
+    request.sent = { schema, document, variableValues, operationName: request.operationName, contextValue: request };
+    requireExecutable(request.sent);
+    const cost = costOfDocument(document) + costOfList(totalTextLength(variableValues ?? {}));
+    budget.spend(request.holder, cost, request.isPage);
+    // Mercurius always interprets a document that this hook returns.
+    return isCompilable(document) ? undefined : { document };
+  };
+
 /** The length of all texts that are variables themselves, such as a bank statement. */
 const totalTextLength = (variables: object): number =>
   sumBy(Object.values(variables), (value) => (typeof value === 'string' ? value.length : 0));
 
-/** Mercurius also accepts a syntax tree as JSON. Nobody needs it, and the validation can't handle a broken one. */
-const onlyText: preValidationHookHandler = async (_schema, document) => {
-  if (document.loc instanceof Location) return;
-  const notText = new GraphQLError('Syntax Error: The query must be GraphQL text.');
-  throw Object.assign(new Error('not text'), { code: 'MER_ERR_GQL_VALIDATION', errors: [notText] });
-};
-
 /** Answers a request that was not executed: it is unreadable, or its document or variables do not fit the schema. */
 function sendInvalid(error: MercuriusError, request: FastifyRequest, reply: FastifyReply): void {
   const reasons = (error.errors ?? []).flatMap(toClientErrors);
-  if (error.code !== 'MER_ERR_GQL_VALIDATION' || reasons.length === 0) return sendFault(request, reply, error);
+  if (error.code !== invalidRequestCode || reasons.length === 0) return sendFault(request, reply, error);
   const mediaType = negotiate(request.headers.accept) ?? graphqlResponse;
   const errors = reasons.map((reason) => {
     const code = reason.message.startsWith('Syntax Error') ? 'GRAPHQL_PARSE_FAILED' : 'GRAPHQL_VALIDATION_FAILED';

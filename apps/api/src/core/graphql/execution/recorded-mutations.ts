@@ -7,7 +7,7 @@ import {
   isNonNullType,
   isObjectType,
   responsePathAsArray,
-  type DocumentNode,
+  type ExecutionArgs,
   type ExecutionResult,
   type GraphQLField,
   type GraphQLResolveInfo,
@@ -18,9 +18,10 @@ import type { RequestContext } from '../context';
 
 /** What is noted about a request, in case its answer has to be made again. */
 export interface MutationRequest extends RequestContext {
-  sent?: { readonly document: DocumentNode; readonly variables: Readonly<Record<string, unknown>> };
+  /** Set before the request is executed. */
+  sent: ExecutionArgs;
   /** Set once the mutation was carried out or refused. */
-  decided?: { readonly answer: unknown; readonly info: GraphQLResolveInfo };
+  decided?: { readonly answer: unknown };
   /** Set while the answer is made again. Called for each list that is left empty. */
   onLeftOut?: (info: GraphQLResolveInfo) => void;
 }
@@ -44,8 +45,7 @@ const readsList = ({ name, type, resolve }: Field): boolean =>
 function runOnce(field: Field): void {
   const resolve = field.resolve!;
   field.resolve = async (root, args, context, info) => {
-    if (context.onLeftOut) return context.decided!.answer;
-    context.decided = { answer: await resolve(root, args, context, info), info };
+    context.decided ??= { answer: await resolve(root, args, context, info) };
     return context.decided.answer;
   };
 }
@@ -64,21 +64,12 @@ function allowLeavingOut(field: Field): void {
  * drops the whole payload if something in it fails. Other fields are not read twice, since a request keeps its answers.
  */
 export async function answerWithoutLists(context: MutationRequest, cause: Fault): Promise<ExecutionResult> {
-  const { schema, operation } = context.decided!.info;
   const leftOut: GraphQLError[] = [];
   context.onLeftOut = ({ fieldNodes: nodes, path }) =>
     void leftOut.push(
       new GraphQLError(cause.message, { nodes, path: responsePathAsArray(path), originalError: cause }),
     );
-  const { document, variables: variableValues } = context.sent!;
-  const operationName = operation.name?.value;
-  const { data, errors = [] } = await execute({
-    schema,
-    document,
-    variableValues,
-    operationName,
-    contextValue: context,
-  });
+  const { data, errors = [] } = await execute(context.sent);
   return { data: data ?? null, errors: [...leftOut, ...errors] };
 }
 
