@@ -4,15 +4,16 @@
 const mayImport = {
   kernel: [],
   merkle: [],
+  sqlite: [],
   domain: ['kernel', 'indicators'],
   indicators: ['kernel'],
-  'event-store': ['kernel', 'merkle'],
-  privacy: ['kernel'],
-  projections: ['kernel', 'event-store'],
-  processes: ['kernel', 'event-store', 'projections', 'domain'],
+  'event-store': ['kernel', 'merkle', 'sqlite'],
+  privacy: ['kernel', 'sqlite'],
+  projections: ['kernel', 'event-store', 'sqlite'],
+  processes: ['kernel', 'event-store', 'projections', 'domain', 'sqlite'],
   'read-models': ['kernel', 'projections', 'domain', 'indicators', 'languages'],
   audit: ['kernel', 'merkle', 'domain', 'indicators', 'privacy'],
-  terminal: ['event-store'],
+  terminal: ['event-store', 'sqlite'],
   contacts: [],
   tables: ['languages'],
   languages: [],
@@ -34,7 +35,7 @@ const mayImport = {
 };
 
 /** And their tests: events to hash, a log in memory to fold from, keys to seal a story with. */
-const testsMayAlsoImport = { merkle: ['kernel'], 'read-models': ['event-store'] };
+const testsMayAlsoImport = { merkle: ['kernel'], 'read-models': ['event-store', 'sqlite'] };
 
 const spec = '\\.spec\\.ts$';
 const fixture = '\\.fixture\\.ts$';
@@ -205,6 +206,13 @@ module.exports = {
       severity: 'error',
       from: { path: '^libs/' },
       to: { path: package_(frameworks) },
+    },
+    {
+      name: 'sqlite-by-its-library',
+      comment: 'The package crashes Node.js 20. @jointly/sqlite loads the version that runs.',
+      severity: 'error',
+      from: { path: '^(apps|libs|test)/', pathNot: '^libs/sqlite/' },
+      to: { path: package_(['better-sqlite3']) },
     },
     {
       name: 'domain-without-the-machine',

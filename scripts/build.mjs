@@ -1,9 +1,14 @@
 // Builds the product into dist/. `node scripts/build.mjs test` also compiles the programs in test/, such as the benches.
 import { chmodSync, statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { compile, outputOf } from './compile.mjs';
+import { compile } from './compile.mjs';
 
-const entries = ['apps/api/src/main.ts', 'libs/installation/src/projections.worker.ts', 'apps/console/src/respond.tsx'];
+const entries = [
+  'apps/api/src/main.ts',
+  'libs/event-store/src/sqlite/writer.worker.ts',
+  'libs/installation/src/projections.worker.ts',
+  'apps/console/src/respond.tsx',
+];
 
 const { values, positionals } = parseArgs({ options: { 'no-bundle': { type: 'boolean' } }, allowPositionals: true });
 
@@ -22,5 +27,5 @@ if (builtAt === 0 || (!values['no-bundle'] && builtAt < statSync('dist/sources.j
 
 if (!values['no-bundle']) {
   const { bundle } = await import('./bundle.mjs');
-  await Promise.all(entries.map(outputOf).map(bundle));
+  await Promise.all(entries.map(bundle));
 }

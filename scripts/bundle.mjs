@@ -1,15 +1,22 @@
-// Joins the built files of the server, of its projections' thread and of the pages into one file each, together with the
-// packages that they need. Otherwise, a server would use twice as much processor time to start, since Node would have to
-// find, read and compile some 2,700 small files.
-import { readFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { dirname, relative, resolve } from 'node:path';
-import { build } from 'esbuild';
+// Joins the sources of the server, of its threads and of the pages into one file each, together with the packages that
+// they need. Otherwise, Node would have to find, read and compile some 2,700 small files at every start.
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, extname, join, parse, posix, relative, resolve } from 'node:path';
+import { build, transform } from 'esbuild';
+import { bundleFolder, outputOf } from './compile.mjs';
 
-const [{ module }] = JSON.parse(readFileSync('.swcrc', 'utf8'));
+const [{ jsc, module }] = JSON.parse(readFileSync('.swcrc', 'utf8'));
 
-/** Packages that are loaded when they are first used. `es-toolkit` and `kysely` are too, but every start uses them. */
-const loadedLater = module.lazy.filter((name) => name !== 'es-toolkit' && name !== 'kysely');
+const language = {
+  target: 'node20',
+  jsx: 'automatic',
+  jsxImportSource: 'preact',
+  tsconfigRaw: { compilerOptions: { baseUrl: '.', paths: jsc.paths, useDefineForClassFields: false } },
+};
+
+/** Packages that are loaded when they are first used. Three others are too, but every start uses them. */
+const loadedLater = module.lazy.filter((name) => !['es-toolkit', 'jose', 'kysely'].includes(name));
 
 /** Packages that Nest and Mercurius load only if an application uses them. */
 const unused = [
@@ -24,51 +31,107 @@ const unused = [
   'ts-morph',
 ];
 
+/** Nest needs the types of decorated parameters, which only swc writes. */
+async function compileDecorators(source) {
+  const swc = await import('@swc/core');
+  const { target, parser } = jsc;
+  return (await swc.transform(source, { swcrc: false, jsc: { target, parser, transform: jsc.transform } })).code;
+}
+
+/** Errors and GraphQL types are named after their classes. Keeping the names of all functions would cost 30 MB. */
+async function compileClasses(source, loader) {
+  const withoutDecorators = /^\s*@[A-Z(]/m.test(source) ? await compileDecorators(source) : source;
+  return (await transform(withoutDecorators, { ...language, loader, keepNames: true })).code;
+}
+
 /**
- * In the joined file, `__dirname` is the folder of that file. The code also starts threads and reads files by their place,
- * so this puts the folder of each original file there. @param folder the folder of the joined file
+ * In a bundle, `__dirname` is the folder of its entry. The code also starts threads and reads files by their place,
+ * so this puts the folder of each original file there. @param folder the folder of the entry's source
  */
-const withOriginalFolders = (folder) => ({
-  name: 'original-folders',
-  setup: (bundle) =>
-    bundle.onLoad({ filter: /[\\/]dist[\\/](apps|libs)[\\/].*\.js$/ }, async ({ path }) => {
-      const own = `require('node:path').join(__dirname, ${JSON.stringify(relative(folder, dirname(path)))})`;
-      return { contents: (await readFile(path, 'utf8')).replaceAll('__dirname', own) };
+const ownSources = (folder) => ({
+  name: 'own-sources',
+  setup: (bundler) =>
+    bundler.onLoad({ filter: /\.tsx?$/ }, async ({ path }) => {
+      const ownFolder = `require('node:path').join(__dirname, ${JSON.stringify(relative(folder, dirname(path)))})`;
+      const source = readFileSync(path, 'utf8').replaceAll('__dirname', ownFolder);
+      const loader = extname(path).slice(1);
+      return { contents: /\bclass [A-Z]/.test(source) ? await compileClasses(source, loader) : source, loader };
     }),
 });
 
+/** A module that loads a package when one of its exports is read. esbuild copies a module, but keeps its prototype. */
+const lazyModule = (name) => `
+  let loaded;
+  function get(_, key) {
+    if (key === '__esModule') return true;
+    loaded ??= require(${JSON.stringify(name)});
+    return key === 'default' && !loaded.__esModule ? loaded : loaded[key];
+  }
+  module.exports = Object.create(new Proxy({}, { get }));`;
+
+const lazyPackages = {
+  name: 'lazy-packages',
+  setup(bundler) {
+    const filter = new RegExp(`^(${loadedLater.join('|')})$`);
+    bundler.onResolve({ filter }, ({ path, importer }) =>
+      /\.tsx?$/.test(importer) ? { path, namespace: 'lazy' } : { path, external: true },
+    );
+    bundler.onLoad({ filter, namespace: 'lazy' }, ({ path }) => ({ contents: lazyModule(path) }));
+  },
+};
+
 /** Parts of packages that are loaded at every start, although Jointly never calls them. */
-const neverCalled = /[\\/](class-validator[\\/].*IsPhoneNumber|tinyglobby[\\/]dist[\\/]index)\.[cm]?js$/;
+const neverCalled =
+  /[\\/](class-validator[\\/].*IsPhoneNumber|(tinyglobby[\\/]dist|chokidar|@fastify[\\/]static)[\\/]index)\.[cm]?js$/;
 
 const withoutNeedlessLoads = {
   name: 'needless-loads',
   setup(bundle) {
     bundle.onLoad({ filter: neverCalled }, () => ({ contents: 'module.exports = {};', loader: 'js' }));
     // With a `require` of its own, this package would load a second class-validator from 250 files.
-    bundle.onLoad({ filter: /[\\/]mapped-types[\\/].*\.js$/ }, async ({ path }) => ({
-      contents: (await readFile(path, 'utf8')).replace('const require = createRequire(import.meta.url);', ''),
+    bundle.onLoad({ filter: /[\\/]mapped-types[\\/].*\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replace('const require = createRequire(import.meta.url);', ''),
     }));
   },
 };
 
-const banner = 'const bundleUrl = require("node:url").pathToFileURL(__filename).href;';
+/** esbuild leaves other characters in patterns and comments. With a single one, the file takes twice the memory. */
+const inAscii = (code) =>
+  code.replaceAll(/[\u0080-\uffff]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** Replaces a compiled file by its bundle, unless it is one already. */
-export async function bundle(file) {
-  if ((await readFile(file, 'utf8')).startsWith(banner)) return;
-  await build({
-    entryPoints: [file],
-    outfile: file,
-    allowOverwrite: true,
+/** A bundle is one function, which load-bundle.ts calls. */
+const banner = `(function (module, require, __filename, __dirname) {"use strict";
+const bundleUrl = require("node:url").pathToFileURL(__filename).href;`;
+
+async function joinSources(entry) {
+  const { outputFiles } = await build({
+    ...language,
+    entryPoints: [entry],
     bundle: true,
+    write: false,
     platform: 'node',
-    target: 'node20',
     minifyWhitespace: true,
     mainFields: ['main'],
-    define: { 'import.meta.url': 'bundleUrl' },
+    // Code from a cache can't call `import()`.
+    supported: { 'dynamic-import': false },
+    define: { 'import.meta.url': 'bundleUrl', 'process.env.NODE_ENV': '"production"' },
     banner: { js: banner },
-    external: ['better-sqlite3', '@graphql-yoga/render-graphiql', ...loadedLater, ...unused],
-    plugins: [withOriginalFolders(resolve(dirname(file))), withoutNeedlessLoads],
+    footer: { js: '})' },
+    external: ['@graphql-yoga/render-graphiql', ...unused],
+    plugins: [ownSources(resolve(dirname(entry))), lazyPackages, withoutNeedlessLoads],
     logLevel: 'warning',
   });
+  return inAscii(outputFiles[0].text);
+}
+
+/** Replaces the compiled file of a source by one that loads its bundle, unless it does so already. */
+export async function bundle(entry) {
+  if (readFileSync(outputOf(entry), 'utf8').includes('.loadBundle(')) return;
+  const code = await joinSources(entry);
+  const name = `${parse(entry).name}.${createHash('sha256').update(code).digest('hex').slice(0, 12)}.js`;
+  mkdirSync(bundleFolder, { recursive: true });
+  writeFileSync(join(bundleFolder, name), code);
+  const root = posix.relative(posix.dirname(`dist/${entry}`), '.');
+  const loader = `require('${root}/dist/libs/installation/src/load-bundle.js')`;
+  writeFileSync(outputOf(entry), `${loader}.loadBundle(require.resolve('${root}/${bundleFolder}/${name}'), module);\n`);
 }

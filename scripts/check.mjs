@@ -18,6 +18,6 @@ const checks = [
 ];
 for (const [tool, ...args] of checks) {
   const { status } = spawnSync(process.execPath, [`node_modules/${tool}`, ...args], { stdio: 'inherit' });
-  if (status !== 0) process.exit(status ?? 1);
+  if (status !== 0) process.exitCode = 1;
 }
-console.log(`Types are right, and so are format and lint of ${changed.length} changed files.`);
+if (!process.exitCode) console.log(`Types are right, and so are format and lint of ${changed.length} changed files.`);

@@ -5,6 +5,8 @@ import { basename, dirname, join, resolve, sep } from 'node:path';
 /** The version of each source file that dist/ was built from. */
 const record = 'dist/sources.json';
 
+export const bundleFolder = 'dist/bundles';
+
 const isSource = (path) => /\.(tsx?|json)$/.test(path) && !/(\.spec\.ts|\.d\.ts|tsconfig\.json)$/.test(path);
 
 export const outputOf = (source) => join('dist', source.replace(/\.tsx?$/, '.js'));
@@ -65,6 +67,7 @@ export async function compile(folders, entries) {
   mkdirSync('dist', { recursive: true });
   save();
   removed.forEach(removeOutput);
+  rmSync(bundleFolder, { recursive: true, force: true });
   const results = await Promise.allSettled([...new Set([...changed, ...entries])].map(compileFile));
   const failure = results.find(({ status }) => status === 'rejected');
   if (failure) throw failure.reason;

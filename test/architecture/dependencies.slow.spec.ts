@@ -12,11 +12,11 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
   ['kernel-knows-itself', 'libs/kernel/src/a.ts', "import '@jointly/privacy';"],
   ['domain-knows-itself-kernel-indicators', 'libs/domain/src/a.ts', "import '@jointly/event-store';"],
   ['indicators-knows-itself-kernel', 'libs/indicators/src/a.ts', "import '@jointly/domain';"],
-  ['event-store-knows-itself-kernel-merkle', 'libs/event-store/src/a.ts', "import '@jointly/domain';"],
-  ['privacy-knows-itself-kernel', 'libs/privacy/src/a.ts', "import '@jointly/event-store';"],
-  ['projections-knows-itself-kernel-event-store', 'libs/projections/src/a.ts', "import '@jointly/domain';"],
+  ['event-store-knows-itself-kernel-merkle-sqlite', 'libs/event-store/src/a.ts', "import '@jointly/domain';"],
+  ['privacy-knows-itself-kernel-sqlite', 'libs/privacy/src/a.ts', "import '@jointly/event-store';"],
+  ['projections-knows-itself-kernel-event-store-sqlite', 'libs/projections/src/a.ts', "import '@jointly/domain';"],
   [
-    'processes-knows-itself-kernel-event-store-projections-domain',
+    'processes-knows-itself-kernel-event-store-projections-domain-sqlite',
     'libs/processes/src/a.ts',
     "import '@jointly/indicators';",
   ],
@@ -26,7 +26,7 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
     "import type {} from '@jointly/privacy';",
   ],
   [
-    'read-models-knows-itself-kernel-projections-domain-indicators-languages-and-in-tests-event-store',
+    'read-models-knows-itself-kernel-projections-domain-indicators-languages-and-in-tests-event-store-sqlite',
     'libs/read-models/src/a.spec.ts',
     "import '@jointly/processes';",
   ],
@@ -37,8 +37,10 @@ const forbidden: readonly (readonly [rule: string, file: string, source: string]
     'libs/audit/src/a.ts',
     "import '@jointly/event-store';",
   ],
-  ['terminal-knows-itself-event-store', 'libs/terminal/src/a.ts', "import '@jointly/kernel';"],
+  ['terminal-knows-itself-event-store-sqlite', 'libs/terminal/src/a.ts', "import '@jointly/kernel';"],
   ['tables-knows-itself-languages', 'libs/tables/src/a.ts', "import '@jointly/kernel';"],
+  ['sqlite-knows-itself', 'libs/sqlite/src/a.ts', "import '@jointly/kernel';"],
+  ['sqlite-by-its-library', 'libs/event-store/src/e.ts', "import 'better-sqlite3';"],
   ['contacts-knows-itself', 'libs/contacts/src/a.ts', "import '@jointly/kernel';"],
   ['languages-knows-itself', 'libs/languages/src/a.ts', "import '@jointly/kernel';"],
   ['bank-statements-knows-itself-kernel-domain-tables', 'libs/bank-statements/src/a.ts', "import '@jointly/privacy';"],
@@ -100,7 +102,8 @@ const allowed: Readonly<Record<string, string>> = {
   'libs/read-models/src/testing/fine.ts': "import '@jointly/event-store';",
   'libs/processes/src/fine.ts':
     "import '@jointly/kernel'; import '@jointly/event-store'; import '@jointly/projections'; import '@jointly/domain';",
-  'libs/event-store/src/fine.ts': "import './inner'; import 'node:fs'; import 'better-sqlite3';",
+  'libs/event-store/src/fine.ts': "import './inner'; import 'node:fs'; import '@jointly/sqlite';",
+  'libs/sqlite/src/fine.ts': "import 'better-sqlite3';",
   'libs/domain/src/events.ts': "export type Own = typeof import('./events');",
   'libs/kernel/src/fine.ts': "import './inner'; import 'decimal.js';",
   'libs/kernel/src/fine.spec.ts': "import './fine'; import 'node:fs'; import 'fast-check';",
@@ -133,7 +136,7 @@ const props: Readonly<Record<string, string>> = {
   'libs/domain/src/testing/inner.ts': 'export const inner = 1;',
 };
 
-const libraries = 'kernel domain indicators event-store privacy projections processes read-models'.split(' ');
+const libraries = 'kernel domain indicators event-store privacy projections processes read-models sqlite'.split(' ');
 const rooms = Object.fromEntries(
   [...libraries.map((name) => `libs/${name}/src`), 'apps/api/src', 'test'].flatMap((room) => [
     [`${room}/index.ts`, 'export const room = 1;'],

@@ -25,7 +25,7 @@ describe('Jest', () => {
       JSON.stringify({ roots: ['apps', 'libs', 'test'], testRegex: '\\.spec\\.tsx?$' }),
     );
     expect([...quick, ...rest].sort()).toEqual(all.sort());
-    expect(quick.map((path) => relative(root, path))).toContain(join('test/released/released.spec.ts'));
+    expect(quick.map((path) => relative(root, path))).toContain(join('test/journeys/kinds/bulk-purchase.spec.ts'));
   });
 
   it('reports the functions that a spec called as covered, and no others', async () => {

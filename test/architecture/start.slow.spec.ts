@@ -4,8 +4,8 @@ import { text } from 'node:stream/consumers';
 import { uniq } from 'es-toolkit';
 import { freshDirectory, spawnServer } from '../harness/spawned-server';
 
-/** SQLite with what finds its binary, the key that signs tokens, and the ids of the log's writer. */
-const needed = ['better-sqlite3', 'bindings', 'file-uri-to-path', 'jose', 'uuid'];
+/** SQLite, and on Node.js 20 what finds its binary. */
+const needed = ['better-sqlite3', ...(process.versions.node.startsWith('20.') ? ['bindings', 'file-uri-to-path'] : [])];
 
 test('Beside its bundles, a start on the embedded log loads only the packages that it needs', async () => {
   const directory = freshDirectory();

@@ -19,7 +19,7 @@ export async function start<Message>(
   ...args: string[]
 ): Promise<{ child: ChildProcess; told: () => Promise<Message> }> {
   // The options of `npm start`.
-  const execArgv = ['--max-old-space-size=768', '--min-semi-space-size=16', '--max-semi-space-size=32'];
+  const execArgv = ['--max-old-space-size=768', '--max-semi-space-size=32'];
   const child = fork(join(__dirname, 'servers', file), args, { execArgv });
   // If a bench fails, its servers would otherwise go on, and the command would never end.
   process.once('exit', () => child.kill());

@@ -28,7 +28,7 @@ import {
   type SequencedEvent,
 } from '@jointly/event-store';
 import { leafBody, type StreamId } from '@jointly/kernel';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { appendOfBytes, deliveredAfter, exampleAppend, linseed, purchase, sesame } from './example-events';
 
 let base: string;
@@ -134,7 +134,7 @@ describe('A backup of the SQLite log', () => {
     ['one has another’s name', "UPDATE events SET event_id = 'x' WHERE position = 2", /the log finds it as x in/],
   ])('is not made of a log in which %s', async (_, sql, why) => {
     await makeLog();
-    const db = new Database(join(at(log), 'log.db'));
+    const db = openDatabase(join(at(log), 'log.db'));
     db.exec(`DROP TRIGGER events_stay; DROP TRIGGER events_stay_as_written; ${sql}`);
     db.close();
     await expect(backUp()).rejects.toThrow(why);
@@ -206,7 +206,7 @@ describe('A restored log', () => {
     await makeLog();
     await backUp();
     const future = Date.now() + 1e9;
-    const db = new Database(join(at(log), 'log.db'));
+    const db = openDatabase(join(at(log), 'log.db'));
     db.prepare('UPDATE meta SET restore_epoch = ?').run(future);
     db.close();
     await restore(log, true);
@@ -230,7 +230,7 @@ describe('A restored log', () => {
     await killed(store);
     const { setAside } = await restore(log, true);
     expect((await read(log)).events).toHaveLength(4);
-    const kept = new Database(setAside, { readonly: true });
+    const kept = openDatabase(String(setAside), { readonly: true });
     expect(kept.prepare('SELECT count(*) FROM events').pluck().get()).toBe(7);
     kept.close();
   });

@@ -21,7 +21,7 @@ import {
   UnreleasedLog,
   type EventStore,
 } from '@jointly/event-store';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { allOf, deliveredAfter, exampleAppend, exampleEvent, purchase, sesame } from './example-events';
 
 const built = resolve(__dirname, '../../dist/libs/event-store/src/index.js');
@@ -46,7 +46,7 @@ async function openStore(options: { clock?: 'wall' | 'controlled'; queueLimit?: 
 }
 
 function change(sql: string): void {
-  const db = new Database(join(directory, 'log.db'));
+  const db = openDatabase(join(directory, 'log.db'));
   db.exec(sql);
   db.close();
 }

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { openSqliteEventStore, openSqliteFeed } from '@jointly/event-store';
 import { allEvents } from '@jointly/domain';
 import { EventRegistry } from '@jointly/kernel';
@@ -31,7 +31,7 @@ async function fold(log: string, read: string, transactions = Infinity): Promise
 
 function contents(read: string): unknown {
   return readModels.map((projection) => {
-    const database = new Database(projectionPath(read, projection), { readonly: true });
+    const database = openDatabase(projectionPath(read, projection), { readonly: true });
     const tables = ['checkpoint', ...Object.keys(projection.tables)];
     const found = tables.map((table) => database.prepare(`SELECT * FROM "${table}" ORDER BY 1, 2, 3`).all());
     database.close();

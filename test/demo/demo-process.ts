@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 /** What `npm run demo -- --json` prints once it is ready. */
 export interface Ready {
   readonly url: string;
+  readonly startPage: string;
   readonly dataDirectory: string;
   readonly association: string;
   /** By association. */
@@ -19,9 +20,9 @@ export interface Ready {
   readonly variables: Readonly<Record<'settledId' | 'underwayId' | 'enterpriseId' | 'assetId', string>>;
 }
 
-/** Starts the demonstration in a process of its own. `lines` is its output, which ends when it does. */
-export function startDemo(options: readonly string[], settings: object = {}) {
-  const demo = spawn(process.execPath, ['dist/apps/demo/src/main.js', ...options], {
+/** Plays the demonstration in a process of its own. @throws if it ends before it is ready */
+export async function playDemo(settings: object = {}): Promise<{ ready: Ready; stop: () => Promise<unknown> }> {
+  const demo = spawn(process.execPath, ['dist/apps/demo/src/main.js', '--json'], {
     env: { ...process.env, ...settings },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -30,12 +31,6 @@ export function startDemo(options: readonly string[], settings: object = {}) {
     demo.kill();
     return ended;
   };
-  return { lines: createInterface({ input: demo.stdout }), ended, stop };
-}
-
-/** Plays the demonstration for a script. @throws if it ends before it is ready */
-export async function playDemo(settings: object = {}): Promise<{ ready: Ready; stop: () => Promise<unknown> }> {
-  const { lines, ended, stop } = startDemo(['--json'], settings);
-  for await (const line of lines) return { ready: JSON.parse(line) as Ready, stop };
+  for await (const line of createInterface({ input: demo.stdout })) return { ready: JSON.parse(line) as Ready, stop };
   throw new Error(`The demonstration ended with ${String(await ended)}.`);
 }

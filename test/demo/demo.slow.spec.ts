@@ -1,18 +1,15 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { browser, hasBrowser } from '../console/browser/browser';
-import { newPhone } from '../console/browser/chromium';
 import { figuresOfAll } from '../released/totals';
-import { caughtUp } from '../harness/caught-up';
 import { jointly } from '../harness/command-line';
 import { playDemo, type Ready } from './demo-process';
 import { checkBooks } from './demo-books';
 import { checkYearOfOilPressers } from './demo-year';
-import { chooseSamples, faultsOf, findPages, visitWith, type Visitor } from './every-page';
-import { figuresAt } from './figures';
-import { expectSameFigures, furtherPages } from './same-figures';
-import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
-import { eventsAfter, restoredCopy } from '../harness/starting-over';
+import { expectSameAnswerCompiled } from './compiled-queries';
+import { expectSoundCopy } from './demo-copy';
+import { expectStartPage } from './demo-start-page';
+import { visitWith, type Visitor } from './every-page';
+import { freshDirectory } from '../harness/spawned-server';
 import { step } from '../harness/story';
 
 const root = resolve(__dirname, '../..');
@@ -68,21 +65,6 @@ describe('The demonstration', () => {
 
   it('answers the query of the README as the README says', () => {
     expect(firstAnswer).toEqual(JSON.parse(readmeAnswer!));
-  });
-
-  it('keeps its events, books, phases and indicators when it is restored from a backup', async () => {
-    await caughtUp(ready);
-    const restored = await restoredCopy(ready.dataDirectory, join(directory, 'restored'));
-    const events = await eventsAfter(restored);
-    const server = await SpawnedServer.here(restored, { JOINTLY_CLOCK_START: events.at(-1)!.recordedAt });
-    expect((await caughtUp(server)).processes.filter(({ state }) => state !== 'running')).toEqual([]);
-    const added = (await eventsAfter(restored)).slice(events.length);
-    expect(added.filter(({ type }) => type !== 'LogRestored')).toEqual([]);
-    for (const association of Object.keys(ready.members))
-      expect(await figuresAt(server.url, ready.tokens[association]!)).toEqual(
-        await figuresAt(ready.url, ready.tokens[association]!),
-      );
-    await server.stop();
   });
 
   it('has three purchases closed, one failed below its threshold, one in the middle of its commitments', async () => {
@@ -258,9 +240,10 @@ describe('The demonstration', () => {
       expect(answer.userErrors ?? []).toEqual([]);
       expect(answer.nodes ?? ['something']).not.toEqual([]);
     }
+    await expectSameAnswerCompiled((document) => ask(document, asked, variables), query);
   }
 
-  it('answers each example of the manual', async () => {
+  it('answers each example of the manual, and the same when it is compiled', async () => {
     for (const [name, query] of all) await step(name!, () => expectAnswer(query!));
   });
 
@@ -268,22 +251,13 @@ describe('The demonstration', () => {
     expect(visitors.get('treasurer of members who share a machine')!.home.pathname).toBe('/atuntaqui');
   });
 
-  it('has no broken link, one figure for each label, and no page with overflow, overlapping text or a fault by axe', async () => {
+  it('keeps its figures when it is restored from a backup, and has sound pages, downloads and queries', async () => {
     // The cashier is a second treasurer.
-    const { pages, brokenLinks } = await findPages(
-      [...visitors].flatMap(([role, one]) => (role === 'cashier' ? [] : one)),
-    );
-    expect(brokenLinks).toEqual([]);
-    expectSameFigures([...pages, ...(await furtherPages(coordinatorsPages(), ready.members['reop']!))]);
-    const samples = chooseSamples(pages);
-    expect(samples.length).toBeGreaterThan(150);
-    if (!hasBrowser('the look of the demonstration’s pages')) return;
-    const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
-    await phone.goto(`${ready.url}/enter`);
-    const faults: string[] = [];
-    for (const found of samples) faults.push(...(await faultsOf(phone, found)));
-    expect(faults).toEqual([]);
+    const people = [...visitors].flatMap(([role, visitor]) => (role === 'cashier' ? [] : visitor));
+    await expectSoundCopy(ready, coordinatorsPages(), people);
   }, 1_800_000);
+
+  it('prints one link, to a page that opens every role', () => expectStartPage(ready));
 
   it('prints the example query, and a working token for each person', async () => {
     expect(ready.query).toBe(example('members-savings-and-reliability'));

@@ -1,6 +1,8 @@
 // Follows all links from people's home pages, and looks at samples of each kind of page.
-import { maxBy, orderBy, uniq } from 'es-toolkit';
+import { maxBy, orderBy, partition, uniq } from 'es-toolkit';
 import type { Page } from 'playwright-core';
+import { styleCookie } from '../../apps/console/src/look/assets';
+import { crawl, firstOfEachKind, type Crawled } from '../harness/crawl';
 import { enterWith } from '../harness/sign-in';
 import { axeFaultsOf, layoutFaultsOf } from '../console/browser/faults';
 
@@ -20,13 +22,12 @@ export interface Visitor {
 export async function visitWith(link: string): Promise<Visitor> {
   const { origin } = new URL(link);
   const { headers } = await enterWith({ url: origin }, link.split('/').at(-1)!);
-  const cookie = headers
-    .getSetCookie()
-    .map((one) => one.split(';')[0])
-    .join('; ');
+  // With the second cookie, pages link to their style sheet and don't contain it.
+  const cookie = [...headers.getSetCookie(), styleCookie].map((line) => line.split(';')[0]).join('; ');
   return {
     home: new URL(headers.get('location')!, origin),
-    open: (path) => fetch(new URL(path, origin), { headers: { cookie, 'accept-language': 'en-US' } }),
+    open: (path) =>
+      fetch(new URL(path, origin), { headers: { cookie, 'accept-language': 'en-US', 'accept-encoding': 'identity' } }),
   };
 }
 
@@ -34,11 +35,15 @@ const jointAction = /\/(purchase|round|sale|asset|campaign|consortium)_\w+$/;
 
 const withoutIds = (path: string): string => path.replace(/\/(\w+?)_[\w%.:-]+|\/\d+/g, '/$1');
 
-/** The main page of each joint action is opened, since their stages differ. Of other pages, one stands for all. */
-const patternOf = ({ pathname, searchParams, search }: URL): string =>
-  !search && jointAction.test(pathname)
-    ? pathname
-    : `${withoutIds(pathname)}?${[...searchParams.keys()].sort().join()}`;
+/**
+ * The main page of each joint action is opened, since their stages differ. Of other pages, one stands for all. Each
+ * parameter is tried, but not each combination.
+ */
+function patternOf(path: string): string {
+  const { pathname, searchParams, search } = new URL(path, 'http://console');
+  if (!search && jointAction.test(pathname)) return pathname;
+  return `${withoutIds(pathname)}?${[...searchParams.keys()].at(-1)} ${searchParams.get('download')}`;
+}
 
 /** The kind of a page, and the kinds of elements that it has. */
 function partsOf({ place, html }: Found): string[] {
@@ -57,36 +62,25 @@ export function chooseSamples(pages: readonly Found[]): Found[] {
   });
 }
 
-function linksIn(html: string, address: URL, home: URL): URL[] {
-  return [...html.matchAll(/<a [^>]*?href="([^"#]*)[^>]*>/g)]
-    .filter(([tag]) => !/ (download|hreflang)\b/.test(tag))
-    .map(([, href]) => new URL(href!.replaceAll('&amp;', '&'), address))
-    .filter(({ origin, pathname }) => origin === home.origin && `${pathname}/`.startsWith(`${home.pathname}/`));
-}
-
-/** The pages that these people reach, and the links that lead to an error. */
-export async function findPages(visitors: readonly Visitor[]): Promise<{ pages: Found[]; brokenLinks: string[] }> {
-  const pages: Found[] = [];
-  const brokenLinks: string[] = [];
-  /** An address with a query, such as a sorted list, is opened only by the first person who finds its link. */
-  const variants = new Set<string>();
+/** The pages and downloads that these people reach, and the links that lead to an error. */
+export async function findPages(visitors: readonly Visitor[]) {
+  const crawled: Crawled[] = [];
+  // An address with a query, such as a sorted list or a download, is opened only by the first person who finds its link.
+  const isNewVariant = firstOfEachKind(patternOf);
   for (const { home, open } of visitors) {
-    const toOpen = new Map([[patternOf(home), { address: home, from: '' }]]);
-    // The loop also reaches the addresses that it adds.
-    for (const [pattern, { address, from }] of toOpen) {
-      if (variants.has(pattern)) continue;
-      if (address.search) variants.add(pattern);
-      const place = address.pathname + address.search;
-      const answer = await open(place);
-      const html = await answer.text();
-      if (!answer.ok) brokenLinks.push(`${place} answers ${answer.status}, and ${from} links to it`);
-      if (!answer.ok || !answer.headers.get('content-type')?.includes('html')) continue;
-      pages.push({ place, html });
-      for (const link of linksIn(html, address, home))
-        if (!toOpen.has(patternOf(link))) toOpen.set(patternOf(link), { address: link, from: address.pathname });
-    }
+    const isNewPage = firstOfEachKind(patternOf);
+    // Workbooks have the same cells as the CSV file.
+    const isChosen = (path: string) => !path.includes('=xlsx') && (path.includes('?') ? isNewVariant : isNewPage)(path);
+    crawled.push(...(await crawl(open, [home.pathname], isChosen)));
   }
-  return { pages, brokenLinks };
+  const [answered, failed] = partition(crawled, ({ status }) => status === 200);
+  return {
+    pages: answered.filter(({ isPage }) => isPage).map(({ path, text }): Found => ({ place: path, html: text })),
+    downloads: answered.filter(({ isPage }) => !isPage).map(({ path }) => path),
+    brokenLinks: failed.map(
+      ({ path, status, linkedFrom }) => `${path} answers ${status}, and ${linkedFrom} links to it`,
+    ),
+  };
 }
 
 /**

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { invariants } from '@jointly/audit';
@@ -18,6 +18,7 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import { createSealer, openKeys } from '@jointly/privacy';
+import { jointly } from '../harness/command-line';
 
 const root = resolve(__dirname, '../..');
 const page = readFileSync(join(root, 'docs/auditing.md'), 'utf8');
@@ -80,10 +81,22 @@ describe('The audit commands of docs/auditing.md', () => {
       },
     });
 
+  /** Runs `jointly audit` in this process. Names of files are within the directory. */
+  function audit(words: string, ...more: string[]) {
+    const isFile = (word: string) => /\.\w+$|^(data|papers)$/.test(word);
+    const args = words.split(' ').map((word) => (isFile(word) ? join(directory, word) : word));
+    return jointly(join(directory, 'data'), ['audit', ...args, ...more]);
+  }
+
+  const ending = (code: number, stream: 'out' | 'err', text: RegExp) => ({
+    code,
+    [stream]: expect.stringMatching(text),
+  });
+
   beforeAll(async () => {
     await record(log, join(directory, 'data'));
     symlinkSync(join(root, 'docs'), join(directory, 'docs'));
-    run('npx jointly projections rebuild');
+    await jointly(join(directory, 'data'), ['projections', 'rebuild']);
   });
   afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -100,46 +113,45 @@ describe('The audit commands of docs/auditing.md', () => {
     ]);
   });
 
-  it('detect a changed evidence file', () => {
-    const verify = 'npx jointly audit verify data --evidence papers';
-    const answer = run(
-      `mkdir papers; printf '${quote}' > papers/quote.pdf; ${verify}; echo . >> papers/quote.pdf; ${verify} || true`,
-    );
-    expect(answer).toContain('The folder has 1 of the 1 papers that events name, unchanged.');
-    expect(answer).toContain('Wrong: no event names papers/quote.pdf. It was changed, or is another paper.');
+  it('detect a changed evidence file', async () => {
+    const verify = async () => (await audit('verify data --evidence papers')).out;
+    run(`mkdir papers; printf '${quote}' > papers/quote.pdf`);
+    expect(await verify()).toContain('The folder has 1 of the 1 papers that events name, unchanged.');
+    run('echo . >> papers/quote.pdf');
+    expect(await verify()).toMatch(/Wrong: no event names \S*papers.quote.pdf. It was changed, or is another paper./);
   });
 
-  it('ask for an id if several enterprises have the name', () => {
-    const answer = run('npx jointly audit explain reop.ndjson "Tolosa Oil Press" 2>&1 || true');
-    expect(answer).toContain('Several enterprises are called Tolosa Oil Press. Give the id of one: enterprise_1, ');
+  it('ask for an id if several enterprises have the name', async () => {
+    const { err } = await audit('explain reop.ndjson', 'Tolosa Oil Press');
+    expect(err).toContain('Several enterprises are called Tolosa Oil Press. Give the id of one: enterprise_1, ');
   });
 
-  it('refuse to explain a balance if payments are hidden', () => {
-    run('npx jointly audit export reop --permit person_auditor --to some.ndjson');
-    const answer = run('npx jointly audit explain some.ndjson "$MEMBER" --figure balance 2>&1 || true');
-    expect(answer).toContain('events are hidden here, so the balance can’t be calculated.');
-    expect(run('npx jointly audit verify some.ndjson')).toContain('What hidden events contain could not be checked');
-  });
-
-  it('do not overwrite a file that is no export, or that shows more than the permit', () => {
-    const precious = 'printf precious > notes.txt; npx jointly audit export reop --to notes.txt 2>&1 || cat notes.txt';
-    expect(run(precious)).toMatch(/is no export of reop.*\nprecious$/);
-    const more = 'npx jointly audit export reop --permit person_auditor --to reop.ndjson 2>&1 || true';
-    expect(run(more)).toContain('reop.ndjson may show more than this permit does');
-  });
-
-  it('fail to verify a file without events', () => {
-    expect(run('npx jointly audit verify log.key 2>&1 || echo "ended with $?"')).toMatch(
-      /no event in.*ended with 1\n$/s,
+  it('refuse to explain a balance if payments are hidden', async () => {
+    await audit('export reop --permit person_auditor --to some.ndjson');
+    const { err } = await audit('explain some.ndjson --figure balance', member.data['enterpriseId'] as string);
+    expect(err).toContain('events are hidden here, so the balance can’t be calculated.');
+    expect(await audit('verify some.ndjson')).toMatchObject(
+      ending(0, 'out', /What hidden events contain could not be checked/),
     );
   });
 
-  it('fail to verify an export that has only the installation’s own log', () => {
+  it('do not overwrite a file that is no export, or that shows more than the permit', async () => {
+    run('printf precious > notes.txt');
+    expect(await audit('export reop --to notes.txt')).toMatchObject(ending(1, 'err', /is no export of reop/));
+    expect(run('cat notes.txt')).toBe('precious');
+    const { err } = await audit('export reop --permit person_auditor --to reop.ndjson');
+    expect(err).toContain('reop.ndjson may show more than this permit does');
+  });
+
+  it('fail to verify a file without events', async () => {
+    expect(await audit('verify log.key')).toMatchObject(ending(1, 'err', /no event in/));
+  });
+
+  it('fail to verify an export that has only the installation’s own log', async () => {
     run(`grep -v '/reop/' reop.ndjson > platform.ndjson`);
-    const verify = 'npx jointly audit verify platform.ndjson';
-    expect(run(`${verify} 2>&1 || echo "ended with $?"`)).toMatch(/was cut off.*ended with 1\n$/s);
-    run('npx jointly audit checkpoint platform > platform.txt');
-    expect(run(`${verify} --checkpoint platform.txt`)).toContain('No fault was found');
+    expect(await audit('verify platform.ndjson')).toMatchObject(ending(1, 'err', /was cut off/));
+    writeFileSync(join(directory, 'platform.txt'), (await audit('checkpoint platform')).out);
+    expect((await audit('verify platform.ndjson --checkpoint platform.txt')).out).toContain('No fault was found');
   });
 
   it('check only invariants that the page lists', () => {
@@ -155,11 +167,12 @@ describe('The audit commands of docs/auditing.md', () => {
     expect(idsOf(/^jointly.opened/).filter((id) => !idsOf(/^[A-Z]/).includes(id))).toEqual([]);
   });
 
-  it('detect figures shown by the server that do not follow from the log', () => {
+  it('detect figures shown by the server that do not follow from the log', async () => {
     const figures = run(`sed -n 's/.*jointly.shown","id":"\\([a-z]*\\).*/\\1/p' reop.ndjson`);
     expect(figures.trim().split('\n').sort()).toEqual(['balances', 'participation', 'reliability', 'savings']);
     const wrong = `sed '/"id":"savings/s/"data":"..../"data":"AAAA/' reop.ndjson > wrong.ndjson`;
-    expect(run(`${wrong}; npx jointly audit verify wrong.ndjson || true`)).toMatch(
+    run(wrong);
+    expect((await audit('verify wrong.ndjson')).out).toMatch(
       /Wrong: event \d+ of reop: the server showed savings that do not follow from the log/,
     );
   });
@@ -170,10 +183,11 @@ describe('The audit commands of docs/auditing.md', () => {
     expect(run(`${tampered}; ${verify} || echo "ended with $?"`)).toMatch(/Wrong: event \d+ of reop.*ended with 2\n$/s);
   });
 
-  it('continue a truncated export, and end with the same file', () => {
-    const again = 'npx jointly audit export reop --names --to reop.ndjson';
+  it('continue a truncated export, and end with the same file', async () => {
+    const again = () => audit('export reop --names --to reop.ndjson');
     const before = run('cat reop.ndjson');
-    run(`truncate -s -700 reop.ndjson; ${again}; ${again}`);
+    run('truncate -s -700 reop.ndjson');
+    expect([await again(), await again()]).toMatchObject([{ code: 0 }, { code: 0 }]);
     expect(run('cat reop.ndjson') === before).toBe(true);
   });
 });

@@ -167,7 +167,8 @@ describe('Dockerfile', () => {
         [...read(file).matchAll(/__dirname, '([^']+)'/g)].map(([, path]) => join('dist', dirname(file), path!)),
       );
     expect(needed).toContainEqual(expect.stringMatching(/^docs/));
-    expect(needed.filter((path) => !shipped.some((folder) => path.startsWith(`${folder}/`)))).toEqual([]);
+    const isShipped = (path: string) => path === '.' || shipped.some((folder) => path.startsWith(`${folder}/`));
+    expect(needed.filter((path) => !isShipped(path))).toEqual([]);
   });
 
   it('starts what `npm start` starts', () => {

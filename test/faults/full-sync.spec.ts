@@ -3,7 +3,7 @@ import { createSecretKey } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 import { backUpLog, openSqliteEventStore, restoreLog } from '@jointly/event-store';
 import { SqliteKeyStore } from '@jointly/privacy';
 
@@ -11,11 +11,12 @@ const parent = mkdtempSync(join(tmpdir(), 'jointly-full-sync-'));
 afterAll(() => rmSync(parent, { recursive: true }));
 afterEach(() => jest.restoreAllMocks());
 
-const reallyClose = Reflect.get(Database.prototype, 'close');
+const prototype: Database = Object.getPrototypeOf(openDatabase(':memory:').close());
+const reallyClose = Reflect.get(prototype, 'close');
 
 it('The log, its backup, a restored log and the keys are opened with fullfsync', async () => {
   const settings = new Set<string>();
-  jest.spyOn(Database.prototype, 'close').mockImplementation(function (this: Database.Database) {
+  jest.spyOn(prototype, 'close').mockImplementation(function (this: Database) {
     const values = ['fullfsync', 'checkpoint_fullfsync'].map((name) => this.pragma(name, { simple: true }));
     if (!this.readonly) settings.add([basename(this.name), ...values].join(' '));
     return reallyClose.call(this);

@@ -1,6 +1,6 @@
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { startStandIn } from '../eventstoredb/stand-in/stand-in';
 import { Client } from '../harness/client';
 import { jointly } from '../harness/command-line';
@@ -44,7 +44,7 @@ describe('An installation that lost a file', () => {
 
   it('reports how many events are missing at the end of the log, at the start and in a rebuild', async () => {
     const directory = without();
-    const log = new Database(join(directory, 'log', 'log.db'));
+    const log = openDatabase(join(directory, 'log', 'log.db'));
     log.exec('DROP TRIGGER events_stay; DELETE FROM events WHERE position > (SELECT max(position) - 3 FROM events)');
     log.close();
     const message = /^(jointly: )?3 events at the end of the log are missing: .* Restore a backup/;
@@ -80,7 +80,7 @@ describe('An installation that lost a file', () => {
       /^keys\/ does not have the key .* Put back the copy of keys\//,
     );
     cpSync(join(whole, 'keys'), join(directory, 'keys'), { recursive: true });
-    const keys = new Database(join(directory, 'keys', 'keys.db'));
+    const keys = openDatabase(join(directory, 'keys', 'keys.db'));
     keys.exec("DELETE FROM keys WHERE association = 'village'");
     keys.close();
     // These are made again from the log.

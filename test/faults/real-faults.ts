@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, openSync, rmSync, statfsSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 
 // Faults as machines have them. What makes them is in Debian's packages strace, mount and libfaketime, and in the package
 // seaweedfs of conda-forge.
@@ -72,7 +72,7 @@ export class SmallDisk {
 
 /** Loses the first page of a table, as a bad disk does. The file keeps its place and its length. */
 export function damagePage(path: string, table: string): void {
-  const database = new Database(path, { readonly: true });
+  const database = openDatabase(path, { readonly: true });
   const size = database.pragma('page_size', { simple: true }) as number;
   const find = database.prepare<[string], number>('SELECT rootpage FROM sqlite_schema WHERE name = ?').pluck();
   const page = find.get(table);

@@ -1,4 +1,5 @@
 import { eventually } from './client';
+import { requestJson } from './json-request';
 
 export interface Health {
   readonly ready: boolean;
@@ -9,6 +10,6 @@ export interface Health {
 /** Waits until all read models and processes of a server have read its whole log. */
 export const caughtUp = ({ url }: { readonly url: string }): Promise<Health> =>
   eventually(
-    async () => (await (await fetch(`${url}/health/ready`)).json()) as Health,
+    async () => (await requestJson(`${url}/health/ready`)).body as Health,
     ({ ready, projections, processes }) => ready && [...projections, ...processes].every(({ lag }) => lag === 0),
   );

@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { inspect } from 'node:util';
 import { requireListed } from '../reference/listed';
+import { requestJson } from './json-request';
 import type { SpawnedServer } from './spawned-server';
 
 interface UserError {
@@ -87,18 +88,14 @@ export class Client {
   /** `about` is what the request says of itself, where that is not this client's own association. */
   async send(query: string, variables: object = {}, about: About = {}): Promise<{ status: number; body: Json }> {
     const { association = this.association, atLeast } = about;
-    const answer = await fetch(`${this.url}/graphql`, {
-      method: 'POST',
-      headers: {
-        'content-type': 'application/json',
-        accept: 'application/graphql-response+json',
-        authorization: `Bearer ${this.bearer}`,
-        'jointly-association': association,
-        ...(atLeast && { 'jointly-at-least': atLeast }),
-      },
-      body: JSON.stringify({ query, variables }),
-    });
-    return { status: answer.status, body: await answer.json() };
+    const headers = {
+      'content-type': 'application/json',
+      accept: 'application/graphql-response+json',
+      authorization: `Bearer ${this.bearer}`,
+      'jointly-association': association,
+      ...(atLeast && { 'jointly-at-least': atLeast }),
+    };
+    return requestJson(`${this.url}/graphql`, headers, { query, variables });
   }
 
   /** As clients are told to: what a busy server did not take is sent again, with the same key. */

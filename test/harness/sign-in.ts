@@ -1,3 +1,4 @@
+import { styleCookie } from '../../apps/console/src/look/assets';
 import { proposals, verdict, type Client } from './client';
 import type { SpawnedServer } from './spawned-server';
 import type { Village } from '../scenes/village';
@@ -37,12 +38,13 @@ export type Browsing = (path: string, form?: FormData | URLSearchParams) => Prom
 
 /** Signs in with a code. @param origin the server's public address, if it has one */
 export async function withCode({ url }: Pick<SpawnedServer, 'url'>, code: string, origin = url): Promise<Browsing> {
-  let cookie = '';
+  // With this cookie, pages link to their style sheet and don't contain it.
+  const headers = { origin, cookie: styleCookie.replace(/;.*/, ''), 'accept-encoding': 'identity' };
   const open: Browsing = (path, body) =>
-    fetch(`${url}${path}`, { redirect: 'manual', headers: { origin, cookie }, ...(body && { method: 'POST', body }) });
+    fetch(`${url}${path}`, { redirect: 'manual', headers, ...(body && { method: 'POST', body }) });
   const entered = await open('/enter', new URLSearchParams({ code }));
   if (entered.status !== 303) throw new Error(`The code was refused with ${entered.status}.`);
-  cookie = entered.headers.getSetCookie()[0]!.split(';')[0]!;
+  headers.cookie += `; ${entered.headers.getSetCookie()[0]?.split(';')[0]}`;
   return open;
 }
 

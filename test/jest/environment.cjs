@@ -9,12 +9,23 @@ const { exit } = process;
 /** Stands for the context of Node itself. */
 const nodeContext = vm.createContext({});
 const { compileFunction } = vm;
-vm.compileFunction = (code, parameters, { parsingContext, ...options }) =>
-  compileFunction(code, parameters, parsingContext === nodeContext ? options : { ...options, parsingContext });
+
+/** Jest would compile its own modules and the harness again for each test file. */
+const compiledByFile = new Map();
+
+vm.compileFunction = (code, parameters, { parsingContext, ...options }) => {
+  if (parsingContext !== nodeContext) return compileFunction(code, parameters, { ...options, parsingContext });
+  const { filename } = options;
+  const known = compiledByFile.get(filename);
+  if (known?.code === code) return known.compiled;
+  const compiled = compileFunction(code, parameters, { filename });
+  if (!filename.endsWith('.spec.ts')) compiledByFile.set(filename, { code, compiled });
+  return compiled;
+};
 
 /**
- * Jest makes an `AsyncLocalStorage` for each test file and never disables it. Node 20 visits them all for every promise,
- * so after 100 files an `await` would take 15 times as long.
+ * Jest tells concurrent tests apart by an `AsyncLocalStorage`, which it never disables. No tests are concurrent here,
+ * and Node 20 visits every enabled storage for every promise.
  */
 const storagesInUse = new Set();
 const { run } = AsyncLocalStorage.prototype;
@@ -22,6 +33,11 @@ AsyncLocalStorage.prototype.run = function (...parameters) {
   storagesInUse.add(this);
   return run.apply(this, parameters);
 };
+
+function disableStorages() {
+  for (const storage of storagesInUse) storage.disable();
+  storagesInUse.clear();
+}
 
 /**
  * Runs test files in the context of Node itself, where loaded code is shared (see load-once.cjs). In Jest's own contexts
@@ -42,8 +58,15 @@ module.exports = class extends TestEnvironment {
     takeLog();
   }
 
-  /** The servers' log is shown only where something fails. */
+  async setup() {
+    await super.setup();
+    // Jest asks for 100 frames, and each `expect` records them twice.
+    Error.stackTraceLimit = 15;
+  }
+
   handleTestEvent({ name, test }) {
+    if (name === 'test_fn_start' || name === 'hook_start') disableStorages();
+    // The servers' log is shown only where something fails.
     if (name !== 'test_fn_failure' && name !== 'hook_failure') return;
     const log = takeLog();
     if (log) process.stderr.write(`Servers logged this before "${test?.name ?? 'a hook'}" failed:\n${log}\n`);
@@ -55,8 +78,7 @@ module.exports = class extends TestEnvironment {
 
   async teardown() {
     await super.teardown();
-    for (const storage of storagesInUse) storage.disable();
-    storagesInUse.clear();
+    disableStorages();
     // Otherwise, Jest would tell each test's steps to the handlers of all earlier test files, too.
     delete globalThis[Symbol.for('EVENT_HANDLERS')];
     // Jest leaves references to all tests of the file, and to everything that they used. Memory would grow by 10 MB a file.

@@ -11,12 +11,18 @@ const roomIn = (path) => {
 /** Memory is faster than a disk, which every command would wait for. No test cuts the power. */
 const fastPlace = () => (existsSync('/dev/shm') && roomIn('/dev/shm') > 2 ** 31 ? '/dev/shm' : tmpdir());
 
+/** Options of Node for Jest's workers. Tests make much garbage, and most of their code runs too briefly to repay inlining. */
+const workerOptions = ['--max-semi-space-size=64', '--no-turbo-inlining', '--no-flush-bytecode'];
+
 /**
  * Tests run the built code, so what has changed is compiled first. All tests write their files into one folder,
  * which remove-files.cjs removes at the end.
  */
 module.exports = () => {
   execFileSync(process.execPath, ['scripts/build.mjs', '--no-bundle'], { stdio: 'inherit' });
+  process.execArgv.push(...workerOptions);
+  // As in the shipped bundles. Otherwise, graphql makes a slow check of its own installation for each value.
+  process.env.NODE_ENV = 'production';
   const folder = mkdtempSync(join(fastPlace(), 'jointly-test-'));
   // Some tests run the product as another user.
   chmodSync(folder, 0o755);

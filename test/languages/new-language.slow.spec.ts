@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { cpSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
@@ -21,13 +20,9 @@ describe('A right-to-left language that is added to the package as one file', ()
     (await fetch(`${server.url}/enter`, { headers, ...more })).text();
 
   beforeAll(async () => {
-    const listed = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
-      encoding: 'utf8',
-      stdio: 'pipe',
-    });
-    const [{ files }] = JSON.parse(listed) as [{ files: { path: string }[] }];
-    for (const { path } of files) cpSync(path, join(installed, path));
-    symlinkSync(resolve('node_modules'), join(installed, 'node_modules'));
+    // Other tests' servers may be writing a cache just now.
+    cpSync('dist', join(installed, 'dist'), { recursive: true, filter: (path) => !/\.(cache|map)$/.test(path) });
+    for (const folder of ['node_modules', 'scripts']) symlinkSync(resolve(folder), join(installed, folder));
     // Notepad saves a byte-order mark and Windows line ends.
     const file = `\uFEFF${JSON.stringify(madeUp, null, 2).replaceAll('\n', '\r\n')}`;
     writeFileSync(join(installed, 'dist/libs/languages/texts/qaa.json'), file);

@@ -1,6 +1,6 @@
 import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { startStandIn } from '../eventstoredb/stand-in/stand-in';
 import { eventually, moveClock } from '../harness/client';
 import { jointly } from '../harness/command-line';
@@ -64,7 +64,7 @@ test('No message is sent twice after a restart, a lost processes.db or a restore
     expect((await jointly(server.directory, ['projections', 'rebuild'])).code).toBe(0);
   });
   // What waited before the restore is noted first.
-  const log = new Database(join(server.directory, 'log/log.db'), { readonly: true });
+  const log = openDatabase(join(server.directory, 'log/log.db'), { readonly: true });
   const begun = log.prepare("SELECT count(*) FROM events WHERE stream LIKE 'messages-%.main'").pluck();
   await receivers.until(() => begun.get() === 2, 'new beginning of messages');
   log.close();

@@ -1,6 +1,6 @@
 // Plays one purchase and one order round, and reads what members and officers are told.
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { segmentsOf } from '@jointly/messages';
 import { moveClock, proposals, verdict } from '../harness/client';
 import { agreed } from '../scenes/mill';
@@ -262,7 +262,7 @@ test('Members get messages about a purchase and an order round', async () => {
 
   await step('A reader of the log finds no code that opens a short link', async () => {
     const { pathname } = new URL(lastTo(phone).text.split('\n').at(-1)!);
-    const log = new Database(join(server.directory, 'log/log.db'), { readonly: true });
+    const log = openDatabase(join(server.directory, 'log/log.db'), { readonly: true });
     const claims = log.prepare("SELECT body FROM events WHERE stream LIKE ? AND body LIKE '%MessageClaimed%'").pluck();
     const recorded = claims.all(`messages-village.${village.members[1]!.personId}`).at(-1) as string;
     log.close();

@@ -1,6 +1,7 @@
 // Reads everything that a person can get from a server.
 import { getNamedType, getNullableType, isInterfaceType, isListType, isObjectType } from 'graphql';
 import type { Client } from '../harness/client';
+import { crawl, firstOfEachKind } from '../harness/crawl';
 import type { Browsing } from '../harness/sign-in';
 import type { SpawnedServer } from '../harness/spawned-server';
 import { argumentsOf, everyField, type Descend, type Given } from '../released/every-field';
@@ -49,17 +50,23 @@ export async function everyQuestion(server: SpawnedServer, knowing: Client, firs
   return questions;
 }
 
-/** The answers, each by the beginning of its question. */
-export async function answersTo(questions: readonly string[], reader: Client): Promise<[string, string][]> {
-  const answers: [string, string][] = [];
-  for (const document of questions) {
-    const { body } = await reader.inTurn(document);
-    const where = document.slice(0, 70);
-    const failure = body.errors?.find((one: { extensions?: { code: string } }) => !refusals.has(one.extensions?.code));
-    if (failure) throw new Error(`${where}: ${JSON.stringify(failure)}`);
-    answers.push([where, JSON.stringify(body)]);
-  }
-  return answers;
+/**
+ * Each reader's answers, by the beginning of their question. All ask one question before the next, while the server
+ * still has its document.
+ */
+export async function answersTo(questions: readonly string[], readers: readonly Client[]) {
+  const answersByReader = new Map(readers.map((reader) => [reader, [] as [string, string][]]));
+  for (const document of questions)
+    for (const [reader, answers] of answersByReader) {
+      const { body } = await reader.inTurn(document);
+      const where = document.slice(0, 70);
+      const failure = body.errors?.find(
+        (error: { extensions?: { code: string } }) => !refusals.has(error.extensions?.code),
+      );
+      if (failure) throw new Error(`${where}: ${JSON.stringify(failure)}`);
+      answers.push([where, JSON.stringify(body)]);
+    }
+  return answersByReader;
 }
 
 const refusals = new Set<unknown>(['NOT_FOUND', 'FORBIDDEN', 'BAD_USER_INPUT']);
@@ -70,18 +77,12 @@ const kindOf = (path: string): string =>
 
 /** The pages and downloads at these paths, and one of each other kind behind their links. */
 export async function pagesFor(open: Browsing, paths: readonly string[]): Promise<[string, string][]> {
-  const queue = new Map(paths.map((path) => [kindOf(path), path]));
-  const pages: [string, string][] = [];
-  for (const path of queue.values()) {
-    // Workbooks are packed, and have the same cells as the CSV file.
-    const answer = await open(path.replace('=xlsx', '=csv'));
-    if (answer.status >= 500) throw new Error(`${path} answers ${answer.status}.`);
-    const text = await answer.text();
-    pages.push([path, text]);
-    for (const [, link] of text.replaceAll('&amp;', '&').matchAll(/href="(\/village\/[^"#]*)/g))
-      if (!queue.has(kindOf(link!))) queue.set(kindOf(link!), link!);
-  }
-  return pages;
+  // Workbooks are packed, and have the same cells as the CSV file.
+  const openAsText: Browsing = (path) => open(path.replace('=xlsx', '=csv'));
+  const lastOfEachKind = new Map(paths.map((path) => [kindOf(path), path]));
+  const pages = await crawl(openAsText, [...lastOfEachKind.values()], firstOfEachKind(kindOf));
+  expect(pages.filter(({ status }) => status >= 500).map(({ path }) => path)).toEqual([]);
+  return pages.map(({ path, text }) => [path, text]);
 }
 
 /** The papers and calendars whose addresses are in what was read. */

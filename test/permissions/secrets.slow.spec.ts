@@ -88,6 +88,7 @@ test('The secrets of an association', async () => {
     };
     const about = Object.fromEntries(Object.entries(ids).map(([name, id]) => [name, JSON.stringify(id)]));
     const questions = await everyQuestion(server, village.by.coordinator, [enterpriseId, personId, priceListId], about);
+    const answers = await answersTo(questions, Object.values(readers));
     // Everybody also tries the addresses that only others have links to.
     const paths = new Set(['/village']);
     const [unexpected, missing]: string[][] = [[], []];
@@ -95,7 +96,7 @@ test('The secrets of an association', async () => {
     for (const [who, reader] of Object.entries({ COORDINATOR, owner, ...others })) {
       const pages = await pagesFor(await signedIn(server, reader!), [...paths]);
       if (reader === COORDINATOR || reader === owner) for (const [path] of pages) paths.add(path);
-      const read = [...pages, ...(await answersTo(questions, reader!))];
+      const read = [...pages, ...(answers.get(reader!) ?? [])];
       read.push(...(await filesIn(read, server)));
       for (const [secret, marker] of Object.entries(markers)) {
         const pattern = patternOf(marker);

@@ -26,7 +26,7 @@ export const markers = {
   'a plot': '8.547321',
   'the signed list of a training': 'MARKED-TRAINING',
   'a price list that no round uses': 'MARKED-ARTICLE',
-  'a sign-out in the export': 'SignedOutEverywhere',
+  'a sign-out in the export': '"type":"SignedOutEverywhere"',
   'a fair that the former member paid for': 'MARKED-FAIR',
   'a purchase that it left': 'MARKED-LEFT',
   'a later price': '129.53',

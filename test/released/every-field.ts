@@ -39,10 +39,12 @@ export function everyField(
     return one === type ? asked : asked.map((field) => `... on ${one.name} { ${field} }`);
   });
   const selections: string[] = [];
+  let tokensInLast = Infinity;
   for (const field of fields) {
-    const together = `${selections.at(-1) ?? ''} ${field}`;
-    if (selections.length > 0 && tokensIn(together) < mostTokens) selections[selections.length - 1] = together;
-    else selections.push(field);
+    const tokens = tokensIn(field);
+    const fits = tokensInLast + tokens < mostTokens;
+    selections.push(fits ? `${selections.pop()} ${field}` : field);
+    tokensInLast = fits ? tokensInLast + tokens : tokens;
   }
   return selections;
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { omit } from 'es-toolkit';
 import { getNamedType, type GraphQLSchema } from 'graphql';
 import { Temporal } from 'temporal-polyfill';
@@ -33,7 +33,7 @@ export const people = ['coordinator', 'treasurer', 'member-1'];
 
 /** The ids that an association's log names. */
 export function idsIn(directory: string, association: string): Set<string> {
-  const db = new Database(join(directory, 'log/log.db'), { readonly: true });
+  const db = openDatabase(join(directory, 'log/log.db'), { readonly: true });
   const bodies = db.prepare<[string], string>('SELECT body FROM events WHERE association = ?').pluck().all(association);
   db.close();
   return new Set(bodies.join().match(/\b[a-z][a-zA-Z]*_[0-9a-f]{16,32}(_\w+)?\b/g));

@@ -8,6 +8,7 @@ import { InvalidSettings, readSettings, type Settings } from './core/settings/se
 
 /** Faults that an operator can mend. Their message is enough, and a stack trace would only hide it. */
 const mendable = new Set([
+  'SqliteDriverMissing',
   'UnusableDataDirectory',
   'BucketRefused',
   'LogLocked',

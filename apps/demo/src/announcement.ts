@@ -1,4 +1,4 @@
-// What `--json` prints when the demonstration is ready.
+// What the demonstration prints when it is ready.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mapValues } from 'es-toolkit';
@@ -33,11 +33,15 @@ function mondayMorning(now: Instant): { date: string; bookFrom: Instant; bookUnt
   return { date: bookFrom.slice(0, 10), bookFrom, bookUntil: later(bookFrom, 2 * 3_600_000) };
 }
 
+/** The output for people. */
+export const invitationTo = (page: string): string =>
+  `\nThe demo is ready. Open this page and choose a role:\n\n  ${page}\n\nCtrl+C stops the demo and removes its data.`;
+
 /**
  * The output for scripts: one line with `tokens[party][role]`. Parties are named by their ids, and members and assets
  * are listed by association.
  */
-export async function announcementAsJson(played: Played): Promise<string> {
+export async function announcementAsJson(played: Played, startPage: string): Promise<string> {
   const { url, directory, cast, equipment, story, operatorToken } = played;
   const casts = castsOf(played);
   const tokens = Object.assign({ platform: { operator: operatorToken } }, ...casts.map(tokensOf)) as Tokens;
@@ -63,7 +67,7 @@ export async function announcementAsJson(played: Played): Promise<string> {
     tokens,
     links: Object.fromEntries(people) as object,
   };
-  return JSON.stringify({ ...shown, ...example });
+  return JSON.stringify({ ...shown, ...example, startPage });
 }
 
 const idsOf = ({ members }: Cast): string[] => members.map(({ enterpriseId }) => enterpriseId);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { instant } from '@jointly/kernel';
 import { openKeys, openLocalIssuer } from '@jointly/privacy';
 import { isCaughtUp, silent, terminalProgress, type Progress } from '@jointly/terminal';
-import { announcementAsJson } from './announcement';
+import { announcementAsJson, invitationTo } from './announcement';
 import { ServerClock } from './clock';
 import { actorFactory, foundAssociation, scenePlayer } from './founding';
 import type { Played } from './guests';
@@ -67,7 +67,8 @@ export async function demo({ json, port }: DemoOptions): Promise<void> {
   stopWith(server);
   try {
     const played = await playOn(server.url, directory, json ? silent : terminalProgress());
-    console.log(json ? await announcementAsJson(played) : invitationTo(await serveStartPage(played)));
+    const startPage = await serveStartPage(played);
+    console.log(json ? await announcementAsJson(played, startPage) : invitationTo(startPage));
   } catch (error) {
     server.stop();
     throw error;
@@ -114,9 +115,6 @@ async function playOn(url: string, directory: string, progress: Progress): Promi
     now: clock.now,
   };
 }
-
-const invitationTo = (page: string): string =>
-  `\nThe demo is ready. Open this page and choose a role:\n\n  ${page}\n\nCtrl+C stops the demo and removes its data.`;
 
 function stopWith(server: ServerProcess): void {
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => server.stop());

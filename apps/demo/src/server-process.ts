@@ -6,7 +6,7 @@ import { Failure } from '@jointly/terminal';
 
 const entry = join(__dirname, '../../api/src/main.js');
 /** As with `npm start`. The larger space for young objects makes the server collect garbage less often. */
-const memory = ['--min-semi-space-size=16', '--max-semi-space-size=32'];
+const memory = ['--max-semi-space-size=32'];
 
 /** A server that ends with this process. */
 export interface ServerProcess {

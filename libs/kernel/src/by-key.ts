@@ -55,3 +55,6 @@ export function oncePerState<State extends object, More extends unknown[], Resul
     return results.get(state)!;
   };
 }
+
+/** The options of an LRUCache with a limit on its entries. With `max`, it would take the memory for all of them at once. */
+export const upToEntries = (count: number) => ({ maxSize: count, sizeCalculation: () => 1 });

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import type { EventId } from '@jointly/kernel';
+import { upToEntries, type EventId } from '@jointly/kernel';
 import { ChangeSignal, type EventFeed, type EventStore } from '@jointly/event-store';
 
 /** The milliseconds that other servers have to carry out what follows from their own events. */
@@ -12,7 +12,7 @@ const maxOwnEvents = 10_000;
  * ended and this one takes over.
  */
 export function ownFirst(store: EventStore, feed: EventFeed, now = Date.now): { store: EventStore; feed: EventFeed } {
-  const ownEvents = new LRUCache<EventId, true>({ max: maxOwnEvents });
+  const ownEvents = new LRUCache<EventId, true>(upToEntries(maxOwnEvents));
   const ownAppends = new ChangeSignal();
   return {
     store: {

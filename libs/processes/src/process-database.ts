@@ -1,4 +1,4 @@
-import type Database from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 import type { Deadline, EventId, StoredEvent, StreamId } from '@jointly/kernel';
 import { openDisposable, type LogIdentity, type Position } from '@jointly/event-store';
 
@@ -62,10 +62,10 @@ interface CheckpointRow {
  * file is missing.
  */
 export class ProcessDatabase {
-  private readonly db: Database.Database;
-  private readonly selectCheckpoint: Database.Statement<[string], CheckpointRow>;
-  private readonly upsertCheckpoint: Database.Statement<[string, string, number, string, EventId]>;
-  private readonly selectNextTimer: Database.Statement<[string, string, string], Timer>;
+  private readonly db: Database;
+  private readonly selectCheckpoint: Statement<[string], CheckpointRow>;
+  private readonly upsertCheckpoint: Statement<[string, string, number, string, EventId]>;
+  private readonly selectNextTimer: Statement<[string, string, string], Timer>;
 
   /** Replaces the timers of these streams by their next one. Later timers follow from the state at that time. */
   readonly replaceTimers: (next: NextByStream) => void;

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { instant, wallClock, later } from '@jointly/kernel';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { LogUnreachable, Overloaded } from '@jointly/event-store';
 import { advance, ProcessDatabase, processOf, startProcesses, Timers, type TimersOptions } from '.';
 import { market, opening, stallStream, takings } from './market.fixture';
@@ -89,7 +89,7 @@ describe('The timers for deadlines', () => {
     await fair.open('a', { third: '2026-05-20', first: '2026-05-03', second: '2026-05-10' });
     await room.processes.settled();
     const waiting = (): unknown[] => {
-      const file = new Database(path, { readonly: true });
+      const file = openDatabase(path, { readonly: true });
       const names = file.prepare('SELECT name FROM timers').pluck().all();
       file.close();
       return names;

@@ -1,4 +1,4 @@
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { defineProjection, type AnyProjection, type Recorded } from './projection';
 import { projectionPath } from './folding/projection-file';
 import { runProjections } from './running/run';
@@ -9,7 +9,7 @@ import { foldAll, removeTemporaryDirectories, temporaryDirectory } from './testi
 afterAll(removeTemporaryDirectories);
 
 function hasIndex(directory: string, projection: AnyProjection): boolean {
-  const database = new Database(projectionPath(directory, projection), { readonly: true });
+  const database = openDatabase(projectionPath(directory, projection), { readonly: true });
   const found = database.prepare(`SELECT 1 FROM sqlite_schema WHERE name = 'entries_0'`).get();
   database.close();
   return found !== undefined;

@@ -1,4 +1,4 @@
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { OwnershipLost } from './errors';
 import type { Recorded } from './projection';
 import { projectionPath, ProjectionFile } from './folding/projection-file';
@@ -161,7 +161,7 @@ describe('Folding each event exactly once', () => {
     const growing = logOf([1, 2]);
     const run = start(growing, directory, [totals]);
     await run.until(({ projections: [first] }) => first!.position === 2n);
-    const intruder = new Database(projectionPath(directory, totals));
+    const intruder = openDatabase(projectionPath(directory, totals));
     intruder.exec(`UPDATE checkpoint SET position = '9'`);
     intruder.close();
     growing.count(counter('c0'), 100);

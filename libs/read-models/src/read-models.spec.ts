@@ -1,4 +1,4 @@
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { PurchaseStory, type World } from '@jointly/domain/testing';
 import { projectionPath, rebuildProjections, runProjections } from '@jointly/projections';
 import { readModels } from './read-models';
@@ -35,7 +35,7 @@ async function follow(feed: Awaited<ReturnType<typeof logOf>>, directory: string
 
 function contents(directory: string): unknown {
   return readModels.map((projection) => {
-    const database = new Database(projectionPath(directory, projection), { readonly: true });
+    const database = openDatabase(projectionPath(directory, projection), { readonly: true });
     const tables = Object.keys(projection.tables);
     const found = tables.map((table) => database.prepare(`SELECT * FROM "${table}" ORDER BY 1, 2, 3`).all());
     database.close();

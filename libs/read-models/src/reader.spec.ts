@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { associationId } from '@jointly/kernel';
 import { AnswerCache, openReadModel, projectionPath, rebuildProjections } from '@jointly/projections';
@@ -16,7 +16,7 @@ const neverChanging = { position: () => 0n };
 
 /** Gives each association one row in each table. The rows have the same id and the same values. */
 function fill(model: AnyProjection): void {
-  const database = new Database(projectionPath(directory, model));
+  const database = openDatabase(projectionPath(directory, model));
   for (const table of Object.keys(model.tables)) {
     const columns = database.prepare('SELECT name FROM pragma_table_info(?)').pluck().all(table) as string[];
     const insert = database.prepare(`INSERT INTO "${table}" VALUES (${columns.map(() => '?').join()})`);

@@ -1,4 +1,5 @@
 import * as log from '@jointly/event-store';
+import { SqliteDriverMissing } from '@jointly/sqlite';
 
 /** An error that ends a command with a sentence for the person at the terminal: what happened and what to do. */
 export class Failure extends Error {
@@ -13,6 +14,7 @@ export class Failure extends Error {
  * only an error loads the log's library.
  */
 const expectedFaults = () => [
+  SqliteDriverMissing,
   log.BackupExists,
   log.ClockMismatch,
   log.CopyStopped,

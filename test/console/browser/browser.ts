@@ -1,6 +1,7 @@
 // Chromium, for what HTTP can't show: scripts, layout, printing and axe. It starts when a spec first needs it.
 import { readFileSync } from 'node:fs';
 import type { Browser, BrowserContextOptions, Page as BrowserPage } from 'playwright-core';
+import { requireSoundText } from '../../harness/broken-text';
 import { caughtUp } from '../../harness/caught-up';
 import { executablePath, newPhone, openBrowser } from './chromium';
 import type { Page } from '../driver';
@@ -93,7 +94,9 @@ export async function download(page: Page, name: string): Promise<{ name: string
     const answer = await page.fetch(new URL((await link.getAttribute('href'))!, page.url()));
     const disposition = decodeURIComponent(answer.headers.get('content-disposition') ?? '');
     const [, sentName] = /filename\*=UTF-8''([^;]+)/.exec(disposition) ?? /filename="([^"]+)/.exec(disposition) ?? [];
-    return { name: sentName ?? (await link.getAttribute('download'))!, text: await answer.text() };
+    const text = await answer.text();
+    if (answer.headers.get('content-type')?.startsWith('text/')) requireSoundText(answer.url, text);
+    return { name: sentName ?? (await link.getAttribute('download'))!, text };
   }
   const [file] = await Promise.all([(page as BrowserPage).waitForEvent('download'), link.click()]);
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), 'utf8') };

@@ -11,7 +11,7 @@ interface Axe {
 export async function axeFaultsOf(page: Page, rules: object = {}): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe);
   const run = async (options: object) => (await (globalThis as unknown as { axe: Axe }).axe.run(options)).violations;
-  const found = await page.evaluate(run, { resultTypes: ['violations'], ...rules });
+  const found = await page.evaluate(run, { resultTypes: ['violations'], selectors: false, preload: false, ...rules });
   return found.map(({ id, nodes }) => `${id} ${nodes[0]!.html}`);
 }
 

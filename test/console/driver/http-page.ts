@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { requireSoundText } from '../../harness/broken-text';
 import { caughtUp } from '../../harness/caught-up';
 import { newCookieJar, parse, type Element } from './dom';
 import { submission } from './form';
@@ -10,7 +11,8 @@ type Body = FormData | URLSearchParams;
 /** One person's browser without scripts: it keeps cookies, follows links and sends forms. */
 export class HttpPage implements Page, Tab {
   readonly cookies = newCookieJar();
-  root = parse('');
+  private html = '';
+  private parsed: Element | undefined;
   /** The addresses that were shown, the present one last. */
   private readonly history: string[] = [];
   private readonly whole = new HttpLocator(this);
@@ -25,6 +27,11 @@ export class HttpPage implements Page, Tab {
   goto = (url: string) => this.show(new URL(url));
   reload = () => this.goto(this.history.pop()!);
   goBack = () => this.goto(this.history.splice(-2)[0]!);
+
+  /** A page is parsed only if the test looks at it. */
+  get root(): Element {
+    return (this.parsed ??= parse(this.html));
+  }
 
   async follow(link: Element): Promise<void> {
     const url = new URL(link.getAttribute('href')!, this.url());
@@ -41,6 +48,7 @@ export class HttpPage implements Page, Tab {
   async fetch(url: URL, body?: Body): Promise<Response> {
     const headers = {
       accept: 'text/html',
+      'accept-encoding': 'identity',
       'accept-language': 'en-US',
       cookie: this.cookies.getCookieStringSync(url.href),
     };
@@ -63,7 +71,9 @@ export class HttpPage implements Page, Tab {
     // A person is slower than the server: by the next click, it has done all that follows from the last one.
     await caughtUp({ url: url.origin });
     const answer = await this.fetch(url, body);
-    this.root = parse(await answer.text());
+    this.html = await answer.text();
+    this.parsed = undefined;
+    requireSoundText(answer.url, this.html);
     this.history.push(answer.url);
     return { status: () => answer.status };
   }

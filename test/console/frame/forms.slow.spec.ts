@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { Client } from '../../harness/client';
+import { crawl, type Crawled } from '../../harness/crawl';
 import { signedIn, type Browsing } from '../../harness/sign-in';
 import { afterTest, step } from '../../harness/story';
 import { giveRole, type Village } from '../../scenes/village';
 import { releasedServer } from '../../released/release';
-import { crawl, withoutNumbers, type Form } from './crawl';
+import { formsOn, onePageOfEachKind, outlineOfForms, withoutNumbers, type Form } from './found-forms';
 
 /** The console reads these in the same way for every mutation. */
 const generalFields = new Set(['do', 'idempotencyKey', 'then', 'notice.done']);
@@ -40,9 +41,9 @@ test('People open all pages and send all forms, on the data of a release', async
             expect.stringContaining('does not allow you to see this'),
           ]);
         }
-        const { pages } = await crawl(open, ['/reop']);
-        expect(pages.get('/reop')!.html).not.toContain('href="/reop/money"');
-        expect([...pages].filter(([, { status }]) => status >= 500).map(([path]) => path)).toEqual([]);
+        const pages = await crawl(open, ['/reop'], onePageOfEachKind());
+        expect(pages[0]?.text).not.toContain('href="/reop/money"');
+        expect(pages.filter(({ status }) => status >= 500).map(({ path }) => path)).toEqual([]);
       });
 
     await step('shows the accounts to an auditor whose permit has no limits', async () => {
@@ -67,16 +68,18 @@ test('People open all pages and send all forms, on the data of a release', async
 
     await step('never answer 403 or a server error', async () => {
       const failed: string[] = [];
-      const countsByRole = new Map(
-        ['coordinator', 'treasurer', 'member-1'].map((role) => [role, new Map<string, number>()]),
-      );
+      const choices = new Map(['coordinator', 'treasurer', 'member-1'].map((role) => [role, onePageOfEachKind()]));
+      const byOutline = new Map<string, { page: Crawled; open: Browsing }>();
       for (const [association, who] of people) {
         const open = await signedIn(server, await Client.of(server, who, association));
-        const found = await crawl(open, [`/${association}`], countsByRole.get(who.replace(`${association}-`, '')));
-        for (const form of found.forms) forms.set(form.kind, { ...form, open });
-        for (const [path, { status }] of found.pages)
-          if (status === 403 || status >= 500) failed.push(`${status} ${who} ${path}`);
+        const choice = choices.get(who.replace(`${association}-`, '')) ?? onePageOfEachKind();
+        for (const page of await crawl(open, [`/${association}`], choice)) {
+          if (page.isPage) byOutline.set(outlineOfForms(page), { page, open });
+          if (page.status === 403 || page.status >= 500) failed.push(`${page.status} ${who} ${page.path}`);
+        }
       }
+      for (const { page, open } of byOutline.values())
+        for (const form of formsOn(page)) forms.set(form.kind, { ...form, open });
       expect(failed).toEqual([]);
       expect(forms.size).toBeGreaterThan(50);
     });

@@ -1,12 +1,13 @@
 import { caughtUp } from '../../harness/caught-up';
 import { proposals, verdict } from '../../harness/client';
+import { crawl } from '../../harness/crawl';
 import { signedIn, type Browsing } from '../../harness/sign-in';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest } from '../../harness/story';
 import { opened, proposed } from '../../scenes/mill';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 import { parse } from '../driver/dom';
-import { crawl } from './crawl';
+import { onePageOfEachKind } from './found-forms';
 
 /** Two officers bill a round of ten baskets, record one payment, and open the next round. */
 async function orderOnce(village: Village): Promise<void> {
@@ -38,7 +39,7 @@ const coversEverything = /^\/mill\/(audit|money\/(account-numbers|charge-dues))/
 const withoutFolded =
   (open: Browsing): Browsing =>
   async (path) => {
-    if (coversEverything.test(path) || path.includes('download=')) return new Response('');
+    if (coversEverything.test(path)) return new Response('');
     const answer = await open(path);
     return new Response(
       (await answer.text()).replace(/<div class="unused">.*?<\/div>|<style>.*?<\/style>/gs, ''),
@@ -47,10 +48,10 @@ const withoutFolded =
   };
 
 async function mentionsOfNotBegun(open: Browsing): Promise<string[]> {
-  const { pages } = await crawl(withoutFolded(open), ['/mill']);
-  expect(pages.size).toBeGreaterThan(15);
-  return [...pages].flatMap(([path, { html }]) => {
-    const words = new Set(html.replace(/<[^>]*>/g, ' ').match(notBegun));
+  const pages = await crawl(withoutFolded(open), ['/mill'], onePageOfEachKind());
+  expect(pages.length).toBeGreaterThan(15);
+  return pages.flatMap(({ path, text }) => {
+    const words = new Set(text.replace(/<[^>]*>/g, ' ').match(notBegun));
     return [...words].map((word) => `${path}: ${word}`);
   });
 }

@@ -1,5 +1,5 @@
 import { renameSync } from 'node:fs';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { noStream, type EventStoreDbOptions, type LogStatus } from '@jointly/event-store';
 import { deliveredAfter, exampleAppend, sesame } from '../../contract/example-events';
 import { copyPath } from './copies';
@@ -63,7 +63,7 @@ describe('The status of the local copy of an EventStoreDB log', () => {
     const directory = nodes.newDirectory();
     const log = await open({ directory });
     await until(() => stateOf(log) === 'running');
-    const db = new Database(copyPath(directory));
+    const db = openDatabase(copyPath(directory));
     db.exec("CREATE TRIGGER broken BEFORE INSERT ON events BEGIN SELECT RAISE(ABORT, 'no more'); END");
     db.close();
     await log.append(exampleAppend(sesame));

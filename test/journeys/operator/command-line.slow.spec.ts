@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { openSqliteFeed } from '@jointly/event-store';
 import { platform } from '@jointly/kernel';
 import { projectionPath } from '@jointly/projections';
@@ -127,7 +127,7 @@ test('An operator at the command line', async () => {
     const client = await Client.of(server, 'operator', 'platform');
     const path = projectionPath(join(directory, 'read'), readModels[0]!);
     const count = (change = ''): unknown => {
-      const file = new Database(path).exec(change);
+      const file = openDatabase(path).exec(change);
       const people = file.prepare('SELECT count(*) FROM persons').pluck().get();
       file.close();
       return people;

@@ -1,26 +1,57 @@
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import {
+  cpSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
+import { afterTest } from '../../harness/story';
 import { found, kg, opening } from '../../scenes/village';
 
 const root = resolve(__dirname, '../../..');
-const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { dependencies: object };
+const readJson = (name: string) => JSON.parse(readFileSync(join(root, name), 'utf8'));
+const { dependencies, bundleDependencies } = readJson('package.json');
+const node20Packages = 'scripts/node-20/node_modules';
 
-/** Installs the package as npm does, but links what it depends on instead of downloading it. */
+/** Installs the package as npm does, but links what it depends on: packing those 27,000 files takes a minute. */
 function install(folder: string): string {
+  const checkout = join(folder, 'checkout');
+  // Other tests' servers may be writing a cache just now.
+  const filter = (path: string) => !/node_modules$|\.cache$/.test(path);
+  for (const name of ['package.json', 'README.md', 'LICENSE', 'tsconfig.json', 'dist', 'docs', 'scripts'])
+    cpSync(join(root, name), join(checkout, name), { recursive: true, filter });
+  // npm 10 runs this script even with --ignore-scripts.
+  writeFileSync(join(checkout, 'scripts/prepare.mjs'), '');
   const packages = join(folder, 'node_modules');
   const pack = ['pack', '--silent', '--ignore-scripts', '--pack-destination', folder];
-  const archive = execFileSync('npm', pack, { cwd: root, encoding: 'utf8' }).trim();
+  const archive = execFileSync('npm', pack, { cwd: checkout, encoding: 'utf8' }).trim();
   execFileSync('tar', ['-xzf', join(folder, archive), '-C', folder]);
   mkdirSync(packages);
   renameSync(join(folder, 'package'), join(packages, 'jointly'));
-  for (const name of Object.keys(dependencies)) {
+  for (const name of Object.keys(dependencies).filter((name) => name !== 'better-sqlite3')) {
     mkdirSync(join(packages, name, '..'), { recursive: true });
     symlinkSync(join(root, 'node_modules', name), join(packages, name));
   }
   return join(packages, 'jointly');
 }
+
+describe('The packages that Jointly needs', () => {
+  it('are shipped within its own package, in the versions that were tested', () => {
+    expect(bundleDependencies).toBe(true);
+  });
+
+  // npm drops this line whenever it writes the file. Without it, `npm ci` of npm 10 needs Python and make.
+  it('need no compiler (if this fails: add "gypfile": false to better-sqlite3 in package-lock.json again)', () => {
+    expect(readJson('package-lock.json').packages['node_modules/better-sqlite3'].gypfile).toBe(false);
+  });
+});
 
 describe('The package, installed in an empty folder', () => {
   const folder = freshDirectory();
@@ -35,7 +66,8 @@ describe('The package, installed in an empty folder', () => {
 
   it('has the product and its manual, without sources and tests', () => {
     const files = readdirSync(installed, { recursive: true, encoding: 'utf8' });
-    expect(readdirSync(installed).sort()).toEqual(['LICENSE', 'README.md', 'dist', 'docs', 'package.json']);
+    expect(readdirSync(installed).sort()).toEqual(['LICENSE', 'README.md', 'dist', 'docs', 'package.json', 'scripts']);
+    expect(readdirSync(join(installed, 'scripts/node-20')).sort()).toEqual(['package-lock.json', 'package.json']);
     // The example app is part of the manual.
     const product = files.filter((file) => !file.startsWith('docs/examples/'));
     expect(product.filter((file) => /\.(tsx?|map)$|\.spec\.|\/testing\//.test(file))).toEqual([]);
@@ -45,7 +77,21 @@ describe('The package, installed in an empty folder', () => {
     expect(jointly('demo', '--help')).toContain('--json');
   });
 
+  it.each(['start', 'demo'])('says in one sentence what to do if "jointly %s" finds no SQLite driver', (command) => {
+    const options = { cwd: freshDirectory(), encoding: 'utf8' } as const;
+    const { status, stderr } = spawnSync(join(installed, 'dist/apps/cli/src/main.js'), [command], options);
+    expect([status, stderr]).toEqual([
+      1,
+      expect.stringMatching(/SQLite driver .* run "npm run install-sqlite" in .*\.\n$/),
+    ]);
+  });
+
   it('starts a server that accepts members’ demands and writes a log that verifies', async () => {
+    for (const driver of ['node_modules/better-sqlite3', node20Packages]) {
+      const link = join(driver === node20Packages ? installed : folder, driver);
+      symlinkSync(join(root, driver), link);
+      afterTest(() => unlinkSync(link));
+    }
     const start = 'cd "$0" && exec node_modules/jointly/dist/apps/cli/src/main.js start';
     const server = await SpawnedServer.start(join(folder, 'data'), {}, ['sh', '-c', start, folder]);
     const village = await found(server, 'village', 1);

@@ -94,12 +94,14 @@ test('Before the bids are opened', async () => {
   /** All that people and programs can find out. */
   async function known(server: SpawnedServer, people: readonly string[]): Promise<Record<string, unknown>> {
     const answers: Record<string, unknown> = {};
-    for (const who of people) {
-      const client = await Client.of(server, `${who}@village`, 'village');
-      for (const question of questions) answers[`${who} ${question}`] = (await client.send(question)).body;
+    const clients = new Map<string, Client>();
+    for (const who of people) clients.set(who, await Client.of(server, `${who}@village`, 'village'));
+    // All ask one question before the next, while the server still has its document.
+    for (const question of questions)
+      for (const [who, client] of clients) answers[`${who} ${question}`] = (await client.send(question)).body;
+    for (const [who, client] of clients)
       for (const verb of ['openBids', 'confirmPurchase'])
         answers[`${who} ${verb}`] = (await client.say(verb, { purchaseId })).userErrors;
-    }
     const metrics = await (await fetch(`${server.url}/metrics`)).text();
     const bids = join(server.directory, 'bids');
     return {

@@ -4,7 +4,7 @@ import { Command } from 'commander';
 
 const server = join(__dirname, '../../../api/src/main.js');
 /** The options of Node.js that `npm start` has in a checkout. */
-const memory = ['--max-old-space-size=768', '--min-semi-space-size=16', '--max-semi-space-size=32'];
+const memory = ['--max-old-space-size=768', '--max-semi-space-size=32'];
 
 /** `jointly start` runs the server in a process of its own, which needs these options. */
 export const startCommand = (): Command =>

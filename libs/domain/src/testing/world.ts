@@ -271,7 +271,8 @@ export function happened<E extends DomainEvent>(
   const id = deadlineEventId(stream, deadline, at);
   const caused = { correlationId: id, causationId: id, ...(!by.commandId && { deadline }) };
   return {
-    ...event,
+    type: event.type,
+    data: event.data,
     eventId: id,
     stream,
     association: parseStreamId(stream).association,
@@ -286,7 +287,7 @@ export function happened<E extends DomainEvent>(
       salt: 'c2FsdHNhbHRzYWx0c2FsdA',
       ...by,
     },
-  };
+  } as RecordedEvent<E>;
 }
 
 function aggregateOf(stream: StreamId): AnyAggregate {

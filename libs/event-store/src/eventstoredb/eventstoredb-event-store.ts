@@ -8,7 +8,7 @@ import {
   type StoredEvent,
   type StreamId,
 } from '@jointly/kernel';
-import type { Database } from 'better-sqlite3';
+import type { Database } from '@jointly/sqlite';
 import { ClockMismatch, LogMissing, LogStopped, LogUnreachable } from '../errors';
 import { ChangeSignal, follow } from '../follow';
 import type {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { NamedError, type JsonValue, type StreamId } from '@jointly/kernel';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database, type Statement } from '@jointly/sqlite';
 import type { StoredSnapshot } from '../executor';
 
 /** Stored in SQLite's `user_version`; 0 means a new file. */
@@ -40,10 +40,10 @@ class SnapshotsDamaged extends NamedError {
 
 /** Reads and writes the file of snapshots. Its users decide what to do when it is damaged. */
 export class SnapshotFile {
-  private readonly select: Database.Statement<[StreamId], Row>;
-  private readonly replace: Database.Statement<[Row]>;
+  private readonly select: Statement<[StreamId], Row>;
+  private readonly replace: Statement<[Row]>;
 
-  private constructor(private readonly db: Database.Database) {
+  private constructor(private readonly db: Database) {
     this.select = db.prepare('SELECT * FROM snapshots WHERE stream = ?');
     this.replace = db.prepare(
       'INSERT OR REPLACE INTO snapshots VALUES (@stream, @version, @revision, @leaf, @state, @refusals, @commands, @checksum)',
@@ -52,7 +52,7 @@ export class SnapshotFile {
 
   /** @throws SnapshotsDamaged, SqliteError */
   static open(path: string): SnapshotFile {
-    return SnapshotFile.openWith(new Database(path), (db) => {
+    return SnapshotFile.openWith(openDatabase(path), (db) => {
       db.pragma('journal_mode = WAL');
       // Nobody waits until this file is on disk. Checksums detect what a power cut damaged.
       db.pragma('synchronous = OFF');
@@ -62,10 +62,10 @@ export class SnapshotFile {
 
   /** Opens the file while another thread writes it. @throws SnapshotsDamaged, SqliteError */
   static openForReading(path: string): SnapshotFile {
-    return SnapshotFile.openWith(new Database(path, { readonly: true, fileMustExist: true }), () => undefined);
+    return SnapshotFile.openWith(openDatabase(path, { readonly: true, fileMustExist: true }), () => undefined);
   }
 
-  private static openWith(db: Database.Database, prepare: (db: Database.Database) => void): SnapshotFile {
+  private static openWith(db: Database, prepare: (db: Database) => void): SnapshotFile {
     try {
       prepare(db);
       const found = formatOf(db);
@@ -98,7 +98,7 @@ export class SnapshotFile {
   }
 }
 
-const formatOf = (db: Database.Database): unknown => db.pragma('user_version', { simple: true });
+const formatOf = (db: Database): unknown => db.pragma('user_version', { simple: true });
 
 function checksumOf({ stream, version, revision, leaf, state, refusals, commands }: Omit<Row, 'checksum'>): Buffer {
   const hash = createHash('sha256').update(JSON.stringify([stream, version, revision, leaf, refusals]));

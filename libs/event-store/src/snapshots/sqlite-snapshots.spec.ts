@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, truncateSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { StreamId } from '@jointly/kernel';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import type { Snapshots, StoredSnapshot } from '../executor';
 import { openSqliteSnapshotReader, openSqliteSnapshots } from './sqlite-snapshots';
 
@@ -48,7 +48,7 @@ function kept(write: (snapshots: Snapshots) => void): void {
 }
 
 function change(sql: string): void {
-  const db = new Database(path);
+  const db = openDatabase(path);
   db.exec(sql);
   db.close();
 }

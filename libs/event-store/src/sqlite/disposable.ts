@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 import { codeOf } from '../transient-fault';
 
 /** Deletes a database file together with SQLite's files beside it. */
@@ -14,9 +14,9 @@ export const isDamage = (error: unknown): boolean => /^SQLITE_(NOTADB|CORRUPT)/.
  * Opens a file whose content can be made again. A damaged file is deleted and created anew, and its owner starts from
  * nothing.
  */
-export function openDisposable<Opened>(path: string, prepare: (db: Database.Database) => Opened): Opened {
-  const openDatabase = (): Opened => {
-    const db = new Database(path);
+export function openDisposable<Opened>(path: string, prepare: (db: Database) => Opened): Opened {
+  const openAndPrepare = (): Opened => {
+    const db = openDatabase(path);
     try {
       return prepare(db);
     } catch (error) {
@@ -25,10 +25,10 @@ export function openDisposable<Opened>(path: string, prepare: (db: Database.Data
     }
   };
   try {
-    return openDatabase();
+    return openAndPrepare();
   } catch (error) {
     if (!isDamage(error)) throw error;
     removeDatabase(path);
-    return openDatabase();
+    return openAndPrepare();
   }
 }

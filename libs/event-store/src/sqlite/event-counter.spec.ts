@@ -1,9 +1,9 @@
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { EventCounter } from './event-counter';
 
 /** A copy with events at these positions. Every third one belongs to another association. */
 function counterOf(positions: readonly number[]): EventCounter {
-  const db = new Database(':memory:').exec(`
+  const db = openDatabase(':memory:').exec(`
     CREATE TABLE events (position, association, sequence);
     CREATE VIEW associations AS SELECT association, count(*) AS size FROM events GROUP BY association`);
   const insert = db.prepare(

@@ -1,4 +1,4 @@
-import type { Database, Statement } from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 import { LRUCache } from 'lru-cache';
 import { sumBy } from 'es-toolkit';
 import type { Position } from '../port';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClockKind } from '@jointly/kernel';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 import {
   ClockMismatch,
   LogDamaged,
@@ -66,10 +66,10 @@ export const logPath = (directory: string): string => join(directory, 'log.db');
  * The lock is a database of its own, so that this process can still read the log.
  * @throws LogLocked
  */
-export function holdLock(directory: string): Database.Database {
+export function holdLock(directory: string): Database {
   mkdirSync(directory, { recursive: true });
   const path = join(directory, 'lock.db');
-  const lock = new Database(path, { timeout: 0 });
+  const lock = openDatabase(path, { timeout: 0 });
   try {
     lock.exec('BEGIN EXCLUSIVE');
     return lock;
@@ -106,15 +106,15 @@ export function prepareLog(directory: string, clock: ClockKind, of?: LogIdentity
 export const requireLog = (directory: string): void => void openForReading(directory).db.close();
 
 /** Opens a file that can't be made again. On macOS, a plain fsync would leave its commits in the disk's cache. */
-export function openDurably(path: string): Database.Database {
-  const db = new Database(path);
+export function openDurably(path: string): Database {
+  const db = openDatabase(path);
   db.pragma('fullfsync = ON');
   db.pragma('checkpoint_fullfsync = ON');
   return db;
 }
 
 /** Opens a connection whose commits are on disk when they return. The caller must hold the lock. */
-export function openForWriting(directory: string): Database.Database {
+export function openForWriting(directory: string): Database {
   const db = openDurably(logPath(directory));
   const mode = walMode(db, directory);
   if (mode !== 'wal') throw new Error(`The log ${directory} is on a file system that can't keep a write-ahead log.`);
@@ -122,7 +122,7 @@ export function openForWriting(directory: string): Database.Database {
   return db;
 }
 
-function walMode(db: Database.Database, directory: string): unknown {
+function walMode(db: Database, directory: string): unknown {
   try {
     return db.pragma('journal_mode = WAL', { simple: true });
   } catch (error) {
@@ -132,9 +132,9 @@ function walMode(db: Database.Database, directory: string): unknown {
 }
 
 /** @throws LogMissing, LogDamaged, UnknownLogFormat */
-export function openForReading(directory: string): { db: Database.Database; identity: LogIdentity } {
+export function openForReading(directory: string): { db: Database; identity: LogIdentity } {
   if (!existsSync(logPath(directory))) throw new LogMissing(directory);
-  const db = new Database(logPath(directory), { readonly: true, fileMustExist: true });
+  const db = openDatabase(logPath(directory), { readonly: true, fileMustExist: true });
   try {
     return { db, identity: readIdentity(db, directory) };
   } catch (error) {
@@ -156,7 +156,7 @@ export function withAdvice(error: unknown, directory: string): unknown {
 export const isSqliteError = (error: unknown, code: string): boolean => codeOf(error) === code;
 
 const create = (
-  db: Database.Database,
+  db: Database,
   { logId, restoreEpoch, clock }: LogIdentity,
   eventIds: Parameters<typeof schema>[0],
 ): void =>
@@ -168,7 +168,7 @@ const create = (
     })
     .immediate();
 
-function readIdentity(db: Database.Database, directory: string): LogIdentity {
+function readIdentity(db: Database, directory: string): LogIdentity {
   const found = db.pragma('user_version', { simple: true }) as number;
   if (found === 0) throw new LogMissing(directory);
   if (found !== format) throw new UnknownLogFormat(directory, found, format);
@@ -184,7 +184,7 @@ function readIdentity(db: Database.Database, directory: string): LogIdentity {
  * Development versions gave the number 1 to other forms too. In these, the text of an event is a JSON object instead of
  * an array, or its sealed fields have no `fieldKeyId`. The first event of a server's log always has a sealed field.
  */
-function isUnreleased(db: Database.Database): boolean {
+function isUnreleased(db: Database): boolean {
   const first = db.prepare<[], string>('SELECT body FROM events ORDER BY position LIMIT 1').pluck().get();
   return (
     first !== undefined && (first.startsWith('{') || (/"ciphertext":/.test(first) && !/"fieldKeyId":/.test(first)))

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { readLeafBody, type AssociationId, type EventId, type StoredEvent, type StreamId } from '@jointly/kernel';
-import type { Database, Statement } from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 import { isTransient } from '../transient-fault';
 import type { FeedBatch, LogIdentity, Position, SequencedEvent, SequenceReader } from '../port';
 import { withAdvice, openForReading } from './log-file';

@@ -1,6 +1,6 @@
 import type { AssociationId, EventId, StreamId } from '@jointly/kernel';
 import { hashLeaf, rootOf, unpackRoots } from '@jointly/merkle';
-import type { Database, Statement } from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 import type { LogIdentity, Position } from '../port';
 import { EventCounter } from './event-counter';
 import { openForReading } from './log-file';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { AssociationId, EventId, StreamId } from '@jointly/kernel';
-import type { Database } from 'better-sqlite3';
+import type { Database } from '@jointly/sqlite';
 import type { RecordedAppend } from '../record';
 import { emptyFrontier, withLeaf, packRoots } from '@jointly/merkle';
 import { openForWriting, prepareLog } from './log-file';

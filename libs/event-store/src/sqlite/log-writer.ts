@@ -1,6 +1,6 @@
 import type { AssociationId, EventId, StreamId } from '@jointly/kernel';
 import { withLeaf, hashLeaf, type Frontier } from '@jointly/merkle';
-import type { Database, Statement } from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 import { noStream } from '../port';
 import type { RecordedAppend } from '../record';
 import { isSqliteError } from './log-file';

@@ -1,7 +1,7 @@
 import { existsSync, linkSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { logStream, NamedError, type AssociationId, type StreamId } from '@jointly/kernel';
-import type { Database } from 'better-sqlite3';
+import type { Database } from '@jointly/sqlite';
 import { LogLocked, LogMissing } from '../errors';
 import { noStream, type LogIdentity } from '../port';
 import { record } from '../record';

@@ -1,5 +1,5 @@
 import { closeSync, fsyncSync, openSync, rmSync } from 'node:fs';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 import type { Instant } from '@jointly/kernel';
 import { LogDamaged } from '../errors';
 import { openDurably } from './log-file';
@@ -22,7 +22,7 @@ export interface LogSummary {
  * complete, on disk, and every event in it was verified.
  * @throws LogDamaged
  */
-export async function takeSnapshot(from: Database.Database, path: string, onPages?: OnPages): Promise<void> {
+export async function takeSnapshot(from: Database, path: string, onPages?: OnPages): Promise<void> {
   await copyPages(from, path, onPages);
   change(path, (copy) => {
     const verdict = copy.pragma('quick_check(1)', { simple: true }) as string;
@@ -33,14 +33,14 @@ export async function takeSnapshot(from: Database.Database, path: string, onPage
 
 /** Copies any database file as it is at this moment, while others go on writing. */
 export async function copyDatabase(from: string, to: string, onPages?: OnPages): Promise<void> {
-  const db = new Database(from, { readonly: true, fileMustExist: true });
+  const db = openDatabase(from, { readonly: true, fileMustExist: true });
   await copyPages(db, to, onPages).finally(() => db.close());
 }
 
 /**
  * The open read transaction fixes the moment: without it, SQLite would start the copy again at each commit.
  */
-async function copyPages(from: Database.Database, path: string, onPages?: OnPages): Promise<void> {
+async function copyPages(from: Database, path: string, onPages?: OnPages): Promise<void> {
   rmSync(path, { force: true });
   from.exec('BEGIN');
   try {
@@ -60,7 +60,7 @@ async function copyPages(from: Database.Database, path: string, onPages?: OnPage
 }
 
 /** Opens the file of a log that nobody else has open, and closes it after `work`. */
-export function change<Result>(path: string, work: (db: Database.Database) => Result): Result {
+export function change<Result>(path: string, work: (db: Database) => Result): Result {
   const db = openDurably(path);
   try {
     return work(db);

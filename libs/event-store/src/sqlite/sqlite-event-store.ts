@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { AssociationId, ClockKind, StoredEvent, StreamId } from '@jointly/kernel';
-import type { Database } from 'better-sqlite3';
+import type { Database } from '@jointly/sqlite';
 import { queueBytes } from '../append-size';
 import { EventIdTaken, LogStopped, LogUnreachable, Overloaded, OutcomeUnknown, RevisionConflict } from '../errors';
 import { pauseAfter } from '../transient-fault';

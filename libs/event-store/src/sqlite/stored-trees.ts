@@ -1,6 +1,6 @@
 import type { AssociationId } from '@jointly/kernel';
 import { emptyFrontier, packRoots, unpackRoots, type Frontier } from '@jointly/merkle';
-import type { Database, Statement } from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 
 /** The hash tree of each association, as a log's file stores it. */
 export class StoredTrees {

@@ -1,7 +1,7 @@
 // Checks an embedded log for damage.
 import type { StreamId } from '@jointly/kernel';
 import { emptyFrontier, withLeaf, rootOf } from '@jointly/merkle';
-import type Database from 'better-sqlite3';
+import type { Database } from '@jointly/sqlite';
 import { LogDamaged } from '../errors';
 import { withAdvice, logPath, openForReading } from './log-file';
 import { EventRows, faultIn, type LogRow, type LogTree } from './log-rows';
@@ -19,7 +19,7 @@ const progressEvery = 10_000;
  * @returns the number of events
  * @throws LogDamaged with the first event that differs
  */
-export function verifyEvents(db: Database.Database, path = db.name, onProgress: OnEvents = () => undefined): number {
+export function verifyEvents(db: Database, path = db.name, onProgress: OnEvents = () => undefined): number {
   const rows = new EventRows(db);
   const count = db.prepare<[], number>('SELECT count(*) FROM events').pluck().get()!;
   let read = 0;

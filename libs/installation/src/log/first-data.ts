@@ -122,7 +122,9 @@ export class FirstData {
   private async upload(name: string, { folder, id }: Place, signal: AbortSignal): Promise<number> {
     await copyDatabase(join(this.directory, name), this.draftOf(name), () => signal.throwIfAborted());
     let part = 0;
-    for await (const bytes of createReadStream(this.draftOf(name), { highWaterMark: partBytes })) {
+    // Without its end, even a small file is read into two buffers of the full size.
+    const end = statSync(this.draftOf(name)).size;
+    for await (const bytes of createReadStream(this.draftOf(name), { highWaterMark: partBytes, end })) {
       signal.throwIfAborted();
       const packed = await promisify(gzip)(bytes as Buffer, { level: constants.Z_BEST_SPEED });
       await this.files.write(`${folder}/${name}/${part}`, wrap(this.key, packed, `${id}/${name}/${part}`));

@@ -1,17 +1,17 @@
 import { setTimeout as after } from 'node:timers/promises';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 
 /**
  * Runs work in only one process at a time. The operating system frees the lock when a process ends, even after a crash.
  * So no lock has to be removed by hand.
  */
 export class Turns {
-  private readonly lock: Database.Database;
+  private readonly lock: Database;
   private lastTurn: Promise<unknown> = Promise.resolve();
 
   /** @param path an empty file that stays, on a disk with file locks */
   constructor(path: string) {
-    this.lock = new Database(path, { timeout: 0 });
+    this.lock = openDatabase(path, { timeout: 0 });
   }
 
   /** Runs the work when all earlier work is done, here and in other processes. */

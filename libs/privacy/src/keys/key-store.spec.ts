@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 import { associationId } from '@jointly/kernel';
 import { SqliteKeyStore, SubjectErased, UnknownKey, WrongMasterKey } from '..';
 import { MemoryKeyStore } from '../testing';
@@ -130,7 +130,7 @@ describe('a key store on disk', () => {
     const store = new SqliteKeyStore(path, wrapping);
     store.keyFor(reop, 'person_1');
     const before = wrappedKey(path, 'person_1');
-    const reader = new Database(path);
+    const reader = openDatabase(path);
     const rows = reader.prepare('SELECT * FROM keys').iterate();
     rows.next();
     store.destroy(reop, 'person_1');
@@ -180,8 +180,8 @@ function wrappedKey(path: string, subject: string): Buffer {
   return wrapped;
 }
 
-function withDatabase(path: string, use: (db: Database.Database) => void): void {
-  const db = new Database(path);
+function withDatabase(path: string, use: (db: Database) => void): void {
+  const db = openDatabase(path);
   try {
     use(db);
   } finally {

@@ -1,8 +1,8 @@
 import { createSecretKey, randomBytes, type KeyObject } from 'node:crypto';
 import { chmodSync, existsSync } from 'node:fs';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database, type Statement } from '@jointly/sqlite';
 import { LRUCache } from 'lru-cache';
-import { canonicalJson, getOrAdd, NamedError, type AssociationId, type KeyRecord } from '@jointly/kernel';
+import { canonicalJson, getOrAdd, NamedError, upToEntries, type AssociationId, type KeyRecord } from '@jointly/kernel';
 import { unwrap, wrap } from '../gcm';
 import { keyIdOf, newDataKey, SubjectErased, UnknownKey, type DataKey, type KeyStore } from './key-store';
 import { isLogSecret, logSecretPurpose, logSecretRecord } from './log-secret';
@@ -57,17 +57,17 @@ interface Row {
 export class SqliteKeyStore implements KeyStore {
   /** The secret from which all keyed hashes in the log are derived. */
   readonly logSecret: Buffer;
-  private readonly db: Database.Database;
+  private readonly db: Database;
   /** Called with each key that is made or destroyed here. */
   onChange: (record: KeyRecord) => void = () => undefined;
-  private readonly openedKeys = new LRUCache<string, DataKey>({ max: cachedKeys });
-  private readonly bySubject: Database.Statement<[AssociationId, string], Row>;
-  private readonly byId: Database.Statement<[string], Row>;
-  private readonly insert: Database.Statement<[AssociationId, string, string, Buffer | null]>;
+  private readonly openedKeys = new LRUCache<string, DataKey>(upToEntries(cachedKeys));
+  private readonly bySubject: Statement<[AssociationId, string], Row>;
+  private readonly byId: Statement<[string], Row>;
+  private readonly insert: Statement<[AssociationId, string, string, Buffer | null]>;
   /** Destroys the key of a subject, or marks a subject without a key as destroyed. */
-  private readonly markDestroyed: Database.Statement<[AssociationId, string, string]>;
+  private readonly markDestroyed: Statement<[AssociationId, string, string]>;
   /** Takes over a key of another server. A key that was destroyed stays destroyed. */
-  private readonly replace: Database.Statement<[string, string, string, Buffer | null]>;
+  private readonly replace: Statement<[string, string, string, Buffer | null]>;
   private lastWriteFailed = false;
   private retry: NodeJS.Timeout | undefined;
 
@@ -78,7 +78,7 @@ export class SqliteKeyStore implements KeyStore {
     { logSecret = randomBytes(32), alone = false }: KeyStoreOptions = {},
   ) {
     const isNew = !existsSync(path);
-    this.db = new Database(path);
+    this.db = openDatabase(path);
     if (isNew) chmodSync(path, 0o600);
     if (alone) this.keepOthersOut(path);
     // On macOS, a plain fsync leaves data in the disk's cache.

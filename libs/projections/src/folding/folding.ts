@@ -1,4 +1,4 @@
-import type { Database } from 'better-sqlite3';
+import type { Database } from '@jointly/sqlite';
 import { mapValues, sumBy } from 'es-toolkit';
 import { isDamage, isTransient } from '@jointly/event-store';
 import type { AssociationId } from '@jointly/kernel';

@@ -1,4 +1,4 @@
-import type Database from 'better-sqlite3';
+import type { Database } from '@jointly/sqlite';
 import { mkdirSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { openDisposable, removeDatabase, type LogIdentity, type Position } from '@jointly/event-store';
@@ -51,7 +51,7 @@ export class ProjectionFile {
   private readonly noteError;
 
   private constructor(
-    private readonly database: Database.Database,
+    private readonly database: Database,
     readonly path: string,
     private readonly projection: AnyProjection,
   ) {
@@ -151,7 +151,7 @@ export class ProjectionFile {
 }
 
 /** Moves the checkpoint if it is still at `from`, and returns whether it was. */
-export function moveCheckpoint(database: Database.Database): (from: Position, to: Checkpoint) => boolean {
+export function moveCheckpoint(database: Database): (from: Position, to: Checkpoint) => boolean {
   const move = database.prepare<[string, string | null, string | null, string]>(
     `UPDATE checkpoint SET position = ?, event_position = coalesce(?, event_position),
      event_id = coalesce(?, event_id), error = NULL WHERE position = ?`,
@@ -160,7 +160,7 @@ export function moveCheckpoint(database: Database.Database): (from: Position, to
     move.run(`${position}`, lastEvent ? `${lastEvent.position}` : null, lastEvent?.id ?? null, `${from}`).changes > 0;
 }
 
-export function createTables(database: Database.Database, projection: AnyProjection, identity: LogIdentity): void {
+export function createTables(database: Database, projection: AnyProjection, identity: LogIdentity): void {
   database.exec(checkpointTable);
   for (const [name, table] of Object.entries(projection.tables)) database.exec(tableDdl(name, table));
   database
@@ -171,7 +171,7 @@ export function createTables(database: Database.Database, projection: AnyProject
 const allIndexesOf = ({ tables }: AnyProjection) =>
   Object.entries(tables).flatMap(([name, table]) => indexesOf(name, table));
 
-export function createIndexes(database: Database.Database, projection: AnyProjection): void {
+export function createIndexes(database: Database, projection: AnyProjection): void {
   for (const { ddl } of allIndexesOf(projection)) database.exec(ddl);
 }
 

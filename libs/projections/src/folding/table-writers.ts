@@ -1,6 +1,6 @@
-import type { Database, Statement } from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 import { LRUCache } from 'lru-cache';
-import type { AssociationId } from '@jointly/kernel';
+import { upToEntries, type AssociationId } from '@jointly/kernel';
 import { MissingDocument } from '../errors';
 import {
   columnsOf,
@@ -56,7 +56,7 @@ class DocumentWriter<Document extends object> implements Documents<Document>, Ta
   /** Documents that wait to be written. */
   private readonly changed = new Map<string, Waiting<Document>>();
   /** A cache of documents as the file contains them. */
-  private readonly known = new LRUCache<string, Document>({ max: maxCachedDocuments });
+  private readonly known = new LRUCache<string, Document>(upToEntries(maxCachedDocuments));
   private readonly select: Statement<[string], string>;
   private readonly upsert: Statement<SqlValue[]>;
   private readonly extract: readonly ((document: Document) => SqlValue)[];

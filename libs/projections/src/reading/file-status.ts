@@ -1,6 +1,6 @@
 // Reads from the files how far projections have come, while no server runs.
 import { existsSync } from 'node:fs';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { isDamage, type EventFeed, type Position } from '@jointly/event-store';
 import { ifSet } from '@jointly/kernel';
 import { LogShortened } from '../errors';
@@ -23,7 +23,7 @@ export function fileStatusOf(directory: string, projection: AnyProjection): File
   const path = projectionPath(directory, projection);
   const nothing = { projection: projection.name, position: 0n };
   if (!existsSync(path)) return nothing;
-  const database = new Database(path, { readonly: true });
+  const database = openDatabase(path, { readonly: true });
   try {
     const row = database.prepare('SELECT * FROM checkpoint').get() as CheckpointRow;
     const { position, log_id, restore_epoch, error } = row;

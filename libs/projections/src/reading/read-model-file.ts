@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database, type Statement } from '@jointly/sqlite';
 import type { CompiledQuery, DatabaseConnection, QueryResult } from 'kysely';
 import { LRUCache } from 'lru-cache';
 import { isDamage, type Position } from '@jointly/event-store';
@@ -30,8 +30,8 @@ interface Answer {
  * makes the file again if it is damaged.
  */
 export class ReadModelFile implements DatabaseConnection {
-  private database: Database.Database;
-  private readonly statements = new LRUCache<string, Database.Statement<unknown[]>>({ max: keptStatements });
+  private database: Database;
+  private readonly statements = new LRUCache<string, Statement<unknown[]>>({ max: keptStatements });
   private readonly answers = new LRUCache<string, Answer>({ ...keptAnswers, sizeCalculation: lengthOf });
   private timesRemade: number | undefined;
   private version: unknown;
@@ -82,7 +82,7 @@ export class ReadModelFile implements DatabaseConnection {
     return this.version;
   }
 
-  private prepared(sql: string): Database.Statement<unknown[]> {
+  private prepared(sql: string): Statement<unknown[]> {
     return getOrAdd(this.statements, sql, () => this.database.prepare<unknown[]>(sql));
   }
 
@@ -116,8 +116,8 @@ function lengthOf({ rows }: Answer, question: string): number {
  * SQLite opens the write-ahead log by its name at the first read. So the file is read at once: if it were replaced before
  * that, the old file would be read with the log of the new one.
  */
-function openFile(path: string): Database.Database {
-  const database = new Database(path, { readonly: true, fileMustExist: true });
+function openFile(path: string): Database {
+  const database = openDatabase(path, { readonly: true, fileMustExist: true });
   try {
     database.pragma('data_version');
   } catch {

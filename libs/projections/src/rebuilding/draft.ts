@@ -1,4 +1,4 @@
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 import { closeSync, fsyncSync, mkdirSync, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { removeDatabase, type LogIdentity } from '@jointly/event-store';
@@ -14,7 +14,7 @@ import { createIndexes, createTables, moveCheckpoint, type Checkpoint } from '..
  * can wait in memory, and are not written with each batch.
  */
 export class Draft {
-  private readonly database: Database.Database;
+  private readonly database: Database;
   private readonly folding: Folding;
 
   /**
@@ -29,7 +29,7 @@ export class Draft {
   ) {
     mkdirSync(dirname(path), { recursive: true });
     removeDatabase(path);
-    this.database = new Database(path);
+    this.database = openDatabase(path);
     for (const setting of ['journal_mode = OFF', 'synchronous = OFF', 'cache_size = -65536'])
       this.database.pragma(setting);
     this.database.exec('BEGIN');

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import fc from 'fast-check';
 import { LogBehindReadModel } from '../errors';
 import { projectionPath } from '../folding/projection-file';
@@ -101,7 +101,7 @@ describe('A rebuild', () => {
     const log = logOf(numbers(10));
     await foldAll(log, directory, projections);
     const good = contents(directory, totals);
-    const damaged = new Database(projectionPath(directory, totals));
+    const damaged = openDatabase(projectionPath(directory, totals));
     damaged.exec(`UPDATE documents SET document = '{}'`);
     damaged.close();
     const steps: bigint[] = [];

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import type { EventFeed } from '@jointly/event-store';
 import { projectionPath } from '../folding/projection-file';
 import type { AnyProjection } from '../projection';
@@ -82,7 +82,7 @@ export async function foldAll(
 
 /** All rows of a projection, including its checkpoint, in a fixed order, so that two files can be compared. */
 export function contents(directory: string, projection: AnyProjection): Record<string, unknown[]> {
-  const database = new Database(projectionPath(directory, projection), { readonly: true });
+  const database = openDatabase(projectionPath(directory, projection), { readonly: true });
   const read = (table: string): unknown[] => database.prepare(`SELECT * FROM "${table}" ORDER BY 1, 2, 3`).all();
   const found = Object.fromEntries(['checkpoint', ...Object.keys(projection.tables)].map((t) => [t, read(t)]));
   database.close();

@@ -1,5 +1,5 @@
 import { instant } from '@jointly/kernel';
-import Database from 'better-sqlite3';
+import { openDatabase, type Database } from '@jointly/sqlite';
 import { Kysely, SqliteDialect } from 'kysely';
 import { projectionPath, rebuildProjections, type SchemaOf } from '@jointly/projections';
 import { AssetStory, january, memberId, testAssociation, filterPressId } from '@jointly/domain/testing';
@@ -12,12 +12,12 @@ import { SharedAssetQueries } from './queries';
 const many = 100_000;
 
 /** An asset with one booking as folded, and a hundred thousand copies of it, an hour each, over eleven years. */
-async function fullCalendar(): Promise<Database.Database> {
+async function fullCalendar(): Promise<Database> {
   const story = new AssetStory();
   story.book(1, january(7, '07:00'), january(7, '08:00'));
   const directory = temporaryDirectory();
   await rebuildProjections({ feed: await logOf(story.world), registry, directory, projections: [sharedAssets] });
-  const database = new Database(projectionPath(directory, sharedAssets));
+  const database = openDatabase(projectionPath(directory, sharedAssets));
   const hour = (offset: string) => `strftime('%Y-%m-%dT%H:%M:%fZ', '2015-01-01', '+' || (n + ${offset}) || ' hours')`;
   const changed = { key: "key || '-' || n", start: hour('0'), end: hour('1'), since: 'since + n' };
   const copied = { ...changed, takenFrom: hour('0'), takenUntil: hour('1') };
@@ -32,7 +32,7 @@ async function fullCalendar(): Promise<Database.Database> {
 }
 
 describe('With a hundred thousand bookings', () => {
-  let database: Database.Database;
+  let database: Database;
   const asked: { sql: string; parameters: readonly unknown[] }[] = [];
   let assets: SharedAssetQueries;
   let bookings: BookingQueries;

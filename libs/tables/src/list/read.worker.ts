@@ -1,11 +1,11 @@
 import { createRequire } from 'node:module';
-import { parentPort, workerData } from 'node:worker_threads';
+import { parentPort } from 'node:worker_threads';
 import type { ListKind } from './kind';
 import { readList } from './read-list';
 import type { Task } from './thread';
 
-const { name, file, list } = workerData as Task;
-const kinds = createRequire(__filename)(file) as Record<string, ListKind<string, unknown, unknown, unknown>>;
-
-// A failure ends the thread, which passes the error on.
-void readList(kinds[name]!, list).then((reading) => parentPort!.postMessage(reading));
+parentPort?.on('message', ({ name, file, list }: Task) => {
+  const kinds = createRequire(__filename)(file) as Record<string, ListKind<string, unknown, unknown, unknown>>;
+  // A failure ends the thread, which passes the error on.
+  void readList(kinds[name]!, list).then((reading) => parentPort?.postMessage(reading));
+});

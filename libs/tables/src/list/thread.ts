@@ -1,5 +1,6 @@
 // Reads a list in a thread of its own, since a large one takes seconds.
 import { hash } from 'node:crypto';
+import { once } from 'node:events';
 import { join } from 'node:path';
 import { serialize } from 'node:v8';
 import { Worker } from 'node:worker_threads';
@@ -13,6 +14,9 @@ import { readList } from './read-list';
 const shortText = 20_000;
 /** A thread that takes longer is stopped. */
 const maxMs = 30_000;
+
+/** People answer the questions about a list one by one, and a new thread takes a second to load its code. */
+const idleMs = 20_000;
 
 export interface Task {
   readonly name: string;
@@ -40,23 +44,41 @@ export function readListInThread<Meaning extends string, Value, Known, Summary>(
   return reading as Promise<Reading<Value, Summary>>;
 }
 
+/** The thread of the last task, until its time without a further one is over. */
+let idle: { readonly worker: Worker; readonly timer: NodeJS.Timeout } | undefined;
+
+function startThread(): Worker {
+  const worker = new Worker(join(__dirname, 'read.worker.js'), { resourceLimits: { maxOldGenerationSizeMb: 512 } });
+  // A thread that fails between two tasks must neither end the server nor get the next one.
+  return worker.on('error', () => idle?.worker === worker && takeThread());
+}
+
+function takeThread(): Worker {
+  const worker = idle?.worker ?? startThread();
+  clearTimeout(idle?.timer);
+  idle = undefined;
+  worker.ref();
+  return worker;
+}
+
+function keepThread(worker: Worker): void {
+  worker.unref();
+  idle = { worker, timer: setTimeout(() => void takeThread().terminate(), idleMs).unref() };
+}
+
 /** If the thread takes too much time or memory, the list is refused as too large. */
-async function runThread(workerData: Task): Promise<unknown> {
-  const resourceLimits = { maxOldGenerationSizeMb: 512 };
-  const worker = new Worker(join(__dirname, 'read.worker.js'), { workerData, resourceLimits });
-  const timer = setTimeout(() => void worker.terminate(), maxMs);
+async function runThread(task: Task): Promise<unknown> {
+  const worker = takeThread();
   try {
-    return await new Promise((answered, failed) => {
-      const refuse = (reason: UnreadableReason = 'TOO_LARGE') => failed(new UnreadableTable(reason));
-      worker.once('message', answered);
-      // An error arrives without its class, but with its fields.
-      worker.once('error', (error: Error & { code?: string; reason?: UnreadableReason }) =>
-        error.reason || error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? refuse(error.reason) : failed(error),
-      );
-      worker.once('exit', () => refuse());
-    });
-  } finally {
-    clearTimeout(timer);
+    worker.postMessage(task);
+    const [reading] = (await once(worker, 'message', { signal: AbortSignal.timeout(maxMs) })) as [unknown];
+    keepThread(worker);
+    return reading;
+  } catch (error) {
     await worker.terminate();
+    // An error arrives without its class, but with its fields.
+    const { code, reason } = error as { code?: string; reason?: UnreadableReason };
+    if (reason) throw new UnreadableTable(reason);
+    throw code === 'ABORT_ERR' || code === 'ERR_WORKER_OUT_OF_MEMORY' ? new UnreadableTable('TOO_LARGE') : error;
   }
 }

@@ -4,6 +4,7 @@ import {
   associationId,
   getOrAdd,
   parseStreamId,
+  upToEntries,
   type AssociationId,
   type PersonId,
   type StreamId,
@@ -66,7 +67,7 @@ const withoutTime = ({ issuer, subject }: TokenHolder): TokenHolder => ({ issuer
  */
 @Injectable()
 export class Viewers {
-  private readonly streams = new LRUCache<string, StreamId>({ max: cachedStreams });
+  private readonly streams = new LRUCache<string, StreamId>(upToEntries(cachedStreams));
 
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {}
 

@@ -1,7 +1,7 @@
 import type { StoredEvent } from '@jointly/kernel';
 import { leafBody, type AssociationId, type EventId, type StreamId } from '@jointly/kernel/without-schemas';
 import { withLeaf, hashLeaf, type Frontier } from '@jointly/merkle';
-import type { Database, Statement } from 'better-sqlite3';
+import type { Database, Statement } from '@jointly/sqlite';
 import type { Position } from '../../port';
 import { openForWriting } from '../../sqlite/log-file';
 import { StoredTrees } from '../../sqlite/stored-trees';

@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { upToEntries } from '@jointly/kernel';
 import type { TokenHolder } from '@jointly/installation';
 import { Fault } from '../../http/fault';
 import { costOfMillisecond } from './cost';
@@ -19,7 +20,7 @@ const savedFor = 60_000;
  */
 export class WorkBudget {
   /** When the budget of each person will be full again. */
-  private readonly fullAt = new LRUCache<string, number>({ max: 100_000 });
+  private readonly fullAt = new LRUCache<string, number>(upToEntries(100_000));
 
   /** @param share milliseconds of one core in each second */
   constructor(

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { resolve } from 'node:path';
-import Database from 'better-sqlite3';
+import { openDatabase } from '@jointly/sqlite';
 import { openSqliteEventStore, openSqliteFeed, type EventStore } from '@jointly/event-store';
 import { ProjectionFaulted, ProjectionsFailed } from '../errors';
 import { counted, counter, registry } from '../testing/fixture-log';
@@ -81,7 +81,7 @@ describe('The projections in their worker thread', () => {
     const store = await openSqliteEventStore({ directory: log, clock: 'controlled' });
     const { status, stop } = await start(log, directory);
     await status.waitFor(['totals'], await append(store, 0), 60_000);
-    new Database(projectionPath(directory, totals)).exec('UPDATE documents SET sum = 999').close();
+    openDatabase(projectionPath(directory, totals)).exec('UPDATE documents SET sum = 999').close();
     const [database, feed] = [openReadModel(directory, totals, status), openSqliteFeed(log)];
     const sums = () => database.selectFrom('documents').select('sum').execute();
     expect(await sums()).toEqual([{ sum: 999 }]);

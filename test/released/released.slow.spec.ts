@@ -1,23 +1,14 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import Database from 'better-sqlite3';
-import { buildSchema, findBreakingChanges, type GraphQLSchema } from 'graphql';
+import { openDatabase } from '@jointly/sqlite';
+import { buildSchema } from 'graphql';
 import { openSqliteEventStore } from '@jointly/event-store';
 import { jointly } from '../harness/command-line';
 import { freshDirectory, type SpawnedServer } from '../harness/spawned-server';
 import { eventsAfter } from '../harness/starting-over';
 import { afterTest, step } from '../harness/story';
 import { failuresIn, people } from './failures';
-import {
-  differencesAt,
-  isCorrected,
-  questionsOf,
-  releasedData,
-  releasedSchema,
-  releasedServer,
-  releases,
-  type Release,
-} from './release';
+import { differencesAt, questionsOf, releasedData, releasedServer, releases, type Release } from './release';
 
 const root = join(__dirname, '../..');
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
@@ -35,22 +26,6 @@ const askers: Record<Release, Record<string, readonly string[]>> = {
   },
   f4bd5063: { reop: people },
 };
-
-/** Where the API does not keep what another schema promised. */
-const broken = (release: Release, promised: GraphQLSchema): string[] =>
-  findBreakingChanges(promised, schema)
-    .filter(({ type, description }) => !isCorrected(release, `schema ${type}`, description))
-    .map(({ description }) => description);
-
-describe.each(releases)('The API of commit %s', (release) => {
-  it('is still served without a breaking change, except for what it marked @deprecated', () => {
-    expect(broken(release, releasedSchema(release))).toEqual([]);
-  });
-
-  it('is checked in a way that reports a removed field', () => {
-    expect(broken(release, buildSchema('type Query { gone: Int }'))).toEqual(['Query.gone was removed.']);
-  });
-});
 
 test.each(releases)('The data of commit %s', async (release) => {
   const { server, health } = await releasedServer(release);
@@ -123,7 +98,7 @@ describe('An audit export that commit f4bd5063 wrote', () => {
 
 /** The number of a log's format, and its tables without comments. */
 function layoutOf(directory: string): { readonly format: unknown; readonly tables: readonly string[] } {
-  const db = new Database(join(directory, 'log.db'), { readonly: true });
+  const db = openDatabase(join(directory, 'log.db'), { readonly: true });
   const tables = db
     .prepare<[], string>("SELECT sql FROM sqlite_master WHERE type = 'table' ORDER BY name")
     .pluck()

@@ -1,6 +1,6 @@
-// Follows the console's links, and collects one page and one form of each kind.
-
-import type { Browsing } from '../../harness/sign-in';
+// Collects one page and one form of each kind.
+import { uniq } from 'es-toolkit';
+import { firstOfEachKind, type Choice, type Crawled } from '../../harness/crawl';
 import { fieldsIn, parse, type Element } from '../driver/dom';
 
 export interface Form {
@@ -31,32 +31,19 @@ const pagesOfAKind = (kind: string): number => (kind === '/purchases/purchase' ?
 
 /** Pages below an entry of the menu are of one kind in all associations. The entries lead to them, and are always opened. */
 function kindOf(path: string): string {
-  const kind = path.replace(/_\w+|=[^&]*/g, '');
+  const kind = path.replace(/_\w+|\/\d+|=[^&]*/g, '');
   return /^\/\w+\/\w+$/.test(kind) ? kind : kind.replace(/^\/\w+/, '');
 }
 
-/**
- * The pages that a person reaches from `start`, by their paths, and the forms on them.
- * @param counts how many pages of each kind were opened; people with the same role can share it
- */
-export async function crawl(open: Browsing, start: readonly string[], counts = new Map<string, number>()) {
-  const [queue, seen] = [[...start], new Set(start)];
-  const pages = new Map<string, { readonly status: number; readonly html: string }>();
-  const forms: Form[] = [];
-  for (const path of queue) {
-    const answer = await open(path);
-    const html = await answer.text();
-    pages.set(path, { status: answer.status, html });
-    const page = parse(html);
-    forms.push(...[...page.querySelectorAll('form[method=post]')].map((form) => formAt(path, form)));
-    for (const link of page.querySelectorAll(`a[href^="/${start[0]!.split('/')[1]}/"]`)) {
-      const next = link.getAttribute('href')!.split('#')[0]!;
-      const kind = kindOf(next);
-      if (seen.has(next) || (counts.get(kind) ?? 0) >= pagesOfAKind(kind)) continue;
-      counts.set(kind, (counts.get(kind) ?? 0) + 1);
-      seen.add(next);
-      queue.push(next);
-    }
-  }
-  return { pages, forms };
+/** Leaves out downloads and other orders of a list, which have no further forms. */
+export function onePageOfEachKind(): Choice {
+  const isFirst = firstOfEachKind(kindOf, pagesOfAKind);
+  return (path) => !/\b(download|sort|page)=/.test(path) && isFirst(path);
 }
+
+/** The fields that a page's forms have, and what they send. Parsing one such page is enough. */
+export const outlineOfForms = ({ text }: Crawled): string =>
+  uniq(text.match(/ name="(do" value=")?[^"]*/g)?.map(withoutNumbers) ?? []).join();
+
+export const formsOn = ({ path, text }: Crawled): Form[] =>
+  [...parse(text).querySelectorAll('form[method=post]')].map((form) => formAt(path, form));

@@ -1,18 +1,14 @@
 import { once } from 'node:events';
 import { get } from 'node:http';
+import { invitationTo } from '../../apps/demo/src/announcement';
 import { withCode } from '../harness/sign-in';
-import { afterTest, step } from '../harness/story';
-import { startDemo } from './demo-process';
+import { step } from '../harness/story';
+import type { Ready } from './demo-process';
 
 const linksIn = (html: string): string[] => [...html.matchAll(/href="([^"]*)"/g)].map(([, to]) => to!);
 
-test('The demo prints one link, to a page that opens every role', async () => {
-  const { lines, stop } = startDemo(['--port', '0']);
-  afterTest(stop);
-  let printed = '';
-  for await (const line of lines) if ((printed += `${line}\n`).includes('Ctrl+C')) break;
-  const [page, ...otherLinks] = printed.match(/http\S+/g)!;
-  expect(otherLinks).toEqual([]);
+export async function expectStartPage({ startPage: page }: Ready): Promise<void> {
+  expect(invitationTo(page).match(/http\S+/g)).toEqual([page]);
   const html = await (await fetch(page)).text();
   const roles = linksIn(html).filter((link) => link.startsWith('/as/'));
   const server = { url: /<pre>(\S+)\/graphql</.exec(html)![1]! };
@@ -43,4 +39,4 @@ test('The demo prints one link, to a page that opens every role', async () => {
     const [answer] = await once(get(page, { headers: { host: 'shop.example' } }), 'response');
     expect([answer.statusCode, answer.resume().headers.location]).toEqual([303, page]);
   });
-}, 900_000);
+}

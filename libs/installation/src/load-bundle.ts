@@ -1,0 +1,43 @@
+// Runs a bundle from scripts/bundle.mjs, and keeps its compiled code beside it for later starts.
+// Node.js 20 has no such cache of its own. This file imports nothing of Jointly, since it runs before all bundles.
+import { randomUUID } from 'node:crypto';
+import { readFileSync, renameSync, rm, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname } from 'node:path';
+import { cachedDataVersionTag } from 'node:v8';
+import { Script } from 'node:vm';
+
+/** By then the start is over, and the functions that it needs are compiled too. */
+const saveAfterMs = 3_000;
+
+type Bundle = (module: NodeJS.Module, require: NodeJS.Require, filename: string, folder: string) => void;
+
+/** @param file its name has a hash of its content, so that no other version finds its cache */
+export function loadBundle(file: string, entry: NodeJS.Module): void {
+  // The tag stands for the version of V8, its options and the processor.
+  const cacheFile = `${file}.${cachedDataVersionTag()}.cache`;
+  const cachedData = readCache(cacheFile);
+  const script = new Script(readFileSync(file, 'latin1'), { filename: file, cachedData });
+  (script.runInThisContext() as Bundle)(entry, createRequire(entry.filename), entry.filename, dirname(entry.filename));
+  if (!cachedData || script.cachedDataRejected) setTimeout(saveCache, saveAfterMs, cacheFile, script).unref();
+}
+
+function readCache(cacheFile: string): Buffer | undefined {
+  try {
+    return readFileSync(cacheFile);
+  } catch {
+    return undefined;
+  }
+}
+
+/** V8 does not check a cache for damage, so the file gets its name only when it is whole and on disk. */
+function saveCache(cacheFile: string, script: Script): void {
+  const draft = `${cacheFile}.${randomUUID()}.cache`;
+  try {
+    writeFileSync(draft, script.createCachedData(), { flush: true });
+    renameSync(draft, cacheFile);
+  } catch {
+    // The folder is read-only or the disk is full. The next start compiles the bundle again.
+    rm(draft, () => undefined);
+  }
+}

@@ -1,0 +1,65 @@
+import { browser, hasBrowser } from '../console/browser/browser';
+import { newPhone } from '../console/browser/chromium';
+import { caughtUp } from '../harness/caught-up';
+import { Client } from '../harness/client';
+import { freshDirectory, SpawnedServer } from '../harness/spawned-server';
+import { eventsAfter, restoredCopy } from '../harness/starting-over';
+import { afterTest, step } from '../harness/story';
+import { compileAtSecondUse, expectSameAnswersCompiled, recordQueries } from './compiled-queries';
+import type { Ready } from './demo-process';
+import { chooseSamples, faultsOf, findPages, type Found, type Visitor } from './every-page';
+import { figuresAt } from './figures';
+import { expectSameFigures, furtherPages } from './same-figures';
+
+/** Starts a server in this process from a backup, and expects the same events, books, phases and indicators. */
+async function restore(demo: Ready): Promise<SpawnedServer> {
+  await caughtUp(demo);
+  const restored = await restoredCopy(demo.dataDirectory, freshDirectory());
+  const events = await eventsAfter(restored);
+  const settings = { JOINTLY_CLOCK_START: events.at(-1)!.recordedAt, JOINTLY_WORK_PER_PERSON: '1000000' };
+  const server = await SpawnedServer.here(restored, settings);
+  afterTest(() => server.stop());
+  expect((await caughtUp(server)).processes.filter(({ state }) => state !== 'running')).toEqual([]);
+  const added = (await eventsAfter(restored)).slice(events.length);
+  expect(added.filter(({ type }) => type !== 'LogRestored')).toEqual([]);
+  for (const [party, tokens] of Object.entries(demo.tokens))
+    if (party in demo.members) expect(await figuresAt(server.url, tokens)).toEqual(await figuresAt(demo.url, tokens));
+  return server;
+}
+
+async function expectGoodLooks({ url }: SpawnedServer, pages: readonly Found[]): Promise<void> {
+  const samples = chooseSamples(pages);
+  expect(samples.length).toBeGreaterThan(150);
+  if (!hasBrowser('the look of the demonstration’s pages')) return;
+  const phone = await newPhone(await browser(), { serviceWorkers: 'block' });
+  await phone.goto(`${url}/enter`);
+  const faults: string[] = [];
+  for (const found of samples) faults.push(...(await faultsOf(phone, found)));
+  expect(faults).toEqual([]);
+}
+
+/** Opens all kinds of pages once, and runs every check on them. A restored copy serves them, since it can be watched. */
+export async function expectSoundCopy(demo: Ready, coordinator: Visitor, visitors: readonly Visitor[]): Promise<void> {
+  compileAtSecondUse();
+  const uses = recordQueries();
+  const server = await restore(demo);
+  const atCopy = ({ home, open }: Visitor): Visitor => ({ home, open: (path) => open(server.url + path) });
+  const { pages, downloads, brokenLinks } = await findPages(visitors.map(atCopy));
+
+  await step('every link leads to a page or a download', () => {
+    expect(brokenLinks).toEqual([]);
+    expect(downloads).toContainEqual(expect.stringContaining('/audit/history'));
+  });
+
+  await step('each label has one figure', async () => {
+    expectSameFigures([...pages, ...(await furtherPages(atCopy(coordinator), demo.members['reop'] ?? []))]);
+  });
+
+  await step('each query of the console and the manual gives the same answer when it is compiled', async () => {
+    const { settledId, enterpriseId } = demo.variables;
+    const ids = { ...demo.variables, id: settledId, purchaseId: settledId, firm: enterpriseId };
+    await expectSameAnswersCompiled(uses, await Client.of(server, 'coordinator', demo.association), ids);
+  });
+
+  await step('no page has overflow, overlapping text or a fault by axe', () => expectGoodLooks(server, pages));
+}

@@ -1,0 +1,18 @@
+import { findBrokenText } from './broken-text';
+
+describe('The check of pages and downloads', () => {
+  it.each([
+    '12,Almaz invited NaN members.',
+    '<td>Paid by undefined</td>',
+    '<a href="/village/members/undefined">Hawi</a>',
+    '<p>[object Object]</p>',
+    '<h1>signIn.title</h1>',
+    '<button aria-label="code.role.NOBODY"></button>',
+  ])('reports %s', (text) => {
+    expect(findBrokenText(text)).toBeDefined();
+  });
+
+  it('accepts names of people, files and fields', () => {
+    expect(findBrokenText('<p>Nana sent paper.pdf.</p><input name="signIn.title">')).toBeUndefined();
+  });
+});

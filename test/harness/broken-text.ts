@@ -1,0 +1,28 @@
+// Finds what only a fault in the program puts on a page or into a download.
+import { textsOf } from '@jointly/languages';
+
+const keys = Object.keys(textsOf('en'));
+/** The first two parts of each key, so that a key which lacks its text is found too. */
+const keyBeginnings = new Set(keys.map((key) => key.split('.', 2).join('.')));
+
+const brokenValue = /\b(NaN|undefined|Infinity|Invalid Date)\b|\[object \w+\]/;
+
+/** The text that people read or hear, without names of fields and addresses. */
+const readableText = (content: string): string =>
+  content.replace(/<[^>]*>/g, (tag) => ` ${tag.match(/ (aria-label|alt|title|placeholder)="[^"]*"/g)?.join() ?? ''} `);
+
+const withSurroundings = ({ input, index }: RegExpExecArray): string =>
+  input.slice(Math.max(0, index - 80), index + 60);
+
+/** The first broken value or raw key of a text, with the words around it. */
+export function findBrokenText(pageOrFile: string): string | undefined {
+  const content = pageOrFile.replace(/<(style|script)\b.*?<\/\1>/gs, '');
+  const dottedWords = [...readableText(content).matchAll(/(?<![\w./@-])[a-z]\w*\.\w+/g)];
+  const broken = brokenValue.exec(content) ?? dottedWords.find(([word]) => keyBeginnings.has(word));
+  return broken && withSurroundings(broken);
+}
+
+export function requireSoundText(address: string, pageOrFile: string): void {
+  const broken = findBrokenText(pageOrFile);
+  if (broken) throw new Error(`${address} has a broken value or a raw key: ${broken}`);
+}
