@@ -26,7 +26,7 @@ const hasConsequences = (event: RecordedEvent): boolean =>
  */
 export async function startOver(directory: string): Promise<readonly string[]> {
   const events = await eventsAfter(directory);
-  if (!events.some((event) => hasConsequences(event as RecordedEvent))) return [];
+  if (!events.some(hasConsequences)) return [];
   const keys = openKeys(join(directory, 'keys'));
   const store = await openSqliteEventStore({ directory: join(directory, 'log') });
   const sealer = createSealer(keys.store, keys.secrets, () => undefined);
