@@ -44,7 +44,7 @@ function install(folder: string): string {
 
 describe('The packages that Jointly needs', () => {
   it('are shipped within its own package, in the versions that were tested', () => {
-    expect(bundleDependencies).toBe(true);
+    expect(bundleDependencies).toEqual(Object.keys(dependencies));
   });
 
   // npm drops this line whenever it writes the file. Without it, `npm ci` of npm 10 needs Python and make.
