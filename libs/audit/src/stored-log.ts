@@ -2,7 +2,8 @@
 import type { KeyObject } from 'node:crypto';
 import { sumBy } from 'es-toolkit';
 import { platformStream } from '@jointly/domain';
-import { platform, type AssociationId } from '@jointly/kernel';
+import { listResults, type ResultLine } from '@jointly/indicators';
+import { platform, type AssociationId, type Instant } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { signCheckpoint, type Checkpoint } from './proofs/checkpoint';
 import { damageMessage, entryOf, hideEntry, type Entry } from './entry';
@@ -90,7 +91,8 @@ type Dated<Answer> = Answer & { readonly sequence: number };
 /** The queries with which a server answers for its pages. */
 interface Shown {
   readonly association: AssociationId;
-  readonly indicators: { all(): Promise<Dated<{ readonly figure: object }>> };
+  readonly indicators: { all(): Promise<Dated<{ readonly figure: object; readonly asOf: Instant }>> };
+  readonly results: { lines(scope: object, known: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };
   readonly accounts: {
     books(): Promise<Dated<{ readonly balances: unknown }>>;
     closedBalances(): Promise<readonly Dated<{ readonly closed: unknown }>[]>;
@@ -98,16 +100,17 @@ interface Shown {
 }
 
 /** The hashes of the figures that a server shows, for an export. */
-export async function shownFigures({ association, indicators, accounts }: Shown): Promise<ShownFigure[]> {
+export async function shownFigures({ association, indicators, results, accounts }: Shown): Promise<ShownFigure[]> {
   const shown = (figure: string, value: unknown, sequence: number): ShownFigure => {
     return { is: 'shown', association, sequence, figure, formula: formulaOf(figure)!, digest: digestOf(value) };
   };
-  const { figure: all, sequence } = await indicators.all();
+  const { figure: all, sequence, asOf } = await indicators.all();
   const books = await accounts.books();
   const closings = await accounts.closedBalances();
   const years = closings.map(({ closed }) => closed);
   return [
     ...Object.entries(all).map(([figure, value]) => shown(figure, value, sequence)),
+    shown('results', listResults(await results.lines({}, { asOf, upTo: sequence })), sequence),
     shown('balances', books.balances, books.sequence),
     ...closings.slice(-1).map(({ sequence: last }) => shown('closedYears', years, last)),
   ];

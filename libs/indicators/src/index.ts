@@ -33,3 +33,7 @@ export { mergeStates } from './scope';
 export * from './states';
 export * from './together';
 export * from './assets/utilisation';
+export type { ResultLine } from './results/line';
+export * from './results/lines';
+export * from './results/row-shape';
+export * from './results/rows';

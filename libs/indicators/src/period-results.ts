@@ -27,7 +27,7 @@ const monthShape = named(
   'One month of a period.',
   Type.Object({
     endsAt: described(instantSchema, 'The first moment after the month, or after the period.'),
-    tookPart: described(count, 'The members that had taken part since the start of the period.'),
+    tookPart: described(count, 'The members that had met an obligation since the start of the period.'),
     kept: described(ratioShape, 'The commitments of this month that members met in full and on time.'),
   }),
 );
@@ -42,51 +42,54 @@ const inactiveShape = named(
   }),
 );
 
-export const periodResultsShape = named(
-  'PeriodResults',
-  'What joint actions achieved in a period, by what had been recorded until its end.',
-  Type.Object({
-    months: described(Type.Array(monthShape), 'Its months in the association’s time zone, the earliest first.'),
-    savings: described(
-      Type.Array(periodSavingsShape),
-      'One entry for each basis, class and currency, the largest saving first.',
-    ),
-    hardShare: nullable(
-      decimal,
-      'Of what members spent in the association’s currency and compared with any baseline, the share with a hard one, from 0 to 1. Null if nothing was compared.',
-    ),
-    tookPart: described(
-      ratioShape,
-      'The enterprises that met at least one obligation in the period, on time or late, of these and of all other members at its end.',
-    ),
-    inactive: described(Type.Array(inactiveShape), 'The members at its end that did not take part in it.'),
-    funnel: described(
-      funnelShape,
-      'How far members got in the joint actions in which they were invited, answered, owed or paid in the period.',
-    ),
-    declined: described(
-      Type.Array(declineCountShape),
-      'Why members declined in the period, the most frequent reason first.',
-    ),
-    kept: described(
-      ratioShape,
-      'The commitments that members met in full and on time, as in `MemberRecord.kept`. Each counts on its due date, or now if it was met ahead of a due date in the future.',
-    ),
-    keptByKind: described(Type.Array(kindCountShape), 'The same for each kind of commitment.'),
-  }),
-);
+/** The details beside the three figures of `ResultRow`. */
+export const periodResultsShape = Type.Object({
+  months: described(Type.Array(monthShape), 'Its months in the association’s time zone, the earliest first.'),
+  savings: described(
+    Type.Array(periodSavingsShape),
+    'One entry for each basis, class and currency, the largest saving first. A bill with two baselines is in two entries, so don’t add them up: `total.saved` is the total.',
+  ),
+  hardShare: nullable(
+    decimal,
+    'Of what members spent in the association’s currency and compared with any baseline, the share with a hard one, from 0 to 1. Null if nothing was compared.',
+  ),
+  tookPart: described(
+    ratioShape,
+    'The enterprises that met at least one obligation in the period, on time or late, of these and of all other members at its end. `total.participants` counts those that did something, whether or not they have paid.',
+  ),
+  inactive: described(Type.Array(inactiveShape), 'The members at its end that met no obligation in it.'),
+  funnel: described(
+    funnelShape,
+    'How far members got in the joint actions in which they were invited, answered, owed or paid in the period.',
+  ),
+  declined: described(
+    Type.Array(declineCountShape),
+    'Why members declined in the period, the most frequent reason first.',
+  ),
+  kept: described(
+    ratioShape,
+    'The commitments that members met in full and on time, as in `MemberRecord.kept`. Each counts on its due date, or now if it was met ahead of a due date in the future.',
+  ),
+  keptByKind: described(Type.Array(kindCountShape), 'The same for each kind of commitment.'),
+});
 export type PeriodResults = Static<typeof periodResultsShape>;
 
 export type ActionResults = ReturnType<typeof actionResults>;
 
 /**
- * What one joint action adds to the results of a period, apart from savings, by what had been recorded until its end.
+ * What one joint action adds to the results of a period, apart from savings.
  * @param involvements of the parts in which something happened within the period
  * @param obligations at least those that count in the period, and their bills
  * @param now the time of the association's last event. What is due later has no result yet.
+ * @param asOf the time at which obligations are judged
  */
-export function actionResults(involvements: Involvement[], obligations: Obligation[], period: Period, now: Instant) {
-  const asOf = earliest(now, period.until);
+export function actionResults(
+  involvements: Involvement[],
+  obligations: Obligation[],
+  period: Period,
+  now: Instant,
+  asOf = earliest(now, period.until),
+) {
   // A commitment counts in the period of its due date. One that is due in the future counts now, if it was met.
   const commitments = countedResults(withoutUnearned(obligations, asOf), asOf)
     .map((one) => ({ ...one, at: earliest(one.dueAt, now) }))

@@ -15,7 +15,15 @@ import { consortia, ConsortiumQueries } from './consortium';
 import { directory, DirectoryQueries } from './parties';
 import { DisputeQueries, disputes } from './dispute';
 import { DistributionQueries, distributions } from './sharing-out';
-import { facts, IndicatorQueries, RecordQueries, AssociationRecordQueries, PeriodQueries, TieQueries } from './facts';
+import {
+  facts,
+  IndicatorQueries,
+  RecordQueries,
+  AssociationRecordQueries,
+  PeriodQueries,
+  ResultQueries,
+  TieQueries,
+} from './facts';
 import { FindingQueries, findings } from './findings';
 import { FundingQueries, fundings } from './funding';
 import { InvoiceQueries, memberInvoices } from './invoices';
@@ -47,6 +55,7 @@ const queries = {
   proposals: [proposals, ProposalQueries],
   indicators: [facts, IndicatorQueries],
   periods: [facts, PeriodQueries],
+  results: [facts, ResultQueries],
   ties: [facts, TieQueries],
   records: [facts, RecordQueries],
   associationRecord: [facts, AssociationRecordQueries],

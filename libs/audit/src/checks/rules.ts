@@ -1,5 +1,5 @@
 // Checks the rights of people, and everything that must always be true.
-import { allCommands, associationStream, factsIn, type ActiveAssociation } from '@jointly/domain';
+import { allCommands, associationStream, factsIn, resultFactsIn, type ActiveAssociation } from '@jointly/domain';
 import {
   foreseenRefusal,
   getOrAdd,
@@ -54,7 +54,11 @@ export function rules(hasServerFigures: boolean): Check {
       remarks.push(...lenderRecordRemarks(happened, history));
       const { before, after } = history.add(happened);
       if (hasServerFigures)
-        getOrAdd(figures, place.association, () => new Figures()).take(happened, factsIn(before, happened, after));
+        getOrAdd(figures, place.association, () => new Figures()).take(
+          happened,
+          factsIn(before, happened, after),
+          resultFactsIn(before, happened, after),
+        );
       for (const [says, faultsIn] of allInvariants)
         remarks.push(...faultsIn(happened as never, after as never).map((wrong) => fault(`${wrong}, but ${says}`)));
     } catch (error) {

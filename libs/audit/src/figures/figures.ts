@@ -1,7 +1,17 @@
 // Computes the figures of an association again, to compare them with those that a server showed.
 import { hash } from 'node:crypto';
 import { sortBy } from 'es-toolkit';
-import { FoldInParts, folds, participation, reliability, reliabilityRules, savings } from '@jointly/indicators';
+import {
+  FoldInParts,
+  folds,
+  listResults,
+  participation,
+  reliability,
+  reliabilityRules,
+  resultLines,
+  resultsFormulaVersion,
+  savings,
+} from '@jointly/indicators';
 import type { AccountEvent, AssociationRules } from '@jointly/domain';
 import {
   addTo,
@@ -12,6 +22,7 @@ import {
   type Fact,
   type RecordedEvent,
   type Instant,
+  type ResultFact,
 } from '@jointly/kernel';
 import { ClosedYears } from './closed-years';
 
@@ -35,6 +46,7 @@ export const formulaOf = (figure: string): number | undefined =>
     ['reliability', reliability.formulaVersion],
     ['balances', 1],
     ['closedYears', 1],
+    ['results', resultsFormulaVersion],
   ]).get(figure);
 
 /** The hash of a figure. A field that is null and one that is absent give different hashes. */
@@ -49,10 +61,12 @@ export class Figures {
   };
   /** The balance of each account in minor units, by account and currency. */
   private readonly minorByAccount = new Map<string, number>();
+  private readonly resultFacts: ResultFact[] = [];
   private readonly years = new ClosedYears();
   private asOf: Instant | undefined;
 
-  take(event: RecordedEvent, facts: readonly Fact[]): void {
+  take(event: RecordedEvent, facts: readonly Fact[], resultFacts: readonly ResultFact[] = []): void {
+    this.resultFacts.push(...resultFacts);
     this.asOf = latest(this.asOf ?? event.recordedAt, event.recordedAt);
     for (const fact of facts) for (const fold of Object.values(this.folded)) fold.take(fact);
     this.years.take(event);
@@ -76,6 +90,7 @@ export class Figures {
       reliability: reliability.view(folded.reliability.state, asOf, reliabilityRules(rules)),
       balances,
       closedYears: this.years.closed,
+      results: listResults(resultLines(this.resultFacts, folded.reliability.state, asOf)),
     };
   }
 }

@@ -5,6 +5,7 @@ import { account } from './aggregate';
 import { counterpartProcess } from './commands/counterpart';
 import * as accountEvents from './events';
 import { accountFacts } from './facts';
+import { accountResults } from './results';
 import { noticeRefusals } from './notices/refusals';
 import { accountProposals } from './proposals';
 
@@ -13,6 +14,7 @@ export const accountKind = defineKind({
   aggregates: [account],
   events: accountEvents,
   facts: accountFacts,
+  results: accountResults,
   process: counterpartProcess,
   proposals: accountProposals,
 });

@@ -1,5 +1,5 @@
 // Translates events into facts, which the indicators are computed from. Most events in the folder `parties` have none.
-import { NamedError, type Fact, type RecordedEvent, type NewFact } from '@jointly/kernel';
+import { NamedError, type Fact, type RecordedEvent, type NewFact, type ResultFact } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import type { AuditPermitEvent } from '../parties/audit-permit/state';
 import type { ClusterEvent } from '../programme/state';
@@ -153,3 +153,9 @@ export const factsIn = (stateBefore: unknown, event: RecordedEvent, stateAfter: 
     const { association, occurredAt, eventId } = event;
     return { id: `${eventId}.${index}`, ...fact, association, occurredAt };
   });
+
+const resultTable = new Map(kinds.flatMap(({ results = {} }) => Object.entries(results)));
+
+/** What an event says about results, given the states of its stream before and after it. */
+export const resultFactsIn = (stateBefore: unknown, event: RecordedEvent, stateAfter: unknown): readonly ResultFact[] =>
+  resultTable.get(event.type)?.(stateBefore as never, event as never, stateAfter as never) ?? [];

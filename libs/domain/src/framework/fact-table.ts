@@ -1,4 +1,12 @@
-import type { DomainEvent, NewFact, RecordedEventOfType } from '@jointly/kernel';
+import type {
+  ActionRef,
+  DomainEvent,
+  EnterpriseId,
+  Instant,
+  NewFact,
+  RecordedEventOfType,
+  ResultFact,
+} from '@jointly/kernel';
 import type { Existing } from './existing';
 
 /** The facts that follow from each event type of an aggregate. An event type that is missing does not compile. */
@@ -19,3 +27,16 @@ export const withoutFacts = <const Type extends string>(...types: readonly Type[
 
 /** A fact to which the joint action is still to be added. */
 export type FactWithoutAction<F = NewFact> = F extends NewFact ? Omit<F, 'action'> : never;
+
+/** What the event types of an aggregate say about results. Those that say nothing are left out. */
+export type ResultTable<State, E extends DomainEvent> = {
+  readonly [Type in E['type']]?: (
+    stateBefore: State,
+    event: RecordedEventOfType<E, Type>,
+    stateAfter: Existing<State>,
+  ) => readonly ResultFact[];
+};
+
+/** States that a member did something at one time. */
+export const tookPart = (action: ActionRef, enterprise: EnterpriseId, at: Instant) =>
+  ({ fact: 'tookPart', action, enterprise, times: [at] }) as const;

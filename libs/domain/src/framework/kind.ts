@@ -1,4 +1,4 @@
-import type { AnyAggregate, DomainEvent, NewFact, RefusalTable } from '@jointly/kernel';
+import type { AnyAggregate, DomainEvent, NewFact, RefusalTable, ResultFact } from '@jointly/kernel';
 import type { FactTable } from './fact-table';
 import type { AnyProposals, ProposalsOf } from './proposals';
 import type { defineProcessManager } from './process-manager';
@@ -15,6 +15,10 @@ export interface Kind {
   readonly events: object;
   /** The facts that follow from each event type. The indicators are computed from them. */
   readonly facts: Readonly<Record<string, (before: never, event: never, after: never) => readonly NewFact[]>>;
+  /** What some of its event types say about results: who did something, and what a bill is compared with. */
+  readonly results?: Readonly<
+    Partial<Record<string, (before: never, event: never, after: never) => readonly ResultFact[]>>
+  >;
   /** What a second person decides on. */
   readonly proposals?: AnyProposals;
   /** The commands on other streams that follow from its events. */

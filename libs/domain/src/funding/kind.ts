@@ -3,6 +3,7 @@ import { defineKind } from '../framework/kind';
 import { funding } from './aggregate';
 import * as fundingEvents from './events';
 import { fundingFacts } from './facts';
+import { fundingResults } from './results';
 import { fundingRefusals } from './refusals';
 import { fundingSettlementProcess } from './settlement';
 
@@ -11,5 +12,6 @@ export const fundingKind = defineKind({
   aggregates: [funding],
   events: fundingEvents,
   facts: fundingFacts,
+  results: fundingResults,
   process: fundingSettlementProcess,
 });

@@ -20,7 +20,7 @@ export const funnelShape = named(
     committed: described(ratioShape, 'Of those that answered, committed.'),
     fulfilled: described(
       ratioShape,
-      'Of those that committed, met every obligation in an action that had come due and was not excused, at least one.',
+      'Of those that committed, met every obligation in an action that had come due and was not excused, at least one. It counts enterprises and allows lateness, whereas `kept` counts commitments that were met on time.',
     ),
   }),
 );
@@ -36,7 +36,7 @@ export const memberParticipationShape = named(
     committed: described(count, 'Committed in so many.'),
     tookPart: described(
       count,
-      'Met at least one obligation in so many, on time or late. A promise alone is not enough.',
+      'Met at least one obligation in so many, on time or late. A promise alone is not enough. `ResultRow.actions` counts those in which it did something.',
     ),
     fulfilled: described(count, 'Met every obligation in so many.'),
     obligations: described(
@@ -69,7 +69,7 @@ export const participationShape = named(
     declined: described(Type.Array(declineCountShape), 'Why invitations were declined.'),
     obligations: described(
       ratioShape,
-      'Obligations that they met, of those due by now, or met or missed before, as for each member.',
+      'Obligations that they met, of those due by now, or met or missed before, as for each member. One that was met late, within its grace period, counts here and not in `kept`: 208 of 209 can stand beside 193 kept.',
     ),
     members: described(Type.Array(memberParticipationShape), 'By enterprise; those whose figures the viewer may see.'),
     ...computed,

@@ -42,7 +42,7 @@ const ofMemberShape = named(
 
 export const periodSavingsShape = named(
   'PeriodSavings',
-  'The realised savings of a period on one basis, of one class and in one currency. A saving counts when members are billed, and a correction when it is made.',
+  'The realised savings of a period on one basis, of one class and in one currency. A saving counts on the day of its delivery or use. With `start` and `end`, it counts when members are billed, and a correction when it is made.',
   Type.Object({
     basis: described(Type.String(), 'What the costs are compared with, as in `Savings.basis`.'),
     class: described(savingClass, 'Whether the comparison has independent proof.'),

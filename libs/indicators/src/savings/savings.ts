@@ -16,7 +16,7 @@ export type SavingsState = ByParty<SavingLine>;
  */
 export const savings: Indicator<SavingsState, void, readonly SavingsFigure[]> = {
   name: 'savings',
-  formulaVersion: 5,
+  formulaVersion: 6,
   initial: {},
 
   evolve(state: SavingsState, fact: Fact): SavingsState {

@@ -8,3 +8,4 @@ export { TieQueries, type Tie } from './ties';
 // `Stated` is a figure with the event up to which it was computed.
 export { IndicatorQueries, type Scope } from './queries';
 export * from './periods';
+export { ResultQueries } from './results';

@@ -7,15 +7,17 @@ import {
   periodParticipation,
   periodSavings,
   savedByMember,
+  savingsByBaseline,
 } from '@jointly/indicators';
 import type { ActionResults, IndicatorStates, Period, PeriodResults, SavingChange } from '@jointly/indicators';
-import { later, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { earliest, later, type Currency, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import type { Reader } from '../reader';
 import type { ActionTimes, PartDocument } from './documents';
 import { InMemory } from './past';
 import { notePart, obligationsIn, type facts } from './projection';
 import { IndicatorQueries, type Scope } from './queries';
+import { ResultQueries } from './results';
 
 interface Asked {
   /** The first moment after each month. The last one ends the period. */
@@ -23,9 +25,18 @@ interface Asked {
   readonly currency: Currency;
   /** The members at the end of the period. */
   readonly members: readonly EnterpriseId[];
+  /** If set, things count by when they happened, with what was known at `asOf` or is known now. */
+  readonly known?: { readonly asOf: Instant | undefined };
 }
 
-type Actions = Pick<Scope, 'action'>;
+interface Times {
+  readonly period: Period;
+  /** What was recorded from then on does not count. */
+  readonly knownUntil: Instant;
+  readonly now: Instant;
+}
+
+type Subject = Pick<Scope, 'action' | 'enterprise'>;
 type Part<Name extends keyof IndicatorStates> = PartDocument<IndicatorStates[Name]>;
 
 /** @throws NothingRecorded for an association without events */
@@ -36,13 +47,15 @@ export class PeriodQueries {
     this.indicators = new IndicatorQueries(reader);
   }
 
-  results(scope: Actions, period: Period, asked: Asked): Promise<PeriodResults> {
+  results(scope: Subject, period: Period, asked: Asked): Promise<PeriodResults> {
     return this.reader.cached(['results', scope, period, asked], async () => {
-      const within = sql`AND "lastAt" >= ${period.from} AND since < ${period.until} ORDER BY rowid`;
-      const actions = await this.reader.find('actions', { actionId: scope.action }, within);
-      const { asOf } = await this.indicators.time();
+      const { asOf: lastEventAt } = await this.indicators.time();
+      const now = earliest(asked.known?.asOf ?? lastEventAt, lastEventAt);
+      const knownUntil = asked.known ? later(now, 1) : period.until;
+      const within = sql`AND "lastAt" >= ${period.from} AND since < ${knownUntil} ORDER BY rowid`;
       const results: ActionResults[] = [];
-      for (const action of actions) results.push(await this.resultsOf(action, period, asOf));
+      for (const action of await this.reader.find('actions', { actionId: scope.action }, within))
+        results.push(await this.resultsOf(action, scope, { period, knownUntil, now }));
       const savings = await this.savings(scope, period, asked);
       return { ...periodParticipation(results, asked.monthEnds, asked.members), ...savings };
     });
@@ -56,18 +69,23 @@ export class PeriodQueries {
   }
 
   /** The realised savings that were recorded or corrected in a period, in the order of their recording. */
-  async savingChanges({ action }: Actions = {}, period?: Period): Promise<SavingChange[]> {
-    const all = this.reader.from('savingChanges', { actionId: action }).select('body').orderBy('asOf');
+  async savingChanges({ action, enterprise }: Subject = {}, period?: Period): Promise<SavingChange[]> {
+    const all = this.reader.from('savingChanges', { actionId: action, enterprise }).select('body').orderBy('asOf');
     const found = period ? all.where('asOf', '>=', period.from).where('asOf', '<', period.until) : all;
     return (await found.execute()).map(({ body }) => JSON.parse(body) as SavingChange);
   }
 
-  private savings(scope: Actions, period: Period, { monthEnds, currency }: Asked) {
-    return this.untilSavingsChange(['savings', scope, period, monthEnds, currency], async () => {
-      const changes = await this.savingChanges(scope, period);
+  private async savings(scope: Subject, period: Period, { monthEnds, currency, known }: Asked) {
+    const addUp = async (changes: readonly SavingChange[]) => {
       await nextTurn();
       return { savings: periodSavings(changes, monthEnds), hardShare: hardShare(changes, currency) };
-    });
+    };
+    if (known) {
+      const lines = await new ResultQueries(this.reader).lines(scope, { period, ...known });
+      return addUp(savingsByBaseline(lines, currency));
+    }
+    const question = ['savings', scope, period, monthEnds, currency];
+    return this.untilSavingsChange(question, async () => addUp(await this.savingChanges(scope, period)));
   }
 
   private async untilSavingsChange<Answer extends object>(question: unknown[], read: () => Promise<Answer>) {
@@ -75,26 +93,35 @@ export class PeriodQueries {
   }
 
   /** A payment changes one joint action, so only that one is read again. Other requests are answered before each. */
-  private resultsOf(action: ActionTimes, period: Period, now: Instant): Promise<ActionResults> {
-    const read = async () => {
+  private resultsOf(action: ActionTimes, scope: Subject, { period, knownUntil, now }: Times): Promise<ActionResults> {
+    const resultsKnownUntil = async (until: Instant) => {
       await nextTurn();
-      const { participation, reliability } = await this.partsAtEnd(action, period);
+      const { participation, reliability } = await this.partsAtEnd(action, scope, { from: period.from, until });
       const involvements = participation.flatMap(({ state, asOf }) => (asOf < period.from ? [] : Object.values(state)));
-      return actionResults(involvements, reliability.flatMap(obligationsIn), period, now);
+      return actionResults(involvements, reliability.flatMap(obligationsIn), period, now, earliest(now, until));
+    };
+    const read = async () => {
+      const results = await resultsKnownUntil(knownUntil);
+      if (knownUntil <= period.until) return results;
+      // Invitations and answers have no other time than that of their recording.
+      const { steps, declines } = await resultsKnownUntil(period.until);
+      return { ...results, steps, declines };
     };
     const version = `${action.sequence} ${now > action.lastAt || now}`;
-    return this.reader.cached(['actionResults', action.actionId, period], read, version);
+    const question = ['actionResults', action.actionId, scope.enterprise, period, knownUntil === period.until];
+    return this.reader.cached(question, read, version);
   }
 
   /** The members' parts as they were at the end of a period. They are folded again only if the action went on after it. */
-  private async partsAtEnd({ actionId, asOf }: ActionTimes, { from, until }: Period) {
+  private async partsAtEnd({ actionId, asOf }: ActionTimes, scope: Subject, { from, until }: Period) {
     if (asOf < until) {
+      const columns = { actionId, enterprise: scope.enterprise };
       const within = sql`AND "lastAt" >= ${from} ORDER BY rowid`;
-      const participation = await this.reader.find('participation', { actionId }, within);
-      return { participation, reliability: await this.reader.find('reliability', { actionId }, within) };
+      const participation = await this.reader.find('participation', columns, within);
+      return { participation, reliability: await this.reader.find('reliability', columns, within) };
     }
     const [participation, reliability] = [new InMemory<Part<'participation'>>(), new InMemory<Part<'reliability'>>()];
-    for await (const page of this.indicators.facts({ action: actionId }, later(until, -1)))
+    for await (const page of this.indicators.facts({ ...scope, action: actionId }, later(until, -1)))
       for (const fact of page) {
         if (!('enterprise' in fact)) continue;
         notePart(fact, fact.recordedAt, folds.participation, participation);

@@ -1,6 +1,13 @@
 // The read model of facts, from which all indicators are computed.
 import { folds, idOfPart, reasonOf, savingChanges, type Fold, type IndicatorStates } from '@jointly/indicators';
-import { actingCategories, allAggregates, factsIn, orderOutcomeIn, type AssociationEvent } from '@jointly/domain';
+import {
+  actingCategories,
+  allAggregates,
+  factsIn,
+  orderOutcomeIn,
+  resultFactsIn,
+  type AssociationEvent,
+} from '@jointly/domain';
 import { latest, type DomainEvent, type EnterpriseId, type Fact, type Instant } from '@jointly/kernel';
 import {
   defineProjection,
@@ -24,6 +31,7 @@ import type {
   PartTotals,
   SavingsTotals,
 } from './documents';
+import { noteResultChange, resultTables, storeResultFact, timesNamedBy } from './result-tables';
 import { totalParticipation, totalSavings } from './totals';
 
 /**
@@ -62,7 +70,10 @@ const factTables = {
     obligationsIn(part).reduce((last, { dueAt }) => latest(last, dueAt), part.asOf),
   ),
   /** Each body is a `SavingChange`. */
-  savingChanges: rows<FactRow>({ columns: ['actionId', 'asOf', 'body'], indexes: [['association', 'asOf']] }),
+  savingChanges: rows<FactRow>({
+    columns: ['actionId', 'enterprise', 'asOf', 'body'],
+    indexes: [['association', 'asOf']],
+  }),
   memberships: parts<IndicatorStates['memberships']>(),
   partTotals: documents<PartTotals>(),
   memberTotals: documents<MemberTotals>({ indexes: [['association']] }),
@@ -77,6 +88,7 @@ const factTables = {
   }),
   outcomes: documents<OutcomeDocument, 'at'>({ columns: { at: 'at' }, indexes: [['association', 'at']] }),
   times: documents<AssociationTime>(),
+  ...resultTables,
 };
 
 /**
@@ -85,13 +97,15 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 19,
+  foldVersion: 20,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
   fold(event: Recorded, tables, { before, after }: StreamStates) {
     const asOf = noteTime(event, tables.times);
     noteOutcome(event, after, tables.outcomes);
+    const time = { sequence: event.sequence, asOf };
+    for (const fact of resultFactsIn(before, event, after)) storeResultFact(fact, time, tables);
     for (const fact of factsIn(before, event, after)) {
       const row = toRow(fact, asOf);
       tables.facts.append(row);
@@ -100,7 +114,7 @@ export const facts = defineProjection({
       if (!('enterprise' in fact)) continue;
       const partId = idOfPart(fact);
       notePart(fact, asOf, folds.participation, tables.participation, partId);
-      noteAction(fact, partId, { sequence: event.sequence, asOf }, tables);
+      noteAction(fact, partId, time, tables);
       for (const change of savingChanges(...notePart(fact, asOf, folds.savings, tables.savings, partId), asOf))
         tables.savingChanges.append({ ...row, body: JSON.stringify(change) });
       notePart(fact, asOf, folds.reliability, tables.reliability, partId);
@@ -134,15 +148,21 @@ function noteAction(
   fact: FactOfEnterprise,
   partId: string,
   { sequence, asOf }: Pick<ActionTimes, 'sequence' | 'asOf'>,
-  tables: Writers<Pick<typeof factTables, 'participation' | 'actions' | 'declines'>>,
+  tables: Writers<typeof factTables>,
 ): void {
   const part = tables.participation.get(partId);
   // Some facts, such as a membership, involve nobody in an action.
   if (!part) return;
+  noteResultChange(fact, { sequence, asOf }, tables);
   const actionId = fact.action.id;
   const { since = asOf, lastAt = asOf } = tables.actions.get(actionId) ?? {};
-  const named = 'dueAt' in fact ? fact.dueAt : 'observedAt' in fact ? fact.observedAt : asOf;
-  tables.actions.put(actionId, { actionId, since, sequence, asOf, lastAt: [asOf, named].reduce(latest, lastAt) });
+  tables.actions.put(actionId, {
+    actionId,
+    since,
+    sequence,
+    asOf,
+    lastAt: [asOf, ...timesNamedBy(fact)].reduce(latest, lastAt),
+  });
   if (fact.fact !== 'responded') return;
   // The state of a single part has only one entry.
   const [involvement] = Object.values(part.state);

@@ -24,7 +24,8 @@ import { ScopeArgs } from './scope.args';
 const waitsFor = [facts, directory, ...jointActions.waitsFor];
 
 export const participation = defineField('Query', 'participation', {
-  description: 'Who takes part in joint actions, and how far.',
+  description:
+    'Who takes part in joint actions, and how far: from the invitation to the obligations that were met. `results` has who did something in a period.',
   type: participationShape,
   args: ScopeArgs,
   cost: 300,
@@ -68,7 +69,8 @@ export const participationRate = defineField('Query', 'participationRate', {
 });
 
 export const savings = defineField('Query', 'savings', {
-  description: 'What acting together saved, by basis.',
+  description:
+    'What acting together saved, by basis and stage, as the joint actions billed it. The entries can’t be added up. `results` has the total, after disputes and write-offs.',
   type: [savingsShape],
   args: ScopeArgs,
   cost: 400,
@@ -81,7 +83,7 @@ export const savings = defineField('Query', 'savings', {
   },
 });
 
-class SavingsArgs {
+export class SavingsArgs {
   @OptionalArg(
     ID,
     'The member. Absent for all members or, if the viewer may not see totals, for the viewer’s own enterprise.',
@@ -120,7 +122,8 @@ class ReliabilityArgs {
 }
 
 export const reliability = defineField('Query', 'reliability', {
-  description: 'How well an enterprise keeps its commitments.',
+  description:
+    'How well an enterprise keeps its commitments, weighed by amount and age. `results` has the plain count.',
   type: reliabilityShape,
   args: ReliabilityArgs,
   cost: 100,

@@ -1,56 +1,141 @@
-// The results of any period, for the people who may see each member's figures.
-import { ID } from '@nestjs/graphql';
-import { periodResultsShape, type PeriodResults } from '@jointly/indicators';
-import type { Instant } from '@jointly/kernel';
-import { wholeList } from '@jointly/read-models';
-import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
-import { DateTime } from '../../core/graphql/types/scalars';
+// Savings, participation and trust in one query.
+import { Type } from '@sinclair/typebox';
+import { once } from 'es-toolkit';
+import {
+  addUpResults,
+  computed,
+  periodResultsShape,
+  resultRowShape,
+  resultsFormulaVersion,
+  rowsByAction,
+  rowsByKind,
+  rowsByMember,
+  rowsByMonth,
+  totalRow,
+  type PeriodResults,
+  type ResultRow,
+  type ResultSheet,
+} from '@jointly/indicators';
+import { described, idsOf, instantSchema, later } from '@jointly/kernel';
+import { defineDocument, enterpriseShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { listMonthEnds, requirePeriod } from '../../core/lists/period';
+import { JointAction } from '../../core/graphql/types/interfaces';
+import { describeProperty } from '../../core/graphql/types/output';
 import { requireAssociation } from '../../core/queries/states';
-import { withinPermit } from '../accounts/book-rights';
-import { requireCluster, findClusterScope } from '../programme/cluster-actions';
-import { participation } from './indicators.fields';
+import type { ReadModels } from '@jointly/installation';
+import { participation, SavingsArgs } from './indicators.fields';
+import { permittedMoment, requireScope } from './permitted-scope';
+import { listEnterprises, listMembersBefore, permitQuestion, readSheet, wasMemberBefore } from './result-sheet';
+import { ResultsArgs } from './results.args';
+import type { Viewer } from '../../core/rights/viewer';
 
-const maxYears = 20;
+const { waitsFor } = participation;
 
-class ResultsArgs {
-  @Arg(DateTime, 'The beginning of the period.')
-  start!: Instant;
+const resultsShape = defineDocument(
+  'PeriodResults',
+  'What joint actions achieved in a period. Begin with `total`, and break it down with the fields that begin with "by".',
+  {
+    periodStartsAt: described(instantSchema, 'The first moment that counts.'),
+    periodEndsAt: described(instantSchema, 'The first moment that no longer counts.'),
+    formulaVersion: computed.formulaVersion,
+  },
+);
 
-  @Arg(DateTime, `The end of the period, exclusive. At most ${maxYears} years after its beginning.`)
-  end!: Instant;
-
-  @OptionalArg(ID, 'The cluster whose joint actions and members count. Absent for all clusters.')
-  clusterId?: string | null;
+/** Each is computed once, and only if a client asks for one of its fields. */
+interface Answer {
+  sheet(): Promise<ResultSheet>;
+  details(): Promise<PeriodResults>;
 }
 
 /** @throws Fault */
 export const results = defineField('Query', 'results', {
   description:
-    'What was saved, who took part and which commitments were kept in a period, with its months. For coordinators and treasurers, and for auditors within their permit’s period.',
-  type: periodResultsShape,
+    'Savings, participation and trust in a period, by default the last 12 months. This is the recommended way to all three. For coordinators and treasurers, a consortium’s officers, and auditors within their permit. Members get their own figures.',
+  type: resultsShape,
   args: ResultsArgs,
   cost: 2_000,
-  waitsFor: participation.waitsFor,
-  async answer(person, { clusterId, ...asked }, models): Promise<PeriodResults> {
-    // Roles that are limited to other clusters do not count. Without a cluster, no limited role counts.
-    const viewer = await person.within(clusterId ?? '');
-    const message = 'Only coordinators and treasurers can see the results of a period.';
-    const dates = { periodStartsAt: asked.start, periodEndsAt: asked.end };
-    const permitted = viewer.isCoordinatorOrTreasurer ? dates : await withinPermit(person, dates, message);
-    const { periodStartsAt: start, periodEndsAt: end } = permitted;
-    const period = requirePeriod({ start, end }, maxYears * 366);
-    if (clusterId) await requireCluster(clusterId, models);
-    const { timeZone, currency } = await requireAssociation(models);
-    const { entries } = await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {});
-    const members = entries
-      .filter(({ memberships }) =>
-        memberships.some((span) => span.start < end && (span.end === null || span.end >= end)),
-      )
-      .map(({ id }) => id);
-    const scope = clusterId ? await findClusterScope(viewer, clusterId, models) : {};
-    const monthEnds = [...listMonthEnds(start, end, timeZone)];
-    return models.periods.results(scope, period, { monthEnds, currency, members });
+  waitsFor,
+  async answer(viewer, args, models) {
+    const question = await permitQuestion(viewer, args, models);
+    const { scope, period, asOf, monthEnds, currency, enterprises } = question;
+    const members = idsOf(enterprises.filter((enterprise) => wasMemberBefore(enterprise, period.until)));
+    const asked = { monthEnds, currency, members, ...(!args.end && { known: { asOf } }) };
+    return {
+      periodStartsAt: period.from,
+      periodEndsAt: period.until,
+      formulaVersion: resultsFormulaVersion,
+      sheet: once(() => readSheet(question, models)),
+      details: once(() => models.periods.results(scope, period, asked)),
+    };
+  },
+});
+
+export const total = defineField(resultsShape, 'total', {
+  description: 'All three figures for the whole period.',
+  type: resultRowShape,
+  cost: 100,
+  resolve: async (answer: Answer) => totalRow(await answer.sheet()),
+});
+
+const breakdown = (name: string, rowsOf: (sheet: ResultSheet) => ResultRow[], description: string) =>
+  defineField(resultsShape, name, {
+    description,
+    type: Type.Array(resultRowShape),
+    cost: 300,
+    resolve: async (answer: Answer) => rowsOf(await answer.sheet()),
+  });
+
+export const breakdowns = [
+  breakdown('byMonth', rowsByMonth, 'Each month in the association’s time zone, the earliest first.'),
+  breakdown('byKind', rowsByKind, 'Each kind of joint action in which something happened.'),
+  breakdown('byAction', rowsByAction, 'Each joint action in which something happened, the largest saving first.'),
+  breakdown(
+    'byMember',
+    rowsByMember,
+    'Each member, also one that did nothing, the largest saving first. Their savings add up to `total.membersSaved`.',
+  ),
+];
+
+export const details = Object.keys(periodResultsShape.properties).map((name) =>
+  defineField(resultsShape, name, {
+    ...describeProperty(periodResultsShape, name),
+    resolve: async (answer: Answer) => (await answer.details())[name as keyof PeriodResults],
+  }),
+);
+
+/** The figures of all times, or of the period of an auditor's permit. @throws Fault */
+async function readRow(viewer: Viewer, subject: Pick<ResultsArgs, 'actionId' | 'enterpriseId'>, models: ReadModels) {
+  const { start, ...scope } = await requireScope(viewer, subject, models);
+  const end = permittedMoment(viewer, {});
+  const { currency } = await requireAssociation(models);
+  const lines = (await models.results.lines(scope)).filter(({ at }) => (!start || at >= start) && (!end || at < end));
+  const members = subject.enterpriseId
+    ? [subject.enterpriseId]
+    : listMembersBefore(await listEnterprises({}, models), end ?? later(models.clock.now(), 1));
+  return addUpResults(lines, currency, members);
+}
+
+const rowField = { type: resultRowShape, nullable: true, cost: 50, waitsFor };
+
+export const resultsOfEnterprise = defineField(enterpriseShape, 'results', {
+  ...rowField,
+  description: 'Its savings, participation and kept commitments of all times. Null if the viewer may not see them.',
+  answer: async (viewer, { id: enterpriseId }, models) =>
+    (await viewer.sees(enterpriseId)) ? readRow(viewer, { enterpriseId }, models) : null,
+});
+
+export const resultsInAction = defineField(JointAction, 'results', {
+  ...rowField,
+  description:
+    'The savings, participation and kept commitments of one member or of all. Null if the viewer may not see them.',
+  args: SavingsArgs,
+  async answer(viewer, { id: actionId, ...asked }, models): Promise<ResultRow | null> {
+    if (!asked.enterpriseId && viewer.seesTotals) {
+      const row = await readRow(viewer, { actionId }, models);
+      return viewer.seesMembers ? row : { ...row, account: null };
+    }
+    const enterpriseId = asked.enterpriseId ?? (await viewer.ownEnterprises())[0];
+    if (!enterpriseId || !(await viewer.sees(enterpriseId))) return null;
+    return readRow(viewer, { actionId, enterpriseId }, models);
   },
 });

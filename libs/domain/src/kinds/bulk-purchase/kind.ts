@@ -3,6 +3,7 @@ import { defineKind } from '../../framework/kind';
 import { bulkPurchase } from './aggregate';
 import { bulkPurchaseEvents } from './events';
 import { bulkPurchaseFacts } from './facts';
+import { bulkPurchaseResults } from './results';
 import { purchaseProposals } from './proposals';
 import { purchaseRefusals } from './refusals';
 import { settlementProcess } from './settlement';
@@ -12,6 +13,7 @@ export const bulkPurchaseKind = defineKind({
   aggregates: [bulkPurchase],
   events: bulkPurchaseEvents,
   facts: bulkPurchaseFacts,
+  results: bulkPurchaseResults,
   proposals: purchaseProposals,
   process: settlementProcess,
 });

@@ -1,13 +1,13 @@
 // Ends a campaign: what was spent, who saved what, and which money goes back.
 import { Type } from '@sinclair/typebox';
-import { sumBy } from 'es-toolkit';
+import { sum, sumBy } from 'es-toolkit';
 import {
   accept,
+  addTo,
   Decimal,
   inputRefusal,
   money,
   optional,
-  sumDecimalsBy,
   type EnterpriseId,
   type StreamState,
 } from '@jointly/kernel';
@@ -23,7 +23,7 @@ import { fundingStream, sharingOutStream } from '../../framework/streams';
 import { campaignCommand, type CampaignRule } from './budget';
 import type { CampaignData } from './events';
 import { refusal } from './refusals';
-import { spentOn, type Campaign } from './state';
+import { comparedSpending, spentOn, type Campaign } from './state';
 
 type Ending = CampaignData<'CampaignEnded'>;
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<SharingOutState> };
@@ -50,35 +50,38 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
   return place < 0 ? undefined : noSuch('contributor', `enterpriseIds.${place}`);
 };
 
+/** What each member bears of the spent money, in minor units. */
+function borneByMembers(fundings: readonly Funding[], spent: Ending['spent']): Map<EnterpriseId, number> {
+  const byPledge = shareLoss(fundings, spent, { isSpent: true });
+  const byMember = new Map<EnterpriseId, number>();
+  for (const { contributions } of fundings)
+    for (const [member, { pledgeId }] of contributions) addTo(byMember, member, byPledge.get(pledgeId)?.minor ?? 0);
+  return byMember;
+}
+
 /**
- * The savings of each member who had what it would otherwise have paid for alone: the price alone, the equal share of
- * the joint cost, and the part that others paid, which is no saving. Example: alone 900, spent 700, paid 300 gives a
- * saving of 200 and a subsidy of 400.
+ * Each contributor's price alone, and its cost: its own money for the compared lines, plus an equal part of what no member
+ * paid, which is no saving. Example: alone 900, own money 300 and a subsidy of 400 give a saving of 200.
  */
 function computeSavings(
   campaign: Campaign,
   { spent, enterpriseIds }: Pick<Ending, 'spent' | 'enterpriseIds'>,
   fundings: readonly Funding[],
 ): Ending['parts'] {
-  const amount = (minor: Decimal) => money(minor.round().toNumber(), campaign.currency);
-  // Budget lines that each member would otherwise pay for alone, if money was spent on them.
-  const lines = campaign.lines.filter(({ name, alone }) => alone && spentOn(campaign, name) > 0);
-  if (lines.length === 0) return [];
-  const alone = money(
-    sumBy(lines, (line) => line.alone!.minor),
-    campaign.currency,
-  );
-  const spentOnLines = sumDecimalsBy(lines, ({ name }) => spentOn(campaign, name));
-  // How much of the spent money comes from each pledge and grant.
-  const borne = shareLoss(fundings, spent, { isSpent: true });
-  const cost = spentOnLines.div(enterpriseIds.length);
-  return enterpriseIds.map((enterpriseId) => {
-    const pledges = fundings.flatMap(({ contributions }) => contributions.get(enterpriseId)?.pledgeId ?? []);
-    const paid = sumDecimalsBy(pledges, (id) => borne.get(id)?.minor ?? 0);
-    // What members paid also covers the other budget lines, in proportion to what was spent.
-    const paidForLines = paid.times(spentOnLines).div(spent.minor);
-    const subsidy = cost.minus(paidForLines);
-    return { enterpriseId, alone, cost: amount(cost), subsidy: amount(Decimal.max(0, subsidy)) };
+  const { alone, compared } = comparedSpending(campaign);
+  if (compared === 0 || enterpriseIds.length === 0) return [];
+  const amount = (minor: number) => money(minor, campaign.currency);
+  // All money also covers the other budget lines, in proportion to what was spent.
+  const comparedPart = (minor: number, among = 1) =>
+    new Decimal(minor).times(compared).div(spent.minor).div(among).round().toNumber();
+  const borne = borneByMembers(fundings, spent);
+  const subsidy = comparedPart(spent.minor - sum([...borne.values()]), enterpriseIds.length);
+  const others = [...borne.keys()].filter((member) => borne.get(member) && !enterpriseIds.includes(member)).sort();
+  return [...enterpriseIds, ...others].map((enterpriseId) => {
+    const own = comparedPart(borne.get(enterpriseId) ?? 0);
+    return enterpriseIds.includes(enterpriseId)
+      ? { enterpriseId, alone: amount(alone), cost: amount(own + subsidy), subsidy: amount(subsidy) }
+      : { enterpriseId, alone: amount(0), cost: amount(own), subsidy: amount(0) };
   });
 }
 
@@ -86,7 +89,7 @@ const fields = {
   reason: optional(reasonSchema, 'Why it was cancelled. Absent if it took place.'),
   enterpriseIds: optional(
     Type.Array(enterpriseIdSchema, { maxItems: maxContributions, uniqueItems: true }),
-    'The contributing members that had what each would have paid for alone, such as a stand. Only these members have a saving. Absent to keep those named before; at first, there are none.',
+    'The contributing members that had what each would have paid for alone, such as a stand. Only these members have a saving; what other members paid towards it is their loss. Absent to keep those named before; at first, there are none.',
   ),
 };
 

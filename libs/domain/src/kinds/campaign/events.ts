@@ -166,8 +166,8 @@ export const CampaignEnded = defineEvent(
       'The members that had what they would have paid for alone.',
     ),
     /**
-     * For each of these members: the price that it would have paid alone, its equal share of the joint cost, and the
-     * part of this share that others paid.
+     * For each contributor: the price that it would have paid alone, its cost, and the part of this cost that no member
+     * paid. Earlier versions shared the cost equally among these members.
      */
     parts: Type.Array(
       objectSchema({ enterpriseId: enterpriseIdSchema, alone: moneySchema, cost: moneySchema, subsidy: moneySchema }),

@@ -15,7 +15,7 @@ import type { CampaignEvent } from './events';
 import type { CampaignState } from './state';
 
 /** A saving is measured against the price that a member would pay alone. HARD: this price was quoted independently. */
-const standalone = { basis: 'STANDALONE', class: 'HARD' } as const;
+export const standalone = { basis: 'STANDALONE', class: 'HARD' } as const;
 
 /**
  * The facts that follow from each event of a campaign. The indicators are computed from facts. How much each member

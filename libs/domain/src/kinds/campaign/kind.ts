@@ -4,6 +4,7 @@ import { defineKind } from '../../framework/kind';
 import { campaign } from '.';
 import * as campaignEvents from './events';
 import { campaignFacts } from './facts';
+import { campaignResults } from './results';
 import { campaignProposals } from './proposals';
 import { campaignRefusals } from './refusals';
 import { campaignSettlementProcess } from './settlement';
@@ -13,6 +14,7 @@ export const campaignKind = defineKind({
   aggregates: [campaign],
   events: campaignEvents,
   facts: campaignFacts,
+  results: campaignResults,
   proposals: campaignProposals,
   process: campaignSettlementProcess,
 });

@@ -93,3 +93,12 @@ export const spentOn = ({ costs }: Campaign, name: string): number =>
   sumBy([...costs.values()], ({ line, amount, awaitsApproval, voided }) =>
     line === name && !awaitsApproval && !voided ? amount.minor : 0,
   );
+
+/** The budget lines that have a price alone and on which money was spent: both totals, in minor units. */
+export function comparedSpending(campaign: Campaign): { alone: number; compared: number } {
+  const lines = campaign.lines.filter(({ name, alone }) => alone && spentOn(campaign, name) > 0);
+  return {
+    alone: sumBy(lines, ({ alone }) => alone?.minor ?? 0),
+    compared: sumBy(lines, ({ name }) => spentOn(campaign, name)),
+  };
+}

@@ -5,6 +5,7 @@ import { noFacts } from '../../framework/fact-table';
 import { consortium } from './aggregate';
 import { consortiumEvents } from './events';
 import { consortiumFacts } from './facts';
+import { consortiumResults } from './results';
 import { rulePack, rulePackEvents } from './packs/packs';
 import { consortiumProposals } from './proposals';
 import { consortiumRefusals } from './refusals';
@@ -16,6 +17,7 @@ export const consortiumKind = defineKind({
   aggregates: [consortium],
   events: consortiumEvents,
   facts: consortiumFacts,
+  results: consortiumResults,
   proposals: consortiumProposals,
   process: consortiumProcess,
 });

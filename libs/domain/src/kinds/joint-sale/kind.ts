@@ -3,6 +3,7 @@ import { defineKind } from '../../framework/kind';
 import { jointSale } from './aggregate';
 import { jointSaleEvents } from './events';
 import { jointSaleFacts } from './facts';
+import { jointSaleResults } from './results';
 import { saleProposals } from './proposals';
 import { saleRefusals } from './refusals';
 import { saleSettlementProcess } from './settlement';
@@ -12,6 +13,7 @@ export const jointSaleKind = defineKind({
   aggregates: [jointSale],
   events: jointSaleEvents,
   facts: jointSaleFacts,
+  results: jointSaleResults,
   proposals: saleProposals,
   process: saleSettlementProcess,
 });

@@ -6,6 +6,7 @@ import { supplyAgreement } from './agreement/commands';
 import * as agreementEvents from './agreement/events';
 import { roundEvents } from './events';
 import { agreementFacts, roundFacts } from './facts';
+import { roundResults } from './results';
 import { ArticlesListed, priceList, type PriceListEvent, type PriceListState } from './price-list/price-list';
 import { agreementProposals, roundProposals } from './proposals';
 import { roundRefusals } from './refusals';
@@ -28,6 +29,7 @@ export const orderRoundKinds = [
     aggregates: [orderRound],
     events: roundEvents,
     facts: roundFacts,
+    results: roundResults,
     proposals: roundProposals,
     process: roundSettlementProcess,
   }),

@@ -3,6 +3,7 @@ import { defineKind } from '../../framework/kind';
 import { sharedAsset } from './aggregate';
 import { sharedAssetEvents } from './events';
 import { sharedAssetFacts } from './facts';
+import { sharedAssetResults } from './results';
 import { assetProposals } from './proposals';
 import { assetRefusals } from './refusals';
 import { assetSettlementProcess } from './settlement';
@@ -12,6 +13,7 @@ export const sharedAssetKind = defineKind({
   aggregates: [sharedAsset],
   events: sharedAssetEvents,
   facts: sharedAssetFacts,
+  results: sharedAssetResults,
   proposals: assetProposals,
   process: assetSettlementProcess,
 });

@@ -13,7 +13,7 @@ import type { HireBasis } from '../events/enums';
 import { factIds } from '../../../parts/fact-ids';
 
 /** A hire rate is supported by evidence of a real price. The cost of owning an asset is computed from estimates. */
-const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
+export const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
   HIRE_RATE: 'HARD',
   OWN_OWNERSHIP: 'SOFT',
 };

@@ -1,0 +1,103 @@
+// Reads the lines that `results` is asked for, if the viewer may see them.
+import { memoize } from 'es-toolkit';
+import { associationBook, bookOf } from '@jointly/domain';
+import { kindOfAction, type ResultSheet } from '@jointly/indicators';
+import { earliest, idsOf, later, type ActionRef, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { wholeList, type EnterpriseDocument, type Scope } from '@jointly/read-models';
+import { notFound } from '../../core/http/fault';
+import { listMonthEnds } from '../../core/lists/period';
+import { loadConsortium, requireAssociation } from '../../core/queries/states';
+import type { ReadModels } from '@jointly/installation';
+import { actionStream } from '../../core/rights/permit';
+import type { Viewer } from '../../core/rights/viewer';
+import { withinPermit } from '../accounts/book-rights';
+import { findClusterScope, requireCluster } from '../programme/cluster-actions';
+import { checkPeriod, chooseTimes, type ResultTimes } from './results-period';
+import type { ResultsArgs } from './results.args';
+
+const onlyOfficers =
+  'Only coordinators and treasurers can see the results of a period. For your own figures, give your enterpriseId.';
+
+/** Every filter narrows the answer, so the rights in the narrowest one are enough. @throws Fault */
+async function permitTimes(person: Viewer, args: ResultsArgs, times: ResultTimes): Promise<ResultTimes> {
+  const { actionId, book, clusterId, enterpriseId } = args;
+  // Roles that are limited to other clusters do not count. Without a filter, no limited role counts.
+  const viewer = await person.withRightsIn(actionId ?? book ?? clusterId ?? '');
+  if (viewer.isCoordinatorOrTreasurer) return times;
+  return withinPermit(
+    person,
+    { ...times, book: actionId ?? book ?? null, partyId: enterpriseId ?? null },
+    onlyOfficers,
+  );
+}
+
+/** @throws Fault NOT_FOUND */
+async function findScope(person: Viewer, args: ResultsArgs, models: ReadModels): Promise<Scope> {
+  const { clusterId, book, kind, actionId, enterpriseId } = args;
+  const ofMember = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
+  if (!(clusterId ?? book ?? kind ?? actionId)) return ofMember;
+  if (clusterId) await requireCluster(clusterId, models);
+  if (actionId) await requireAction(actionId, models);
+  const cluster = clusterId ? await findClusterScope(await person.within(clusterId), clusterId, models) : {};
+  const fits = (action: ActionRef): boolean =>
+    kindOfAction(action) !== null &&
+    (!kind || kindOfAction(action) === kind) &&
+    (!book || bookOf(action.id) === book) &&
+    (!actionId || action.id === actionId);
+  return { ...ofMember, action: idsOf((await models.results.actions(cluster.action)).filter(fits)) };
+}
+
+async function requireAction(id: string, { association, load }: ReadModels): Promise<void> {
+  const stream = actionStream(association, id);
+  if (!stream || (await load(stream)).revision < 0) throw notFound('joint action');
+}
+
+/** The enterprises that participation is measured against. Those of a consortium hold its shares now. @throws Fault */
+export async function listEnterprises(args: ResultsArgs, models: ReadModels): Promise<readonly EnterpriseDocument[]> {
+  const { clusterId, book, enterpriseId } = args;
+  const consortium = book && book !== associationBook ? await loadConsortium(book, models) : undefined;
+  if (consortium?.status === 'ABSENT') throw notFound('consortium');
+  const found = enterpriseId
+    ? await models.directory.enterprisesById([enterpriseId])
+    : (await models.directory.enterprises(wholeList, clusterId ? { clusterId } : {})).entries;
+  if (enterpriseId && found.length === 0) throw notFound('enterprise');
+  return consortium ? found.filter(({ id }) => consortium.shares.has(id)) : found;
+}
+
+export const wasMemberBefore = ({ memberships }: EnterpriseDocument, end: Instant): boolean =>
+  memberships.some((span) => span.start < end && (span.end === null || span.end >= end));
+
+/** A consortium itself is not counted as a member, since its members are. */
+export const listMembersBefore = (enterprises: readonly EnterpriseDocument[], end: Instant): EnterpriseId[] =>
+  idsOf(enterprises.filter((enterprise) => enterprise.kind !== 'CONSORTIUM' && wasMemberBefore(enterprise, end)));
+
+/** What was asked for, as far as the viewer may see it. @throws Fault */
+export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: ReadModels) {
+  const { timeZone, currency } = await requireAssociation(models);
+  // An auditor's last 12 months are those of the permit.
+  const permitEnd = viewer.isCoordinatorOrTreasurer || args.enterpriseId ? undefined : viewer.permit?.scope.end;
+  const now = permitEnd ? earliest(later(permitEnd, -1), models.clock.now()) : models.clock.now();
+  const times = await permitTimes(viewer, args, chooseTimes(args, timeZone, now));
+  checkPeriod(times, args);
+  const { periodStartsAt: from, periodEndsAt: until } = times;
+  return {
+    scope: await findScope(viewer, args, models),
+    enterprises: await listEnterprises(args, models),
+    period: { from, until },
+    asOf: args.end ? later(until, -1) : times.asOf,
+    monthEnds: [...listMonthEnds(from, until, timeZone)],
+    currency,
+  };
+}
+export type ResultsQuestion = Awaited<ReturnType<typeof permitQuestion>>;
+
+export async function readSheet(question: ResultsQuestion, models: ReadModels): Promise<ResultSheet> {
+  const { scope, enterprises, period, asOf } = question;
+  return {
+    ...question,
+    lines: await models.results.lines(scope, { period, asOf }),
+    membersBefore: memoize((end: Instant) =>
+      listMembersBefore(enterprises, asOf ? earliest(end, later(asOf, 1)) : end),
+    ),
+  };
+}

@@ -1,0 +1,42 @@
+// The period that `results` is asked for.
+import { localTime } from '@jointly/domain';
+import { days, instant, later, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { badInput } from '../../core/http/fault';
+import { requirePeriod } from '../../core/lists/period';
+import { maxYears, type ResultsArgs } from './results.args';
+
+export interface ResultTimes {
+  readonly periodStartsAt: Instant;
+  readonly periodEndsAt: Instant;
+  readonly asOf?: Instant;
+}
+
+/** The times that were asked for, or else the last 12 months. @throws Fault BAD_USER_INPUT */
+export function chooseTimes(args: ResultsArgs, timeZone: string, now: Instant): ResultTimes {
+  if (args.start ?? args.end) return recordedTimes(args);
+  const nextDay = localTime(args.asOf ?? now, timeZone)
+    .add({ days: 1 })
+    .startOfDay();
+  const periodEndsAt = args.periodEndsAt ?? instant(nextDay.epochMilliseconds);
+  const firstDay = localTime(later(periodEndsAt, -1), timeZone).with({ day: 1 }).subtract({ months: 11 }).startOfDay();
+  const periodStartsAt = args.periodStartsAt ?? instant(firstDay.epochMilliseconds);
+  return { periodStartsAt, periodEndsAt, ...(args.asOf && { asOf: args.asOf }) };
+}
+
+function recordedTimes({ start, end, periodStartsAt, periodEndsAt, asOf }: ResultsArgs): ResultTimes {
+  if (start && end && !periodStartsAt && !periodEndsAt && !asOf) return { periodStartsAt: start, periodEndsAt: end };
+  const message =
+    'Give start and end together, and no other time. Or use periodStartsAt, periodEndsAt and asOf instead.';
+  throw badInput(message, { field: start ? 'end' : 'start' });
+}
+
+/** @throws Fault BAD_USER_INPUT, which names the arguments that the client used */
+export function checkPeriod({ periodStartsAt: start, periodEndsAt: end }: ResultTimes, args: ResultsArgs): void {
+  const maxDays = maxYears * 366;
+  if (args.end) requirePeriod({ start, end }, maxDays);
+  const field = { field: 'periodEndsAt' };
+  if (start >= end)
+    throw badInput('periodEndsAt must be after periodStartsAt. An auditor must ask within the permit’s period.', field);
+  if (millisecondsBetween(start, end) > days(maxDays))
+    throw badInput(`The period may be ${maxYears} years long at most. Ask for less at once.`, field);
+}

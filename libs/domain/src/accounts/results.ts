@@ -1,0 +1,87 @@
+// What the accounts say about results: members' bills and credits, and what the association bears.
+import { sumMinor, type AccountHeading, type EnterpriseId, type Instant, type ResultFact } from '@jointly/kernel';
+import type { ResultTable } from '../framework/fact-table';
+import { getOrThrow } from '../framework/get-or-throw';
+import { duesKind, incomeAccount, isJointAction } from './chart';
+import type { AccountEvent, Action, RecordedAccountEvent } from './events';
+import { findItem, type AccountState, type Item, type OpenAccount } from './state/account';
+import { getAccountingDate } from './state/dates';
+import { isChangeByDispute, ownersPartId } from './state/item-ids';
+import { signedAmountLeft } from './state/items';
+
+type ChangeOfItems = RecordedAccountEvent<'ItemPosted' | 'ItemRejected' | 'AdvancesFreed' | 'ItemDisputed'>;
+
+export const accountResults: ResultTable<AccountState, AccountEvent> = {
+  ItemPosted: (before, event, account) => [...changedItems(before, event, account), ...postingFacts(event)],
+  ItemRejected: changedItems,
+  AdvancesFreed: changedItems,
+  ItemDisputed: changedItems,
+};
+
+/** A reversal changes its original item, so a correction counts on the day of what it corrects. */
+function changedItems(before: AccountState, { data, occurredAt }: ChangeOfItems, account: OpenAccount): ResultFact[] {
+  return data.standing.flatMap(({ itemId }) => {
+    const item = getOrThrow(account.items, itemId);
+    if (item.undoes !== undefined) return [];
+    const at = item.datedAt ?? occurredAt;
+    return [...memberItemFacts(account, item, at), ...burdenFacts(findItem(before, itemId), item, at)];
+  });
+}
+
+function memberItemFacts({ whose: { party } }: OpenAccount, item: Item, at: Instant): ResultFact[] {
+  const heading = party.kind === 'MEMBER' && item.kind === 'OBLIGATION' && findHeading(item);
+  if (!heading) return [];
+  const { itemId: id, action = { kind: duesKind, id: duesKind }, against } = item;
+  const sign = Math.sign(item.minor);
+  const amounts = { minor: sign * item.left, open: sign * item.open, lost: sign * item.lost };
+  // Other items of capital pay shares back.
+  const isContribution = against === 'capital' && (isOfFunding(action) || id.startsWith('charge_'));
+  return [{ fact: 'item', action, enterprise: party.id as EnterpriseId, id, heading, ...amounts, at, isContribution }];
+}
+
+const isOfFunding = ({ part = '' }: Action): boolean => part.startsWith('funding_');
+
+const duesAccounts = [incomeAccount('DUES'), incomeAccount('JOINING_FEES')];
+
+/** The association passes the founders' money on to the consortium's own record, which invests nothing. */
+const isHeldCapital = (itemId: string): boolean => itemId.startsWith('held_') || itemId.endsWith('_held');
+
+/** Undefined for loans, guarantees, grants and their advances, and other debts outside joint actions. */
+function findHeading({ itemId, action, against = '' }: Item): AccountHeading | undefined {
+  if (duesAccounts.includes(against) || action?.kind === duesKind) return 'dues';
+  if (!action || !isJointAction(action) || isHeldCapital(itemId)) return undefined;
+  if (against === 'surplus') return 'dividends';
+  if (against === 'capital') return action.kind === 'campaign' ? 'billed' : 'invested';
+  if (action.kind === 'consortium' || isOfFunding(action)) return undefined;
+  return action.kind === 'jointSale' || itemId.includes(ownersPartId('')) ? 'earned' : 'billed';
+}
+
+/** What a consortium itself spends or loses changes the value of its shares, and no saving. */
+const canBurden = (action: Action | undefined): action is Action =>
+  action !== undefined && isJointAction(action) && action.kind !== 'consortium';
+
+/** What the item costs the association. A campaign's contributions and grants are spent, and a machine's are kept. */
+function burdenOf(item: Item): number {
+  const ownAccounts = ['cost', 'use', 'income', ...(item.action?.kind === 'campaign' ? ['capital', 'grant'] : [])];
+  const isOwn = item.kind === 'OBLIGATION' && ownAccounts.includes(item.against ?? '');
+  return Math.sign(item.minor) * item.lost - (isOwn ? signedAmountLeft(item) : 0);
+}
+
+function burdenFacts(earlier: Item | undefined, item: Item, at: Instant): ResultFact[] {
+  const { itemId: id, action, against } = item;
+  const minor = burdenOf(item);
+  if (!canBurden(action) || minor === (earlier ? burdenOf(earlier) : 0)) return [];
+  const borne: ResultFact = { fact: 'borne', action, id, minor, at };
+  return against === 'grant' ? [borne, { fact: 'granted', action, id, minor: -minor }] : [borne];
+}
+
+/** Fees and excess costs are transfers to or from the reserve. A surplus that is put aside is neither. */
+function postingFacts(event: RecordedAccountEvent<'ItemPosted'>): ResultFact[] {
+  const { itemId: id, kind, party, action, amount, against, to, lines } = event.data;
+  if (!canBurden(action)) return [];
+  if (party.kind === 'MEMBER' && isChangeByDispute(event.data))
+    return [{ fact: 'disputed', action, enterprise: party.id as EnterpriseId, id, minor: amount.minor }];
+  if (kind !== 'TRANSFER' || [against, to].includes('surplus')) return [];
+  const minor = sumMinor(lines.filter(({ account }) => account === 'reserve' || account === 'loss'));
+  return minor === 0 ? [] : [{ fact: 'borne', action, id, minor, at: getAccountingDate(event) }];
+}

@@ -1,0 +1,67 @@
+// Who got goods in a purchase, and what their bills are compared with.
+import {
+  Decimal,
+  latest,
+  quantityOf,
+  sumAmounts,
+  type EnterpriseId,
+  type Instant,
+  type Quantity,
+  type ResultFact,
+} from '@jointly/kernel';
+import type { ResultTable } from '../../framework/fact-table';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { amountAt } from '../../framework/price';
+import { baselineClass } from '../../parts/baseline';
+import type { BulkPurchaseEvent } from './events';
+import { memberCostOf } from './state/evolve/settlement';
+import type { Purchase } from './state/purchase';
+
+export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
+  DeliveryCompleted: (_before, { occurredAt }, purchase) => {
+    const arrivals = listArrivals(purchase);
+    const at = arrivals.length > 0 ? arrivals.reduce(latest) : occurredAt;
+    return [{ fact: 'happened', action: actionOf(purchase), at }];
+  },
+
+  MemberDeliveryShared: (_before, { data: { enterpriseId: enterprise, quantity }, occurredAt }, purchase) => {
+    const times = quantity.value === '0' ? [] : listArrivals(purchase);
+    const tookPart: ResultFact = { fact: 'tookPart', action: actionOf(purchase), enterprise, times };
+    const { billings, invoicedQuantity } = memberCostOf(purchase, enterprise);
+    if (billings.length === 0) return [tookPart];
+    // Until the member is billed again, only goods count that it both got and was billed for.
+    const counted = quantityOf(Decimal.min(quantity.value, invoicedQuantity), quantity.unit);
+    return [tookPart, compareBill(purchase, enterprise, counted, occurredAt)];
+  },
+
+  MemberCostAllocated: (_before, { data, occurredAt }, purchase) => [
+    compareBill(purchase, data.enterpriseId, data.acceptedQuantity, occurredAt),
+  ],
+};
+
+const actionOf = ({ purchaseId: id }: Purchase) => ({ kind: 'bulkPurchase', id });
+
+/** When goods arrived of which some were accepted. */
+const listArrivals = ({ deliveries }: Purchase): Instant[] =>
+  [...deliveries.values()]
+    .filter(({ inspection }) => inspection && inspection.accepted.value !== '0')
+    .map(({ arrivedAt }) => arrivedAt);
+
+/** An invoice that was voided or credited in full bills no goods. Freight alone would look far cheaper than any baseline. */
+function billsGoods({ invoices }: Purchase): boolean {
+  const shared = [...invoices.values()].filter(({ allocationId }) => allocationId !== undefined);
+  const goods = shared.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'GOODS'));
+  return sumAmounts(goods) > 0;
+}
+
+/** The baselines are those that were fixed when the member committed. */
+function compareBill(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity, at: Instant): ResultFact {
+  const { charged, tax, includesGoods } = memberCostOf(purchase, enterprise);
+  const fixed = includesGoods && billsGoods(purchase) ? getOrThrow(purchase.commitments, enterprise).baselines : [];
+  const baselines = fixed.map(({ baselineId, unitPrice }) => {
+    const { basis } = getOrThrow(purchase.baselines, baselineId);
+    return { basis, class: baselineClass[basis], minor: amountAt(unitPrice, quantity).minor };
+  });
+  const amounts = { bill: charged.minor + tax.minor, compared: charged.minor };
+  return { fact: 'compared', action: actionOf(purchase), enterprise, ...amounts, baselines, at };
+}

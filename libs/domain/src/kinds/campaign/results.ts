@@ -1,0 +1,27 @@
+// What the contributions to a campaign are compared with. Who contributed, and how much, follows from the accounts.
+import { campaignSales, type ResultFact } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import type { ResultTable } from '../../framework/fact-table';
+import type { CampaignEvent } from './events';
+import { standalone } from './facts';
+import { comparedSpending, type CampaignState } from './state';
+
+const kind = 'campaign';
+
+export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
+  CampaignEnded: (before, { data, occurredAt: at }, campaign) => {
+    const { campaignId: id, spent, enterpriseIds: users, parts } = data;
+    const action = { kind, id };
+    const { alone, compared } = comparedSpending(campaign);
+    const baselines = parts.length > 0 ? [{ ...standalone, minor: alone }] : [];
+    const pooled: ResultFact = { fact: 'pooled', action, spent: spent.minor, compared, baselines, users };
+    // Ending it again corrects its figures, and not its day.
+    return requireExisting(before).ended ? [pooled] : [{ fact: 'happened', action, at }, pooled];
+  },
+
+  CampaignSalesReported: (_before, { data: { campaignId: id, enterpriseId: enterprise, amount }, occurredAt: at }) => {
+    const baselines = [{ basis: campaignSales, class: 'SOFT' as const, minor: 0 }];
+    const action = { kind, id, part: 'sales' };
+    return [{ fact: 'compared', action, enterprise, bill: 0, compared: -amount.minor, baselines, at }];
+  },
+};

@@ -1,0 +1,53 @@
+// Who delivered to a sale, and what their proceeds are compared with.
+import { gatePrice, latest, type Instant, type RecordedEvent, type ResultFact } from '@jointly/kernel';
+import { requireExisting } from '../../framework/existing';
+import type { ResultTable } from '../../framework/fact-table';
+import type { JointSaleEvent, SaleData } from './events';
+import { isComplete } from './phase';
+import { latestShares, type JointSaleState, type Sale } from './state';
+
+export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
+  SaleDelivered: (before, event, sale) => {
+    const { enterpriseId: enterprise } = event.data;
+    const own = [...sale.deliveries.values()].filter(({ enterpriseId }) => enterpriseId === enterprise);
+    const times = own.map(({ weighedAt }) => weighedAt);
+    return [{ fact: 'tookPart', action: actionOf(sale), enterprise, times }, ...changedGains(before, event, sale)];
+  },
+
+  SaleProceedsShared: (_before, _event, sale) => {
+    const times = [...sale.deliveries.values()].map(({ weighedAt }) => weighedAt);
+    return times.length > 0 ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }] : [];
+  },
+
+  MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(data, isSettled(sale), occurredAt)],
+  SaleLotSent: changedGains,
+  SaleLotJudged: changedGains,
+  SaleCostRecorded: changedGains,
+  SaleSettlementRecorded: changedGains,
+};
+
+const actionOf = ({ saleId: id }: Pick<Sale, 'saleId'>) => ({ kind: 'jointSale', id });
+
+/** Gains count while the buyer's payment stands, and nothing has changed since the final sharing. */
+const isSettled = (sale: Sale): boolean => sale.shared?.isFinal === true && isComplete(sale);
+
+function changedGains(before: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
+  const counts = isSettled(sale);
+  if (counts === isSettled(requireExisting(before))) return [];
+  return latestShares(sale).map((share) => compareShare(share, counts, occurredAt));
+}
+
+function compareShare(share: SaleData<'MemberProceedsShared'>, counts: boolean, at: Instant): ResultFact {
+  const { enterpriseId: enterprise, quantity, alone, due } = share;
+  const hasGatePrice = alone.minor > 0 || quantity.value === '0';
+  const baselines = counts && hasGatePrice ? [{ basis: gatePrice, class: 'HARD' as const, minor: alone.minor }] : [];
+  return {
+    fact: 'compared',
+    action: actionOf(share),
+    enterprise,
+    bill: -due.minor,
+    compared: -due.minor,
+    baselines,
+    at,
+  };
+}

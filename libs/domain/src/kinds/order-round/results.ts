@@ -1,0 +1,39 @@
+// Who got goods in a round, and what their bills are compared with.
+import { sumMinor, type ResultFact } from '@jointly/kernel';
+import type { ResultTable } from '../../framework/fact-table';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { baselineClass } from '../../parts/baseline';
+import type { RoundEvent } from './events';
+import { takenBy } from './rules/quantities';
+import { takersIn, type Basket, type Round, type RoundState } from './state';
+
+export const roundResults: ResultTable<RoundState, RoundEvent> = {
+  RoundReceiptRecorded: (_before, _event, round) => receiptFacts(round),
+  ArticleAllotted: (_before, _event, round) => receiptFacts(round),
+  RoundGoodsHandedOut: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
+
+  RoundMemberBilled: (_before, { data: { enterpriseId: enterprise }, occurredAt: at }, round) => {
+    const { basis } = round;
+    const { lines, sums } = getOrThrow(round.bills, enterprise);
+    // Returned empties pay a part of the bill. They don't make its goods cheaper.
+    const bill = sums.total - sumMinor(lines.filter(({ kind }) => kind === 'EMPTIES'));
+    const baselines = sums.covered > 0 ? [{ basis, class: baselineClass[basis], minor: sums.alone }] : [];
+    const compared = sums.alone - sums.saving;
+    return [{ fact: 'compared', action: actionOf(round), enterprise, bill, compared, baselines, at }];
+  },
+};
+
+const actionOf = ({ roundId: id }: Round) => ({ kind: 'orderRound', id });
+
+/** Who gets goods is known once all that arrived is allotted. */
+function receiptFacts(round: Round): ResultFact[] {
+  if (!round.receipt || round.allotting) return [];
+  const taking = takersIn(round).map((basket) => takingFact(round, basket));
+  return [{ fact: 'happened', action: actionOf(round), at: round.receipt.receivedAt }, ...taking];
+}
+
+function takingFact(round: Round, basket: Basket): ResultFact {
+  const getsGoods = [...takenBy(round, basket).values()].some((quantity) => quantity !== '0');
+  const times = getsGoods && round.receipt ? [round.receipt.receivedAt] : [];
+  return { fact: 'tookPart', action: actionOf(round), enterprise: basket.enterpriseId, times };
+}

@@ -1,0 +1,140 @@
+// Adds lines up: in all, and by month, kind, joint action or member.
+import { camelCase, orderBy } from 'es-toolkit';
+import {
+  addTo,
+  groupBy,
+  money,
+  type ActionRef,
+  type Currency,
+  type EnterpriseId,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
+import { ratio } from '../figure';
+import type { Period } from '../participation/membership';
+import type { SavingChange } from '../savings/period-savings';
+import type { ResultAmounts, ResultLine } from './line';
+import { jointActionKindSchema, type JointActionKind, type ResultRow } from './row-shape';
+
+const kinds = Object.keys(jointActionKindSchema.words) as JointActionKind[];
+
+/** Null for dues, which belong to no joint action. */
+export const kindOfAction = ({ kind }: Pick<ActionRef, 'kind'>): JointActionKind | null =>
+  kindsByCategory.get(kind) ?? null;
+
+const kindsByCategory = new Map(kinds.map((kind) => [camelCase(kind), kind]));
+
+export const participantsOf = (lines: readonly ResultLine[]): Set<EnterpriseId> =>
+  new Set(lines.flatMap(({ enterprise, amounts }) => (enterprise && amounts.deeds ? enterprise : [])));
+
+function addUpAmounts(lines: readonly ResultLine[]): (name: keyof ResultAmounts) => number {
+  const sums = new Map<string, number>();
+  for (const { amounts } of lines) for (const [name, amount] of Object.entries(amounts)) addTo(sums, name, amount);
+  return (name) => sums.get(name) ?? 0;
+}
+
+const aboutAll = { startsAt: null, endsAt: null, kind: null, actionId: null, enterpriseId: null };
+
+/** @param members those that could have taken part */
+export function addUpResults(
+  lines: readonly ResultLine[],
+  currency: Currency,
+  members: readonly string[] = [],
+): ResultRow {
+  const sum = addUpAmounts(lines);
+  const asMoney = <Name extends keyof ResultAmounts>(...names: Name[]) =>
+    Object.fromEntries(names.map((name) => [name, money(sum(name), currency)])) as Record<Name, Money>;
+  const gained = sum('incomeTogether') - sum('incomeAlone');
+  const membersSaved = sum('costAlone') - sum('costTogether') - sum('subsidy') + gained;
+  const participants = participantsOf(lines);
+  return {
+    ...aboutAll,
+    saved: money(membersSaved - sum('borneByAssociation'), currency),
+    membersSaved: money(membersSaved, currency),
+    gained: money(gained, currency),
+    ...asMoney('borneByAssociation', 'costAlone', 'costTogether', 'subsidy', 'incomeAlone', 'incomeTogether'),
+    ...asMoney('softSaved', 'reportedSales'),
+    participants: ratio(participants.size, new Set([...members, ...participants]).size),
+    actions: new Set(lines.flatMap(({ action, amounts }) => (amounts.deeds ? action.id : []))).size,
+    kept: ratio(sum('kept'), sum('due')),
+    account: asMoney('billed', 'earned', 'invested', 'dividends', 'dues', 'unpaid', 'writtenOff'),
+  };
+}
+
+/** The lines of a period, with what is needed to add them up. */
+export interface ResultSheet {
+  readonly lines: readonly ResultLine[];
+  readonly currency: Currency;
+  readonly period: Period;
+  /** The first moment after each month. The last one ends the period. */
+  readonly monthEnds: readonly Instant[];
+  /** The members just before a moment. */
+  membersBefore(end: Instant): readonly EnterpriseId[];
+}
+
+export const totalRow = (sheet: ResultSheet, lines = sheet.lines): ResultRow =>
+  addUpResults(lines, sheet.currency, sheet.membersBefore(sheet.period.until));
+
+export function rowsByMonth(sheet: ResultSheet): ResultRow[] {
+  const { lines, currency, period, monthEnds } = sheet;
+  const byEnd = groupBy(lines, ({ at }) => monthEnds.find((end) => at < end) ?? '');
+  return monthEnds.map((endsAt, month) => ({
+    ...addUpResults(byEnd.get(endsAt) ?? [], currency, sheet.membersBefore(endsAt)),
+    startsAt: monthEnds[month - 1] ?? period.from,
+    endsAt,
+  }));
+}
+
+const linesByKind = ({ lines }: ResultSheet) =>
+  kinds
+    .map((kind) => ({ kind, lines: lines.filter(({ action }) => kindOfAction(action) === kind) }))
+    .filter((ofKind) => ofKind.lines.length > 0);
+
+export const rowsByKind = (sheet: ResultSheet): ResultRow[] =>
+  linesByKind(sheet).map(({ kind, lines }) => ({ ...totalRow(sheet, lines), kind }));
+
+export function rowsByAction(sheet: ResultSheet): ResultRow[] {
+  const rows = linesByKind(sheet).flatMap(({ kind, lines }) =>
+    [...groupBy(lines, ({ action }) => action.id)].map(([actionId, ofAction]) => ({
+      ...totalRow(sheet, ofAction),
+      kind,
+      actionId,
+    })),
+  );
+  return largestFirst(rows);
+}
+
+export function rowsByMember(sheet: ResultSheet): ResultRow[] {
+  const byMember = groupBy(sheet.lines, ({ enterprise }) => enterprise ?? '');
+  const members = [...new Set([...sheet.membersBefore(sheet.period.until), ...byMember.keys()])].filter(Boolean);
+  return largestFirst(
+    members.map((enterpriseId) => ({
+      ...addUpResults(byMember.get(enterpriseId) ?? [], sheet.currency, [enterpriseId]),
+      enterpriseId,
+    })),
+  );
+}
+
+const largestFirst = (rows: readonly ResultRow[]): ResultRow[] =>
+  orderBy(rows, [({ saved }) => saved.minor, (row) => row.actionId ?? row.enterpriseId], ['desc', 'asc']);
+
+/** The savings against every baseline, for the figures by basis. */
+export const savingsByBaseline = (lines: readonly ResultLine[], currency: Currency): SavingChange[] =>
+  lines.flatMap(({ action, enterprise, at, comparison }) => {
+    if (!comparison || !enterprise) return [];
+    const part = { action, enterprise, recordedAt: at, jointCost: money(comparison.together, currency) };
+    return comparison.baselines.map(({ minor, ...against }) => ({
+      ...part,
+      ...against,
+      baselineCost: money(minor, currency),
+    }));
+  });
+
+/** The figures of each member in each joint action at each moment, in a fixed order. An auditor's replay compares them. */
+export function listResults(lines: readonly ResultLine[]): string[] {
+  const sums = new Map<string, number>();
+  for (const { action, enterprise, at, amounts } of lines)
+    for (const [name, amount] of Object.entries(amounts))
+      addTo(sums, [action.id, enterprise, at, name].join(' '), amount);
+  return [...sums].map((entry) => entry.join(' ')).sort();
+}

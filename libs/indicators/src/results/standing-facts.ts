@@ -1,0 +1,41 @@
+import { groupBy, latest, type Instant, type ResultFact } from '@jointly/kernel';
+
+type Name = ResultFact['fact'];
+export type FactNamed<Wanted extends Name> = Extract<ResultFact, { readonly fact: Wanted }>;
+
+/** A member's part of a joint action or, without either, the joint action as a whole. */
+interface Place {
+  readonly enterprise?: string | undefined;
+  readonly action?: { readonly part?: string | undefined };
+}
+
+export const placeKey = ({ enterprise = '', action }: Place): string => `${enterprise}/${action?.part ?? ''}`;
+
+const slotKey = (fact: ResultFact): string => `${fact.fact}/${placeKey(fact)}`;
+
+/** The facts about one joint action that no later fact has replaced. */
+export class StandingFacts {
+  private readonly facts: readonly ResultFact[];
+  private readonly bySlot: ReadonlyMap<string, readonly ResultFact[]>;
+
+  /** @param recorded in the order of their recording */
+  constructor(recorded: readonly ResultFact[]) {
+    const latestFacts = new Map(recorded.map((fact) => [`${slotKey(fact)}/${'id' in fact ? fact.id : ''}`, fact]));
+    this.facts = [...latestFacts.values()];
+    this.bySlot = groupBy(this.facts, slotKey);
+  }
+
+  named<Wanted extends Name>(name: Wanted): FactNamed<Wanted>[] {
+    return this.facts.filter((fact): fact is FactNamed<Wanted> => fact.fact === name);
+  }
+
+  about<Wanted extends Name>(place: Place, name: Wanted): readonly FactNamed<Wanted>[] {
+    return (this.bySlot.get(`${name}/${placeKey(place)}`) ?? []) as readonly FactNamed<Wanted>[];
+  }
+
+  /** When a fact counts: at the member's last delivery or use, or when the joint action happened, or else at its own time. */
+  dateOf(fact: Place & { readonly at: Instant }): Instant {
+    const times = this.about(fact, 'tookPart')[0]?.times ?? [];
+    return times.length > 0 ? times.reduce(latest) : (this.about({}, 'happened')[0]?.at ?? fact.at);
+  }
+}

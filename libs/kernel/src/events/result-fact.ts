@@ -1,0 +1,55 @@
+// What the results of a period are computed from. Each fact says how something stands, and replaces the earlier fact
+// about the same thing. So a corrected mistake leaves nothing behind. Amounts are in minor units.
+import type { Instant } from '../values/clock';
+import type { EnterpriseId } from '../values/ids';
+import type { ActionRef } from './fact';
+
+/** What the compared things would have cost alone or, of a sale, brought. */
+export interface AmountAlone {
+  readonly basis: string;
+  readonly class: 'HARD' | 'SOFT';
+  readonly minor: number;
+}
+
+export type AccountHeading = 'billed' | 'earned' | 'invested' | 'dividends' | 'dues';
+
+/** Facts about one member. Amounts have the sign of its account: positive if it owes them. */
+interface MemberFacts {
+  /** When it got goods, used a machine, delivered or voted. Empty if it did not after all. */
+  tookPart: { times: readonly Instant[]; isUnconfirmed?: boolean };
+  /** Its whole bill before disputes, and the part of that which is for the compared things. */
+  compared: { bill: number; compared: number; baselines: readonly AmountAlone[]; at: Instant };
+  /** The bill of this part is on a monthly invoice, which is another part of the joint action. */
+  invoiced: { invoice: string };
+  /** A bill or a credit on its account. `lost` was written off. A contribution buys a share or joins a funding. */
+  item: {
+    id: string;
+    heading: AccountHeading;
+    minor: number;
+    open: number;
+    lost: number;
+    at: Instant;
+    isContribution: boolean;
+  };
+  /** A decision on a dispute changed its bill. */
+  disputed: { id: string; minor: number };
+}
+
+/** Facts about a joint action as a whole. */
+interface ActionFacts {
+  /** When the goods arrived, or the campaign ended. */
+  happened: { at: Instant };
+  /** Contributions paid for `spent`. Of that, `compared` is for what each of the `users` would have paid alone. */
+  pooled: { spent: number; compared: number; baselines: readonly AmountAlone[]; users: readonly EnterpriseId[] };
+  /** A grant towards what was spent. */
+  granted: { id: string; minor: number };
+  /** A cost or a loss of the association. Negative for a fee or other money that covers such costs. */
+  borne: { id: string; minor: number; at: Instant };
+}
+
+type Tagged<Facts> = { [Name in keyof Facts]: Readonly<{ fact: Name } & Facts[Name]> }[keyof Facts];
+
+export type ResultFact = { readonly action: ActionRef } & (
+  | (Tagged<MemberFacts> & { readonly enterprise: EnterpriseId })
+  | (Tagged<ActionFacts> & { readonly enterprise?: undefined })
+);

@@ -1,0 +1,47 @@
+// Stores what results are computed from.
+import { latest, type Fact, type Instant, type ResultFact } from '@jointly/kernel';
+import { documents, rows, type Writers } from '@jointly/projections';
+import type { ActionTimes, FactRow } from './documents';
+
+/** Stands for the enterprise of a fact that the results of every member need. */
+export const everyMember = '*';
+
+export type ResultTimes = Omit<ActionTimes, 'since'> & { readonly kind: string };
+
+export const resultTables = {
+  /** Each body is a `ResultFact`. */
+  resultFacts: rows<Pick<FactRow, 'actionId' | 'enterprise' | 'asOf' | 'body'>>({
+    columns: ['actionId', 'enterprise', 'asOf', 'body'],
+    indexes: [
+      ['association', 'enterprise'],
+      ['association', 'actionId'],
+    ],
+  }),
+  resultTimes: documents<ResultTimes, 'actionId' | 'lastAt'>({
+    columns: { actionId: 'actionId', lastAt: 'lastAt' },
+    indexes: [['association', 'actionId']],
+  }),
+};
+
+type Tables = Writers<typeof resultTables>;
+type EventTime = Pick<ResultTimes, 'sequence' | 'asOf'>;
+
+export function storeResultFact(fact: ResultFact, time: EventTime, tables: Tables): void {
+  const enterprise = fact.enterprise ?? (fact.fact === 'borne' ? null : everyMember);
+  tables.resultFacts.append({ actionId: fact.action.id, enterprise, asOf: time.asOf, body: JSON.stringify(fact) });
+  noteResultChange(fact, time, tables);
+}
+
+/** Notes that the results of the fact's joint action have to be computed again. */
+export function noteResultChange(fact: Fact | ResultFact, time: EventTime, { resultTimes }: Tables): void {
+  const { id: actionId, kind } = fact.action;
+  const lastAt = [time.asOf, ...timesNamedBy(fact)].reduce(latest, resultTimes.get(actionId)?.lastAt ?? time.asOf);
+  resultTimes.put(actionId, { actionId, kind, ...time, lastAt });
+}
+
+export function timesNamedBy(fact: Fact | ResultFact): readonly Instant[] {
+  if ('dueAt' in fact) return [fact.dueAt];
+  if ('observedAt' in fact) return [fact.observedAt];
+  if ('times' in fact) return fact.times;
+  return 'at' in fact ? [fact.at] : [];
+}
