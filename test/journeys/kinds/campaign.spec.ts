@@ -200,7 +200,7 @@ test('a campaign', async () => {
   await step('is ended in the console by a person who says which members had a stand', async () => {
     const { campaignId } = await raised();
     const { treasurer } = village.by;
-    const cost = { campaignId, line: 'Stands', amount: birr(700), supplierId: village.supplierId, evidence };
+    const cost = { campaignId, line: 'Stands', amount: birr(600), supplierId: village.supplierId, evidence };
     await treasurer.does('recordCampaignCost', cost);
     const [url, headers] = [`${server.url}/village/campaigns/${campaignId}`, await enters(treasurer)];
     const page = await (await fetch(url, { headers })).text();
@@ -216,9 +216,9 @@ test('a campaign', async () => {
       ({ m1 }) => (m1 as unknown[]).length > 0,
     );
     expect(found).toEqual({
-      m0: [],
-      m1: [{ realised: { saving: { amount: '200.00' } } }],
-      m2: [],
+      m0: [{ realised: { saving: { amount: '-200.00' } } }],
+      m1: [{ realised: { saving: { amount: '700.00' } } }],
+      m2: [{ realised: { saving: { amount: '-200.00' } } }],
     });
   });
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { shownFigures, type ShownFigure } from '@jointly/audit';
 import { platform, type AssociationId } from '@jointly/kernel';
 import { openReadModel, fileStatusOf } from '@jointly/projections';
-import { AccountQueries, accounts, facts, IndicatorQueries, Reader } from '@jointly/read-models';
+import { AccountQueries, accounts, facts, IndicatorQueries, Reader, ResultQueries } from '@jointly/read-models';
 
 /**
  * The figures of an association as the server shows them. Empty if its read models contain nothing yet, and for the
@@ -19,6 +19,7 @@ export async function serverFigures(dataDir: string, association: AssociationId)
     return await shownFigures({
       association,
       indicators: new IndicatorQueries(new Reader(facts, indicators, association)),
+      results: new ResultQueries(new Reader(facts, indicators, association)),
       accounts: new AccountQueries(new Reader(accounts, ledger, association)),
     });
   } finally {

@@ -91,15 +91,19 @@ describe('A campaign', () => {
     expect([story.left, story.balance('bank')]).toEqual([0, 0]);
   });
 
-  it('records no saving for a contributor without a stand', () => {
+  it('records a loss for a contributor without a stand, whose money is no subsidy', () => {
     const story = atTheFair();
     story.spends(1_400);
     expect(story.ends(undefined, [memberId(9)]).refusal).toMatchObject({ code: 'NOT_FOUND', field: 'enterpriseIds.0' });
     story.ends(undefined, [first, second]);
-    const had = { baselineCost: etb(900), jointCost: etb(700), subsidy: etb(400) };
-    expect(story.facts('saving')).toMatchObject([first, second].map((enterprise) => ({ enterprise, ...had })));
+    const had = { baselineCost: etb(900), jointCost: etb(550), subsidy: etb(250) };
+    expect(story.facts('saving')).toMatchObject([
+      { enterprise: first, ...had },
+      { enterprise: second, ...had },
+      { enterprise: memberId(3), baselineCost: etb(0), jointCost: etb(300), subsidy: etb(0) },
+    ]);
     story.does(EndCampaign, {});
-    expect(story.campaign.ended!.parts.map(({ enterpriseId }) => enterpriseId)).toEqual([first, second]);
+    expect(story.campaign.ended?.enterpriseIds).toEqual([first, second]);
   });
 
   it.each([
