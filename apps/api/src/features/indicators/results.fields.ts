@@ -1,6 +1,6 @@
 // Savings, participation and trust in one query.
 import { Type } from '@sinclair/typebox';
-import { once } from 'es-toolkit';
+import { memoize, once } from 'es-toolkit';
 import {
   addUpResults,
   computed,
@@ -41,10 +41,12 @@ const resultsShape = defineDocument(
   },
 );
 
+type AddingUp = (sheet: ResultSheet) => ResultRow | ResultRow[];
+
 /** Each is computed once, and only if a client asks for one of its fields. */
 interface Answer {
-  sheet(): Promise<ResultSheet>;
-  details(): Promise<PeriodResults>;
+  readonly addUp: (rowsOf: AddingUp) => Promise<ReturnType<AddingUp>>;
+  readonly details: () => Promise<PeriodResults>;
 }
 
 /** @throws Fault */
@@ -60,11 +62,12 @@ export const results = defineField('Query', 'results', {
     const { scope, period, asOf, monthEnds, currency, enterprises } = question;
     const members = idsOf(enterprises.filter((enterprise) => wasMemberBefore(enterprise, period.until)));
     const asked = { monthEnds, currency, members, ...(!args.end && { known: { asOf } }) };
+    const sheet = once(() => readSheet(question, models));
     return {
       periodStartsAt: period.from,
       periodEndsAt: period.until,
       formulaVersion: resultsFormulaVersion,
-      sheet: once(() => readSheet(question, models)),
+      addUp: memoize(async (rowsOf: AddingUp) => rowsOf(await sheet())),
       details: once(() => models.periods.results(scope, period, asked)),
     };
   },
@@ -74,15 +77,15 @@ export const total = defineField(resultsShape, 'total', {
   description: 'All three figures for the whole period.',
   type: resultRowShape,
   cost: 100,
-  resolve: async (answer: Answer) => totalRow(await answer.sheet()),
+  resolve: (answer: Answer) => answer.addUp(totalRow),
 });
 
-const breakdown = (name: string, rowsOf: (sheet: ResultSheet) => ResultRow[], description: string) =>
+const breakdown = (name: string, rowsOf: AddingUp, description: string) =>
   defineField(resultsShape, name, {
     description,
     type: Type.Array(resultRowShape),
     cost: 300,
-    resolve: async (answer: Answer) => rowsOf(await answer.sheet()),
+    resolve: (answer: Answer) => answer.addUp(rowsOf),
   });
 
 export const breakdowns = [

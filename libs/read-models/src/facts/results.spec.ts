@@ -1,0 +1,136 @@
+import {
+  DeclareHireBaseline,
+  ExcuseBooking,
+  RecordAssetCost,
+  VerifyHireBaseline,
+  VoidAssetCost,
+} from '@jointly/domain';
+import {
+  AssetStory,
+  CampaignStory,
+  custodian,
+  Disputes,
+  etb,
+  idIn,
+  january,
+  memberId,
+  paper,
+  price,
+  treasurer,
+  verifier,
+  type AssetSetting,
+} from '@jointly/domain/testing';
+import { addUpResults } from '@jointly/indicators';
+import { lookAt } from '../testing/look-at';
+
+const first = memberId(1);
+
+const resultsOf = (story: AssetStory | CampaignStory, scope = {}, times = {}) =>
+  lookAt(story, async ({ results }) => addUpResults(await results.lines(scope, times), 'ETB', story.members));
+
+/** An hour costs members 200, and would cost 300 elsewhere. */
+function press(setting?: AssetSetting): AssetStory {
+  const story = new AssetStory(setting);
+  const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('300'), evidence: paper, source: 'Adama hire' } as const;
+  const declared = story.does(DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00') });
+  story.does(VerifyHireBaseline, { baselineId: idIn(declared, 'baselineId') }, verifier);
+  return story;
+}
+
+const twoHoursOn = (day: number) => [january(day, '07:00'), january(day, '09:00')] as const;
+
+describe.each([
+  ['its own bill', false],
+  ['a monthly invoice', true],
+])('The use of a machine with %s', (_title, isInvoicedMonthly) => {
+  function billed() {
+    const story = press({ rules: { isInvoicedMonthly } });
+    story.uses(1, ...twoHoursOn(7));
+    story.wait(24 * 70);
+    return { story, billId: Object.keys(story.openOn(first))[0] ?? '' };
+  }
+
+  it('counts on the day of the use, before it is paid', async () => {
+    const period = { from: january(7, '00:00'), until: january(8, '00:00') };
+    expect(await resultsOf(billed().story, {}, { period })).toMatchObject({
+      saved: etb(200),
+      participants: { k: 1, n: 3 },
+    });
+  });
+
+  it('saves nothing for the share that is written off, until that is paid after all', async () => {
+    const { story, billId } = billed();
+    story.pay(first, 100_00);
+    story.writeOff(first, billId);
+    expect(await resultsOf(story)).toMatchObject({
+      membersSaved: etb(50),
+      costTogether: etb(100),
+      account: { billed: etb(400), writtenOff: etb(300) },
+    });
+    story.pay(first, 300_00, { obligationId: billId });
+    expect(await resultsOf(story)).toMatchObject({ membersSaved: etb(200), account: { writtenOff: etb(0) } });
+  });
+
+  it('costs what a dispute has left of its bill', async () => {
+    const { story, billId } = billed();
+    const disputes = new Disputes(story);
+    const action = story.account(first).items.get(billId)?.action ?? { kind: '', id: '' };
+    disputes.decides(disputes.opens({ enterpriseId: first, lineId: billId, action }), { amount: etb(250) });
+    expect(await resultsOf(story)).toMatchObject({ costTogether: etb(250), account: { billed: etb(250) } });
+  });
+});
+
+describe('Booked hours that nobody confirmed', () => {
+  function booked() {
+    const story = press({ rules: { isBilledAsBooked: true } });
+    const bookingId = story.book(1, ...twoHoursOn(7));
+    return { story: story.at(january(9, '00:00')), bookingId };
+  }
+
+  it('are a soft saving until they are paid in full', async () => {
+    const { story } = booked();
+    story.pay(first, 300_00);
+    expect(await resultsOf(story)).toMatchObject({ saved: etb(0), softSaved: etb(200) });
+    story.pay(first, 100_00);
+    expect(await resultsOf(story)).toMatchObject({ saved: etb(200), softSaved: etb(0) });
+  });
+
+  it('count for nothing once they are excused', async () => {
+    const { story, bookingId } = booked();
+    story.does(ExcuseBooking, { ...story.naming(bookingId), reason: 'Flood' }, custodian);
+    expect(await resultsOf(story)).toMatchObject({ softSaved: etb(0), participants: { k: 0 } });
+  });
+});
+
+it('The association bears a machine’s repair until fees cover it, and no voided cost', async () => {
+  const story = press();
+  const repair = { category: 'MAINTENANCE', variable: false, amount: etb(500) } as const;
+  story.does(RecordAssetCost, repair, treasurer);
+  const costId = idIn(story.does(RecordAssetCost, repair, treasurer), 'costId');
+  for (const day of [7, 9]) story.uses(1, ...twoHoursOn(day));
+  story.wait(24).does(VoidAssetCost, { costId, reason: 'Recorded twice.' }, treasurer);
+  const period = { from: january(1, '00:00'), until: january(8, '00:00') };
+  expect(await resultsOf(story, {}, { period })).toMatchObject({ borneByAssociation: etb(100), saved: etb(100) });
+  expect(await resultsOf(story)).toMatchObject({ borneByAssociation: etb(0), saved: etb(400) });
+});
+
+it('A member that funds a machine takes part without using it', async () => {
+  const story = new AssetStory({ until: 'REGISTERED' }).funds(1_500);
+  expect(await resultsOf(story, { enterprise: first })).toMatchObject({
+    actions: 1,
+    saved: etb(0),
+    account: { invested: etb(1_500) },
+  });
+});
+
+it('A campaign keeps a member’s money, grants and the association’s loss apart', async () => {
+  const story = new CampaignStory().budgets(2_400).raises(300, 1_200);
+  story.spends(2_400);
+  story.ends();
+  expect(await resultsOf(story, { enterprise: first })).toMatchObject({
+    costTogether: etb(300),
+    subsidy: etb(400),
+    saved: etb(200),
+  });
+  expect(await resultsOf(story)).toMatchObject({ borneByAssociation: etb(300), saved: etb(300) });
+});
