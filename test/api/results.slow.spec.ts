@@ -111,7 +111,7 @@ describe('The query results', () => {
       clusterIds: [village.clusterId],
     });
     expect(await saved(`clusterId: "${village.clusterId}"`, limited)).toBe('300.00');
-    expect(await saved(`clusterId: "", actionId: "${ownFair}"`, limited)).toBe('300.00');
+    expect(await saved(`clusterId: "", actionId: "${ownFair}"`, limited)).toBe('BAD_USER_INPUT');
     expect(await saved(`clusterId: "${village.clusterId}", actionId: "${otherFair}"`, limited)).toBe('FORBIDDEN');
     expect(await saved('', limited)).toBe('FORBIDDEN');
   });

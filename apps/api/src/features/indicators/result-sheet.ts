@@ -1,5 +1,5 @@
 // Reads the lines that `results` is asked for, if the viewer may see them.
-import { memoize, pickBy } from 'es-toolkit';
+import { memoize } from 'es-toolkit';
 import { associationBook, bookOf } from '@jointly/domain';
 import { kindOfAction, type ResultSheet } from '@jointly/indicators';
 import { earliest, idsOf, later, type ActionRef, type EnterpriseId, type Instant } from '@jointly/kernel';
@@ -72,9 +72,7 @@ export const listMembersBefore = (enterprises: readonly EnterpriseDocument[], en
   idsOf(enterprises.filter((enterprise) => enterprise.kind !== 'CONSORTIUM' && wasMemberBefore(enterprise, end)));
 
 /** What was asked for, as far as the viewer may see it. @throws Fault */
-export async function permitQuestion(viewer: Viewer, given: ResultsArgs, models: ReadModels) {
-  // An empty id is no filter, neither for the rights nor for the answer.
-  const args: ResultsArgs = pickBy(given, Boolean);
+export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: ReadModels) {
   const { timeZone, currency } = await requireAssociation(models);
   // An auditor's last 12 months are those of the permit.
   const permitEnd = viewer.isCoordinatorOrTreasurer || args.enterpriseId ? undefined : viewer.permit?.scope.end;
