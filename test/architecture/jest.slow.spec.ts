@@ -47,4 +47,14 @@ describe('Jest', () => {
     const { failed, stderr } = await runJest('--config', config);
     expect([failed, stderr]).toEqual([true, expect.stringContaining('jest.mock has no effect here')]);
   });
+
+  it('fails a test that leaves a rejection unhandled', async () => {
+    const folder = freshFolder();
+    const body = "Promise.reject(new Error('Nobody waits for this.')); setTimeout(done, 10);";
+    writeFileSync(join(folder, 'rejection.spec.ts'), `it('passes', (done) => { ${body} });`);
+    const { transform, testEnvironment } = jest.requireActual('../../jest.config.cjs').projects[0];
+    const config = JSON.stringify({ rootDir: root, roots: [folder], transform, testEnvironment });
+    const { failed, stderr } = await runJest('--config', config);
+    expect([failed, stderr]).toEqual([true, expect.stringContaining('Nobody waits for this.')]);
+  });
 });

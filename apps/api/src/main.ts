@@ -4,6 +4,7 @@ import { onStop } from './stopping';
 import { isAbsolute, resolve } from 'node:path';
 import { isLogReadOnly, logWritable } from '@jointly/installation';
 import { CannotListen, serve, type RunningServer } from './serve';
+import { ignoreErrorsOfAbandonedRows } from './core/graphql/execution/abandoned-rows';
 import { InvalidSettings, readSettings, type Settings } from './core/settings/settings';
 
 /** Faults that an operator can mend. Their message is enough, and a stack trace would only hide it. */
@@ -39,6 +40,7 @@ const mendable = new Set([
 ]);
 
 async function main(): Promise<void> {
+  ignoreErrorsOfAbandonedRows();
   const settings = readSettings(process.env);
   if (!isAbsolute(settings.dataDir)) settings.dataDir = resolve(settings.dataDir);
   const startedReadOnly = isLogReadOnly(settings);

@@ -65,6 +65,7 @@ export class SackResolver {
 
   @ResolveField(() => [Sack])
   others(): object[] {
+    // In the other order, graphql would leave a rejection unhandled (see abandoned-rows.ts), which fails a test.
     return [null, 'FINE'].map(fillSack);
   }
 
