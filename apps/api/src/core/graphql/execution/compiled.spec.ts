@@ -26,8 +26,8 @@ beforeAll(async () => {
 });
 afterAll(() => server.close());
 
-async function send(payload: object) {
-  const headers = { authorization: 'Bearer token', accept: 'application/graphql-response+json' };
+async function send(payload: object, accept = 'application/graphql-response+json') {
+  const headers = { authorization: 'Bearer token', accept };
   const { statusCode, body } = await server.inject({ method: 'POST', url: '/graphql', headers, payload });
   return { status: statusCode, ...JSON.parse(body.replaceAll(/"correlationId":"[^"]*"/g, '"correlationId":""')) };
 }
@@ -74,6 +74,15 @@ describe('A query that is used often', () => {
     const { status, errors } = await steadyAnswerTo(echo, variables);
     expect([status, errors[0].extensions.code]).toEqual([400, 'GRAPHQL_VALIDATION_FAILED']);
     expect(errors[0].message).toMatch(/^Variable "\$order"/);
+  });
+
+  it.each([
+    ['null data without variables', { query: `${echo} # none` }, null],
+    ['null data for an unknown operation', { query: '{ sack { id } }', operationName: 'Fill' }, null],
+    ['no data with wrong variables', { query: `${echo} # wrong`, variables: {} }, undefined],
+  ])('gives a client of plain JSON %s, as released versions do', async (_what, request, data) => {
+    for (let use = 0; use < 3; use++)
+      expect(await send(request, 'application/json')).toEqual({ status: 200, data, errors: [expect.anything()] });
   });
 
   it.each([

@@ -25,5 +25,5 @@ export function requireExecutable(request: ExecutionArgs): void {
   const { errors } = operation
     ? getVariableValues(schema, operation.variableDefinitions ?? [], variableValues ?? {}, { maxErrors: 50 })
     : executeSync(request);
-  if (errors) throw invalidRequest(errors);
+  if (errors) throw Object.assign(invalidRequest(errors), { lacksVariables: variableValues === undefined });
 }

@@ -95,16 +95,20 @@ function sendInvalid(error: MercuriusError, request: FastifyRequest, reply: Fast
     const code = reason.message.startsWith('Syntax Error') ? 'GRAPHQL_PARSE_FAILED' : 'GRAPHQL_VALIDATION_FAILED';
     return located(reason, errorBody(new Fault(code, reason.message, 400), request));
   });
+  // Released versions answer such a request with `data: null`, and programs may rely on that.
+  const hasNullData = error.lacksVariables && mediaType !== graphqlResponse;
   // To a client that only knows application/json, a status other than 200 would mean that this is no GraphQL answer.
   void reply
     .code(mediaType === graphqlResponse ? 400 : 200)
     .type(`${mediaType}; charset=utf-8`)
-    .send({ errors });
+    .send(hasNullData ? { data: null, errors } : { errors });
 }
 
 interface MercuriusError extends Error {
   readonly code?: string;
   readonly errors?: readonly unknown[];
+  /** The document is valid, but can't be executed, and the request has no `variables`. */
+  readonly lacksVariables?: boolean;
 }
 
 /** The errors that a client can correct in its document or variables; none for a body of the wrong form. */
