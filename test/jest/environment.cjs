@@ -54,6 +54,8 @@ module.exports = class extends TestEnvironment {
     // Node keeps the context that Jest has just made, with a copy of `process` that leads to the previous test file.
     delete this.global.process;
     this.global = Object.assign(globalThis, { loadOnce: require, serverLog });
+    // Otherwise, `jest.useFakeTimers` would replace the timers of that unused context.
+    this.fakeTimersModern = new this.fakeTimersModern.constructor({ config: config.projectConfig, global: globalThis });
     require('pino').destination = () => serverLog;
     takeLog();
   }

@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import timers from 'node:timers/promises';
 import { GraphQLClient, Refused } from './graphql-client';
 
 interface Asked {
@@ -33,6 +34,7 @@ describe('The command line as a client of the server', () => {
     client = new GraphQLClient(url, 'token');
   });
 
+  afterEach(() => jest.restoreAllMocks());
   afterAll(() => server.close());
 
   const done = { consistencyToken: 'seen-1', userErrors: [] };
@@ -63,6 +65,7 @@ describe('The command line as a client of the server', () => {
   });
 
   it('reports the percentage while the server still builds its read models', async () => {
+    jest.spyOn(timers, 'setTimeout').mockResolvedValue(undefined);
     const preparing = (percent: number) => ({
       errors: [{ message: 'Wait.', extensions: { code: 'PROJECTION_BEHIND', percent } }],
     });

@@ -11,6 +11,11 @@ import { accessTokenPrefix, BadToken, tokenVerifier } from './tokens';
 
 const local = () => openLocalIssuer(mkdtempSync(join(tmpdir(), 'jointly-tokens-')));
 
+afterEach(() => {
+  jest.useRealTimers();
+  jest.restoreAllMocks();
+});
+
 describe('the access token of an app', () => {
   const { session: key } = deriveSecrets(Buffer.alloc(32, 1));
   const grant = (ms: number) =>
@@ -45,7 +50,11 @@ describe('a token of this installation', () => {
     const verifier = tokenVerifier({ authAudience: 'jointly' }, issuer);
     const token = await issuer.mint('almaz', 10);
     await verifier.verify(token);
-    await new Promise((wait) => setTimeout(wait, 10_500));
+    expect(verifier.known(token)).toBeDefined();
+    jest.spyOn(performance, 'now').mockReturnValue(performance.now() + 10_500);
+    // The cache keeps the time that it has read for a millisecond.
+    await new Promise((wait) => setTimeout(wait, 5));
+    jest.useFakeTimers({ now: Date.now() + 10_500, doNotFake: ['performance', 'nextTick', 'queueMicrotask'] });
     expect(verifier.known(token)).toBeUndefined();
     await expect(verifier.verify(token)).rejects.toThrow('expired');
   });

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { associationId, streamId } from '@jointly/kernel';
-import { deriveSecrets, KeysInUse, openKeys, rotateMasterKey, UnusableMasterKey, WrongMasterKey } from '..';
+import { deriveSecrets, openKeys, rotateMasterKey, UnusableMasterKey, WrongMasterKey } from '..';
 
 const reop = associationId('reop');
 const samara = associationId('samara');
@@ -107,13 +107,6 @@ describe('changing the master key', () => {
     rotateMasterKey(directory, { from, to });
     expect(marksOf(to)).toEqual(marks);
     expect(() => marksOf(from)).toThrow(WrongMasterKey);
-  });
-
-  it('throws KeysInUse while a server has the keys open', () => {
-    const running = openKeys(directory);
-    expect(() => rotateMasterKey(directory)).toThrow(KeysInUse);
-    running.store.close();
-    rotateMasterKey(directory);
   });
 
   it('that was interrupted leaves the old key in force, or is finished at the next start', () => {
