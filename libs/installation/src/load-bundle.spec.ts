@@ -1,0 +1,51 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { cachedDataVersionTag } from 'node:v8';
+import { loadBundle } from './load-bundle';
+
+describe('loadBundle', () => {
+  const cacheName = `bundle.js.${cachedDataVersionTag()}.cache`;
+  let folder: string;
+
+  beforeEach(() => {
+    jest.useFakeTimers({ doNotFake: ['nextTick'] });
+    folder = mkdtempSync(join(tmpdir(), 'jointly-bundle-'));
+    const bundle = '(function (module, require, file, folder) { module.exports = [require("./crop.json"), folder]; })';
+    writeFileSync(join(folder, 'bundle.js'), bundle);
+    mkdirSync(join(folder, 'app'));
+    writeFileSync(join(folder, 'app/crop.json'), '"teff"');
+  });
+  afterEach(() => jest.useRealTimers());
+
+  function load(): unknown {
+    const entry = { filename: join(folder, 'app/main.js') } as NodeJS.Module;
+    loadBundle(join(folder, 'bundle.js'), entry);
+    return entry.exports;
+  }
+
+  it('runs a bundle as if it were in the place of its entry', () => {
+    expect(load()).toEqual(['teff', join(folder, 'app')]);
+  });
+
+  it('saves the compiled code after the first start only', () => {
+    const first = load();
+    jest.runAllTimers();
+    expect(readdirSync(folder)).toEqual(['app', 'bundle.js', cacheName]);
+    expect(load()).toEqual(first);
+    expect(jest.getTimerCount()).toBe(0);
+  });
+
+  it('replaces a cache that V8 rejects', () => {
+    writeFileSync(join(folder, cacheName), 'no code');
+    expect(load()).toContain('teff');
+    jest.runAllTimers();
+    expect(readFileSync(join(folder, cacheName), 'utf8')).not.toBe('no code');
+  });
+
+  it('goes on if the cache can’t be written', () => {
+    load();
+    rmSync(folder, { recursive: true });
+    expect(() => jest.runAllTimers()).not.toThrow();
+  });
+});
