@@ -11,13 +11,9 @@ import {
   type SequencedEvent,
 } from '@jointly/event-store';
 import { allProcesses } from '@jointly/domain';
-import type { RecordedEvent } from '@jointly/kernel';
 import { createSealer, openKeys } from '@jointly/privacy';
-import { Consequences, ControlledClock, isLeaving, ProcessDatabase, startProcesses } from '@jointly/processes';
+import { Consequences, ControlledClock, hasConsequences, ProcessDatabase, startProcesses } from '@jointly/processes';
 import { aggregates, registry } from '@jointly/installation';
-
-const hasConsequences = (event: RecordedEvent): boolean =>
-  isLeaving(event) || allProcesses.some(({ react }) => react(event).length > 0);
 
 /**
  * Lets all processes read the log of a stopped server from the beginning, as after a restore, since a backup has no
@@ -26,7 +22,7 @@ const hasConsequences = (event: RecordedEvent): boolean =>
  */
 export async function startOver(directory: string): Promise<readonly string[]> {
   const events = await eventsAfter(directory);
-  if (!events.some(hasConsequences)) return [];
+  if (!hasConsequences(events, allProcesses)) return [];
   const keys = openKeys(join(directory, 'keys'));
   const store = await openSqliteEventStore({ directory: join(directory, 'log') });
   const sealer = createSealer(keys.store, keys.secrets, () => undefined);

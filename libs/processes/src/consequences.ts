@@ -1,5 +1,6 @@
 import { LRUCache } from 'lru-cache';
 import type { CommandRequest, Outcome, Position, StreamReader } from '@jointly/event-store';
+import type { RecordedEvent } from '@jointly/kernel';
 import { isLeaving, leaving } from './leaving';
 import { processOf, type Process, type ProcessManager } from './process';
 import type { ProcessDatabase } from './process-database';
@@ -9,6 +10,10 @@ import type { RunningProcesses } from './run';
 const patience = 2_000;
 
 type Execute = (request: CommandRequest) => Promise<Outcome>;
+
+/** Whether a command may follow from one of these events. */
+export const hasConsequences = (events: readonly RecordedEvent[], managers: readonly ProcessManager[]): boolean =>
+  events.some((event) => isLeaving(event) || managers.some((manager) => manager.react(event).length > 0));
 
 /**
  * Delays the answer to a command until the commands that follow from it are done too. Whether there are any is known
@@ -37,11 +42,8 @@ export class Consequences {
   /** The outcome of a command, with the position at which all its consequences can be read. */
   async of(outcome: Outcome, { reached }: Pick<RunningProcesses, 'reached'>): Promise<Outcome> {
     const { events, position, repeated } = outcome;
-    const hasConsequences = events.some(
-      (event) => isLeaving(event) || this.managers.some((manager) => manager.react(event).length > 0),
-    );
     // A repeated command returns no events, but consequences of the first one may still be under way.
-    if (!hasConsequences && !repeated) return outcome;
+    if (!hasConsequences(events, this.managers) && !repeated) return outcome;
     const correlationId = events.at(-1)?.metadata.correlationId ?? (await this.firstCorrelationId(outcome));
     // The end moves on with every consequence, since consequences can have consequences too.
     const end = (): Position => latest(position, this.lastPositions.get(correlationId));

@@ -1,9 +1,8 @@
 // Work that follows from events: deadlines, commands on other streams, and erasures.
 export { advance, ControlledClock } from './controlled-clock';
-export { Consequences } from './consequences';
+export { Consequences, hasConsequences } from './consequences';
 export { erasure } from './erasure';
 export type { ProcessStatus } from './follower';
-export { isLeaving } from './leaving';
 export { ownFirst } from './own-first';
 export { processOf, type Process, type ProcessManager } from './process';
 export { ProcessDatabase } from './process-database';
