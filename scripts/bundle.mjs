@@ -38,7 +38,7 @@ async function compileDecorators(source) {
   return (await swc.transform(source, { swcrc: false, jsc: { target, parser, transform: jsc.transform } })).code;
 }
 
-/** Errors and GraphQL types are named after their classes. Keeping the names of all functions would cost 30 MB. */
+/** Errors and GraphQL types are named after their classes. Other files don't keep their names, which saves memory. */
 async function compileClasses(source, loader) {
   const withoutDecorators = /^\s*@[A-Z(]/m.test(source) ? await compileDecorators(source) : source;
   return (await transform(withoutDecorators, { ...language, loader, keepNames: true })).code;
