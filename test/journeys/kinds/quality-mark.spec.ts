@@ -1,0 +1,47 @@
+import { proposals, repeatLater, verdict, type Client } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { evidence, found, type Village } from '../../scenes/village';
+
+const criteria = { title: 'Pure oil', requirements: 'No additives.', years: 3, evidence };
+
+async function readHolders(reader: Client, id: string): Promise<object[]> {
+  const query = 'query ($id: ID!) { qualityMark(id: $id) { holders(first: 5) { nodes { standing code } } } }';
+  return (await reader.ask(query, { id })).qualityMark.holders.nodes;
+}
+
+/** Resolves to the input with which the coordinator accepts the result. */
+async function recordAudit(auditor: Client, holder: object, subject: string, passed: boolean) {
+  const findings = passed ? 'The oil is pure.' : 'Two bottles have palm oil in them.';
+  return verdict(await auditor.does('recordMarkAudit', { ...holder, subject, passed, findings, evidence }, proposals));
+}
+
+test('a quality mark, from an application to a licence that is suspended and given back', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  afterTest(repeatLater(() => server));
+  const village = await found(server, 'village', 1);
+  const { coordinator, inspector, verifier } = village.by;
+  const [member] = village.members as [Village['members'][number]];
+  const { markId } = await coordinator.does('setUpQualityMark', criteria, 'markId');
+  const holder = { markId, enterpriseId: member.enterpriseId };
+
+  await step('is given to a member that passes its audit', async () => {
+    await member.by.does('applyForMark', { ...holder, products: ['Niger oil'], criteriaVersion: 1 });
+    await coordinator.does('decide', await recordAudit(inspector, holder, 'APPLICATION', true));
+    expect(await readHolders(member.by, markId)).toEqual([{ standing: 'VALID', code: expect.any(String) }]);
+  });
+
+  await step('is suspended after a failed audit, once the member has answered', async () => {
+    const suspension = await recordAudit(inspector, holder, 'LICENCE', false);
+    expect(await coordinator.isRefused('decide', suspension)).toBe('NOTICE_RUNS');
+    await member.by.does('answerMarkNotice', { ...holder, reply: 'We have changed our bottler.' });
+    await coordinator.does('decide', suspension);
+    expect(await readHolders(member.by, markId)).toMatchObject([{ standing: 'SUSPENDED' }]);
+  });
+
+  await step('is valid again after the next audit is passed', async () => {
+    await coordinator.does('decide', await recordAudit(verifier, holder, 'LICENCE', true));
+    expect(await readHolders(member.by, markId)).toMatchObject([{ standing: 'VALID' }]);
+  });
+});
