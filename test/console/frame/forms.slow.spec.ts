@@ -5,7 +5,14 @@ import { signedIn, type Browsing } from '../../harness/sign-in';
 import { afterTest, step } from '../../harness/story';
 import { giveRole, type Village } from '../../scenes/village';
 import { releasedServer } from '../../released/release';
-import { formsOn, onePageOfEachKind, outlineOfForms, withoutNumbers, type Form } from './found-forms';
+import {
+  formsOn,
+  oneDownloadOfEachKind,
+  onePageOfEachKind,
+  outlineOfForms,
+  withoutNumbers,
+  type Form,
+} from './found-forms';
 
 /** The console reads these in the same way for every mutation. */
 const generalFields = new Set(['do', 'idempotencyKey', 'then', 'notice.done']);
@@ -69,11 +76,12 @@ test('People open all pages and send all forms, on the data of a release', async
     await step('never answer 403 or a server error', async () => {
       const failed: string[] = [];
       const choices = new Map(['coordinator', 'treasurer', 'member-1'].map((role) => [role, onePageOfEachKind()]));
+      const isNewDownload = oneDownloadOfEachKind();
       const byOutline = new Map<string, { page: Crawled; open: Browsing }>();
       for (const [association, who] of people) {
         const open = await signedIn(server, await Client.of(server, who, association));
         const choice = choices.get(who.replace(`${association}-`, '')) ?? onePageOfEachKind();
-        for (const page of await crawl(open, [`/${association}`], choice)) {
+        for (const page of await crawl(open, [`/${association}`], (path) => choice(path) || isNewDownload(path))) {
           if (page.isPage) byOutline.set(outlineOfForms(page), { page, open });
           if (page.status === 403 || page.status >= 500) failed.push(`${page.status} ${who} ${page.path}`);
         }

@@ -41,6 +41,12 @@ export function onePageOfEachKind(): Choice {
   return (path) => !/\b(download|sort|page)=/.test(path) && isFirst(path);
 }
 
+/** Chooses one download of each kind. Workbooks are left out, since they have the same cells as the CSV file. */
+export function oneDownloadOfEachKind(): Choice {
+  const isFirst = firstOfEachKind(kindOf);
+  return (path) => path.includes('download=') && !path.includes('=xlsx') && isFirst(path);
+}
+
 /** The fields that a page's forms have, and what they send. Parsing one such page is enough. */
 export const outlineOfForms = ({ text }: Crawled): string =>
   uniq(text.match(/ name="(do" value=")?[^"]*/g)?.map(withoutNumbers) ?? []).join();
