@@ -1,12 +1,13 @@
-import { mkdtempSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { linkSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TSchema } from '@sinclair/typebox';
 import { openMemoryEventStore } from '@jointly/event-store/testing';
 import { allEvents } from '@jointly/domain';
 import { testAssociation, type World } from '@jointly/domain/testing';
-import { EventRegistry, type JsonObject, type JsonValue, type SealedField } from '@jointly/kernel';
-import { rebuildProjections } from '@jointly/projections';
+import { EventRegistry, parseStreamId, type JsonObject, type JsonValue, type SealedField } from '@jointly/kernel';
+import { projectionPath, rebuildProjections, type AnyProjection } from '@jointly/projections';
 import { openReadModels, readModels, type ReadModelFiles, type ReadModels } from '../read-models';
 
 export const registry = new EventRegistry(allEvents);
@@ -41,13 +42,35 @@ function seal(schema: TSchema, value: JsonValue): JsonValue {
   return Object.fromEntries(Object.entries(value as JsonObject).map(sealField)) as JsonObject;
 }
 
+/** The files that were built so far, by a hash of the read model's name and of the events that it follows. */
+const builtFiles = new Map<string, string>();
+
+/** Stories differ in few read models, and creating tables is slow. So a file with the same events is used again. */
+async function buildReadModels(world: World, directory: string): Promise<void> {
+  const events = world.log.map((event, index) => ({
+    category: parseStreamId(event.stream).category,
+    digest: hash('sha256', JSON.stringify([index, event])),
+  }));
+  const missing = new Map<string, AnyProjection>();
+  for (const model of readModels) {
+    const followed = events.filter(({ category }) => model.categories.includes(category));
+    const key = hash('sha256', model.name + followed.map(({ digest }) => digest).join());
+    const built = builtFiles.get(key);
+    if (built) linkSync(built, projectionPath(directory, model));
+    else missing.set(key, model);
+  }
+  if (missing.size === 0) return;
+  await rebuildProjections({ feed: await logOf(world), registry, directory, projections: [...missing.values()] });
+  for (const [key, model] of missing) builtFiles.set(key, projectionPath(directory, model));
+}
+
 /** Builds the read models from all events of a story, and passes them to `look`. */
 export async function lookAt<Answer>(
   { world }: { readonly world: World },
   look: (models: ReadModels, files: ReadModelFiles) => Promise<Answer>,
 ): Promise<Answer> {
   const directory = temporaryDirectory();
-  await rebuildProjections({ feed: await logOf(world), registry, directory, projections: readModels });
+  await buildReadModels(world, directory);
   // The position never changes, since no more events follow. So cached answers stay valid.
   const files = openReadModels(directory, { position: () => 0n });
   try {
