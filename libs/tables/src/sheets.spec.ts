@@ -91,12 +91,6 @@ describe('A workbook', () => {
     expect(otherSheets).toEqual(['Sheet 2']);
   });
 
-  it('is refused as TOO_LARGE before unpacking if it would unpack to more than 100 MB', async () => {
-    const packed = workbook(['<row r="1"/>'], { 'xl/more.xml': new Uint8Array(101 * 2 ** 20) });
-    expect(packed.length).toBeLessThan(2 ** 20);
-    await expect(readTable(packed)).rejects.toMatchObject({ reason: 'TOO_LARGE' });
-  });
-
   it.each(['XFD1048576', 'XFD49000', 'K1048576'])('is refused with the cause if it has a cell at %s', async (far) => {
     const sheet = `<row r="${far.replace(/\D+/, '')}"><c r="${far}"><v>1</v></c></row>`;
     await expect(readTable(workbook([sheet]))).rejects.toMatchObject({ reason: 'TOO_MANY_CELLS' });

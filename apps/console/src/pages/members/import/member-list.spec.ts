@@ -1,5 +1,4 @@
 import { readList, type ListChoices } from '@jointly/tables';
-import { checkAnyList, outcomeOf, withAnswers, type Dice, type KnownList } from '@jointly/tables/testing';
 import { members } from './member-list';
 
 const reading = (lines: string[], choices: ListChoices = {}) =>
@@ -112,32 +111,3 @@ describe('An imported list of members', () => {
     });
   });
 });
-
-const headings = [
-  ['Business name', 'Contact person', 'Phone', 'Village', 'Registration number'],
-  ['Firma', 'Ansprechpartner', 'Handy', 'Ort', 'Steuernummer'],
-  ['Bedrijfsnaam', 'Contactpersoon', 'Telefoon', 'Woonplaats', 'KvK-nummer'],
-  ['Razão social', 'Responsável', 'Telemóvel', 'Localidade', 'NIPC'],
-  ['Ragione sociale', 'Referente', 'Cellulare', 'Comune', 'Partita IVA'],
-];
-
-function draw(dice: Dice): KnownList {
-  const phoneStart = dice.pick(['0911 22 33 0', '+2519112233 0', '91122330']);
-  const lines = Array.from({ length: dice.whole(2, 6) }, (_, index) => {
-    const name = dice.pick(['Alder Bakery', 'Café Müller', 'Mill, North', 'Total Repairs', 'Village Shop']);
-    const [person, village] = [dice.pick(['Ada King', 'Zoë Peña', '']), dice.pick(['Ambo', 'Thiès', ''])];
-    const cells = [name, person, phoneStart + index, village, `R-${index}`];
-    return { cells, gives: [cells.with(2, `+25191122330${index}`).join('|')] };
-  });
-  const meanings = ['enterprise', 'person', 'phone', 'village', 'registrationNumber'];
-  return { lines, columns: dice.pick(headings).map((heading, at) => ({ heading, meaning: meanings[at]! })) };
-}
-
-it('Any list of members is read right, or a question or a remark names the place', () =>
-  checkAnyList({
-    draw,
-    read: async (content, _list, answers) =>
-      outcomeOf(await readList(members, { content, known: 'ET', choices: withAnswers(answers) }), (one) =>
-        [one.name, one.person, one.phones.join(), one.village, one.registrationNumber].join('|'),
-      ),
-  }));

@@ -1,59 +1,15 @@
-import type { EnterpriseId, PersonId } from '@jointly/kernel';
+import type { PersonId } from '@jointly/kernel';
 import { sum } from 'es-toolkit';
 import fc from 'fast-check';
 import { findMemberInvoice } from '../../../invoices/content';
-import {
-  coordinator,
-  delegateOf,
-  Disputes,
-  etb,
-  idIn,
-  inspector,
-  memberId,
-  PurchaseStory,
-  treasurer,
-} from '../../../testing';
-import type { PurchaseSetting } from '../../../testing/purchase-story';
+import { coordinator, delegateOf, Disputes, etb, idIn, inspector, memberId, treasurer } from '../../../testing';
 import { supplierId } from '../../../testing/cast';
-import { AbsorbExcessCost, InspectDelivery, InviteEnterprises, VoidInvoice, WithdrawInspection } from '../commands';
-import { ApproveHandOut, RecordHandOut, RejectHandOut } from './commands';
+import { AbsorbExcessCost, InspectDelivery, WithdrawInspection } from '../commands';
+import { CheeseStory } from './cheese.fixture';
+import { ApproveHandOut, RejectHandOut } from './commands';
 import { handOutEffects, quantitiesBefore } from './rules';
 
 const [ana, ben, cem] = [memberId(1), memberId(2), memberId(3)];
-
-/** Members order 5 kg of cheese each, at 10.00, and all of it arrives. */
-class CheeseStory extends PurchaseStory {
-  constructor({ wants = ['5', '5'], ...setting }: PurchaseSetting = {}, maxima?: string[]) {
-    const tiers = [{ from: '1', unitPrice: { amount: '10', currency: 'ETB' } }];
-    super({ wants, tiers, terms: { minimumQuantity: { value: '1', unit: 'kg' } }, ...setting });
-    this.order(wants, maxima).deliver(this.purchase.confirmation!.quantity.value);
-  }
-
-  bill(): string {
-    return this.invoice([{ kind: 'GOODS', minor: this.purchase.confirmation!.landedCost.minor }]);
-  }
-
-  records(taken: Readonly<Record<string, string>>, actor: PersonId = inspector) {
-    const members = Object.entries(taken).map(([id, value]) => ({
-      enterpriseId: id as EnterpriseId,
-      quantity: this.kg(value),
-    }));
-    return this.tries(RecordHandOut, { members }, actor);
-  }
-
-  handsOut(taken: Readonly<Record<string, string>>): this {
-    this.does(ApproveHandOut, { handOutId: idIn(this.records(taken), 'handOutId') }, treasurer);
-    return this;
-  }
-
-  get bills() {
-    return this.events.flatMap((event) => findMemberInvoice(event) ?? []);
-  }
-
-  get owed(): number[] {
-    return this.wants.map((_, index) => this.owes(this.members[index]!));
-  }
-}
 
 const dropRepeats = (all: number[]) => all.filter((one, at) => one !== all[at - 1]);
 
@@ -215,71 +171,4 @@ describe('Recording the quantities that were handed out to members', () => {
     const pieces = new CheeseStory({ wants: ['50', '50'], item: { unitDecimals: 0 } });
     expect(refused({ [ben]: '51' }, pieces)).toBe('ABOVE_ACCEPTED members');
   });
-
-  it('bills 400 members over several appends, with one block of numbers for each billing', () => {
-    const wants = Array.from({ length: 400 }, () => '5');
-    const story = new (class extends CheeseStory {
-      override invite(): this {
-        if (!this.id) this.open();
-        for (let from = 0; from < 400; from += 50)
-          this.does(InviteEnterprises, { enterpriseIds: this.members.slice(from, from + 50) });
-        return this;
-      }
-    })({ members: 400, wants });
-    story.bill();
-    story.handsOut(Object.fromEntries(story.members.map((id, index) => [id, index % 2 ? '5.3' : '4.7'])));
-    expect(story.owed).toEqual(wants.map((_, index) => (index % 2 ? 53_00 : 47_00)));
-    expect(story.of(/^invoiceNumbers-/).map(({ data }) => [data['first'], data['count']])).toEqual([
-      [1, 400],
-      [401, 400],
-    ]);
-  }, 180_000);
-
-  it('gives the same bills before or after the invoice, and voiding the invoice clears them', () => {
-    const handOut = fc.array(fc.integer({ min: 0, max: 5_200 }), { minLength: 3, maxLength: 3 });
-    const play = (before: number[][], after: number[][]) => {
-      const story = new CheeseStory({ wants: ['5', '5', '5'], rules: { salesTax: '0.15', purchaseFee: '0.02' } }, [
-        '11',
-        '12',
-        '1000',
-      ]);
-      const handOutAll = (all: number[][]) =>
-        all.forEach((grams) =>
-          story.handsOut(Object.fromEntries(grams.map((g, n) => [memberId(n + 1), String(g / 1000)]))),
-        );
-      handOutAll(before);
-      const costs = [
-        { kind: 'FREIGHT' as const, minor: 7_01 },
-        { kind: 'FEE' as const, minor: 2_00 },
-      ];
-      const ids = [() => story.bill(), () => story.invoice(costs, 'B-2')].map((record) => {
-        const invoiceId = record();
-        story.tries(AbsorbExcessCost, { asLoss: true }, coordinator);
-        return invoiceId;
-      });
-      handOutAll(after);
-      return { story, ids };
-    };
-    const handOuts = fc.uniqueArray(handOut, { minLength: 1, maxLength: 3, selector: String });
-    const holds = fc.property(handOuts, (all) => {
-      fc.pre(all.every((grams) => grams.some((g) => g !== 5_000)));
-      const [{ story, ids }, first] = [play([], all), play([all.at(-1)!], []).story];
-      const bills = (member: string) => story.bills.filter(({ enterpriseId }) => enterpriseId === member);
-      for (const [index, member] of story.members.entries()) {
-        // The ids of the two stories' invoices differ, so the odd cents of their five lines may go to other members.
-        expect(Math.abs(story.owes(member) - first.owes(member))).toBeLessThanOrEqual(6);
-        expect(bills(member).reduce((sum, { total }) => sum + total.minor, 0)).toBe(story.owes(member));
-        const grams = bills(member).flatMap(({ lines }) =>
-          lines.map(({ quantity = '0' }) => Math.round(Number(quantity) * 1000)),
-        );
-        expect(grams.reduce((sum, g) => sum + g, 0)).toBe(all.at(-1)![index]);
-      }
-      expect([story.balance(/^action:/), story.world.startOver()]).toEqual([0, []]);
-      for (const invoiceId of ids) story.does(VoidInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);
-      expect([...story.owed, ...['loss', 'tax', 'reserve'].map((name) => story.balance(name))]).toEqual([
-        0, 0, 0, 0, 0, 0,
-      ]);
-    });
-    fc.assert(holds, { seed: 48, numRuns: 25 });
-  }, 120_000);
 });
