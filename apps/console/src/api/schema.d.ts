@@ -1592,6 +1592,7 @@ export type introspection_types = {
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
       'sector': { name: 'sector'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'size': { name: 'size'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'EnterpriseSize'; ofType: null; }; } };
+      'stakes': { name: 'stakes'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Stake'; ofType: null; }; }; } };
       'village': { name: 'village'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'EnterpriseConnection': { kind: 'OBJECT'; name: 'EnterpriseConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'EnterpriseEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
@@ -4421,6 +4422,9 @@ export type introspection_types = {
       'rate': { name: 'rate'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'saving': { name: 'saving'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'Stake': { kind: 'OBJECT'; name: 'Stake'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
+      'paidIn': { name: 'paidIn'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'value': { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'Stakeholder': { name: 'Stakeholder'; enumValues: 'AUTHORITIES' | 'DONORS' | 'EDUCATION' | 'ENTERPRISES' | 'FINANCE' | 'SERVICES'; };
     'StateConflictOfInterestInput': { kind: 'INPUT_OBJECT'; name: 'StateConflictOfInterestInput'; isOneOf: false; inputFields: [{ name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'purchaseId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'StateConflictOfInterestPayload': { kind: 'OBJECT'; name: 'StateConflictOfInterestPayload'; fields: { 'bulkPurchase': { name: 'bulkPurchase'; type: { kind: 'OBJECT'; name: 'BulkPurchase'; ofType: null; } };

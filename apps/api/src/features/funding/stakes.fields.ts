@@ -1,0 +1,98 @@
+// What a member has put into machines and consortia, and what that is worth now.
+import type { Static } from '@sinclair/typebox';
+import { mapAsync, sumBy } from 'es-toolkit';
+import { depreciation, idSchema, redemptionValue, sharesIssued, sharesWithValue } from '@jointly/domain';
+import type { Acquisition } from '@jointly/domain';
+import type { ResultLine } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { Decimal, described, groupBy, money, moneySchema, type EnterpriseId } from '@jointly/kernel';
+import { defineDocument, directory, enterpriseShape, facts, fundings } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { loadAsset, loadConsortium, requireAssociation } from '../../core/queries/states';
+import { permittedMoment, requireScope } from '../indicators/permitted-scope';
+
+const stakeShape = defineDocument('Stake', 'An enterprise’s part in a shared asset or a consortium.', {
+  actionId: described(idSchema, 'The shared asset or the consortium.'),
+  paidIn: described(
+    moneySchema,
+    'What it has paid for contributions and shares, less what was credited back. The price of shares that changed hands between members is not known.',
+  ),
+  value: described(
+    moneySchema,
+    'Its part of an asset’s book value: by issued shares or, without any, by contributions. Before the purchase, the money itself. In a consortium, what its shares would be redeemed for.',
+  ),
+});
+
+/** A member with its own lines in one joint action. */
+interface Holder {
+  readonly enterprise: EnterpriseId;
+  readonly actionId: string;
+  readonly lines: readonly ResultLine[];
+}
+
+const sumPaidIn = (lines: readonly ResultLine[]): number =>
+  sumBy(lines, ({ amounts: { invested, unpaid = 0, writtenOff = 0 } }) =>
+    invested === undefined ? 0 : invested - unpaid - writtenOff,
+  );
+
+/** Somebody else's asset is not in the books, and is never depreciated. */
+function bookValue(acquisition: Acquisition): number {
+  const { price, acquiredAt, depreciatedUntil } = acquisition;
+  return depreciatedUntil ? price.minor - depreciation(acquisition, acquiredAt, depreciatedUntil).minor : 0;
+}
+
+/** Rounds down, so that the parts never add up to more than the amount. */
+const partOf = (minor: number, part: number, whole: number): number =>
+  whole === 0 ? 0 : new Decimal(minor).times(part).divToInt(whole).toNumber();
+
+async function valueInAsset({ enterprise, actionId, lines }: Holder, models: ReadModels): Promise<number> {
+  const asset = await loadAsset(actionId, models);
+  if (asset.status !== 'SHARED') return 0;
+  // What a cancelled funding did not return is lost.
+  const reached = (await models.fundings.ofAction(actionId)).filter(({ outcome }) => outcome === 'REACHED');
+  const paid = sumPaidIn(lines.filter(({ action }) => reached.some(({ id }) => id === action.part)));
+  const { acquisition, shares } = asset;
+  if (!acquisition) return paid;
+  const issued = sharesIssued(asset);
+  if (issued > 0) return partOf(bookValue(acquisition), shares.get(enterprise, 0), issued);
+  // A part of what all have paid would show when a competitor pays. What was called is the target less the grants.
+  const called = sumBy(reached, ({ pledges }) => sumBy(pledges, (pledge) => pledge.called?.minor ?? 0));
+  return partOf(bookValue(acquisition), paid, Math.max(called, acquisition.price.minor));
+}
+
+async function valueInConsortium({ enterprise, actionId }: Holder, models: ReadModels): Promise<number> {
+  const consortium = await loadConsortium(actionId, models);
+  if (consortium.status === 'ABSENT' || consortium.status === 'ABANDONED') return 0;
+  return redemptionValue(consortium, sharesWithValue(consortium, enterprise)).minor;
+}
+
+const valueByKind = { sharedAsset: valueInAsset, consortium: valueInConsortium };
+
+async function listStakes(enterprise: EnterpriseId, models: ReadModels): Promise<Static<typeof stakeShape>[]> {
+  const { currency } = await requireAssociation(models);
+  const ownLines = await models.results.lines({ enterprise });
+  const byKind = await mapAsync(Object.entries(valueByKind), ([kind, valueOf]) => {
+    const ofKind = ownLines.filter(({ action }) => action.kind === kind);
+    return mapAsync([...groupBy(ofKind, ({ action }) => action.id)], async ([actionId, lines]) => ({
+      actionId,
+      paidIn: money(sumPaidIn(lines), currency),
+      value: money(await valueOf({ enterprise, actionId, lines }, models), currency),
+    }));
+  });
+  return byKind.flat().filter(({ paidIn, value }) => paidIn.minor !== 0 || value.minor !== 0);
+}
+
+export const stakes = defineField(enterpriseShape, 'stakes', {
+  description:
+    'What it has put into each shared asset and consortium, and what that is worth now. Null if the viewer may not see its present figures.',
+  type: [stakeShape],
+  nullable: true,
+  cost: 100,
+  waitsFor: [facts, fundings, directory],
+  async answer(viewer, { id: enterpriseId }, models) {
+    if (!(await viewer.sees(enterpriseId))) return null;
+    const { start } = await requireScope(viewer, { enterpriseId }, models);
+    const isLimitedInTime = Boolean(start ?? permittedMoment(viewer, {}));
+    return isLimitedInTime ? null : listStakes(enterpriseId as EnterpriseId, models);
+  },
+});
