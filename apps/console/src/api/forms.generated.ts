@@ -1395,6 +1395,7 @@ export const forms = {
   recordRoundReceipt: [
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'lines', type: 'ArticleQuantityInput', isList: true, defaultValue: '[]', fields: ArticleQuantityInput },
+    { name: 'occurredAt', type: 'DateTime' },
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   recordSaleCost: [

@@ -1,5 +1,6 @@
 // How the events of price lists and supply agreements change their documents.
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
+import { ifSet } from '@jointly/kernel';
 import type { Recorded, Change } from '@jointly/projections';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, withChangesWhere, type FoldsInto } from '../documents';
 import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
@@ -42,12 +43,14 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
     });
   },
   SupplyTermsProposed: (event, { agreements }) => {
-    const { agreementId: id, supplierId, code, pricesAlone, ...terms } = dataWithSealPlaces(event);
+    const { agreementId: id, supplierId, code, pricesAlone, earlierProof, ...terms } = dataWithSealPlaces(event);
     const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
     const known = agreements.get(id) ?? { ...first, versions: [], interests: [] };
+    const proven = known.versions.find(({ version }) => version === earlierProof?.version);
     const version: SupplyVersionDocument = {
       ...terms,
       ...(pricesAlone && { pricesAloneAt: pricesAlone.quotedAt, pricesAloneEvidence: pricesAlone.evidence }),
+      ...ifSet({ pricesAloneAt: proven?.pricesAloneAt, pricesAloneEvidence: proven?.pricesAloneEvidence }),
       status: 'PROPOSED',
       replaces: known.versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED')?.version ?? null,
       proposedById: event.metadata.actor,

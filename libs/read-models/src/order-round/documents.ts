@@ -61,6 +61,7 @@ const versionShape = defineDocument('SupplyVersion', 'A price list with terms, a
   terms: described(supplyTermsSchema, 'The conditions of ordering and paying under this version.'),
   replaces: nullable(versionNumberSchema, 'The last version that was approved before it. Null for none.'),
   basis: described(baselineBasisSchema, 'What savings against its prices alone count as.'),
+  unprovenArticles: frozenFields.unprovenArticles,
   evidence: described(evidence, 'The supplier’s offer.'),
   pricesAloneAt: optional(instantSchema, 'When the prices alone were quoted.'),
   pricesAloneEvidence: optional(evidence, 'The paper that shows what members pay alone. Null if none was given.'),

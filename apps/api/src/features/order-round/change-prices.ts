@@ -68,6 +68,7 @@ const newestVersion = defineQuery({
       },
       pricesAlone: quotedAt && pricesAloneEvidence && { quotedAt, evidence: opened(pricesAloneEvidence) },
       articles,
+      unprovenArticles: versions[0].unprovenArticles ?? [],
       // Nobody has approved yet how a list that waits differs from its file.
       editedRows: versions[0].status === 'PROPOSED' ? editedRows : [],
       approvedArticles: await loadArticles(versions.at(-1)!.priceListId, models),
@@ -108,9 +109,11 @@ export const changePrices: MutationHandler = async (work, data) => {
   if (wholeList && (change.article ?? change.withdraws)) throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
   const articles = wholeList ? await work.ask(articlesOfList, { id: wholeList }) : withChange(base, change);
   const priceListId = wholeList ?? (await importArticles(work.send, base, [...articles.values()]));
-  // The old evidence says nothing about another list, or about a new price alone.
+  // The old evidence is sent again only if it covers every price alone. Otherwise the agreement finds those that it covers.
   const isProven = articles.every(
-    ({ priceAlone }, code) => !priceAlone || isEqual(priceAlone, base.articles.get(code)?.priceAlone),
+    ({ priceAlone }, code) =>
+      !priceAlone ||
+      (isEqual(priceAlone, base.articles.get(code)?.priceAlone) && !base.unprovenArticles.includes(code)),
   );
   const papers = ifSet({
     evidence: wholeList ? undefined : evidence,

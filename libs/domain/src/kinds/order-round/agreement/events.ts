@@ -7,6 +7,7 @@ import {
   idSchema,
   instantSchema,
   integerBetween,
+  listSchema,
   objectSchema,
   personIdSchema,
   positiveIntegerSchema,
@@ -17,6 +18,7 @@ import {
 import { baselineBasisSchema } from '../../../parts/baseline';
 import { evidenceAbout } from '../../../parts/evidence';
 import { paymentTimeSchema } from '../../../parts/tiers';
+import { articleCodeSchema } from '../price-list/article';
 
 const freightBasisSchema = enumSchema('FreightBasis', 'How freight is shared among the members.', {
   VALUE: 'By the value of their goods.',
@@ -62,6 +64,20 @@ export const agreementCodeSchema = Type.String({
 
 export const versionNumberSchema = integerBetween(1, 1_000_000);
 
+/** The version that came with evidence of its prices alone, its list, and the date of that evidence. */
+const proofSchema = objectSchema({ version: versionNumberSchema, priceListId: idSchema, quotedAt: instantSchema });
+export type PriceProof = Static<typeof proofSchema>;
+
+/** Limits an event to a size that every store accepts. */
+export const mostUnproven = 1000;
+
+export const unprovenField = {
+  unprovenArticles: optional(
+    listSchema(articleCodeSchema, mostUnproven),
+    'The codes of articles whose price alone was added or raised without evidence. They are left out of savings.',
+  ),
+};
+
 const ofAgreement = { agreementId: idSchema, supplierId: supplierIdSchema };
 const ofVersion = { ...ofAgreement, version: versionNumberSchema };
 const reason = personal(reasonSchema, 'supplierId');
@@ -79,6 +95,8 @@ export const SupplyTermsProposed = defineEvent(
     pricesAlone: optional(objectSchema({ quotedAt: instantSchema, evidence: evidenceAbout('supplierId') })),
     /** What savings against the list's prices alone count as. */
     basis: baselineBasisSchema,
+    earlierProof: optional(proofSchema, 'Set if the evidence of an earlier version proves its prices alone.'),
+    ...unprovenField,
     approvalsNeeded: positiveIntegerSchema,
   },
 );

@@ -1,15 +1,6 @@
 // A coordinator proposes a price list and terms. The first proposal for a supplier makes its agreement.
 import type { Static } from '@sinclair/typebox';
-import {
-  accept,
-  daysAfter,
-  defineCommand,
-  described,
-  named,
-  optional,
-  type Instant,
-  type Policy,
-} from '@jointly/kernel';
+import { accept, daysAfter, defineCommand, described, named, optional, type Policy } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -25,13 +16,13 @@ import { noSuch } from '../../../framework/refusals';
 import { idSchema, instantSchema, objectSchema, reasonSchema, supplierIdSchema } from '../../../framework/schemas';
 import { priceListStream, supplyAgreementStream } from '../../../framework/streams';
 import { moneyRefusal } from '../../../parts/amounts';
-import { oldestDays, type BaselineBasis } from '../../../parts/baseline';
 import { hasNoConflict } from '../../../parts/conflict';
 import { evidenceSchema } from '../../../parts/evidence';
 import { articlesOf, type PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { weightOf } from '../rules/weighing';
 import { agreementCodeSchema, supplyTermsSchema, type AgreementEvent } from './events';
+import { basisFields, withProvenList } from './proof';
 import { agreementIdOf, type AgreementState } from './state';
 
 const proposal = objectSchema({
@@ -49,7 +40,7 @@ const proposal = objectSchema({
         evidence: described(evidenceSchema, 'The quote or the shop’s price list.'),
       }),
     ),
-    'With evidence that is at most 30 days old, savings count as STANDALONE, and otherwise as BENCHMARK.',
+    'With evidence that is at most 30 days old, savings count as STANDALONE. Without it, prices alone that the present version proves stay STANDALONE. If there are none, savings count as BENCHMARK.',
   ),
   reason: optional(reasonSchema, 'Why this supplier is chosen. Required if the ceiling is above `sealedBidsAbove`.'),
 });
@@ -99,9 +90,6 @@ const hasAllWeights: Rule = ({ data: { terms } }, _state, known) => {
   return lacking?.size ? refusal('WEIGHT_MISSING', { name: lacking.first()!.name, count: lacking.size }) : undefined;
 };
 
-const baselineBasis = ({ pricesAlone }: Input, now: Instant): BaselineBasis =>
-  pricesAlone && daysAfter(pricesAlone.quotedAt, oldestDays.STANDALONE!) >= now ? 'STANDALONE' : 'BENCHMARK';
-
 /** Ends the proposal that waits, if there is one. */
 export function lapsedTermsEvents(state: AgreementState): AgreementEvent[] {
   if (state.status === 'ABSENT' || !state.proposed) return [];
@@ -118,6 +106,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     ...withSupplier(command),
     priceList: priceListStream(command.association, command.data.priceListId),
   }),
+  lookupsOf: withProvenList,
   input: proposal,
   policies: [
     requiresRole('COORDINATOR'),
@@ -129,12 +118,13 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     hasAllWeights,
     highCeilingHasReason,
   ],
-  decide: ({ data, now }, state, { association }) => {
-    const { directAwardLimit, awardApprovals } = getRules(association);
+  decide: (command, state, known) => {
+    const { data } = command;
+    const { directAwardLimit, awardApprovals } = getRules(known.association);
     const version = {
       agreementId: agreementIdOf(data.supplierId),
       version: state.status === 'ABSENT' ? 1 : state.versions + 1,
-      basis: baselineBasis(data, now),
+      ...basisFields(command, state, known),
       approvalsNeeded: data.terms.ceiling.minor <= directAwardLimit.minor ? 1 : awardApprovals,
     };
     return accept(...lapsedTermsEvents(state), { type: 'SupplyTermsProposed', data: { ...data, ...version } });

@@ -1,10 +1,10 @@
 // The state of a supply agreement: its approved and its proposed version, and what was ordered under it.
 import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
-import { daysAfter, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
+import { daysAfter, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { evolveByType } from '../../../framework/fold-table';
 import type { BaselineBasis } from '../../../parts/baseline';
-import type { AgreementEvent, SupplyTerms } from './events';
+import type { AgreementEvent, PriceProof, SupplyTerms } from './events';
 import type { Absent } from '../../../framework/existing';
 
 interface Version {
@@ -12,6 +12,9 @@ interface Version {
   readonly priceListId: string;
   readonly terms: SupplyTerms;
   readonly basis: BaselineBasis;
+  /** Absent if its prices alone are soft. */
+  readonly proof?: PriceProof;
+  readonly unprovenArticles?: string[];
   readonly proposedBy: PersonId;
   readonly approvedBy: readonly PersonId[];
   readonly approvalsOutstanding: number;
@@ -62,7 +65,10 @@ export const evolveAgreement = evolveByType<AgreementState, AgreementEvent>({
         orders: Map<never, never>(),
       } as const;
       const approvals = { proposedBy, approvedBy: [], approvalsOutstanding: approvalsNeeded };
-      const proposed = { version, priceListId, terms, basis, ...approvals };
+      const { pricesAlone, earlierProof, unprovenArticles } = data;
+      const ownProof = pricesAlone && { version, priceListId, quotedAt: pricesAlone.quotedAt };
+      const proof = basis === 'STANDALONE' ? (earlierProof ?? ownProof) : undefined;
+      const proposed = { version, priceListId, terms, basis, ...ifSet({ proof, unprovenArticles }), ...approvals };
       return { ...(state.status === 'ABSENT' ? first : state), versions: version, proposed };
     },
   },

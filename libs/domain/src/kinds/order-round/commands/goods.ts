@@ -5,6 +5,7 @@ import { accept, Decimal, described, optional } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { amountRefusal } from '../../../parts/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
+import { isNotBefore } from '../../../parts/in-order';
 import type { RoundEvent } from '../events';
 import { articleQuantitySchema, type ArticleQuantity } from '../events/billing';
 import { articleLimits, articlesOf, type Articles } from '../price-list/price-list';
@@ -42,8 +43,9 @@ function articlesToReplan(before: Round, after: Round, articles: Articles): stri
 
 export const RecordRoundReceipt = roundCommand({
   type: 'RecordRoundReceipt',
+  mayBeRecordedLater: true,
   description:
-    'A coordinator or an inspector records what arrived, or corrects the count. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them. One person is enough: another person bills the goods.',
+    'A coordinator or an inspector records what arrived at `occurredAt`, or corrects the count. A correction keeps the first time. A shortage, or a difference in weight, is shared among the baskets, unless goods were handed out or billed already. Goods that come after that go to those who ordered them. One person is enough: another person bills the goods.',
   fields: {
     lines: described(
       Type.Array(articleQuantitySchema, { maxItems: articleLimits.inList, default: [] }),
@@ -52,8 +54,14 @@ export const RecordRoundReceipt = roundCommand({
     evidence: optional(evidenceSchema, 'The delivery note.'),
   },
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
-  rules: [isOrdered, isNotBusy, didNotRecordInvoice, hasValidReceiptLines],
-  decide: ({ data, actor: recordedBy, now: receivedAt }, round, known) => {
+  rules: [
+    isOrdered,
+    isNotBefore(({ order }: Round) => order?.orderedAt),
+    isNotBusy,
+    didNotRecordInvoice,
+    hasValidReceiptLines,
+  ],
+  decide: ({ data, actor: recordedBy, occurredAt: receivedAt }, round, known) => {
     const lines = data.lines.filter(({ article, quantity }) => quantity !== orderedOf(round, article));
     const differences = Map(lines.map(({ article, quantity }) => [article, quantity]));
     const received = { ...round, receipt: { receivedAt, recordedBy, differences } };

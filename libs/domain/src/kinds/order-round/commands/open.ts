@@ -69,9 +69,17 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     const { currency, rules } = requireExisting(known.association.state);
     const { disclosure, purchaseFee: fee = '0', salesTax = '0' } = rules;
     const { code, supplierId, approved } = requireExisting(known.agreement.state);
-    const { version, priceListId, terms, basis } = approved!;
+    const { version, priceListId, terms, basis, unprovenArticles } = approved!;
     const reference = `${code}-${data.number}`;
-    const agreed = { reference, supplierId, version, priceListId, terms, basis };
+    const agreed = {
+      reference,
+      supplierId,
+      version,
+      priceListId,
+      terms,
+      basis,
+      ...(unprovenArticles && { unprovenArticles }),
+    };
     const frozen = { currency, disclosure, fee, ...(Number(salesTax) > 0 && { salesTax }) };
     const round = { roundId: roundIdOf(data.agreementId, data.number), title: reference, ...data };
     return accept({ type: 'OrderRoundOpened', data: { ...round, ...agreed, ...frozen } });

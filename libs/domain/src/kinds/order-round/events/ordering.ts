@@ -22,7 +22,7 @@ import { frozenDisclosure } from '../../../parties/association/rules';
 import { baselineBasisSchema } from '../../../parts/baseline';
 import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
-import { supplyTermsSchema, versionNumberSchema } from '../agreement/events';
+import { supplyTermsSchema, unprovenField, versionNumberSchema } from '../agreement/events';
 import { articleCodeSchema } from '../price-list/article';
 
 export const ofRound = { roundId: idSchema };
@@ -56,6 +56,7 @@ export const frozenFields = {
   priceListId: described(idSchema, 'The price list.'),
   terms: described(supplyTermsSchema, 'The terms of that version.'),
   basis: described(baselineBasisSchema, 'What its savings count as.'),
+  ...unprovenField,
   currency: described(currencySchema, 'The currency of all its amounts, ISO 4217.'),
   disclosure: frozenDisclosure,
   fee: described(shareSchema, 'The association’s fee on goods and freight: "0.02" is 2 %.'),

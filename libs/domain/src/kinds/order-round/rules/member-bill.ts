@@ -89,7 +89,12 @@ export function billOf(round: Round, articles: Articles, basket: Basket, parts: 
   const lines = merged([...charged, { kind: 'RELIEF', minor: -relief }, ...emptiesOf(round, articles, basket)]);
   const [net, tax] = [sumMinor(lines), taxOnLines(lines)];
   const other = net - goods - freight - fee;
-  const saving = computeSaving(goodsLines, articles, freight + fee + shared - Math.min(relief, Math.max(0, shared)));
+  const saving = computeSaving(
+    round,
+    goodsLines,
+    articles,
+    freight + fee + shared - Math.min(relief, Math.max(0, shared)),
+  );
   const sums = { goods, freight, fee, ...(other !== 0 && { other }), tax, total: net + tax, ...saving };
   return { lines: salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };
 }
@@ -100,11 +105,16 @@ const withTaxAsCost = (lines: readonly BilledLine[], tax: number): BilledLine[] 
 
 /**
  * The saving against the prices alone. Only goods that have such a price count (`covered`), together with their
- * proportional part of freight, shared lines and fee.
+ * proportional part of freight, shared lines and fee. An unproven price on a proven list counts as none.
  */
-function computeSaving(lines: readonly BilledLine[], articles: Articles, charges: number) {
+function computeSaving(
+  { unprovenArticles = [] }: Round,
+  lines: readonly BilledLine[],
+  articles: Articles,
+  charges: number,
+) {
   const priceAloneOf = ({ code }: BilledLine) => articles.get(code!)!.priceAlone;
-  const compared = lines.filter(priceAloneOf);
+  const compared = lines.filter((line) => priceAloneOf(line) && !unprovenArticles.includes(line.code ?? ''));
   const covered = sumMinor(compared);
   if (covered === 0) return { covered, alone: 0, saving: 0 };
   const alone = sumBy(compared, (line) => minorAt(priceAloneOf(line)!, line.quantity!));
