@@ -260,7 +260,7 @@ describe('The demonstration', () => {
   it('prints one link, to a page that opens every role', () => expectStartPage(ready));
 
   it('prints the example query, and a working token for each person', async () => {
-    expect(ready.query).toBe(example('members-savings-and-reliability'));
+    expect(ready.query).toBe(example('results'));
     const { tokens, members } = ready;
     expect(Object.values(members).map(({ length }) => length)).toEqual([50, 6, 4, 8, 50, 17, 10]);
     for (const [association, ids] of Object.entries(members)) {

@@ -8,7 +8,7 @@ import type { Cast } from './founding';
 import { castsOf, guestsOf, undecided, type Played } from './guests';
 import { signInCodeOf } from './sign-in';
 
-const queryFile = join(__dirname, '../../../../docs/examples/members-savings-and-reliability.graphql');
+const queryFile = join(__dirname, '../../../../docs/examples/results.graphql');
 
 /** The variables of the queries in docs/examples. */
 export const variables = ({ cast, consortia, equipment, saleId, campaignId, mark, story, now }: Played) => ({

@@ -107,6 +107,7 @@ export type introspection_types = {
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } }; }; };
     'ActionResult': { kind: 'OBJECT'; name: 'ActionResult'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'participants': { name: 'participants'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'ActionSavings': { kind: 'OBJECT'; name: 'ActionSavings'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
       'baselineCost': { name: 'baselineCost'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -214,6 +215,7 @@ export type introspection_types = {
     'AllocationTermsInput': { kind: 'INPUT_OBJECT'; name: 'AllocationTermsInput'; isOneOf: false; inputFields: [{ name: 'DUTY'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'FEE'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'FREIGHT'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'GOODS'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'INSURANCE'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }, { name: 'OTHER'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AllocationMethod'; ofType: null; }; }; defaultValue: null }]; };
     'AnnualStatement': { kind: 'OBJECT'; name: 'AnnualStatement'; fields: { 'accounts': { name: 'accounts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountAmount'; ofType: null; }; }; }; } };
       'assets': { name: 'assets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
+      'borneByAssociation': { name: 'borneByAssociation'; type: { kind: 'OBJECT'; name: 'YearlyAmount'; ofType: null; } };
       'cashCount': { name: 'cashCount'; type: { kind: 'OBJECT'; name: 'CashCount'; ofType: null; } };
       'closing': { name: 'closing'; type: { kind: 'OBJECT'; name: 'YearClosing'; ofType: null; } };
       'expenses': { name: 'expenses'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
@@ -224,6 +226,7 @@ export type introspection_types = {
       'liabilities': { name: 'liabilities'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AnnualStatementSection'; ofType: null; }; } };
       'membersSaved': { name: 'membersSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavedInYear'; ofType: null; }; }; }; } };
       'previousSurplus': { name: 'previousSurplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'YearlyAmount'; ofType: null; } };
       'surplus': { name: 'surplus'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'year': { name: 'year'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FinancialYear'; ofType: null; }; } }; }; };
     'AnnualStatementRow': { kind: 'OBJECT'; name: 'AnnualStatementRow'; fields: { 'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
@@ -1048,9 +1051,11 @@ export type introspection_types = {
       'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'attendance': { name: 'attendance'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'kept': { name: 'kept'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'keptOnTime': { name: 'keptOnTime'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'linked': { name: 'linked'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'meetings': { name: 'meetings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'participants': { name: 'participants'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'plans': { name: 'plans'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'takingPart': { name: 'takingPart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
@@ -1600,9 +1605,9 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'EnterpriseEdge': { kind: 'OBJECT'; name: 'EnterpriseEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; } }; }; };
-    'EnterpriseFilter': { name: 'EnterpriseFilter'; enumValues: 'NOT_TAKEN_PART' | 'OVERDUE' | 'OWING'; };
+    'EnterpriseFilter': { name: 'EnterpriseFilter'; enumValues: 'IDLE' | 'NOT_TAKEN_PART' | 'OVERDUE' | 'OWING'; };
     'EnterpriseKind': { name: 'EnterpriseKind'; enumValues: 'ARTISAN' | 'CONSORTIUM' | 'FAMILY' | 'FIRM'; };
-    'EnterpriseOrder': { name: 'EnterpriseOrder'; enumValues: 'NAME' | 'OWED' | 'REGISTERED' | 'RELIABILITY' | 'SAVED' | 'TOOK_PART'; };
+    'EnterpriseOrder': { name: 'EnterpriseOrder'; enumValues: 'ACTIONS' | 'NAME' | 'OWED' | 'REGISTERED' | 'RELIABILITY' | 'SAVED' | 'TOOK_PART'; };
     'EnterpriseSize': { name: 'EnterpriseSize'; enumValues: 'MEDIUM' | 'MICRO' | 'SMALL'; };
     'EntryDoubts': { kind: 'OBJECT'; name: 'EntryDoubts'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'missing': { name: 'missing'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -3156,7 +3161,8 @@ export type introspection_types = {
       'targets': { name: 'targets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ProgrammeTargetResult'; ofType: null; }; }; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
     'ProgrammeTargetInput': { kind: 'INPUT_OBJECT'; name: 'ProgrammeTargetInput'; isOneOf: false; inputFields: [{ name: 'indicator'; type: { kind: 'ENUM'; name: 'ClusterIndicator'; ofType: null; }; defaultValue: null }, { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'value'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }]; };
-    'ProgrammeTargetResult': { kind: 'OBJECT'; name: 'ProgrammeTargetResult'; fields: { 'firms': { name: 'firms'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+    'ProgrammeTargetResult': { kind: 'OBJECT'; name: 'ProgrammeTargetResult'; fields: { 'achieved': { name: 'achieved'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'firms': { name: 'firms'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'indicator': { name: 'indicator'; type: { kind: 'ENUM'; name: 'ClusterIndicator'; ofType: null; } };
       'members': { name: 'members'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'name': { name: 'name'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -3329,9 +3335,11 @@ export type introspection_types = {
       'recordedPromptly': { name: 'recordedPromptly'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } };
       'startsAt': { name: 'startsAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'suppliersPaid': { name: 'suppliersPaid'; type: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; } }; }; };
-    'QuarterTotals': { kind: 'OBJECT'; name: 'QuarterTotals'; fields: { 'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+    'QuarterTotals': { kind: 'OBJECT'; name: 'QuarterTotals'; fields: { 'achieved': { name: 'achieved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'end': { name: 'end'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'members': { name: 'members'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'participants': { name: 'participants'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Ratio'; ofType: null; }; } };
       'saved': { name: 'saved'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'start': { name: 'start'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'takingPart': { name: 'takingPart'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
@@ -4157,7 +4165,9 @@ export type introspection_types = {
       'parts': { name: 'parts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingPart'; ofType: null; }; }; }; } };
       'saving': { name: 'saving'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'SavingTrace': { kind: 'OBJECT'; name: 'SavingTrace'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'parts': { name: 'parts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TracedSavingPart'; ofType: null; }; }; }; } };
       'sources': { name: 'sources'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingSource'; ofType: null; }; }; }; } };
+      'total': { name: 'total'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'TracedSaving'; ofType: null; }; } };
       'totals': { name: 'totals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SavingTotal'; ofType: null; }; }; }; } };
       'within': { name: 'within'; type: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; } }; }; };
     'Savings': { kind: 'OBJECT'; name: 'Savings'; fields: { 'asOf': { name: 'asOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -4552,7 +4562,9 @@ export type introspection_types = {
       'interest': { name: 'interest'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'weight': { name: 'weight'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'SurplusRule': { name: 'SurplusRule'; enumValues: 'TO_ASSOCIATION'; };
-    'TargetResult': { kind: 'OBJECT'; name: 'TargetResult'; fields: { 'every': { name: 'every'; type: { kind: 'ENUM'; name: 'ReportingInterval'; ofType: null; } };
+    'TargetResult': { kind: 'OBJECT'; name: 'TargetResult'; fields: { 'achieved': { name: 'achieved'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'atStart': { name: 'atStart'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
+      'every': { name: 'every'; type: { kind: 'ENUM'; name: 'ReportingInterval'; ofType: null; } };
       'firms': { name: 'firms'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'first': { name: 'first'; type: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; } };
       'forWhom': { name: 'forWhom'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -4625,6 +4637,27 @@ export type introspection_types = {
       'isPayout': { name: 'isPayout'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'persons': { name: 'persons'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } };
       'subject': { name: 'subject'; type: { kind: 'INTERFACE'; name: 'Node'; ofType: null; } }; }; };
+    'TracedSaving': { kind: 'OBJECT'; name: 'TracedSaving'; fields: { 'borneByAssociation': { name: 'borneByAssociation'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'costAlone': { name: 'costAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'costTogether': { name: 'costTogether'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'gained': { name: 'gained'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'incomeAlone': { name: 'incomeAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'incomeTogether': { name: 'incomeTogether'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'membersSaved': { name: 'membersSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'softSaved': { name: 'softSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'TracedSavingPart': { kind: 'OBJECT'; name: 'TracedSavingPart'; fields: { 'borneByAssociation': { name: 'borneByAssociation'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'costAlone': { name: 'costAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'costTogether': { name: 'costTogether'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'gained': { name: 'gained'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'incomeAlone': { name: 'incomeAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'incomeTogether': { name: 'incomeTogether'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'membersSaved': { name: 'membersSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'of': { name: 'of'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AuditSubject'; ofType: null; }; } };
+      'saved': { name: 'saved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'softSaved': { name: 'softSaved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'subsidy': { name: 'subsidy'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'Training': { kind: 'OBJECT'; name: 'Training'; fields: { 'activity': { name: 'activity'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'attendance': { name: 'attendance'; type: { kind: 'OBJECT'; name: 'Attendance'; ofType: null; } };
       'enterprises': { name: 'enterprises'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
@@ -4855,6 +4888,8 @@ export type introspection_types = {
       'number': { name: 'number'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'reopenedAt': { name: 'reopenedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'sequence': { name: 'sequence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
+    'YearlyAmount': { kind: 'OBJECT'; name: 'YearlyAmount'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'previous': { name: 'previous'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
 };
 
 /** An IntrospectionQuery representation of your schema.

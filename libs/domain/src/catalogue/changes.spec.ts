@@ -68,7 +68,10 @@ const notListed = Object.values({
     'ProgramKeyProposed.associationRevision',
     'ProgramKeyApproved.epoch',
   ],
-  'It says how the statement is laid out, and is set for every new closing': ['YearClosed.isGross'],
+  'It says how the statement is laid out, and is set for every new closing': [
+    'YearClosed.isGross',
+    'YearClosed.showsResults',
+  ],
   'The kind of the proposal says it': ['BasketSet.byPhone'],
   'It says which of the listed fields waits': ['CorrectionProposed.detail', 'CorrectionConfirmed.detail'],
 }).flat();

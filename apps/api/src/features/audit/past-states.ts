@@ -9,7 +9,7 @@ import {
   type ActiveAssociation,
   type BulkPurchaseState,
 } from '@jointly/domain';
-import { factsOfFigure, foldFacts, folds, reliability, reliabilityRules } from '@jointly/indicators';
+import { addUpResults, factsOfFigure, foldFacts, folds, reliability, reliabilityRules } from '@jointly/indicators';
 import { parseStreamId, type EnterpriseId, type Instant, type StreamId } from '@jointly/kernel';
 import {
   buildBalanceSheet,
@@ -18,8 +18,10 @@ import {
   type Page,
   type PageRequest,
   type RecordedFact,
+  type Scope,
 } from '@jointly/read-models';
 import { badInput, Fault } from '../../core/http/fault';
+import { requireAssociation } from '../../core/queries/states';
 import { eventNumbered, type VisibleLog } from './log-entries';
 
 /** Something whose state follows from some events of the log. */
@@ -28,6 +30,8 @@ export interface Replayed {
   events(page: PageRequest): Promise<Page<number>>;
   /** Its states before and after one of these events. `asOf` is the time by which obligations are overdue. */
   around(sequence: number, asOf: Instant): Promise<readonly [before: object, after: object]>;
+  /** The part of its state that other events change too, after the event of this number. */
+  totals?(upTo: number): Promise<object>;
 }
 
 export const mostFolded = 15_000;
@@ -117,6 +121,7 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
   const only = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
   return {
     events: (page) => models.indicators.sources(factKinds, only, page),
+    totals: (upTo) => sumUpResults(only, upTo, log),
     async around(sequence, asOf) {
       const { rules } = (await foldStream(associationStream(association), sequence, log)).after as ActiveAssociation;
       const past = new PastFigures();
@@ -153,6 +158,15 @@ async function factsUpTo(sequence: number, pages: AsyncIterable<readonly Recorde
     if (page.some(({ since }) => since > sequence)) break;
   }
   return facts;
+}
+
+async function sumUpResults(subject: Scope, upTo: number, { models }: VisibleLog) {
+  const { currency } = await requireAssociation(models);
+  const { saved, borneByAssociation, participants } = addUpResults(
+    await models.results.lines(subject, { upTo }),
+    currency,
+  );
+  return { saved, borneByAssociation, participants: participants.k };
 }
 
 function sumUpFigures({ participation, savings }: ReturnType<PastFigures['at']>) {

@@ -76,7 +76,9 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const [sequence, previous] = (await subject.events({ first: 2, after: last + 1, backward: true })).entries;
   const [next] = (await subject.events({ first: 1, after: last })).entries;
   const [before, after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
-  const [{ fields, cut }, changes] = [listState(after), compareStates(before, after)];
+  const totals = sequence ? await subject.totals?.(last) : {};
+  const { fields, cut } = listState({ ...after, ...totals });
+  const changes = compareStates(before, after);
   const names = await loadNames([fields, changes], log.scope, log.models);
   return {
     asOf,

@@ -5,7 +5,16 @@ import { mapAsync, mapValues, orderBy, sortBy, uniq } from 'es-toolkit';
 import { allEvents } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { savingOf, type SavingLine } from '@jointly/indicators';
-import { addMoney, described, enumSchema, groupBy, ifSet, moneySchema, nullable } from '@jointly/kernel';
+import {
+  addMoney,
+  described,
+  enumSchema,
+  groupBy,
+  ifSet,
+  moneySchema,
+  nullable,
+  type EnterpriseId,
+} from '@jointly/kernel';
 import { defineDocument, facts, type EventFilter, type TitledDocument } from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { forbidden, notFound } from '../../core/http/fault';
@@ -16,6 +25,7 @@ import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { isJointAction, loadNames } from './names';
+import { tracedResultFields, traceResults } from './traced-results';
 
 /** Savings on different bases, of different classes or in different currencies are never added up. */
 const comparisonKey = ({ basis, class: proof, baselineCost }: SavingLine) =>
@@ -95,7 +105,11 @@ const totalShape = defineDocument(
 
 const traceShape = defineDocument('SavingTrace', 'A saving, and what it follows from.', {
   within: nullable(subjectShape, 'The joint action that was asked for. Null for the whole association.'),
-  totals: described(Type.Array(totalShape), 'Savings that are never added up. Empty until something is realised.'),
+  ...tracedResultFields,
+  totals: described(
+    Type.Array(totalShape),
+    'The savings against each basis, which are never added up. Empty until something is realised.',
+  ),
   sources: described(Type.Array(sourceShape), 'The events and papers of the joint action. Empty without one.'),
 });
 
@@ -118,6 +132,7 @@ export const savingTrace = defineField('Query', 'savingTrace', {
     );
     return {
       within: action && { id: action.id, name: action.title },
+      ...(await traceResults(ifSet({ action: action?.id, enterprise: enterpriseId as EnterpriseId | null }), log)),
       totals: await sumByComparison(lines, (line) => (action ? line.enterprise : line.action.id), log),
       sources: action ? await findSources(action, enterpriseId ?? null, log) : [],
     };

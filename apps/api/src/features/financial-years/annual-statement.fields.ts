@@ -1,8 +1,7 @@
 // The annual statement of a book, and the figures by which a second person judges a closing.
-import { associationBook, localTime, type AccountClass } from '@jointly/domain';
-import { addUpSavings } from '@jointly/indicators';
+import { localTime, type AccountClass } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { earliest, instant, later, money, subtractMoney, type Instant } from '@jointly/kernel';
+import { instant, money, subtractMoney } from '@jointly/kernel';
 import {
   annualStatementShape,
   balancesOfYear,
@@ -19,11 +18,11 @@ import {
   type ProposedClosing,
   type YearCuts,
 } from '@jointly/read-models';
-import { partition } from 'es-toolkit';
 import { forbidden, notFound } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
 import { openBook, isYearWithin, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
+import { readSavedInYear } from './saved-in-year';
 import { AnnualStatementArgs } from './year.args';
 
 export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
@@ -63,29 +62,6 @@ export async function compareCashCount(book: Book, closing: ProposedClosing & Pa
   return { countedAt, counted, inBooks, difference, countedById, note, evidence };
 }
 
-/**
- * What members saved in the year and in the year before, by hard and by soft baselines.
- * @param moments the start of the year before, and the start and the end of the year
- */
-async function savedBetween(book: Book, moments: readonly Instant[], { periods }: ReadModels) {
-  const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
-  // What was recorded at the very end of a year counts in it.
-  const [from, start, until] = moments.map((at) => later(earliest(at, book.now), 1)) as [Instant, Instant, Instant];
-  const changes = (await periods.savingChanges(scope, { from, until })).filter(
-    ({ basis, baselineCost }) => basis !== 'CAMPAIGN_SALES' && baselineCost.currency === book.currency,
-  );
-  return ['HARD', 'SOFT'].flatMap((savingClass) => {
-    const ofClass = changes.filter((one) => one.class === savingClass);
-    const [amount = 0, previous = 0] = partition(ofClass, ({ recordedAt }) => recordedAt >= start).map(addUpSavings);
-    if (amount === 0 && previous === 0) return [];
-    return {
-      isHard: savingClass === 'HARD',
-      amount: money(amount, book.currency),
-      previous: money(previous, book.currency),
-    };
-  });
-}
-
 /** The year with the closing of this number, or else with the one that holds. @throws Fault FORBIDDEN, NOT_FOUND */
 export async function requireYear(viewer: Viewer, args: AnnualStatementArgs, models: ReadModels) {
   const [period, book] = await openBook(viewer, args, models);
@@ -121,7 +97,7 @@ export const annualStatement = defineField('Query', 'annualStatement', {
       closing,
       cashCount: counted && (await compareCashCount(book, counted)),
       ...buildSections(book, await withoutSetOff(book, balances, cuts), before),
-      membersSaved: await savedBetween(book, [earlier.opening.until, year.startsAt, year.endsAt], models),
+      ...(await readSavedInYear(book, { ...year, previousStartsAt: earlier.opening.until, closing }, models)),
       lateEntryCount: await book.queries.countLate(cuts),
       accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),
     };

@@ -20,7 +20,7 @@ export const sumFields = {
   alone: nullable(moneySchema, 'What those would have cost alone. Null if nothing is covered.'),
   saving: nullable(
     moneySchema,
-    'What was saved on them, after their part of freight and fee. Null if nothing is covered.',
+    'What was saved on them, after their part of freight and fee. `results` also counts disputes, write-offs and what the association bears. Null if nothing is covered.',
   ),
   coverage: nullable(quantityValueSchema, 'The share of the goods that the saving is about. Null without goods.'),
 };

@@ -10,7 +10,8 @@ import {
   type EnterpriseDocument,
 } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
-import { ifSet } from '@jointly/kernel';
+import { addUpResults, type ResultRow } from '@jointly/indicators';
+import { groupBy, ifSet } from '@jointly/kernel';
 import { DeprecatedArg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
 import { enumType } from '../../core/graphql/types/enums';
@@ -20,6 +21,7 @@ import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { orderByName, sortedPage, type Order } from '../../core/lists/sorting';
+import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { loadDelegateNames } from './delegates';
 
@@ -27,15 +29,17 @@ export const enterpriseOrders = {
   REGISTERED: 'By when they were registered.',
   NAME: 'By name, in the alphabet of the association’s language.',
   OWED: 'By what they owe the association. Only for coordinators and treasurers.',
+  ACTIONS:
+    'By the number of joint actions in which they did something, as in `results`. Only for coordinators and treasurers.',
   TOOK_PART: 'By the number of joint actions in which they met an obligation. Only for coordinators and treasurers.',
-  SAVED:
-    'By what they saved or gained against hard baselines, in the association’s currency. Only for coordinators and treasurers.',
+  SAVED: 'By what they saved or gained in all, as in `results`. Only for coordinators and treasurers.',
   RELIABILITY: 'By the expected share of kept obligations. Only for coordinators and treasurers.',
 };
 
 const enterpriseFilters = {
   OWING: 'They owe the association something.',
   OVERDUE: 'They owe something that is overdue.',
+  IDLE: 'They have never done anything in a joint action, such as getting goods or using a machine.',
   NOT_TAKEN_PART: 'They have never met an obligation in a joint action.',
 };
 
@@ -89,8 +93,8 @@ async function sortedEnterprises(viewer: Viewer, args: EnterprisesArgs, models: 
     (one) =>
       (!clusterId || one.clusterId === clusterId) &&
       (!membership || one.membership === membership) &&
-      // OWING and OVERDUE keep members whose figure is not zero. NOT_TAKEN_PART keeps the others.
-      (!figures || Boolean(figures.get(one.id)) !== (only === 'NOT_TAKEN_PART')) &&
+      // OWING and OVERDUE keep members whose figure is not zero. The other filters keep the rest.
+      (!figures || Boolean(figures.get(one.id)) === (only === 'OWING' || only === 'OVERDUE')) &&
       (!search ||
         [models.name(one.name), ...(delegates?.get(one.id) ?? [])].some((name) => matchesSearch(search, name))),
   );
@@ -110,7 +114,7 @@ async function chooseOrder(
   return { keyOf: ({ id }) => figures.get(id) ?? (order === 'RELIABILITY' ? null : 0) };
 }
 
-type Figure = keyof typeof enterpriseFilters | 'OWED' | 'TOOK_PART' | 'SAVED' | 'RELIABILITY';
+type Figure = keyof typeof enterpriseFilters | Exclude<keyof typeof enterpriseOrders, 'REGISTERED' | 'NAME'>;
 
 /** One figure of each member that has it. An order or a filter would reveal it, so the viewer must see them all. */
 async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): Promise<Map<string, number | null>> {
@@ -121,13 +125,20 @@ async function loadFigures(viewer: Viewer, figure: Figure, models: ReadModels): 
     const { reliability } = (await models.indicators.all()).figure;
     return new Map(reliability.map(({ enterpriseId, expected }) => [enterpriseId, toMillionths(expected)]));
   }
-  if (figure === 'SAVED') return models.periods.savedByMember((await models.directory.association())!.currency);
+  if (figure === 'SAVED') return loadResults(({ saved }) => saved.minor, models);
+  if (figure === 'ACTIONS' || figure === 'IDLE') return loadResults(({ actions }) => actions, models);
   if (figure === 'TOOK_PART' || figure === 'NOT_TAKEN_PART') {
     const { members } = (await models.indicators.participation()).figure;
     return new Map(members.map(({ enterpriseId, tookPart }) => [enterpriseId, tookPart]));
   }
   const owed = await models.accounts.owed(models.clock.now());
   return new Map(owed.map(({ party, open, overdue }) => [party, figure === 'OVERDUE' ? overdue : open]));
+}
+
+async function loadResults(figureOf: (row: ResultRow) => number, models: ReadModels): Promise<Map<string, number>> {
+  const { currency } = await requireAssociation(models);
+  const byMember = groupBy(await models.results.lines(), ({ enterprise }) => enterprise ?? '');
+  return new Map([...byMember].map(([id, lines]) => [id, figureOf(addUpResults(lines, currency))]));
 }
 
 const toMillionths = (share: string | null): number | null => (share === null ? null : Math.round(Number(share) * 1e6));

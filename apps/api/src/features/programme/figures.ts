@@ -1,25 +1,14 @@
 // The figures of a cluster that its targets are compared with.
 import { isNil, sortBy } from 'es-toolkit';
 import { localTime, practiceSchema, type ClusterIndicator } from '@jointly/domain';
-import { actedTogether, type ActedTogether } from '@jointly/indicators';
+import { targetsByObligations, targetsByResults } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, moneyToDecimal, type Instant } from '@jointly/kernel';
 import type { ClusterDocument, Scope } from '@jointly/read-models';
+import { requireAssociation } from '../../core/queries/states';
 import { sumFirmReports, type FirmTotals } from './firm-totals';
+import { readLinesUntil, type ReportPeriod } from './report-period';
 import { trainedUntil } from './training.fields';
-
-/** What members did together until `asOf`, or until now. */
-export async function readActedTogether(
-  scope: Scope,
-  indicators: ReadModels['indicators'],
-  asOf?: Instant,
-): Promise<ActedTogether> {
-  const [participation, savings] = await Promise.all([
-    indicators.participation(scope, asOf),
-    indicators.savings(scope, asOf),
-  ]);
-  return { participation: participation.figure, savings: savings.figure };
-}
 
 /** The totals of firms' reports that can be targets, each with its field in a report. */
 const firmFigures = {
@@ -51,8 +40,27 @@ function findFirmFigure(totals: FirmTotals, indicator: ClusterIndicator): Figure
 
 export type FindFigure = (target: { readonly indicator?: ClusterIndicator; readonly name: string }) => Figure;
 
-/** The figures of a cluster at a moment, or now if it is left out. */
+/** The two ways of counting that `TargetResult` describes. */
+export type ClusterFigures = Record<'reached' | 'achieved', FindFigure>;
+
+/** The figures of a cluster at the end of a period, or now if it has none. */
 export async function figuresAt(
+  cluster: ClusterDocument,
+  scope: Scope,
+  models: ReadModels,
+  period: ReportPeriod,
+): Promise<ClusterFigures> {
+  const { currency } = await requireAssociation(models);
+  const reached = await recordedFigures(cluster, scope, models, period.end);
+  const results = new Map(Object.entries(targetsByResults(await readLinesUntil(scope, period, models), currency)));
+  const achieved: FindFigure = (target) => {
+    const figure = results.get(target.indicator ?? '');
+    return figure === undefined ? reached(target) : { value: figure?.toFixed() ?? null };
+  };
+  return { reached, achieved };
+}
+
+async function recordedFigures(
   cluster: ClusterDocument,
   scope: Scope,
   models: ReadModels,
@@ -71,7 +79,8 @@ export async function figuresAt(
   );
   const twinned = cluster.twins.flatMap(({ results }) => results).filter(({ happenedAt }) => isKnown(happenedAt));
   const computed: Readonly<Partial<Record<ClusterIndicator, Decimal | number | null>>> = {
-    ...actedTogether(await readActedTogether(scope, indicators, asOf), currency),
+    ...targetsByObligations((await indicators.participation(scope, asOf)).figure),
+    SAVED: targetsByResults(await models.results.lines(scope, { asOf }), currency).SAVED,
     // `TRAINED` counts member enterprises, and `PEOPLE_TRAINED` the guests, such as workers.
     TRAINED: trainedUntil(trainings, asOf),
     PEOPLE_TRAINED: trainedUntil(trainings, asOf, 'guestIds'),

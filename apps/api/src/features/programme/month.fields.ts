@@ -1,17 +1,19 @@
 // A cluster month by month: its members, plans and trainings, their joint actions, and what they saved by them.
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Type, type Static } from '@sinclair/typebox';
-import { actedTogether } from '@jointly/indicators';
+import { targetsByObligations, targetsByResults } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
 import { instantSchema } from '@jointly/domain';
-import { nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
-import { clusterShape, defineDocument, type ClusterDocument } from '@jointly/read-models';
+import { days, millisecondsBetween, nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
+import { clusterShape, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
 import { sumBy } from 'es-toolkit';
-import { Arg } from '../../core/fields/arg-decorators';
-import { DateTime } from '../../core/graphql/types/scalars';
+import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { listMonthEnds, requirePeriod } from '../../core/lists/period';
+import { listMonthEnds } from '../../core/lists/period';
 import { requireAssociation } from '../../core/queries/states';
 import { targetResults } from './programme.fields';
-import { nullIfHidden } from './period.args';
+import { nullIfHidden, ReportPeriodArgs } from './period.args';
+import { chooseReportPeriod, readLinesUntil, type ReportPeriod } from './report-period';
 import { membersOverTime, ties } from './tie.fields';
 import { trainedUntil } from './training.fields';
 import { requireCluster, findClusterScope } from './cluster-actions';
@@ -33,9 +35,20 @@ const monthShape = defineDocument('ClusterMonth', 'What a cluster had reached by
   ),
   trained: described(count, 'The members that came to trainings and visits.'),
   actions: described(count, 'The joint actions that members were asked to.'),
-  takingPart: described(count, 'The members that met an obligation in one.'),
-  saved: described(quantityValueSchema, 'What members saved or gained by them, in the association’s currency.'),
-  kept: nullable(quantityValueSchema, 'The share of obligations that members met, in percent. Null if there was none.'),
+  participants: described(count, 'The members that did something in one, as in `ResultRow.participants`.'),
+  takingPart: described(count, 'The members that met an obligation in one, as recorded by then.'),
+  saved: described(
+    quantityValueSchema,
+    'What members saved or gained by them, less what the association bore, in its currency.',
+  ),
+  keptOnTime: nullable(
+    quantityValueSchema,
+    'The share of commitments that were met in full and on time, in percent. Null if there was none.',
+  ),
+  kept: nullable(
+    quantityValueSchema,
+    'The share of obligations that members met, even late, in percent and as recorded by then. Null if there was none.',
+  ),
   linked: described(count, 'The members in the largest group that acted together, directly or through others.'),
 });
 
@@ -49,34 +62,44 @@ function meetingsUntil(minutes: ClusterDocument['minutes'], asOf: Instant) {
   return { meetings: held.length, attendance };
 }
 
-class MonthsArgs {
-  @Arg(DateTime, 'The first month is that of this moment.')
-  start!: Instant;
+/** Other requests are answered before each month is added up. */
+async function resultsUntil(scope: Scope, period: ReportPeriod, models: ReadModels) {
+  await nextTurn();
+  const { currency } = await requireAssociation(models);
+  const { TAKING_PART, SAVED, KEPT } = targetsByResults(await readLinesUntil(scope, period, models), currency);
+  return { participants: TAKING_PART.toNumber(), saved: SAVED.toFixed(), keptOnTime: KEPT?.toFixed() ?? null };
+}
 
-  @Arg(DateTime, 'The last month is that before this moment; three years after the first at most.')
-  end!: Instant;
+/** @throws Fault BAD_USER_INPUT */
+function requireBothEnds({ start, end, isAsRecorded }: ReportPeriod) {
+  const isValid = start && end && start < end && millisecondsBetween(start, end) <= days(maxDays);
+  if (isValid) return { from: start, until: end };
+  const [first, field] = isAsRecorded ? (['start', 'end'] as const) : (['periodStartsAt', 'periodEndsAt'] as const);
+  throw badInput(`Give both ${first} and a later ${field}, ${maxDays} days apart at most.`, { field });
 }
 
 export const months = defineField(clusterShape, 'months', {
-  description: `What it had reached month by month. ${nullIfHidden}`,
+  description: `What it had reached month by month. The period needs both ends, three years apart at most. ${nullIfHidden}`,
   type: [monthShape],
   nullable: true,
-  args: MonthsArgs,
+  args: ReportPeriodArgs,
   cost: 2_000,
   waitsFor: [...targetResults.waitsFor, ...ties.waitsFor],
   async answer(viewer, { id, ...asked }, models): Promise<Static<typeof monthShape>[] | null> {
     if (!viewer.seesTotals) return null;
-    const { from, until } = requirePeriod(asked, maxDays);
-    const { timeZone, currency } = await requireAssociation(models);
+    const period = chooseReportPeriod(asked);
+    const { from, until } = requireBothEnds(period);
+    const { timeZone } = await requireAssociation(models);
     const ends = [...listMonthEnds(from, until, timeZone)];
     const { plans, minutes } = await requireCluster(id, models);
     const trainings = await models.directory.trainings(id);
     const memberCounts = await membersOverTime(id, ends, models);
     const scope = await findClusterScope(viewer, id, models);
     const figures = await models.indicators.overTime(scope, ends);
-    return ends.map((asOf, month) => {
-      const together = actedTogether(figures[month]!, currency);
-      return {
+    const rows: Static<typeof monthShape>[] = [];
+    for (const [month, asOf] of ends.entries()) {
+      const together = targetsByObligations(figures[month]!.participation);
+      rows.push({
         asOf,
         ...memberCounts[month]!,
         ...meetingsUntil(minutes, asOf),
@@ -84,9 +107,10 @@ export const months = defineField(clusterShape, 'months', {
         trained: trainedUntil(trainings, asOf),
         actions: together.JOINT_ACTIONS.toNumber(),
         takingPart: together.TAKING_PART.toNumber(),
-        saved: together.SAVED.toFixed(),
+        ...(await resultsUntil(scope, { ...period, end: asOf }, models)),
         kept: together.KEPT?.toFixed() ?? null,
-      };
-    });
+      });
+    }
+    return rows;
   },
 });

@@ -10,4 +10,18 @@ export class SomePeriodArgs {
   end?: Instant | null;
 }
 
+export class ReportPeriodArgs {
+  @OptionalArg(DateTime, 'The start of the period. Things count by when they happened, with all that is known now.')
+  periodStartsAt?: Instant | null;
+
+  @OptionalArg(DateTime, 'The end of that period, exclusive.')
+  periodEndsAt?: Instant | null;
+
+  @OptionalArg(DateTime, 'In place of `periodStartsAt`, to count things by when they were recorded.')
+  start?: Instant | null;
+
+  @OptionalArg(DateTime, 'In place of `periodEndsAt`. What was recorded later does not count.')
+  end?: Instant | null;
+}
+
 export const nullIfHidden = 'Null if the viewer may not see totals of all members.';

@@ -2,7 +2,7 @@
 import { Int } from '@nestjs/graphql';
 import { Type, type Static } from '@sinclair/typebox';
 import { IsInt, Min } from 'class-validator';
-import { mapAsync, orderBy } from 'es-toolkit';
+import { mapValues, orderBy } from 'es-toolkit';
 import { declineCountShape, type Participation } from '@jointly/indicators';
 import { targetSchema } from '@jointly/domain';
 import { Decimal, nullable, optional, quantityValueSchema } from '@jointly/kernel';
@@ -14,7 +14,8 @@ import { stuck } from '../joint-actions/stuck.queries';
 import { toDoShape } from '../joint-actions/to-do.queries';
 import { figuresAt, type FindFigure } from './figures';
 import { smallestGroup } from './training.fields';
-import { nullIfHidden, SomePeriodArgs } from './period.args';
+import { nullIfHidden, ReportPeriodArgs } from './period.args';
+import { chooseReportPeriod } from './report-period';
 import { requireCluster, findClusterScope } from './cluster-actions';
 
 /** What a total of firms' reports rests on. */
@@ -26,15 +27,26 @@ export const basisFields = {
 const targetResultShape = defineDocument('TargetResult', 'A target beside the figures so far.', {
   ...targetSchema.properties,
   ...basisFields,
-  first: nullable(quantityValueSchema, 'The figure when the plan started. Null if there was none.'),
+  atStart: nullable(
+    quantityValueSchema,
+    'What was `achieved` when the plan or the period started. Null if there was no figure.',
+  ),
+  achieved: nullable(
+    quantityValueSchema,
+    'The latest figure, or the one at the end of the period or of this version of the plan. `SAVED`, `TAKING_PART` and `KEPT` are `saved`, `participants` and `kept` of `results`. Null if there is none.',
+  ),
+  first: nullable(
+    quantityValueSchema,
+    'What was `reached` when the plan or the period started. Null if there was no figure.',
+  ),
   reached: nullable(
     quantityValueSchema,
-    'The latest figure or, in an earlier version of the plan, the one when it was replaced. Null if there is none.',
+    'Like `achieved`, but always by what had been recorded by then. `TAKING_PART` and `KEPT` count obligations that were met, even late. Null if there is none.',
   ),
 });
 type TargetResult = Static<typeof targetResultShape>;
 
-class TargetsArgs extends SomePeriodArgs {
+class TargetsArgs extends ReportPeriodArgs {
   @OptionalArg(Int, 'The version of the plan. Absent for the latest, or the latest before the end of the period.')
   @IsInt({ message: 'must be a whole number' })
   @Min(1, { message: 'must be 1 or more' })
@@ -43,10 +55,9 @@ class TargetsArgs extends SomePeriodArgs {
 
 /**
  * The figure as members see it. Savings and obligations kept could tell of one rival, so they need three members that
- * took part, and are rounded down: to a tenth of the target, and to five percent.
+ * met an obligation, and are rounded down: to a tenth of the target, and to five percent.
  */
-function coarsened(findFigure: FindFigure, target: Static<typeof targetSchema>): string | null {
-  const { value } = findFigure(target);
+function coarsened(value: string | null, target: Static<typeof targetSchema>, findFigure: FindFigure): string | null {
   if (!value || (target.indicator !== 'SAVED' && target.indicator !== 'KEPT')) return value;
   if (Number(findFigure({ indicator: 'TAKING_PART', name: '' }).value) < smallestGroup) return null;
   const step = target.indicator === 'SAVED' ? new Decimal(target.value).div(10) : 5;
@@ -65,7 +76,7 @@ export const targetResults = defineField(clusterShape, 'targets', {
     const { seesTotals } = viewer;
     if (!seesTotals && (await viewer.ownEnterprises()).length === 0) return null;
     // Two close moments would show what one member did between them.
-    const { start, end }: SomePeriodArgs = seesTotals ? period : {};
+    const { start, end, isAsRecorded } = chooseReportPeriod(seesTotals ? period : {});
     const cluster = await requireCluster(id, models);
     // The requested version of the plan, or the latest one that was adopted before the end of the period.
     const planIndex = cluster.plans.findLastIndex((one) =>
@@ -75,13 +86,16 @@ export const targetResults = defineField(clusterShape, 'targets', {
     if (!plan) return [];
     const scope = await findClusterScope(viewer, id, models);
     const until = end ?? cluster.plans[planIndex + 1]?.adoptedAt;
-    const [figureAtStart, latestFigure] = await mapAsync([start ?? plan.startsAt, until], (asOf) =>
-      figuresAt(cluster, scope, models, asOf),
-    );
+    const before = await figuresAt(cluster, scope, models, { end: start ?? plan.startsAt, isAsRecorded });
+    const after = await figuresAt(cluster, scope, models, { end: until, isAsRecorded });
     return plan.targets.map((target) => {
-      const shown = (find: FindFigure) => (seesTotals ? find(target).value : coarsened(find, target));
-      const { value: _, ...basis } = latestFigure!(target);
-      return { ...target, ...basis, first: shown(figureAtStart!), reached: shown(latestFigure!) };
+      const shown = (figures: typeof after) =>
+        mapValues(figures, (find) =>
+          seesTotals ? find(target).value : coarsened(find(target).value, target, figures.reached),
+        );
+      const { reached: first, achieved: atStart } = shown(before);
+      const { value: _, ...basis } = after.reached(target);
+      return { ...target, ...basis, first, atStart, ...shown(after) };
     });
   },
 });

@@ -18,7 +18,7 @@ import { sumBy } from 'es-toolkit';
 import { Decimal, described, ifSet, nullable, optional, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, evidence, sealedText, withSealPlaces } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
-import { figuresAt, type FindFigure } from './figures';
+import { figuresAt, type ClusterFigures } from './figures';
 import { basisFields, targetResults } from './programme.fields';
 import { findClusterScope } from './cluster-actions';
 
@@ -62,10 +62,11 @@ const strategyShape = defineDocument('ProgrammeStrategy', 'What several clusters
       defineDocument('ProgrammeTargetResult', 'A target of a strategy beside the figure so far.', {
         ...programmeTargetSchema.properties,
         ...basisFields,
-        reached: nullable(
+        achieved: nullable(
           quantityValueSchema,
-          'The sum of its clusters’ figures, now or at the end of the strategy. Null if none has one.',
+          'The sum of what its clusters have `achieved`, now or at the end of the strategy. Null if none has a figure.',
         ),
+        reached: nullable(quantityValueSchema, 'The same sum of what its clusters have `reached`.'),
       }),
     ),
     'Its targets, with the sums so far.',
@@ -91,6 +92,11 @@ export const selection = defineField('Query', 'clusterSelection', {
   },
 });
 
+function sumFigures(figures: readonly { readonly value: string | null }[]): string | null {
+  const values = figures.flatMap(({ value }) => value ?? []);
+  return values.length > 0 ? Decimal.sum(...values).toFixed() : null;
+}
+
 export const strategy = defineField('Query', 'programmeStrategy', {
   description:
     'The strategy for several clusters. Null if there is none, or if the viewer may not see totals of all clusters.',
@@ -102,15 +108,20 @@ export const strategy = defineField('Query', 'programmeStrategy', {
     if (!adopted || !viewer.seesTotals) return null;
     const { entries } = await models.directory.clusters({ first: maxClusters });
     const covered = adopted.clusterIds.length > 0 ? await models.directory.clustersById(adopted.clusterIds) : entries;
-    const asOf = adopted.endsAt < models.clock.now() ? adopted.endsAt : undefined;
-    const figures: FindFigure[] = [];
+    const end = adopted.endsAt < models.clock.now() ? adopted.endsAt : undefined;
+    const figures: ClusterFigures[] = [];
     for (const cluster of covered)
-      figures.push(await figuresAt(cluster, await findClusterScope(viewer, cluster.id, models), models, asOf));
+      figures.push(await figuresAt(cluster, await findClusterScope(viewer, cluster.id, models), models, { end }));
     const targets = adopted.targets.map((target) => {
-      const known = figures.map((findFigure) => findFigure(target)).filter(({ value }) => value !== null);
-      const reached = known.length > 0 ? Decimal.sum(...known.map(({ value }) => value!)).toFixed() : null;
+      const known = figures.map(({ reached }) => reached(target));
+      const achieved = sumFigures(figures.map((ofCluster) => ofCluster.achieved(target)));
       const total = (count: 'firms' | 'members') => sumBy(known, (one) => one[count] ?? 0) || undefined;
-      return { ...target, reached, ...ifSet({ firms: total('firms'), members: total('members') }) };
+      return {
+        ...target,
+        achieved,
+        reached: sumFigures(known),
+        ...ifSet({ firms: total('firms'), members: total('members') }),
+      };
     });
     return { ...adopted, targets };
   },

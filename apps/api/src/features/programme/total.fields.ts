@@ -1,15 +1,26 @@
 // An association's totals for a quarter, for people who follow several associations.
 import { Type, type Static } from '@sinclair/typebox';
-import { actedTogether } from '@jointly/indicators';
+import { sum } from 'es-toolkit';
+import { addUpResults, ratioShape, type Period } from '@jointly/indicators';
 import { instantSchema, localTime } from '@jointly/domain';
-import { instant, moneySchema, nullable, roundMoney, described, type Instant } from '@jointly/kernel';
+import {
+  addTo,
+  groupBy,
+  instant,
+  money,
+  moneySchema,
+  nullable,
+  described,
+  type Currency,
+  type Instant,
+} from '@jointly/kernel';
 import { directory, facts, defineDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
-import { readActedTogether } from './figures';
+import { listEnterprises, listMembersBefore } from '../indicators/result-sheet';
 import { smallestGroup } from './training.fields';
 
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
@@ -17,7 +28,15 @@ const totalsShape = defineDocument('QuarterTotals', 'What all members did togeth
   end: described(instantSchema, 'Its end, exclusive.'),
   members: described(Type.Integer(), 'The enterprises that were members for long enough in the quarter.'),
   takingPart: described(Type.Integer(), 'Of these members, those that met an obligation in the quarter.'),
-  saved: nullable(moneySchema, 'What members saved or gained. Null if fewer than three of them did.'),
+  participants: described(ratioShape, 'The members that did something in the quarter, as in `ResultRow.participants`.'),
+  achieved: nullable(
+    moneySchema,
+    'The quarter’s `saved` in `results`, with all that is known now. Null for a viewer who sees only quarters, since a later correction could reveal one member’s saving.',
+  ),
+  saved: nullable(
+    moneySchema,
+    'The savings and gains that were recorded in the quarter, less what the association bore. It never changes. Null if it has the savings of fewer than three members.',
+  ),
 });
 
 class QuarterArgs {
@@ -43,27 +62,28 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const start = instant(first.epochMilliseconds);
     const end = instant(first.add({ months: 3 }).epochMilliseconds);
     if (!(viewer.holds('PROGRAMME') || viewer.seesTotals) || end > models.clock.now()) return null;
-    const rate = await models.indicators.participationRate({ from: start, until: end });
-    const { k: takingPart, n: members } = rate.figure;
-    if (takingPart < smallestGroup) return null;
-    const savedUntil = async (moment: Instant) =>
-      actedTogether(await readActedTogether({}, models.indicators, moment), currency).SAVED;
-    const saved = (await savedUntil(end)).minus(await savedUntil(start));
-    const hasEnoughSavers = (await countSavers(start, end, models)) >= smallestGroup;
-    return {
-      start,
-      end,
-      members,
-      takingPart,
-      saved: hasEnoughSavers ? roundMoney(saved, currency) : null,
+    const period = { from: start, until: end };
+    const { k: takingPart, n: members } = (await models.indicators.participationRate(period)).figure;
+    const membersAtEnd = listMembersBefore(await listEnterprises({}, models), end);
+    const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, membersAtEnd);
+    if (Math.max(takingPart, participants.k) < smallestGroup) return null;
+    const savings = {
+      achieved: viewer.seesTotals ? saved : null,
+      saved: await recordedSaving(period, currency, models),
     };
+    return { start, end, members, takingPart, participants, ...savings };
   },
 });
 
-/** How many members’ savings were recorded in a period. */
-async function countSavers(start: Instant, end: Instant, models: ReadModels): Promise<number> {
-  const savers = new Set<string>();
-  for await (const page of models.indicators.facts({ start }, end))
-    for (const one of page) if (one.fact === 'saving') savers.add(one.enterprise);
-  return savers.size;
+/** Null if too few members’ savings changed. An estimate or a soft saving adds nothing, and so hides nobody. */
+async function recordedSaving({ from, until }: Period, currency: Currency, { results }: ReadModels) {
+  const changes = new Map<string, number>();
+  const add = async (asOf: Instant, sign: number) => {
+    for (const [member, lines] of groupBy(await results.lines({}, { asOf }), ({ enterprise }) => enterprise ?? ''))
+      addTo(changes, member, sign * addUpResults(lines, currency).saved.minor);
+  };
+  await add(until, 1);
+  await add(from, -1);
+  const savers = [...changes].filter(([member, minor]) => member !== '' && minor !== 0);
+  return savers.length < smallestGroup ? null : money(sum([...changes.values()]), currency);
 }

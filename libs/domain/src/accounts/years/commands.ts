@@ -118,7 +118,7 @@ export const [ConfirmYearChange, RejectYearChange] = yearApproval({
       const year = { ...data, yearStartsAt, yearEndsAt };
       if (isReopening) return accept({ type: 'YearReopened', data: year });
       const statementNumber = (statements[yearStartsAt] ?? 0) + 1;
-      return accept({ type: 'YearClosed', data: { ...year, statementNumber, isGross: true } });
+      return accept({ type: 'YearClosed', data: { ...year, statementNumber, isGross: true, showsResults: true } });
     },
   },
   reject: {

@@ -49,6 +49,9 @@ export const YearClosed = defineEvent(
     isGross: optionalFlag(
       'Set if its statement shows a party’s debts and its credit apart. Otherwise they are set off.',
     ),
+    showsResults: optionalFlag(
+      'Set if its statement has the savings of `results`. Otherwise it adds up every baseline, by the day of recording.',
+    ),
   },
 );
 

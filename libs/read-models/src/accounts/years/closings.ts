@@ -57,7 +57,8 @@ export const yearFolds: FoldsInto<AccountTables, YearEvent> = {
       const { sequence, recordedAt: closedAt, metadata, data } = event;
       const previousSequence = standingClosings(known).at(-1)?.sequence ?? null;
       const approval = { sequence, previousSequence, closedAt, approvedById: metadata.actor, reopenedAt: null };
-      const closing = { ...known.proposed!, ...approval, number: data.statementNumber, isGross: data.isGross === true };
+      const layout = { isGross: data.isGross === true, showsResults: data.showsResults === true };
+      const closing = { ...known.proposed!, ...approval, number: data.statementNumber, ...layout };
       return { closings: [...known.closings, closing], proposed: null, waiting: null };
     }),
   YearReopeningProposed: (event, tables) =>

@@ -20,6 +20,8 @@ export interface Closing extends ProposedClosing {
   readonly previousSequence: number | null;
   /** Whether its statement shows a party's debts and its credit apart. Earlier statements set them off. */
   readonly isGross: boolean;
+  /** Whether its statement has the savings of `results`. Earlier statements add up every baseline. */
+  readonly showsResults: boolean;
   readonly closedAt: Instant;
   readonly approvedById: PersonId;
   readonly reopenedAt: Instant | null;

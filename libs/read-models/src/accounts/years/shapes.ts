@@ -72,9 +72,14 @@ export const sectionShape = defineDocument(
 );
 export type StatementSection = DocumentOf<typeof sectionShape>;
 
+const yearlyAmountShape = defineDocument('YearlyAmount', 'An amount of a year, beside that of the year before.', {
+  amount: described(moneySchema, 'The figure for this year.'),
+  previous: described(moneySchema, 'The same of the year before.'),
+});
+
 const savedShape = defineDocument(
   'SavedInYear',
-  'Realised savings that were recorded within a year. Sales that followed a campaign are not included.',
+  'Members’ savings and gains in a year, as in `results`. A closed statement has what was known at its closing. Sales that followed a campaign are not included.',
   {
     isHard: described(
       Type.Boolean(),
@@ -139,6 +144,14 @@ export const annualStatementShape = defineDocument(
     membersSaved: described(
       Type.Array(savedShape),
       'What members saved in the book’s joint actions, for each class of baseline that has savings. The association’s figures include those of its consortia.',
+    ),
+    borneByAssociation: nullable(
+      yearlyAmountShape,
+      'What the association bore of these joint actions beyond their fees. Null if `saved` is.',
+    ),
+    saved: nullable(
+      yearlyAmountShape,
+      'Members’ hard savings, less what the association bore. Null if an earlier release closed the year: `membersSaved` then adds up every baseline, by the day of recording.',
     ),
     lateEntryCount: described(
       Type.Integer(),

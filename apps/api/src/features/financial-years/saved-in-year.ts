@@ -1,0 +1,66 @@
+// The savings that an annual statement shows.
+import { partition } from 'es-toolkit';
+import { associationBook, bookOf } from '@jointly/domain';
+import { addUpResults, addUpSavings } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { campaignSales, idsOf, later, money, type Instant } from '@jointly/kernel';
+import type { AnnualStatement, Closing } from '@jointly/read-models';
+import type { Book } from './book-years';
+
+type SavedInYear = Pick<AnnualStatement, 'membersSaved' | 'borneByAssociation' | 'saved'>;
+
+interface TwoYears {
+  readonly previousStartsAt: Instant;
+  readonly startsAt: Instant;
+  readonly endsAt: Instant;
+  readonly closing: Closing | null;
+}
+
+/** A closed statement keeps the rule and the facts of its closing. */
+export async function readSavedInYear(book: Book, years: TwoYears, models: ReadModels): Promise<SavedInYear> {
+  const read = years.closing && !years.closing.showsResults ? readRecordedSavings : readResults;
+  const figures = await read(book, years, models);
+  const membersSaved = figures.membersSaved.filter(
+    ({ amount, previous }) => amount.minor !== 0 || previous.minor !== 0,
+  );
+  return { ...figures, membersSaved };
+}
+
+async function readResults(book: Book, years: TwoYears, { results }: ReadModels): Promise<SavedInYear> {
+  const inBook = async () => idsOf(await results.actions()).filter((id) => bookOf(id) === book.id);
+  const scope = book.id === associationBook ? {} : { action: await inBook() };
+  const period = { from: years.previousStartsAt, until: years.endsAt };
+  const lines = await results.lines(scope, { period, upTo: years.closing?.sequence });
+  const [inYear, before] = partition(lines, ({ at }) => at >= years.startsAt);
+  const thisYear = addUpResults(inYear, book.currency);
+  const previousYear = addUpResults(before, book.currency);
+  const row = (name: keyof SavedInYear | 'softSaved') => ({ amount: thisYear[name], previous: previousYear[name] });
+  return {
+    membersSaved: [
+      { isHard: true, ...row('membersSaved') },
+      { isHard: false, ...row('softSaved') },
+    ],
+    borneByAssociation: row('borneByAssociation'),
+    saved: row('saved'),
+  };
+}
+
+/** Earlier releases added up the savings against every baseline, by when they were recorded. */
+async function readRecordedSavings(book: Book, years: TwoYears, { periods }: ReadModels): Promise<SavedInYear> {
+  const scope = book.id === associationBook ? {} : { action: await book.queries.actionIds() };
+  // What was recorded at the very end of a year counts in it.
+  const period = { from: later(years.previousStartsAt, 1), until: later(years.endsAt, 1) };
+  const changes = (await periods.savingChanges(scope, period)).filter(
+    ({ basis, baselineCost }) => basis !== campaignSales && baselineCost.currency === book.currency,
+  );
+  const membersSaved = ['HARD', 'SOFT'].map((savingClass) => {
+    const ofClass = changes.filter((change) => change.class === savingClass);
+    const [inYear, before] = partition(ofClass, ({ recordedAt }) => recordedAt > years.startsAt);
+    return {
+      isHard: savingClass === 'HARD',
+      amount: money(addUpSavings(inYear), book.currency),
+      previous: money(addUpSavings(before), book.currency),
+    };
+  });
+  return { membersSaved, borneByAssociation: null, saved: null };
+}

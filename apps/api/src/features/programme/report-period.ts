@@ -1,0 +1,33 @@
+// A report counts by when things happened, or by when they were recorded.
+import type { ResultLine } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import type { Instant } from '@jointly/kernel';
+import type { Scope } from '@jointly/read-models';
+import { badInput } from '../../core/http/fault';
+import type { ReportPeriodArgs } from './period.args';
+
+export interface ReportPeriod {
+  readonly start?: Instant | undefined;
+  readonly end?: Instant | undefined;
+  readonly isAsRecorded?: boolean | undefined;
+}
+
+/** @throws Fault BAD_USER_INPUT */
+export function chooseReportPeriod({ start, end, periodStartsAt, periodEndsAt }: ReportPeriodArgs): ReportPeriod {
+  const isAsRecorded = Boolean(start ?? end);
+  if (isAsRecorded && (periodStartsAt ?? periodEndsAt))
+    throw badInput('Give either periodStartsAt and periodEndsAt, or start and end.', {
+      field: start ? 'start' : 'end',
+    });
+  return { start: start ?? periodStartsAt ?? undefined, end: end ?? periodEndsAt ?? undefined, isAsRecorded };
+}
+
+/** The lines of all that had happened before the period's end, or had been recorded by then. */
+export async function readLinesUntil(
+  scope: Scope,
+  { end, isAsRecorded }: ReportPeriod,
+  { results }: ReadModels,
+): Promise<ResultLine[]> {
+  if (isAsRecorded) return results.lines(scope, { asOf: end });
+  return (await results.lines(scope)).filter(({ at }) => !end || at < end);
+}
