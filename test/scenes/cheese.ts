@@ -3,11 +3,19 @@ import { moveClock, proposals, verdict } from '../harness/client';
 import type { SpawnedServer } from '../harness/spawned-server';
 import { birr, evidence, kg, opening, type Village } from './village';
 
+export const shopPrice = { basis: 'STANDALONE', schedule: [{ from: '0', unitPrice: birr(12) }] };
+
 /**
- * Each of two members orders 5 kg at 10.00. Resolves to the id of the purchase.
+ * Each member orders 5 kg at 10.00. Resolves to the id of the purchase.
  * @param quoted what differs in the supplier's offer
+ * @param baselines the prices alone; by default, 12.00 in a shop
  */
-export async function cheeseDelivered(server: SpawnedServer, village: Village, quoted: object = {}): Promise<string> {
+export async function cheeseDelivered(
+  server: SpawnedServer,
+  village: Village,
+  quoted: object = {},
+  baselines: readonly object[] = [shopPrice],
+): Promise<string> {
   const { by, members, supplierId } = village;
   const { coordinator } = by;
   const cheese = {
@@ -19,12 +27,12 @@ export async function cheeseDelivered(server: SpawnedServer, village: Village, q
   const five = { purchaseId, quantity: kg(5), termsVersion: 1 };
   for (const { by, enterpriseId } of members) await by.does('registerDemand', { ...five, enterpriseId });
   await coordinator.does('closeDemand', { purchaseId });
-  const alone = { basis: 'STANDALONE', source: 'Shop', quotedAt: '2026-01-04T00:00:00Z', evidence };
-  const schedule = [{ from: '0', unitPrice: birr(12) }];
-  await by.verifier.does(
-    'decide',
-    verdict(await coordinator.does('declareBaseline', { purchaseId, ...alone, schedule }, proposals)),
-  );
+  const alone = { source: 'Shop', quotedAt: '2026-01-04T00:00:00Z', evidence };
+  for (const baseline of baselines)
+    await by.verifier.does(
+      'decide',
+      verdict(await coordinator.does('declareBaseline', { purchaseId, ...alone, ...baseline }, proposals)),
+    );
   const offer = {
     purchaseId,
     supplierId,
@@ -42,7 +50,8 @@ export async function cheeseDelivered(server: SpawnedServer, village: Village, q
     await by.does('makeCommitment', { ...five, enterpriseId, maximumLandedUnitPrice: birr(11) });
   await moveClock(server, '2026-02-11T08:00:00.000Z');
   await coordinator.does('confirmPurchase', { purchaseId });
-  const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity: kg(10) }, 'deliveryId');
-  await by.inspector.does('inspectDelivery', { deliveryId, accepted: kg(10), rejected: kg(0) });
+  const quantity = kg(5 * members.length);
+  const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity }, 'deliveryId');
+  await by.inspector.does('inspectDelivery', { deliveryId, accepted: quantity, rejected: kg(0) });
   return purchaseId;
 }

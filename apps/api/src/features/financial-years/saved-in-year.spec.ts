@@ -1,0 +1,35 @@
+import { associationBook } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { instant, money } from '@jointly/kernel';
+import type { Closing } from '@jointly/read-models';
+import type { Book } from './book-years';
+import { readSavedInYear } from './saved-in-year';
+
+const birr = (minor: number) => money(minor, 'ETB');
+const saving = (basis: string, day: string) => ({
+  basis,
+  class: 'HARD',
+  recordedAt: instant(day),
+  baselineCost: birr(600),
+  jointCost: birr(400),
+});
+
+test('A statement that an earlier release closed still adds up every baseline, by the day of recording', async () => {
+  const changes = [
+    saving('STANDALONE', '2026-01-01'),
+    saving('STANDALONE', '2026-05-01'),
+    saving('LAST_PAID', '2026-05-01'),
+  ];
+  const models = { periods: { savingChanges: () => Promise.resolve(changes) } } as unknown as ReadModels;
+  const years = {
+    previousStartsAt: instant('2025-01-01'),
+    startsAt: instant('2026-01-01'),
+    endsAt: instant('2027-01-01'),
+    closing: { showsResults: false } as Closing,
+  };
+  expect(await readSavedInYear({ id: associationBook, currency: 'ETB' } as Book, years, models)).toEqual({
+    membersSaved: [{ isHard: true, amount: birr(400), previous: birr(200) }],
+    borneByAssociation: null,
+    saved: null,
+  });
+});
