@@ -14,13 +14,13 @@ import {
   type Currency,
   type Instant,
 } from '@jointly/kernel';
-import { directory, facts, defineDocument } from '@jointly/read-models';
+import { directory, facts, defineDocument, wholeList } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { Arg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { requireAssociation } from '../../core/queries/states';
-import { listEnterprises, listMembersBefore } from '../indicators/result-sheet';
+import { listMembersBefore } from '../../core/queries/members-before';
 import { smallestGroup } from './training.fields';
 
 const totalsShape = defineDocument('QuarterTotals', 'What all members did together in a quarter that is over.', {
@@ -64,7 +64,7 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     if (!(viewer.holds('PROGRAMME') || viewer.seesTotals) || end > models.clock.now()) return null;
     const period = { from: start, until: end };
     const { k: takingPart, n: members } = (await models.indicators.participationRate(period)).figure;
-    const membersAtEnd = listMembersBefore(await listEnterprises({}, models), end);
+    const membersAtEnd = listMembersBefore((await models.directory.enterprises(wholeList)).entries, end);
     const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, membersAtEnd);
     if (Math.max(takingPart, participants.k) < smallestGroup) return null;
     const savings = {
