@@ -57,6 +57,7 @@ export type introspection_types = {
       'foreignOpen': { name: 'foreignOpen'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'fromAccount': { name: 'fromAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'furtherBills': { name: 'furtherBills'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
+      'furtherParts': { name: 'furtherParts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'inFavourOf': { name: 'inFavourOf'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountSide'; ofType: null; }; } };
       'incomeCategory': { name: 'incomeCategory'; type: { kind: 'ENUM'; name: 'IncomeCategory'; ofType: null; } };
@@ -1963,6 +1964,9 @@ export type introspection_types = {
       'received': { name: 'received'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'taxRate': { name: 'taxRate'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; } };
       'unitPrice': { name: 'unitPrice'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; }; } }; }; };
+    'InvoiceIncrease': { kind: 'OBJECT'; name: 'InvoiceIncrease'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'dueAt': { name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } }; }; };
     'InvoiceLine': { kind: 'OBJECT'; name: 'InvoiceLine'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'description': { name: 'description'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'CostKind'; ofType: null; }; } };
@@ -2347,6 +2351,7 @@ export type introspection_types = {
       'dueAt': { name: 'dueAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'increase': { name: 'increase'; type: { kind: 'OBJECT'; name: 'InvoiceIncrease'; ofType: null; } };
       'issuedAt': { name: 'issuedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'MemberInvoiceKind'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MemberInvoiceLine'; ofType: null; }; }; }; } };

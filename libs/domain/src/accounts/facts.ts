@@ -1,4 +1,4 @@
-import { sortBy, sumBy, uniq } from 'es-toolkit';
+import { sortBy, sumBy, uniq, uniqBy } from 'es-toolkit';
 import type { Discharge, ObligationFact } from '@jointly/indicators';
 import {
   daysAfter,
@@ -14,9 +14,11 @@ import {
 import { noFacts, type FactTable } from '../framework/fact-table';
 import { getOrThrow } from '../framework/get-or-throw';
 import type { AccountEvent, RecordedAccountEvent } from './events';
+import { asOneCommitment } from './rules/one-commitment';
 import { isPrepayment } from './rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getMatches } from './state/balances';
+import { billsOfSameDebt, findDisputedBill } from './state/continued-bills';
 import { differenceId, ownCharges, ownersPartId, paymentOfDifference } from './state/item-ids';
 import { itemsOfAction } from './state/items';
 
@@ -54,7 +56,18 @@ function factsAboutChangedItems(
 }
 
 const factsAboutItems = (account: OpenAccount, ids: readonly string[], association: string) =>
-  ids.flatMap((id) => factsAboutItem(account, getOrThrow(account.items, id), association));
+  uniqBy(
+    ids.flatMap((id) => billsOfSameDebt(account.items, getOrThrow(account.items, id))),
+    ({ itemId }) => itemId,
+  ).flatMap((item) => [...factsAboutItem(account, item, association), ...inheritedExcuseFacts(account, item)]);
+
+/** A dispute states its excuse only for the bill that it names. */
+function inheritedExcuseFacts({ items, whose }: OpenAccount, item: Item): ObligationFact[] {
+  const disputed = findDisputedBill(items, item);
+  if (!disputed || disputed === item || !item.action) return [];
+  const about = { obligation: item.itemId, enterprise: whose.party.id as EnterpriseId, action: item.action };
+  return [{ fact: 'obligationSetAside', ...about, aside: disputed.excused === true }];
+}
 
 /** Whether it is a prepayment whose purchase is not billed yet. Until then the member could get the money back. */
 export const isUnbilled = ({ items, prepaidBills }: OpenAccount, { itemId, action }: Item): boolean =>
@@ -66,7 +79,8 @@ export const isUnbilled = ({ items, prepaidBills }: OpenAccount, { itemId, actio
 export const isOwnUse = ({ items }: OpenAccount, { itemId }: Item): boolean => items.has(ownersPartId(itemId));
 
 /** What an item of a member's account says about the member. */
-export function factsAboutItem(account: OpenAccount, item: Item, association: string): ObligationFact[] {
+export function factsAboutItem(account: OpenAccount, posted: Item, association: string): ObligationFact[] {
+  const item = asOneCommitment(account.items, posted);
   const { party } = account.whose;
   const dueAt = currentDueDate(account.items, item);
   if (party.kind !== 'MEMBER' || item.minor < 0 || dueAt === undefined) return [];
@@ -97,8 +111,8 @@ export function factsAboutItem(account: OpenAccount, item: Item, association: st
 }
 
 /** What is open or was written off. */
-const unpaidAmount = (account: OpenAccount, { itemId, open }: Item): number =>
-  open + sumBy(settlingCredits(account, itemId), ({ credit, minor }) => (credit.kind === 'WRITE_OFF' ? minor : 0));
+const unpaidAmount = (account: OpenAccount, item: Item): number =>
+  item.open + sumBy(settlingCredits(account, item), ({ credit, minor }) => (credit.kind === 'WRITE_OFF' ? minor : 0));
 
 interface Due {
   readonly dueAt: Instant;
@@ -108,10 +122,11 @@ type Observation = Pick<Discharge, 'outcome' | 'observedAt' | 'paidAt' | 'unpaid
 type ObservedPart = Observation & { readonly minor: number };
 
 /** The parts of a debt whose outcome is known, each in minor units. It is known when the grace period ends, at the latest. */
-function observedParts(account: OpenAccount, { itemId, minor, left, open, lapsed }: Item, due: Due): ObservedPart[] {
+function observedParts(account: OpenAccount, item: Item, due: Due): ObservedPart[] {
+  const { minor, left, open, lapsed } = item;
   const { dueAt, graceDays } = due;
   if (left === 0) return [{ minor, outcome: neutral, observedAt: dueAt }];
-  const settled = settlingCredits(account, itemId).map(({ credit, minor }) => ({
+  const settled = settlingCredits(account, item).map(({ credit, minor }) => ({
     minor,
     ...observeCredit(credit, due),
   }));
@@ -150,8 +165,9 @@ function observeCredit(credit: Item, { dueAt, graceDays }: Due): Observation {
 }
 
 /** The items that settled an obligation, such as payments, each with the amount that it settled. */
-export const settlingCredits = (account: OpenAccount, obligation: string) =>
-  getMatches(account, obligation)
+export const settlingCredits = (account: OpenAccount, { matchedBy }: Item) =>
+  matchedBy
+    .map((key) => getOrThrow(account.matches, key))
     .filter(({ minor }) => minor > 0)
     .map(({ credit, minor }) => ({ credit: payingItem(account, credit), minor }));
 
@@ -166,7 +182,7 @@ function debtsPaidBy(account: OpenAccount, payment: string): string[] {
 /** The minor units of a debt that the member itself paid by the due date. */
 export function paidOnTime(account: OpenAccount, debt: Item): number {
   const due = { dueAt: currentDueDate(account.items, debt)!, graceDays: 0 };
-  return sumBy(settlingCredits(account, debt.itemId), ({ credit, minor }) =>
+  return sumBy(settlingCredits(account, debt), ({ credit, minor }) =>
     observeCredit(credit, due).outcome === '1' ? minor : 0,
   );
 }

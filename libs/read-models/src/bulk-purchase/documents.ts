@@ -260,7 +260,7 @@ const allocation = defineDocument('Allocation', 'A member’s part of the costs,
   relief: described(moneySchema, 'The part above the member’s maximum price, which the association bears.'),
   amount: described(moneySchema, 'What the member is charged: the sum of the lines, less the relief.'),
   prepaid: optional(moneySchema, 'The part that it was asked for before the order. It is not charged again.'),
-  dueAt: dueAtSchema,
+  dueAt: described(dueAtSchema, 'When a new cost is due. What is billed again keeps its date: see `charge.dueAt`.'),
   settled: described(Type.Boolean(), 'Whether it is paid in full.'),
 });
 

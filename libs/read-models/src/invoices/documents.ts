@@ -75,7 +75,14 @@ export const memberInvoiceShape = defineDocument(
     buyer: described(billingDetailsShape, 'The member, as it was on the day of issue.'),
     issuedAt: described(instantSchema, 'The date that is printed on the invoice.'),
     deliveredAt: described(instantSchema, 'When the goods were delivered.'),
-    dueAt: dueAtSchema,
+    dueAt: described(instantSchema, 'When it has to be paid. What is billed again keeps its earlier date.'),
+    increase: optional(
+      defineDocument('InvoiceIncrease', 'What an invoice adds to the one that it replaces.', {
+        amount: described(moneySchema, 'The part of the total that was not billed before.'),
+        dueAt: dueAtSchema,
+      }),
+      'The part that is due later than `dueAt`. Null if there is none.',
+    ),
     lines: described(Type.Array(line), 'The amounts that the invoice is made of.'),
     taxes: described(Type.Array(tax), 'The tax for each rate. Empty if no tax is added.'),
     total: described(moneySchema, 'The sum of lines and taxes.'),

@@ -2,12 +2,13 @@ import { VoidInvoice } from '@jointly/domain';
 import {
   ConsortiumStory,
   memberId,
+  morning,
   PurchaseStory,
   testAssociation,
   theCompany,
   treasurer,
 } from '@jointly/domain/testing';
-import { logStream } from '@jointly/kernel';
+import { daysAfter, logStream } from '@jointly/kernel';
 import { Reader } from '../reader';
 import { lookAt } from '../testing/look-at';
 
@@ -23,6 +24,18 @@ describe('The read model of members’ invoices', () => {
       { number: '1B-000002', kind: 'CREDIT_NOTE', correctsNumber: '000002', total: story.money(-19_000_00) },
       { number: '000002', kind: 'INVOICE', correctsNumber: null, total: story.money(19_000_00) },
     ]);
+  });
+
+  it('states the due dates of the account on an invoice that replaces a voided one', async () => {
+    const story = new PurchaseStory().order().deliver('600');
+    const invoiceId = story.invoice([{ kind: 'GOODS', minor: 48_000_00 }]);
+    story.wait(130).does(VoidInvoice, { invoiceId, reason: 'Wrong.' }, treasurer);
+    story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
+    const { entries } = await lookAt(story, ({ memberInvoices }) =>
+      memberInvoices.list({ first: 1 }, { enterpriseId: memberId(1) }),
+    );
+    const increase = { amount: story.money(1_000_00), dueAt: daysAfter(morning, 160) };
+    expect(entries).toMatchObject([{ total: story.money(9_000_00), dueAt: daysAfter(morning, 30), increase }]);
   });
 
   it('finds the numbers of any number of items with two queries', async () => {

@@ -1,6 +1,7 @@
 // Puts members' invoices together: the content from the joint action, the number from the book, and both parties'
 // details as they stand in the log when the number is given.
 import {
+  account,
   findMemberInvoice,
   billingCategories,
   bookOf,
@@ -9,9 +10,11 @@ import {
   printedNumber,
   type InvoiceBookEvent,
   type InvoicesNumberedEvent,
+  type Posting,
 } from '@jointly/domain';
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } from './documents';
+import { noteDueDate } from './due-dates';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';
 import { toReplacements, toUnissuedInvoice } from './unissued';
@@ -34,6 +37,7 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
       seller,
       buyer: toBillingDetails(parties.get(content.enterpriseId)),
       ...content,
+      ...(content.itemId && tables.dueDates.get(content.itemId)),
       number,
       correctsNumber: corrected?.replacedByNumber ?? corrected?.number ?? null,
       issuedAt: event.recordedAt,
@@ -47,10 +51,11 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 2,
-  categories: [...billingCategories, ...partyCategories, invoiceNumbers.category],
+  foldVersion: 3,
+  categories: [...billingCategories, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {
+    if (recorded.type === 'ItemPosted') return noteDueDate(recorded.data as unknown as Posting, tables);
     const [bill, event] = [findMemberInvoice(recorded), recorded as Recorded<InvoiceBookEvent>];
     if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);
     else if (event.type === 'InvoicesNumbered') issueInvoices(event, tables);

@@ -10,6 +10,8 @@ export const tables = {
   billings: documents<{ readonly invoiceIds: readonly string[] }>(),
   /** The invoice of each item of an account, by the item's id. */
   items: documents<{ readonly invoiceId: string }>(),
+  /** The due dates of bills that continue earlier ones, by the item's id. */
+  dueDates: documents<Partial<Pick<MemberInvoiceDocument, 'dueAt' | 'increase'>>>(),
   invoices: listed<MemberInvoiceDocument | UnissuedInvoice, 'status' | 'book' | 'enterprise' | 'action'>(
     {
       status: ({ number }) => (number === undefined ? 'UNISSUED' : 'ISSUED'),

@@ -1,7 +1,16 @@
 // What account items and purchases show about members' invoices.
 import { Type } from '@sinclair/typebox';
-import { associationBook, associationStream, bookOf, getRules, type AssociationState } from '@jointly/domain';
 import {
+  associationBook,
+  associationStream,
+  billPartId,
+  bookOf,
+  getRules,
+  wholeBillId,
+  type AssociationState,
+} from '@jointly/domain';
+import {
+  accounts,
   bulkPurchaseShape,
   itemShape,
   memberInvoices,
@@ -15,6 +24,7 @@ import { oncePerState } from '@jointly/kernel';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { defineField } from '../../core/fields/define-field';
+import { itemsShownTo } from '../accounts/item.queries';
 
 export const invoiceOfItem = defineField(itemShape, 'memberInvoice', {
   description: 'The member’s invoice or credit note that it is from, or the one that replaced it. Null for none.',
@@ -23,7 +33,23 @@ export const invoiceOfItem = defineField(itemShape, 'memberInvoice', {
   cost: 2,
   waitsFor: [memberInvoices],
   // Whoever sees an item may see its invoice.
-  answer: async (_viewer, { id }, models) => (await models.memberInvoices.ofItem(id)) ?? null,
+  answer: async (_viewer, { id }, models) => (await models.memberInvoices.ofItem(wholeBillId(id))) ?? null,
+});
+
+export const furtherParts = defineField(itemShape, 'furtherParts', {
+  description:
+    'The other items of a bill that was issued again with several due dates, such as its increase. A payment that names this item pays them too.',
+  type: [itemShape],
+  cost: 2,
+  waitsFor: [accounts],
+  async answer(viewer, { id }, models) {
+    const parts: Awaited<ReturnType<typeof itemsShownTo>> = [];
+    for (;;) {
+      const [part] = await itemsShownTo(viewer, [billPartId(id, parts.length + 2)], models);
+      if (!part) return parts;
+      parts.push(part);
+    }
+  },
 });
 
 /** The items of a page are looked up together. */
@@ -34,7 +60,7 @@ const numbersFor = oncePerState(
 
 const numberOfItem = defineQuery({
   waitsFor: [memberInvoices],
-  answer: (viewer, { id }: Identified, models) => numbersFor(viewer, models).load(id),
+  answer: (viewer, { id }: Identified, models) => numbersFor(viewer, models).load(wholeBillId(id)),
 });
 
 export const invoiceNumber = defineField(itemShape, 'invoiceNumber', {

@@ -1,5 +1,6 @@
 import type { Command, StreamState, StreamId } from '@jointly/kernel';
 import { findItem, type AccountState } from '../state/account';
+import { partsOfBill } from '../state/continued-bills';
 
 /** The account whose event the command follows from. */
 export interface CausingAccountLookups {
@@ -18,6 +19,8 @@ type ItemStatus = { readonly settled: boolean } | { readonly open: number };
  */
 export function isStillTrue({ account }: CausingAccountLookups, itemId: string, status: ItemStatus): boolean {
   const item = account && findItem(account.state, itemId);
-  if (!item) return false;
-  return 'settled' in status ? status.settled === (item.open === 0) : status.open === item.open + item.lost;
+  if (!item || account.state.status === 'ABSENT') return false;
+  const { items, open } = account.state;
+  const isSettled = !partsOfBill(items, itemId).some((id) => open.has(id));
+  return 'settled' in status ? status.settled === isSettled : status.open === item.open + item.lost;
 }

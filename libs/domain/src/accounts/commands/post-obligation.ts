@@ -3,6 +3,7 @@ import { accept, money, ifSet, type Cause } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import type { AccountEvent, NewItem } from '../events';
+import { itemsOfDebt, redateReplacement } from '../rules/billing-again';
 import {
   amountToCancel,
   reductionsForNewBill,
@@ -48,10 +49,13 @@ export const PostObligation = systemCommand({
         rules,
       );
       // What an owner earns by using its own asset pays for that use, and for no older bill.
-      postings.post(debt, ownCharges(postings.account.items, debt.itemId));
+      for (const item of itemsOfDebt(postings.account, obligation, debt, now))
+        postings.post(item, ownCharges(postings.account.items, debt.itemId));
       postReductions(postings, reductionsForNewBill(postings.account.items, obligation, debt));
     }
-    postReductions(postings, reductionsInForceAgain(postings.account.items, obligation, amount.minor));
+    const reductions = reductionsInForceAgain(postings.account.items, obligation, amount.minor);
+    redateReplacement(postings, obligation, reductions, now);
+    postReductions(postings, reductions);
     return accept(...postings.events.map(markChangeByDispute));
   },
 });

@@ -134,6 +134,10 @@ export const ItemPosted = defineEvent(
         unsigned: optional(positiveIntegerSchema),
       }),
     ),
+    continues: optional(
+      objectSchema({ billId: idSchema, minor: positiveIntegerSchema }),
+      'The earlier bill of which so many minor units were taken back and are now billed again. On a reversal, this and `dueAt` hold for the bill that it restores.',
+    ),
     byDispute: optionalFlag('Set if a decision on a dispute changes a debt. Earlier versions left it out.'),
     ...effects,
     /** For example, a write-off has no lines if the debt was paid before the write-off was confirmed. */

@@ -14,6 +14,7 @@ import {
 import { isOwnUse, isUnbilled, settlingCredits } from '../facts';
 import { isPrepayment } from '../rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from '../state/account';
+import { findDisputedBill } from '../state/continued-bills';
 import { allItems } from '../state/items';
 import type { PaymentFigures, RecordedBill } from './schema';
 
@@ -29,6 +30,8 @@ interface Bill {
   readonly item: Item;
   readonly dueAt: Instant;
   readonly parts: readonly Part[];
+  /** The item whose dispute holds for it. */
+  readonly disputed: Item | undefined;
 }
 
 const unpaidAmount = ({ parts }: Bill): number => sumMinor(parts.filter(({ settledAt }) => !settledAt));
@@ -37,8 +40,9 @@ const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guara
 const countDaysLate = (dueAt: Instant, at: Instant): number =>
   Math.max(0, Math.ceil(millisecondsBetween(dueAt, at) / days(1)));
 
-function splitBySettlement(account: OpenAccount, { itemId, open }: Item, isStrict: boolean): Part[] {
-  const settled = settlingCredits(account, itemId).map(({ credit: by, minor }): Part => ({
+function splitBySettlement(account: OpenAccount, item: Item, isStrict: boolean): Part[] {
+  const { open } = item;
+  const settled = settlingCredits(account, item).map(({ credit: by, minor }): Part => ({
     minor,
     by,
     ...(by.kind !== 'WRITE_OFF' && { settledAt: (isStrict ? by.countsFrom : undefined) ?? by.paidAt ?? by.datedAt! }),
@@ -54,7 +58,7 @@ function listBills(account: AccountState, startsAt: Instant, isStrict: boolean):
     if (!dueAt || (isStrict && isUnbilled(account, item))) return [];
     const isOnlyIfUnpaid = isStrict && isOwnUse(account, item);
     const parts = splitBySettlement(account, item, isStrict).filter(({ settledAt }) => !(isOnlyIfUnpaid && settledAt));
-    return parts.length > 0 ? { item, dueAt, parts } : [];
+    return parts.length > 0 ? { item, dueAt, parts, disputed: findDisputedBill(account.items, item) } : [];
   });
   const listed = all.filter((bill) => latest(bill.item.datedAt!, bill.dueAt) >= startsAt || unpaidAmount(bill) > 0);
   return sortBy(listed, [(one) => Date.parse(one.dueAt)]);
@@ -78,8 +82,8 @@ function describeBill(bill: Bill, now: Instant, format: (minor: number) => strin
       isPrepayment(item.itemId) || parts.every(({ by }) => by?.paidAt !== undefined && by.paidAt < item.datedAt!),
     isWrittenOff: parts.some(isWrittenOff),
     isPaidByOthers: parts.some(isPaidByOthers),
-    isDisputed: item.disputed !== undefined || (item.decidedBy?.length ?? 0) > 0,
-    isExcused: item.excused === true,
+    isDisputed: bill.disputed !== undefined,
+    isExcused: bill.disputed?.excused === true,
   };
 }
 

@@ -5,6 +5,7 @@ import type { EnterpriseId, Instant } from '@jointly/kernel';
 import { associationBook } from '../../framework/streams';
 import type { AssociationRules } from '../../parties/association/rules';
 import { factsAboutItem } from '../facts';
+import { isExcused } from '../state/continued-bills';
 import { allItems } from '../state/items';
 import type { AccountState } from '../state/account';
 
@@ -14,7 +15,8 @@ export function listObligations(account: AccountState): Obligations {
   const obligations: Record<string, Obligation> = {};
   for (const item of allItems(account.items)) {
     const noted = factsAboutItem(account, item, associationBook).reduce(noteObligation, {})[item.itemId];
-    if (noted) obligations[item.itemId] = { ...noted, aside: item.excused === true, disputed: Boolean(item.disputed) };
+    if (noted)
+      obligations[item.itemId] = { ...noted, aside: isExcused(account.items, item), disputed: Boolean(item.disputed) };
   }
   return obligations;
 }

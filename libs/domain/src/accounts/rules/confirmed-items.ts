@@ -3,6 +3,7 @@ import { omit } from 'es-toolkit';
 import type { Money } from '@jointly/kernel';
 import type { NewItem } from '../events';
 import { findItem, reversalChain, type Entered } from '../state/account';
+import { partsOfBill } from '../state/continued-bills';
 import { differenceId, numberedId } from '../state/item-ids';
 import { findExchangeDifference } from './exchange-difference';
 import { Postings, buildReversal } from './postings';
@@ -26,7 +27,8 @@ export function postEntry(postings: Postings, entry: Entered, smallDifferenceLim
     const reversal = buildReversal(postings.account, numberedId(item.itemId, 0), replaces);
     postReversal(postings, { ...reversal, datedAt: findItem(postings.account, replaces)!.datedAt! }, replaces);
   }
-  const bills = firstBill === undefined ? [] : [firstBill, ...furtherBills];
+  const named = firstBill === undefined ? [] : [firstBill, ...furtherBills];
+  const bills = item.kind === 'PAYMENT' ? named.flatMap((id) => partsOfBill(postings.account.items, id)) : named;
   const exchangeDifference = findExchangeDifference(entry);
   if (exchangeDifference) postWithExchangeDifference(postings, item, exchangeDifference, bills);
   else postings.post(item, bills);

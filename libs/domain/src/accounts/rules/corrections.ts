@@ -1,10 +1,12 @@
 // Finds what an obligation changes on earlier items: those that it reduces, and the reductions by disputes that it takes
 // back or repeats.
-import { uniq, sumBy } from 'es-toolkit';
+import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
 import type { OpenAccount } from '../state/account';
+import { firstBill } from '../state/continued-bills';
+import { wholeBillId } from '../state/item-ids';
 import { isOfAction, itemsOfAction, type Item, type Items } from '../state/items';
 import {
   reductionsOfDecision,
@@ -18,6 +20,7 @@ import {
 } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal } from './postings';
+import { isPrepayment } from './waiver';
 
 /** Whether an item belongs to the same part of the same joint action, and is of the same kind of cost or income. */
 const isForSameThing = (item: Item, { action, against }: Obligation): boolean =>
@@ -25,6 +28,9 @@ const isForSameThing = (item: Item, { action, against }: Obligation): boolean =>
 
 const isBillForSameThing = (item: Item, obligation: Obligation): boolean =>
   item.kind === 'OBLIGATION' && item.undoes === undefined && item.minor > 0 && isForSameThing(item, obligation);
+
+export const billsForSameThing = (items: Items, obligation: Obligation): Item[] =>
+  itemsOfAction(items, obligation.action).filter((item) => isBillForSameThing(item, obligation));
 
 /** Whether the obligation is the corrected bill for an earlier one: its invoice has the same number, or corrects that one. */
 const replacesBill = (obligation: Obligation, earlier: Item): boolean =>
@@ -36,14 +42,21 @@ const cancelledTogether = (items: Items, id: string): string[] => uniq([id, ...r
 
 /** The earlier items that the obligation reduces: the named one first, then what the party owes for the same thing. */
 export function itemsToReduce(items: Items, obligation: Obligation): string[] {
-  const { undoes, corrects, revises, amount, action } = obligation;
+  const { undoes, corrects, revises, amount, document } = obligation;
   const named = undoes !== undefined && items.has(undoes) ? [undoes] : [];
   if (!corrects) return named.flatMap((id) => cancelledTogether(items, id));
   const isBill = (item: Item): boolean => isBillForSameThing(item, obligation);
   const revisions = revises ? revisionsToTakeBack(items, amount!.minor, isBill) : [];
   const credits = named.flatMap((id) => creditsOfCreditNote(items, id));
-  const bills = itemsOfAction(items, action).filter(isBill);
-  return [...revisions, ...named, ...credits, ...bills.map(({ itemId }) => itemId)];
+  const bills = billsForSameThing(items, obligation);
+  const newestFirst = sortBy(bills, [(bill) => -firstBill(items, bill).nth, (bill) => -bill.nth]);
+  const namedParts = newestFirst.filter(({ itemId }) => wholeBillId(itemId) === undoes);
+  // A bill that is computed again loses its latest increase first, so that what is still owed keeps its due date.
+  const increases = newestFirst.filter(
+    (bill) => !document && !bill.document && bill.observed && !isPrepayment(bill.itemId),
+  );
+  const toId = ({ itemId }: Item): string => itemId;
+  return uniq([...revisions, ...[...increases, ...namedParts].map(toId), ...named, ...credits, ...bills.map(toId)]);
 }
 
 /** The reductions by disputes that are taken back before a bill is lowered, so that nobody gets the same one twice. */

@@ -3,13 +3,23 @@ import { ifSet, latest, type Instant } from '@jointly/kernel';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { Effects, NewItem, Posting } from '../events';
 import type { Action, Standing } from '../events/schemas';
-import { withPostedItem, withoutBinding, currentDueDate, findItem, type OpenAccount } from '../state/account';
+import {
+  withPostedItem,
+  withoutBinding,
+  currentDueDate,
+  findItem,
+  isMembersPayment,
+  originalIdOf,
+  type OpenAccount,
+} from '../state/account';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item } from '../state/items';
 import { changedTakings } from '../state/takings';
 import { Draft } from './draft';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
+import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
+import { settleAsBefore } from './taken-back';
 
 /**
  * Computes everything that a new item changes on its account. A reversal first undoes matches. Then the item is matched
@@ -21,18 +31,31 @@ export function computePosting(
   now: Instant,
   settlesFirst: readonly string[] = [],
 ): Posting {
-  const { itemId, kind, undoes, dueAt } = item;
+  const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
-  const originalId = undoes === undefined ? undefined : undoMatches(draft, undoes);
-  for (const id of settlesFirst) matchWith(draft, item, id);
+  const originalId = undoes === undefined ? undefined : originalIdOf(before.items, undoes);
+  if (continues) settleAsBefore(draft, originalId ?? itemId, now);
+  else if (undoes !== undefined) undoMatches(draft, undoes);
+  matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
   matchOpenItems(draft);
   // Nobody reverses an obligation by hand, so no person has named its date.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
   const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
+  // Other bills keep their dates if a continued one takes its payments back from them.
+  const dueAt = continues ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
   const dated = dateOfCorrection(before, item, now, undoes ?? (kind === 'WRITE_OFF' ? settlesFirst[0] : undefined));
   return { ...item, ...dated, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
+}
+
+/** A member's payment with evidence settles what it would have settled on its own day. */
+function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[]): void {
+  const entry = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
+  const laterIds = entry?.hasEvidence ? releaseLaterPayments(draft, entry) : [];
+  for (const id of namedIds) matchWith(draft, item, id);
+  if (entry && namedIds.length === 0) matchUnnamedPayment(draft, item.itemId);
+  for (const id of laterIds) matchUnnamedPayment(draft, id);
 }
 
 /** What reduces an item never counts before that item. So reducing next year's dues leaves this year's result alone. */

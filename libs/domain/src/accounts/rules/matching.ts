@@ -3,28 +3,24 @@ import { Seq } from 'immutable';
 import { partition } from 'es-toolkit';
 import { associationBook } from '../../framework/streams';
 import type { NewItem } from '../events';
-import { currentDueDate, isOfAction, reversalChain, type Item, type OpenAccount } from '../state/account';
+import { currentDueDate, isOfAction, originalIdOf, type Item, type OpenAccount } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
 import { Draft } from './draft';
 import { findWriteOff } from './lines';
 
-/**
- * Undoes the matches of an item that is reversed, and restores those that it had reduced. Returns the id of the original
- * item, which differs if a reversal is reversed.
- */
-export function undoMatches(draft: Draft, reversedId: string): string {
+/** Undoes the matches of an item that is reversed, and restores those that it had reduced. */
+export function undoMatches(draft: Draft, reversedId: string): void {
   for (const change of draft.item(reversedId).changed.toReversed())
     if (change.minor < 0) draft.restore({ ...change, minor: -change.minor });
     else draft.reduce(change, change.minor);
-  const originalId = reversalChain(draft.account.items, reversedId).at(-1)!;
+  const originalId = originalIdOf(draft.account.items, reversedId);
   // The original's open amount is below zero as long as it is matched for more than is left of it.
   const excess = (): number => -draft.item(originalId).open;
   const latestFirst = draft.getMatches(originalId).toReversed();
   const writeOffsFirst = [...latestFirst.filter((match) => findWriteOff(draft, match)), ...latestFirst];
   for (const match of writeOffsFirst) draft.reduce(match, excess());
-  return originalId;
 }
 
 /** The direction of the second item says which of the two is the debit. */

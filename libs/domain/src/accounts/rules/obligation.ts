@@ -45,13 +45,13 @@ export const obligationFields = {
   /** The part of the cancelled item that is still owed. */
   leaves: optional(amountSchema),
   /**
-   * Set if the amount is a change. A reduction is taken off what the party owes for the joint action, the oldest items
-   * first.
+   * Set if the amount is a change. A reduction is taken off what the party owes for the joint action. An increase
+   * first continues what was taken back.
    */
   corrects: optionalFlag(),
   /** Set if the amount is the change of a bill that was computed again. What a dispute decided on it still counts. */
   revises: optionalFlag(),
-  /** For a voided document: the numbers of those that were approved beside it, and may have taken its place. */
+  /** For a voided or credited document: the numbers of those that were approved beside it, and may have taken its place. */
   replacedBy: optional(listSchema(nameSchema, mostFormerDocuments)),
   ...dateField,
 };

@@ -12,13 +12,18 @@ export class Postings {
   constructor(
     public account: OpenAccount,
     private readonly now: Instant,
-    /** Fields that every item gets. */
+    /** Fields that every item gets. An item keeps a document of its own. */
     private readonly details: Partial<NewItem> = {},
   ) {}
 
   /** @param settlesFirst the ids of the items that it is matched with before all others */
   post(item: NewItem, settlesFirst: readonly string[] = []): void {
-    const posting = computePosting(this.account, { ...item, ...this.details }, this.now, settlesFirst);
+    const posting = computePosting(
+      this.account,
+      { ...item, ...this.details, ...ifSet({ document: item.document }) },
+      this.now,
+      settlesFirst,
+    );
     this.account = withPosting(this.account, posting);
     this.events.push({ type: 'ItemPosted', data: posting });
   }

@@ -3,7 +3,7 @@
 import { Map, OrderedMap, Set } from 'immutable';
 import { omit } from 'es-toolkit';
 import { ifSet, type Currency, type Instant, type Money, type PersonId } from '@jointly/kernel';
-import { getOrThrow } from '../../framework/get-or-throw';
+import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { PackableMap } from '../../framework/packed-map';
 import type { Action, MatchChange, Effects, NewItem, Posting } from '../events';
 import { isSmallDifference } from './item-ids';
@@ -62,6 +62,8 @@ export interface OpenAccount {
   readonly waivers?: Map<string, number>;
   /** The purchases whose bill a prepayment covered in full. */
   readonly prepaidBills?: Set<string>;
+  /** A member's latest payments that named no bill. */
+  readonly unnamedPayments?: readonly { readonly itemId: string; readonly paidAt: Instant }[];
   /** By the id of the bill, in the order of their first notices. */
   readonly notices?: OrderedMap<string, Notice>;
 }
@@ -72,6 +74,10 @@ export const noAccount: AccountState = { status: 'ABSENT' };
 
 export const findItem = (state: AccountState, id: string | undefined): Item | undefined =>
   state.status === 'OPEN' && id !== undefined ? state.items.get(id) : undefined;
+
+/** Whether it is a member's own payment, which can settle any of its debts. */
+export const isMembersPayment = ({ whose }: OpenAccount, { kind, amount, undoes, bound, payer }: NewItem): boolean =>
+  whose.party.kind === 'MEMBER' && kind === 'PAYMENT' && amount.minor < 0 && !undoes && !bound && !payer;
 
 /** The first entry or posting opens the account. */
 export const openAccount = (
@@ -94,7 +100,8 @@ export const openAccount = (
 /** Adds an item with all changes of its posting. */
 export function withPosting(before: OpenAccount, { matches, standing, ...posting }: Posting): OpenAccount {
   const item = omit(posting, ['party', 'book', 'lines', 'takings', 'byDispute']);
-  const changedEarlierMatches = matches.filter(({ by }) => by !== item.itemId);
+  // A continued bill only takes its own payments back, so lowering it must not return them to other bills.
+  const changedEarlierMatches = item.continues ? [] : matches.filter(({ by }) => by !== item.itemId);
   return withEffects(withPostedItem(before, item, changedEarlierMatches), { matches, standing }, item.itemId);
 }
 
@@ -116,7 +123,7 @@ export function withEffects(before: OpenAccount, { matches, standing }: Effects,
 /** Adds an item, which reduces the item that it reverses. */
 export function withPostedItem(
   before: OpenAccount,
-  { amount, undoes, dueAt, ...details }: NewItem,
+  { amount, undoes, dueAt, continues, ...details }: NewItem,
   changed: Item['changed'] = [],
 ): OpenAccount {
   const size = Math.abs(amount.minor);
@@ -135,7 +142,21 @@ export function withPostedItem(
     dues: isOriginal && dueAt ? [{ by: details.itemId, dueAt }] : [],
   };
   const account = withItem(isOriginal ? before : withReducedItem(before, undoes, size), item);
-  return { ...account, entered: account.entered.delete(details.itemId) };
+  const items = continues && dueAt ? withContinuation(account.items, details.itemId, continues, dueAt) : account.items;
+  return { ...account, items, entered: account.entered.delete(details.itemId) };
+}
+
+/** Links a bill with the one that it continues. A grace period that had ended stays ended. */
+function withContinuation(
+  items: Items,
+  postedId: string,
+  continues: NonNullable<Item['continues']>,
+  dueAt: Instant,
+): Items {
+  const billId = originalIdOf(items, postedId);
+  const { continuedBy = [], lapsed } = getOrThrow(items, continues.billId);
+  const linked = updateOrThrow(items, continues.billId, { continuedBy: [...continuedBy, billId] });
+  return updateOrThrow(linked, billId, { continues, dues: [{ by: billId, dueAt }], ...ifSet({ lapsed }) });
 }
 
 const withItem = (account: OpenAccount, item: Item): OpenAccount => ({
@@ -168,6 +189,8 @@ export function reversalChain(items: Items, id: string): string[] {
   const { undoes } = getOrThrow(items, id);
   return undoes === undefined ? [id] : [id, ...reversalChain(items, undoes)];
 }
+
+export const originalIdOf = (items: Items, id: string): string => reversalChain(items, id).at(-1) ?? id;
 
 /** Makes advances and deposits for a joint action available for any item. */
 export function withoutBinding(account: OpenAccount, action: Action): OpenAccount {

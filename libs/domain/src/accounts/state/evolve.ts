@@ -8,6 +8,7 @@ import type { AccountEvent } from '../events';
 import {
   withEffects,
   currentDueDate,
+  isMembersPayment,
   openAccount,
   withoutBinding,
   withPosting,
@@ -34,7 +35,7 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   },
   ItemPosted: {
     creates: ({ data, occurredAt, recordedAt }, state) => {
-      const before = openAccount(state, data);
+      const before = withUnnamedPayment(openAccount(state, data), data.itemId);
       const account = withPosting(before, { ...data, datedAt: getAccountingDate({ data, occurredAt }) });
       if (!data.bound && data.kind !== 'PAYMENT') return account;
       const { hasEvidence } = before.entered.get(data.itemId) ?? {};
@@ -81,6 +82,17 @@ export const evolveAccount = evolveByType<AccountState, AccountEvent>({
   PaymentNoticeWithdrawn: (account, { data }) => withChangedNotices(account, [data.itemId], { hasEnded: true }),
   PaymentNoticeDismissed: (account, { data }) => withChangedNotices(account, [data.itemId], { hasEnded: true }),
 });
+
+/** A payment that is entered late can take its place before so many later ones. */
+const mostUnnamedPayments = 24;
+
+/** Notes the entry if it is a member's payment that names no bill. */
+function withUnnamedPayment(account: OpenAccount, itemId: string): OpenAccount {
+  const entry = account.entered.get(itemId);
+  if (!entry?.paidAt || entry.meantFor || !isMembersPayment(account, entry)) return account;
+  const payments = [...(account.unnamedPayments ?? []), { itemId, paidAt: entry.paidAt }];
+  return { ...account, unnamedPayments: payments.slice(-mostUnnamedPayments) };
+}
 
 const withChangedNotices = (account: OpenAccount, bills: readonly string[], change: Partial<Notice>): OpenAccount =>
   bills.reduce((all, bill) => ({ ...all, notices: updateOrThrow(all.notices!, bill, change) }), account);

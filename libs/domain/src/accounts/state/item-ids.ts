@@ -40,6 +40,15 @@ export const numberedId = (firstId: string, number: number): string => `${firstI
 /** Whether an item's id is made from another one by one of the functions above. */
 export const followsFrom = (itemId: string, firstId: string): boolean => itemId.startsWith(`${firstId}_`);
 
+/** The id of a further part of a bill, from 2. Such a part has a due date of its own. */
+export const billPartId = (billId: string, number: number): string => `${billId}-part${number}`;
+
+/** The id of the bill that an item is a part of, or its own. */
+export const wholeBillId = (itemId: string): string => itemId.replace(/-part\d+$/, '');
+
+/** The id of the item that reverses a bill only so that it can be restored with another due date. */
+export const redatingId = (billId: string): string => `${billId}-redated`;
+
 /** Whether a decision on a dispute posted the item. The ids of such items begin with the id of the decision. */
 export const isPostedByDecision = (itemId: string): boolean => itemId.startsWith('outcome_');
 

@@ -42,6 +42,8 @@ export interface Item extends Readonly<Omit<NewItem, 'amount' | 'dueAt' | 'count
   readonly decidedBy?: readonly string[];
   /** Set for a reduction that a later decision on the dispute replaced while it was not in force. */
   readonly replaced?: true;
+  /** The bills that charge again what was taken back of this one. */
+  readonly continuedBy?: readonly string[];
   /** The changes that its posting made to earlier matches. */
   readonly changed: readonly MatchChange[];
   /** The keys of its matches, in the order in which they were made. */

@@ -11,6 +11,7 @@ import {
   postCancellation,
   postTransfer,
 } from '../../accounts/settlement/postings';
+import { wholeBillId } from '../../accounts/state/item-ids';
 import type { ByEnterprise } from '../../framework/lookups';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { associationBook } from '../../framework/streams';
@@ -90,7 +91,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
   (event) =>
     itemsWithNewStatus(event, kind).map(({ action, itemId, open }) => ({
       type: 'RecordSettlement',
-      data: { purchaseId: action.id, itemId, settled: open === 0 },
+      data: { purchaseId: action.id, itemId: wholeBillId(itemId), settled: open === 0 },
     })),
 );
 

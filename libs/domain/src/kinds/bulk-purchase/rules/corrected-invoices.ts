@@ -14,13 +14,17 @@ export function findFormerNumbers({ invoices }: Purchase, invoice: Invoice): str
 }
 
 /**
- * The invoices that may have taken the place of a voided one before it was voided. Beside it, they exceeded what was
+ * The invoices that may have taken the place of one before it was voided or credited. Beside it, they exceeded what was
  * agreed, so another person approved them. An invoice for a further delivery needs no approval.
  */
-export const findReplacingNumbers = ({ invoices }: Purchase, invoice: Invoice): string[] =>
-  invoice.voided && invoice.credits === undefined
-    ? listNumbers(invoices.filter((other) => isAlike(invoice, other) && !other.voided && other.approval === 'GIVEN'))
-    : [];
+export function findReplacingNumbers({ invoices }: Purchase, invoice: Invoice): string[] {
+  const { voided, credits } = invoice;
+  const takenBack = credits === undefined ? voided && invoice : !voided && invoices.get(credits);
+  if (!takenBack) return [];
+  return listNumbers(
+    invoices.filter((other) => isAlike(takenBack, other) && !other.voided && other.approval === 'GIVEN'),
+  );
+}
 
 /** Whether the same supplier billed the same kind of cost under another number. */
 const isAlike = (invoice: Invoice, other: Invoice): boolean =>

@@ -1,0 +1,102 @@
+import { daysAfter } from '@jointly/kernel';
+import { Disputes, morning, PurchaseStory, type Story } from '../testing';
+import { bills } from '../testing/good-record';
+import { goods, mistakes, voids } from './billing-again.fixture';
+import { currentDueDate } from './state/account';
+import { openItems } from './state/balances';
+import { member, passDays, trustIn } from './trust.fixture';
+
+const openBill = (story: Story): string => Object.keys(story.openOn(member))[0] ?? '';
+const paysAll = (story: Story) => story.pay(member, story.owes(member));
+
+function excuses(story: Story): void {
+  const disputes = new Disputes(story);
+  for (const { itemId: lineId, action } of openItems(story.account(member)))
+    if (action) disputes.decides(disputes.opens({ enterpriseId: member, lineId, action }), { excused: true });
+}
+
+const conduct: Record<string, (story: Story, daysToPay: number) => unknown> = {
+  unpaid: () => undefined,
+  'paid on time': paysAll,
+  'paid late': (story, daysToPay) => [passDays(story, daysToPay + 2), paysAll(story)],
+  'paid in part': (story) => story.pay(member, story.owes(member) * 0.8),
+  'written off': (story, daysToPay) => [passDays(story, 2 * daysToPay + 1), story.writeOff(member, openBill(story))],
+  excused: excuses,
+  'paid beside an unpaid one': (story) => [paysAll(story), bills(story, member, 500_00, 5)],
+};
+
+describe.each(mistakes)('if %s,', (_mistake, begin) => {
+  it.each(Object.entries(conduct))('a bill that was %s counts as without the mistake', (_conduct, behave) => {
+    const play = (isLate: boolean, hasMistake: boolean) => {
+      const { story, errAndMend, daysToPay = 30 } = begin();
+      behave(story, daysToPay);
+      passDays(story, isLate ? 4 * daysToPay : 2);
+      if (hasMistake) errAndMend();
+      const atOnce = trustIn(story);
+      passDays(story, 100);
+      return { atOnce, later: trustIn(story), owed: story.owes(member) };
+    };
+    for (const isLate of [false, true]) expect(play(isLate, true)).toEqual(play(isLate, false));
+  });
+});
+
+describe('a bill of 9,000.00 that is voided and issued again', () => {
+  function voidedOn(day: number, isPaid = false): PurchaseStory {
+    const story = new PurchaseStory().order().deliver('600');
+    const invoiceId = story.invoice(goods(), 'A');
+    if (isPaid) paysAll(story);
+    voids(story.wait(day), invoiceId);
+    return story;
+  }
+  const debts = (story: Story) =>
+    openItems(story.account(member)).map((item) => [item.open, currentDueDate(story.account(member).items, item)]);
+  const onDay = (day: number) => daysAfter(morning, day);
+
+  it('is due anew only for its increase, and is settled once both parts are paid', () => {
+    const story = voidedOn(130);
+    story.invoice(goods(60_000_00), 'A');
+    expect(debts(story)).toEqual([
+      [9_000_00, onDay(30)],
+      [1_000_00, onDay(160)],
+    ]);
+    const obligationId = openBill(story);
+    bills(story, member, 5_000_00, 1);
+    story.pay(member, 9_000_00, { obligationId });
+    expect(story.purchase.charges.get(obligationId)?.settled).toBe(false);
+    story.pay(member, 1_000_00, { obligationId });
+    expect(story.purchase.charges.get(obligationId)?.settled).toBe(true);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('is due anew if there was nothing to pay on its due date', () => {
+    const story = voidedOn(2).wait(50);
+    story.invoice(goods(), 'A');
+    expect(debts(story)).toEqual([[9_000_00, onDay(82)]]);
+  });
+
+  it('is due anew if the member had paid it and got the money back', () => {
+    const story = voidedOn(130, true);
+    story.pay(member, 9_000_00, { direction: 'OUT' });
+    story.invoice(goods(), 'A');
+    expect(debts(story)).toEqual([[9_000_00, onDay(160)]]);
+  });
+
+  it('stays paid after a small credit note, although its payment had gone to another bill', () => {
+    const story = voidedOn(130, true);
+    bills(story, member, 5_000_00, 1, 'other');
+    story.invoice(goods(600_00), 'N', { credits: story.invoice(goods(), 'A') });
+    expect(story.openOn(member)).toEqual({ other: 4_900_00 });
+  });
+
+  it('stays one item if it is raised on the day of its issue', () => {
+    const story = voidedOn(0.5);
+    story.invoice(goods(60_000_00), 'A');
+    expect(debts(story)).toEqual([[10_000_00, onDay(30)]]);
+  });
+
+  it('does not give its date to an invoice for freight', () => {
+    const story = voidedOn(130);
+    story.invoice([{ kind: 'FREIGHT', minor: 600_00 }], 'F');
+    expect(debts(story)).toEqual([[100_00, onDay(160)]]);
+  });
+});

@@ -1,0 +1,138 @@
+// What a member is billed again keeps its due date, and only an increase is due anew. So a correction changes no figure
+// of trust.
+import { sortBy, sumBy, uniqBy } from 'es-toolkit';
+import { daysAfter, ifSet, money, type Instant } from '@jointly/kernel';
+import type { NewItem } from '../events';
+import { currentDueDate, type Item, type OpenAccount } from '../state/account';
+import { findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
+import { billPartId, cancellationId, redatingId } from '../state/item-ids';
+import { itemsOfAction } from '../state/items';
+import { billsForSameThing, reductionsForNewBill } from './corrections';
+import type { RepeatedReduction } from './dispute-reductions';
+import type { Obligation } from './obligation';
+import { buildReversal, type Postings } from './postings';
+import { continuableAmount } from './taken-back';
+import { isPrepayment } from './waiver';
+
+/** A part of a new bill, in minor units. */
+interface Part {
+  readonly minor: number;
+  /** The bill that it continues. */
+  readonly earlier?: Item;
+  /** How much of it was not on that bill. */
+  readonly added?: number;
+  /** Absent if it is due anew. */
+  readonly dueAt?: Instant;
+}
+
+/** Shares an amount among the earlier bills. Prepayments come first, as they did on the first bill. */
+function divide(account: OpenAccount, bills: readonly Item[], debt: NewItem, now: Instant): Part[] {
+  const { items } = account;
+  const parts: Part[] = [];
+  let rest = debt.amount.minor;
+  const debtNumber = (bill: Item): number => firstBill(items, bill).nth;
+  const latestOfEachDebt = uniqBy(bills.toReversed(), debtNumber);
+  for (const bill of sortBy(latestOfEachDebt, [debtNumber])) {
+    const minor = Math.min(rest, continuableAmount(account, bill, now));
+    if (minor <= 0) continue;
+    parts.push({ minor, earlier: bill, dueAt: currentDueDate(items, bill) ?? now });
+    rest -= minor;
+  }
+  return rest > 0 ? withIncrease(parts, rest, debt.dueAt ?? now, now) : parts;
+}
+
+/** A bill is not split for due dates that are less than a day apart, unless the earlier one has passed. */
+function withIncrease(parts: readonly Part[], added: number, dueAt: Instant, now: Instant): Part[] {
+  const last = parts.at(-1);
+  const isDueAlike = last?.dueAt !== undefined && last.dueAt >= now && daysAfter(last.dueAt, 1) > dueAt;
+  return isDueAlike ? parts.with(-1, { ...last, minor: last.minor + added, added }) : [...parts, { minor: added }];
+}
+
+/** The items of a bill. The first has the bill's id, so a part that was paid ahead comes last. */
+function toItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]): NewItem[] {
+  const isPrepaid = ({ earlier }: Part) => earlier !== undefined && isPrepayment(firstBill(items, earlier).itemId);
+  const { unsigned = 0 } = debt.observed ?? {};
+  let signed = debt.amount.minor - unsigned;
+  return sortBy(parts, [(part) => Number(isPrepaid(part))]).map(({ minor, earlier, added = 0, dueAt }, index) => {
+    const rules = earlier?.observed ?? debt.observed;
+    const unsignedPart = minor > signed && { unsigned: minor - signed };
+    signed = Math.max(0, signed - minor);
+    return {
+      ...debt,
+      itemId: index === 0 ? debt.itemId : billPartId(debt.itemId, index + 1),
+      amount: money(minor, debt.amount.currency),
+      ...ifSet({ dueAt }),
+      ...(earlier && { continues: { billId: earlier.itemId, minor: minor - added } }),
+      ...(rules && { observed: { graceDays: rules.graceDays, reference: rules.reference, ...unsignedPart } }),
+    };
+  });
+}
+
+/** What a dispute decided is taken off the first item. If that is too small for it, the bill stays in one piece. */
+function withRoomFor(reductions: readonly RepeatedReduction[], items: NewItem[], { amount }: NewItem): NewItem[] {
+  const [first] = items;
+  return first && first.amount.minor < sumBy(reductions, ({ limit }) => limit) ? [{ ...first, amount }] : items;
+}
+
+/** An invoice for something else, such as freight, corrects no earlier bill. */
+const isForSomethingNew = ({ items }: OpenAccount, { action, document, formerDocuments }: Obligation): boolean =>
+  document !== undefined &&
+  !formerDocuments &&
+  !itemsOfAction(items, action).some((item) => item.document === document);
+
+/** The items to post for a new debt: one for each earlier bill that it continues, and one for the rest. */
+export function itemsOfDebt(account: OpenAccount, obligation: Obligation, debt: NewItem, now: Instant): NewItem[] {
+  // The terms of a purchase say when a prepayment is due.
+  if (!debt.observed || !obligation.corrects || isPrepayment(debt.itemId) || isForSomethingNew(account, obligation))
+    return [debt];
+  const parts = divide(account, billsForSameThing(account.items, obligation), debt, now);
+  return withRoomFor(reductionsForNewBill(account.items, obligation, debt), toItems(account, debt, parts), debt);
+}
+
+/** The right bill that was posted before the obligation took the wrong one back, and the bills that it replaces. */
+function findReplacement({ account: { items }, events }: Postings, obligation: Obligation) {
+  const { replacedBy, undoes } = obligation;
+  if (!replacedBy) return undefined;
+  const bills = billsForSameThing(items, obligation);
+  const lowered = bills.filter(({ itemId }) => events.some(({ data }) => data.undoes === itemId));
+  // A credit note for a part of a bill leaves that bill in place.
+  if (undoes === undefined && lowered.some(({ left }) => left > 0)) return undefined;
+  const isUntouched = (item: Item) =>
+    item.left === item.minor &&
+    !item.continues &&
+    !findDisputedBill(items, item) &&
+    partsOfBill(items, item.itemId).length === 1;
+  const bill = bills.find(
+    (item) =>
+      replacedBy.includes(item.document ?? '') && lowered.every(({ nth }) => nth < item.nth) && isUntouched(item),
+  );
+  return bill && { bill, lowered };
+}
+
+/** If the right bill came before the wrong one was taken back, it is reversed and posted again with the old due date. */
+export function redateReplacement(
+  postings: Postings,
+  obligation: Obligation,
+  reductions: readonly RepeatedReduction[],
+  now: Instant,
+): void {
+  const replacement = findReplacement(postings, obligation);
+  if (!replacement) return;
+  const { account } = postings;
+  const { itemId, kind, minor, action, against, observed, document } = replacement.bill;
+  const dueAt = currentDueDate(account.items, replacement.bill);
+  const debt = {
+    itemId,
+    kind,
+    amount: money(minor, account.currency),
+    ...ifSet({ action, against, observed, document, dueAt }),
+  };
+  const parts = divide(account, replacement.lowered, debt, now);
+  const [first, ...others] = withRoomFor(reductions, toItems(account, debt, parts), debt);
+  if (!first?.continues) return;
+  const reversalId = redatingId(itemId);
+  postings.post({ ...buildReversal(account, reversalId, itemId), ...ifSet({ document }) });
+  const restored = buildReversal(postings.account, cancellationId(reversalId), reversalId, first.amount.minor);
+  postings.post({ ...restored, continues: first.continues, ...ifSet({ dueAt: first.dueAt, document }) });
+  for (const item of others) postings.post(item);
+}

@@ -1,0 +1,66 @@
+// Which debts a member's payment settles if it names none, or if it is entered after later payments.
+import { sortBy } from 'es-toolkit';
+import { days } from '@jointly/kernel';
+import { currentDueDate, type Item } from '../state/account';
+import { freeCredit, openItems } from '../state/balances';
+import { firstBill, isExcused } from '../state/continued-bills';
+import { differenceId } from '../state/item-ids';
+import type { Draft } from './draft';
+
+/** The open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a payment. */
+function debtsKnownAt({ account }: Draft, { paidAt = '' }: { readonly paidAt?: string }): Item[] {
+  const { items } = account;
+  const debts = openItems(account).filter(
+    ({ kind, minor, disputed, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !disputed && !bound && !payer,
+  );
+  const known = debts.filter(
+    (debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < Date.parse(paidAt) + days(1),
+  );
+  return sortBy(known, [(debt) => currentDueDate(items, debt) ?? debt.paidAt]);
+}
+
+/** Whether the first few of these amounts add up to the total. */
+function beginWithTotal(amounts: readonly number[], total: number): boolean {
+  let sum = 0;
+  return amounts.some((minor) => (sum += minor) === total);
+}
+
+/**
+ * An unnamed payment settles what is due first, except for what is unsigned or excused. Its amount can show that the
+ * member meant only its bills from joint actions, or meant everything.
+ */
+export function matchUnnamedPayment(draft: Draft, paymentId: string): void {
+  const payment = draft.item(paymentId);
+  const debts = debtsKnownAt(draft, payment);
+  const agreed = (debt: Item) =>
+    isExcused(draft.account.items, debt) ? 0 : Math.max(0, debt.open - (debt.observed?.unsigned ?? 0));
+  const counted = (debt: Item) => (debt.observed ? agreed(debt) : 0);
+  const whole = ({ open }: Item) => open;
+  const meant =
+    [agreed, counted, whole].find((amountOf) => beginWithTotal(debts.map(amountOf), payment.open)) ?? agreed;
+  for (const debt of debts) draft.match(debt.itemId, paymentId, Math.min(meant(debt), freeCredit(draft.account)));
+}
+
+/**
+ * Undoes the matches of unnamed payments that were made after this one, since they may have taken its bill.
+ * @returns their ids, in the order in which they were made
+ */
+export function releaseLaterPayments(draft: Draft, { paidAt = '' }: { readonly paidAt?: string }): string[] {
+  const { items, unnamedPayments = [] } = draft.account;
+  const later = unnamedPayments.filter(
+    (payment) => payment.paidAt > paidAt && !items.has(differenceId(payment.itemId)),
+  );
+  const ids = sortBy(later, ['paidAt']).map(({ itemId }) => itemId);
+  const matches = ids
+    .flatMap((id) => draft.getMatches(id))
+    .filter(({ debit, minor }) => {
+      const { kind, disputed } = draft.item(debit);
+      return minor > 0 && kind === 'OBLIGATION' && !disputed;
+    });
+  if (matches.length > mostReleased) return [];
+  for (const match of matches) draft.reduce(match, match.minor);
+  return ids;
+}
+
+/** Leaves room in the event to make all these matches again. */
+const mostReleased = 100;

@@ -1,0 +1,80 @@
+// What was taken back of a bill, and what became of the payments and write-offs that had settled it.
+import { clamp, partition, sumBy } from 'es-toolkit';
+import { sumMinor, type Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { currentDueDate, type Item, type Match, type OpenAccount } from '../state/account';
+import { freeCredit, getMatches } from '../state/balances';
+import { billsOfSameDebt } from '../state/continued-bills';
+import { isPostedByDecision, redatingId } from '../state/item-ids';
+import { itemsOfAction } from '../state/items';
+import type { Draft } from './draft';
+import { isPrepayment } from './waiver';
+
+/** The corrections that lowered a debt. A decision on a dispute is none, and neither is the return of a prepayment. */
+function correctionsOf({ items }: OpenAccount, bill: Item): Item[] {
+  const billIds = billsOfSameDebt(items, bill).map(({ itemId }) => itemId);
+  return (bill.action ? itemsOfAction(items, bill.action) : []).filter(
+    ({ itemId, undoes = '' }) => billIds.includes(undoes) && !isPostedByDecision(itemId) && !isPrepayment(itemId),
+  );
+}
+
+const isRedating = ({ itemId, undoes = '' }: Item): boolean => itemId === redatingId(undoes);
+
+/** The matches that a correction undid, the oldest first. */
+const undoneMatches = ({ changed, undoes }: Item): Match[] =>
+  changed
+    .flatMap((match) => (match.debit === undoes && match.minor < 0 ? { ...match, minor: -match.minor } : []))
+    .reverse();
+
+/** The bills that a credit has paid since a correction. One that fell due meanwhile keeps it, since it was shown as paid. */
+function matchesSince(account: OpenAccount, creditId: string, correction: Item, now: Instant): Match[] {
+  const { items } = account;
+  return getMatches(account, creditId).filter(({ debit, by }) => {
+    const bill = getOrThrow(items, debit);
+    const dueAt = currentDueDate(items, bill) ?? now;
+    const fellDue = (correction.datedAt ?? now) < dueAt && dueAt < now;
+    return bill.kind === 'OBLIGATION' && (items.get(by)?.nth ?? -1) >= correction.nth && !fellDue;
+  });
+}
+
+/** The open part of a credit, unless a refund has reserved it. */
+function spareAmount(account: OpenAccount, creditId: string): number {
+  const { kind, bound, payer, open } = getOrThrow(account.items, creditId);
+  return kind === 'WRITE_OFF' || bound ? open : clamp(freeCredit(account, payer), 0, open);
+}
+
+/**
+ * How much of a bill's debt can be billed again with its due date. After that date, it is only what was overdue already or is
+ * settled again at once. So a correction never makes a member late.
+ */
+export function continuableAmount(account: OpenAccount, bill: Item, now: Instant): number {
+  const dueAt = currentDueDate(account.items, bill) ?? now;
+  const corrections = correctionsOf(account, bill).filter((correction) => !isRedating(correction));
+  const continued = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
+  const takenBack = sumBy(corrections, ({ left }) => left) - continued;
+  if (dueAt >= now) return takenBack;
+  const overdueOrSettled = sumBy(corrections, (correction) => {
+    const undone = undoneMatches(correction);
+    const overdue = (correction.datedAt ?? now) > dueAt ? -correction.minor - sumMinor(undone) : 0;
+    const settled = sumBy(undone, ({ credit, minor }) =>
+      Math.min(minor, spareAmount(account, credit) + sumMinor(matchesSince(account, credit, correction, now))),
+    );
+    return Math.min(correction.left, overdue + settled);
+  });
+  return Math.min(takenBack, overdueOrSettled);
+}
+
+/** Settles a bill with what had settled the earlier ones, even if that has paid other bills since. */
+export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {
+  const sameDebt = billsOfSameDebt(draft.account.items, draft.item(billId)).map(({ itemId }) => itemId);
+  const [redatings, corrections] = partition(correctionsOf(draft.account, draft.item(billId)), isRedating);
+  for (const correction of [...corrections.reverse(), ...redatings])
+    for (const { credit, minor } of undoneMatches(correction)) {
+      const needed = Math.min(minor, draft.item(billId).open);
+      const elsewhere = matchesSince(draft.account, credit, correction, now).filter(
+        ({ debit }) => !sameDebt.includes(debit),
+      );
+      for (const match of elsewhere) draft.reduce(match, needed - spareAmount(draft.account, credit));
+      draft.match(billId, credit, Math.min(needed, spareAmount(draft.account, credit)));
+    }
+}

@@ -1,0 +1,37 @@
+// A bill that is issued again continues the one that was taken back. These functions follow such links.
+import { getOrThrow } from '../../framework/get-or-throw';
+import { billPartId } from './item-ids';
+import type { Item, Items } from './items';
+
+/** The ids of a bill's items. It has several if its parts have different due dates. */
+export function partsOfBill(items: Items, billId: string): string[] {
+  const ids = [billId];
+  while (items.has(billPartId(billId, ids.length + 1))) ids.push(billPartId(billId, ids.length + 1));
+  return ids;
+}
+
+const findContinued = (items: Items, { continues }: Item): Item | undefined => continues && items.get(continues.billId);
+
+const successorsOf = (items: Items, { continuedBy = [] }: Item): Item[] =>
+  continuedBy.map((id) => getOrThrow(items, id));
+
+/** The bill with which a debt began. */
+export function firstBill(items: Items, item: Item): Item {
+  const earlier = findContinued(items, item);
+  return earlier ? firstBill(items, earlier) : item;
+}
+
+/** All items that ever stood for the same debt, beginning with the first. */
+export function billsOfSameDebt(items: Items, item: Item): Item[] {
+  const withSuccessors = (bill: Item): Item[] => [bill, ...successorsOf(items, bill).flatMap(withSuccessors)];
+  return withSuccessors(firstBill(items, item));
+}
+
+/** The item whose dispute holds for this one: itself, or the nearest one that it continues. */
+export function findDisputedBill(items: Items, item: Item): Item | undefined {
+  if (item.disputed !== undefined || item.decidedBy?.length) return item;
+  const earlier = findContinued(items, item);
+  return earlier && findDisputedBill(items, earlier);
+}
+
+export const isExcused = (items: Items, item: Item): boolean => findDisputedBill(items, item)?.excused === true;

@@ -1,0 +1,89 @@
+import { daysAfter, money, systemActor } from '@jointly/kernel';
+import { Disputes, idIn, morning, receipt, Story } from '../testing';
+import { duesKind, PostObligation } from '.';
+import { member, passDays, trustIn } from './trust.fixture';
+
+const action = { kind: 'orderRound', id: 'round_1' };
+const dues = { action: { kind: duesKind, id: 'dues_1' } };
+
+function owes(story: Story, itemId: string, minor: number, dueDay: number, more: object = {}): void {
+  const bill = { itemId, action, amount: money(minor, story.currency), dueAt: daysAfter(morning, dueDay), ...more };
+  story.does(PostObligation, { party: { kind: 'MEMBER', id: member }, ...bill }, systemActor);
+}
+
+function disputes(story: Story, outcome?: object): void {
+  owes(story, 'old', 200, 1);
+  const mediation = new Disputes(story);
+  const opened = mediation.opens({ enterpriseId: member, lineId: 'old', action });
+  if (outcome) mediation.decides(opened, outcome);
+}
+
+/** What stays open after these unnamed payments, if a bill of 500 follows the old debt. */
+function openAfter(oweOld: (story: Story) => unknown, ...payments: number[]) {
+  const story = new Story();
+  oweOld(story);
+  owes(story, 'next', 500, 60);
+  for (const minor of payments) story.pay(member, minor);
+  return story.openOn(member);
+}
+
+describe('a payment that names no bill', () => {
+  const unsigned = (story: Story) => [owes(story, 'old', 1000, 1, { unsigned: 200 }), story.pay(member, 800)];
+  const uncounted = Object.entries<(story: Story) => unknown>({
+    'an unsigned excess': unsigned,
+    'an excused bill': (story) => disputes(story, { excused: true }),
+    dues: (story) => owes(story, 'old', 200, 1, dues),
+  });
+
+  it.each([...uncounted, ['a disputed bill', disputes]])('pays the bill of its amount before %s', (_debt, oweOld) => {
+    expect(openAfter(oweOld, 500)).toEqual({ old: 200 });
+  });
+
+  it.each(uncounted)('pays %s of exactly its amount', (_debt, oweOld) => {
+    expect(openAfter(oweOld, 200)).toEqual({ next: 500 });
+  });
+
+  it('pays an unsigned excess last if a bill is paid in parts', () => {
+    expect(openAfter(unsigned, 250, 250, 50)).toEqual({ old: 150 });
+  });
+
+  it('otherwise pays what is due first', () => {
+    expect(openAfter((story) => owes(story, 'old', 200, 1), 500)).toEqual({ next: 200 });
+    expect(openAfter((story) => owes(story, 'old', 200, 1, dues), 300)).toEqual({ next: 400 });
+    expect(openAfter((story) => owes(story, 'old', 500, 1, dues), 500)).toEqual({ next: 500 });
+  });
+});
+
+describe.each([
+  ['names its bill', { obligationId: 'first' }],
+  ['names no bill', {}],
+])('a payment that %s and is entered late with its evidence', (_naming, named) => {
+  const pays = (story: Story) => story.pay(member, 500, { paidAt: morning, evidence: receipt, ...named });
+  const paysSecond = (story: Story, more = {}) => [owes(story, 'second', 300, 50), story.pay(member, 300, more)];
+
+  function play(between: (story: Story) => unknown, isLate: boolean) {
+    const story = new Story();
+    owes(story, 'first', 500, 30);
+    const early = isLate ? undefined : pays(story);
+    passDays(story, 45);
+    between(story);
+    passDays(story, 100);
+    return { story, paymentId: idIn(early ?? pays(story), 'itemId') };
+  }
+
+  it.each<[string, (story: Story) => unknown]>([
+    ['the grace period', () => undefined],
+    ['another bill', (story) => owes(story, 'second', 300, 50)],
+    ['a bill with an earlier due date', (story) => owes(story, 'second', 300, 20)],
+    ['a later payment that names its bill', (story) => paysSecond(story, { obligationId: 'second' })],
+    ['a later payment that names none', paysSecond],
+  ])('counts the same after %s', (_between, between) => {
+    expect(trustIn(play(between, true).story)).toEqual(trustIn(play(between, false).story));
+  });
+
+  it('leaves the account as it was if it is reversed', () => {
+    const { story, paymentId } = play(paysSecond, true);
+    story.reverse(member, paymentId);
+    expect(story.openOn(member)).toEqual({ first: 200, second: 300 });
+  });
+});

@@ -1,0 +1,16 @@
+// An invoice that bills something again states the due dates of the member's account, which keeps the earlier date.
+import { wholeBillId, type Posting } from '@jointly/domain';
+import type { InvoiceTables } from './tables';
+
+/** The account may post a bill before or after its invoice gets a number, so the dates are kept for both cases. */
+export function noteDueDate({ itemId, undoes, continues, amount, dueAt }: Posting, tables: InvoiceTables): void {
+  const billId = wholeBillId(itemId);
+  const isFirstPart = billId === itemId;
+  const isKeptDate = isFirstPart && continues !== undefined;
+  const isIncrease = !isFirstPart && !continues && tables.dueDates.get(billId) !== undefined;
+  if (undoes !== undefined || !dueAt || !(isKeptDate || isIncrease)) return;
+  const dates = isKeptDate ? { dueAt } : { ...tables.dueDates.get(billId), increase: { amount, dueAt } };
+  tables.dueDates.put(billId, dates);
+  const issued = tables.items.get(billId);
+  if (issued) tables.invoices.update(issued.invoiceId, dates);
+}
