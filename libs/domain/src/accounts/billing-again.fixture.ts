@@ -3,11 +3,13 @@ import { daysAfter } from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
 import { VoidInvoice } from '../kinds/bulk-purchase';
 import { CheeseStory } from '../kinds/bulk-purchase/hand-out/cheese.fixture';
-import { CorrectUse } from '../kinds/shared-asset';
+import { CompleteRun, CorrectRunCost, CorrectUse, JoinRun, ScheduleRun } from '../kinds/shared-asset';
 import {
   article,
   AssetStory,
   CampaignStory,
+  delegateOf,
+  etb,
   idIn,
   memberId,
   monday,
@@ -101,6 +103,20 @@ const inUse =
     return { story, errAndMend: () => ends.forEach(correct), daysToPay: 3 };
   };
 
+const inRun =
+  (...costs: number[]): Mistake =>
+  () => {
+    const story = new AssetStory({ association: { paymentDueDays: 3, graceDays: 3 } });
+    const quantity = { value: '100', unit: 'kg' };
+    const times = { start: monday('14:00'), end: monday('18:00'), joiningEndsAt: monday('12:00') };
+    const run = { title: 'Pressing', ...times, capacity: quantity, minimum: quantity, estimatedCost: etb(1000) };
+    const runId = idIn(story.does(ScheduleRun, { ...run, sharing: 'EQUAL' }), 'runId');
+    story.does(JoinRun, { runId, enterpriseId: member, quantity }, delegateOf(member));
+    story.at(times.end).does(CompleteRun, { runId, cost: etb(900) });
+    const correct = (birr: number) => story.does(CorrectRunCost, { runId, cost: etb(birr) });
+    return { story, errAndMend: () => costs.forEach(correct), daysToPay: 3 };
+  };
+
 const inCampaign: Mistake = () => {
   const story = new CampaignStory().budgets(900).raises(900, 300);
   const cost = story.spends(600);
@@ -125,5 +141,7 @@ export const mistakes: [string, Mistake][] = [
   ['a hand-out goes up and down', inHandOut(14, 10)],
   ['a use is shortened and corrected back', inUse('12:00', '14:00')],
   ['a use is lengthened and corrected back', inUse('15:00', '14:00')],
+  ['a run’s cost goes down and up', inRun(600, 900)],
+  ['a run’s cost goes up and down', inRun(1000, 900)],
   ['a campaign is ended again', inCampaign],
 ];

@@ -18,8 +18,8 @@ import { asOneCommitment } from './rules/one-commitment';
 import { isPrepayment } from './rules/waiver';
 import { currentDueDate, type AccountState, type Item, type OpenAccount } from './state/account';
 import { getMatches } from './state/balances';
-import { billsOfSameDebt, findDisputedBill } from './state/continued-bills';
-import { differenceId, ownCharges, ownersPartId, paymentOfDifference } from './state/item-ids';
+import { billsOfSameDebt, findDisputedBill, ownCharges } from './state/continued-bills';
+import { differenceId, ownersPartId, paymentOfDifference, wholeBillId } from './state/item-ids';
 import { itemsOfAction } from './state/items';
 
 /**
@@ -76,7 +76,8 @@ export const isUnbilled = ({ items, prepaidBills }: OpenAccount, { itemId, actio
   !itemsOfAction(items, action!).some((one) => one.observed && one.left > 0 && !isPrepayment(one.itemId));
 
 /** Whether it bills an owner for using its own asset. The owner earns what it pays. */
-export const isOwnUse = ({ items }: OpenAccount, { itemId }: Item): boolean => items.has(ownersPartId(itemId));
+export const isOwnUse = ({ items }: OpenAccount, { itemId }: Item): boolean =>
+  items.has(ownersPartId(wholeBillId(itemId)));
 
 /** What an item of a member's account says about the member. */
 export function factsAboutItem(account: OpenAccount, posted: Item, association: string): ObligationFact[] {

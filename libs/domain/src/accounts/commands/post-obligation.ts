@@ -15,8 +15,9 @@ import { canBeRepeated, findCurrentBill, type RepeatedReduction } from '../rules
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings, buildReversal } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
+import { ownCharges } from '../state/continued-bills';
 import { postingDateField } from '../state/dates';
-import { isChangeByDispute, numberedId, ownCharges } from '../state/item-ids';
+import { isChangeByDispute, numberedId } from '../state/item-ids';
 import { partyAndBook } from './account-command';
 import { systemCommand } from './system-command';
 

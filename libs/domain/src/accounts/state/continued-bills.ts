@@ -1,6 +1,6 @@
 // A bill that is issued again continues the one that was taken back. These functions follow such links.
 import { getOrThrow } from '../../framework/get-or-throw';
-import { billPartId } from './item-ids';
+import { billPartId, chargeOfOwnersPart } from './item-ids';
 import type { Item, Items } from './items';
 
 /** The ids of a bill's items. It has several if its parts have different due dates. */
@@ -8,6 +8,12 @@ export function partsOfBill(items: Items, billId: string): string[] {
   const ids = [billId];
   while (items.has(billPartId(billId, ids.length + 1))) ids.push(billPartId(billId, ids.length + 1));
   return ids;
+}
+
+/** The items of the charge on the same account that this item is the owner's part of, if there is one. */
+export function ownCharges(items: Items, itemId: string): string[] {
+  const chargeId = chargeOfOwnersPart(itemId);
+  return chargeId !== undefined && items.has(chargeId) ? partsOfBill(items, chargeId) : [];
 }
 
 const findContinued = (items: Items, { continues }: Item): Item | undefined => continues && items.get(continues.billId);

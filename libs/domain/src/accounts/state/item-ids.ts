@@ -1,7 +1,6 @@
 // Items that belong to another item, or to a decision on a dispute, are linked to it by their ids alone. These ids are
 // in the log, so their form never changes.
 import type { ItemKind } from '../events';
-import type { PackableMap } from '../../framework/packed-map';
 
 /** The id of the item that cancels this one. */
 export const cancellationId = (itemId: string): string => `${itemId}_back`;
@@ -27,9 +26,9 @@ const ownerSuffix = '_owner';
 /** The id of what the owner of an asset earns by a charge. Both are on one account if the owner was the user. */
 export const ownersPartId = (chargeId: string): string => `${chargeId}${ownerSuffix}`;
 
-/** The charge on the same account that this item is the owner's part of, if there is one. */
-export const ownCharges = (items: PackableMap<unknown>, itemId: string): string[] =>
-  itemId.endsWith(ownerSuffix) ? [itemId.slice(0, -ownerSuffix.length)].filter((id) => items.has(id)) : [];
+/** The id of the charge that this item is the owner's part of, if it is one. */
+export const chargeOfOwnersPart = (itemId: string): string | undefined =>
+  itemId.endsWith(ownerSuffix) ? itemId.slice(0, -ownerSuffix.length) : undefined;
 
 /** The id of the item that settles the payment of a loan, so that the member owes only the instalments. */
 export const loanSettlementId = (loanId: string): string => `${loanId}_loan`;
