@@ -226,7 +226,7 @@ export class World {
   }
 
   /** Checks an event, folds it into the state of its stream, and adds it to the log. */
-  private keep(event: RecordedEvent): RecordedEvent {
+  protected keep(event: RecordedEvent): RecordedEvent {
     registry.validate(event);
     const { stream, revision } = event;
     const aggregate = aggregateOf(stream);
@@ -290,7 +290,7 @@ export function happened<E extends DomainEvent>(
   } as RecordedEvent<E>;
 }
 
-function aggregateOf(stream: StreamId): AnyAggregate {
+export function aggregateOf(stream: StreamId): AnyAggregate {
   const { category } = parseStreamId(stream);
   const aggregate = allAggregates.find((candidate) => candidate.category === category);
   if (!aggregate) throw new Error(`No aggregate folds ${stream}.`);

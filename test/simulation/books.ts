@@ -1,0 +1,32 @@
+// Reads the accounts and the members' invoices of a play. It knows nothing of the indicators.
+import { findMemberInvoice, type AccountEvent } from '@jointly/domain';
+import type { PlainAccount, World } from '@jointly/domain/testing';
+import type { RecordedEvent } from '@jointly/kernel';
+import type { SimulatedWorld } from './simulated-world';
+
+/** The items of all accounts as they stand. */
+export const listItems = (world: SimulatedWorld) =>
+  [...world.streams]
+    .filter((stream) => stream.startsWith('account-'))
+    .map((stream) => world.state<PlainAccount>(stream))
+    .filter(({ status }) => status === 'OPEN')
+    .flatMap(({ whose, items }) => [...items.values()].map((item) => ({ ...item, whose })));
+export type AccountItem = ReturnType<typeof listItems>[number];
+
+/** What anybody still owes or is owed. */
+export const listDebts = (world: SimulatedWorld): AccountItem[] =>
+  listItems(world).filter(({ kind, open }) => kind === 'OBLIGATION' && open > 0);
+
+export const isMembersBill = ({ whose, kind, minor, undoes }: AccountItem): boolean =>
+  whose.party.kind === 'MEMBER' && kind === 'OBLIGATION' && minor > 0 && undoes === undefined;
+
+export const listPostings = ({ log }: World) =>
+  (log as RecordedEvent<AccountEvent>[]).flatMap((event) => (event.type === 'ItemPosted' ? [event.data] : []));
+
+/** Members' invoices and credit notes for a joint action. */
+export const listInvoices = ({ log }: World, actionId: string) =>
+  log.flatMap((event) => {
+    const invoice = findMemberInvoice(event);
+    const action = event.data['action'] as { id: string } | undefined;
+    return invoice && (action?.id === actionId || event.stream.endsWith(actionId)) ? [invoice] : [];
+  });

@@ -1,0 +1,54 @@
+// Every command of the catalogue must be played, unless this file says why not.
+import { countBy, uniqBy } from 'es-toolkit';
+import { allAggregates } from '@jointly/domain';
+import type { Play } from './play';
+
+/** Each reason, with the commands or the whole categories of streams that it is for. */
+const reasons: Readonly<Record<string, string>> = {
+  'They say who may sign in or act, and move no money and no figure.': `
+    platform identity signIn legalIdentity person network programKeys feedReader auditPermit
+    GrantRole ConfirmRole RevokeRole ApproveRevokeRole RejectRevokeRole NameCustodians
+    AppointDelegate ConfirmMandate EndMandate TakeMandateBack MoveMandate
+    StateConflictOfInterest EndConflictOfInterest StateSupplierInterest EndSupplierInterest`,
+  'They keep names, settings, notes and copies, and move no money and no figure.': `
+    supplier messages finding listChoices billingDetails rulePack paymentRecord
+    ChangeLanguage ProposePaymentAccount ConfirmPaymentAccount RejectPaymentAccount LocatePlot
+    SetAccountNumbers SetCategory ChangeRoundCollection`,
+  'They only limit what may be done later.': 'EndSupplyAgreement RecordRelation',
+  'Their events are given. A firm counts from its admission, which is played.': 'CreateAssociation RegisterEnterprise',
+  'They keep what a programme plans and what firms report to it. No law is about those figures.':
+    'cluster programme firmReport',
+  'A quality mark has no bills and no results.': 'qualityMark',
+  'The API keeps sealed bids outside the log. A tender ends in offers, which are played as recorded ones.': `
+    InviteSuppliers ApproveInvitation WithdrawInvitation AnswerBidder RemindSuppliers RecordLinksSent
+    OpenBids RecordBids ConfirmPaperBid RejectPaperBid`,
+  'It needs a messaging service. Orders by phone bind by a confirmation here, and never by silence.':
+    'NotePhoneOrderTold',
+  'It records only what does not fit into one append, which takes far more members or articles.': 'ContinueRound',
+  'It is sent, but records something only if a waiting member has just lost the right to book.': 'ReviewPromotion',
+};
+
+const leftOut = Object.values(reasons).flatMap((names) => names.trim().split(/\s+/));
+
+/** How many commands of each type were accepted and recorded something. */
+function countAccepted(plays: readonly Play[]): Record<string, number> {
+  const accepted = plays.flatMap(({ world }) => uniqBy(world.log, ({ metadata }) => metadata.commandId));
+  return countBy(accepted, ({ metadata }) => metadata.command ?? 'a deadline');
+}
+
+/** The commands that were never accepted, each with its last refusal. */
+export function listUnplayed(plays: readonly Play[]): string[] {
+  const counts = countAccepted(plays);
+  const refusals = new Map(plays.flatMap((play) => [...play.refusals]));
+  return allAggregates
+    .flatMap(({ category, commands }) => (leftOut.includes(category) ? [] : commands))
+    .filter(({ type }) => !counts[type] && !leftOut.includes(type))
+    .map(({ type }) => `${type}: ${refusals.get(type) ?? 'No move sends it, or it records nothing.'}`);
+}
+
+/** The names that are left out, although they are played or not in the catalogue. */
+export function listNeedlessReasons(plays: readonly Play[]): string[] {
+  const counts = countAccepted(plays);
+  const known = allAggregates.flatMap(({ category, commands }) => [category, ...commands.map(({ type }) => type)]);
+  return leftOut.filter((name) => counts[name] || !known.includes(name));
+}

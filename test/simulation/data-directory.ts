@@ -1,0 +1,49 @@
+// Turns a play into the data directory of a stopped server.
+import { join } from 'node:path';
+import { allProcesses, associationStream, identityStream, personStream } from '@jointly/domain';
+import { roleGranted, testAssociation } from '@jointly/domain/testing';
+import { openSqliteEventStore, openSqliteFeed, type Outcome } from '@jointly/event-store';
+import { registry } from '@jointly/installation';
+import type { PersonId } from '@jointly/kernel';
+import { createSealer, localIssuerName, openKeys } from '@jointly/privacy';
+import { Consequences, ProcessDatabase, startProcesses } from '@jointly/processes';
+import type { Play } from './play';
+
+/** The login of a treasurer who has no firm. */
+export const reader = 'treasurer';
+
+/** Adds the reader's login to the play. */
+export async function writeDataDirectory({ world }: Play, directory: string): Promise<void> {
+  const keys = openKeys(join(directory, 'keys'));
+  const identity = keys.secrets.identityKey(testAssociation, localIssuerName, reader);
+  const personId = 'person_reader' as PersonId;
+  world.tell(personStream(testAssociation, personId), {
+    type: 'PersonRegistered',
+    data: { personId, name: 'Reader', identity },
+  });
+  world.tell(identityStream(testAssociation, identity), { type: 'IdentityLinked', data: { personId } });
+  world.tell(associationStream(testAssociation), roleGranted(personId, 'TREASURER'));
+  const sealer = createSealer(keys.store, keys.secrets);
+  const store = await openSqliteEventStore({ directory: join(directory, 'log'), clock: 'controlled' });
+  const appends = world.log.map((event) => {
+    const definition = registry.definition(event.type);
+    const stored = { ...event, schemaVersion: definition.version, data: sealer.seal(definition, event.data, event) };
+    return { stream: event.stream, expected: event.revision - 1, events: [stored] };
+  });
+  for (const append of appends) await store.append(append);
+  for (const opened of [store, keys.store]) await opened.close();
+  await skipConsequences(directory);
+}
+
+/** The play has carried out all consequences, so the server's processes begin at the end of the log. */
+async function skipConsequences(directory: string): Promise<void> {
+  const feed = openSqliteFeed(join(directory, 'log'));
+  const done = { events: [], position: 0n } as unknown as Outcome;
+  const consequences = new Consequences(allProcesses, () => Promise.resolve(done), feed);
+  const database = new ProcessDatabase(join(directory, 'processes.db'));
+  const processes = [...consequences.processes, consequences.leaving(database)];
+  const running = await startProcesses({ feed, registry, database, processes, onFault: () => undefined });
+  await running.settled();
+  await running.stop();
+  for (const opened of [database, feed]) await opened.close();
+}

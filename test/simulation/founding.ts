@@ -1,0 +1,46 @@
+// The association in which every history begins.
+import { enterpriseStream, personStream, supplierStream } from '@jointly/domain';
+import * as cast from '@jointly/domain/testing';
+import { coordinator, etb, memberId, testAssociation, treasurer, verifier } from '@jointly/domain/testing';
+import { instant, type PersonId } from '@jointly/kernel';
+import type { Dice } from './dice';
+import { SimulatedWorld } from './simulated-world';
+
+export const foundedAt = instant('2026-10-05T08:00:00Z');
+/** Midnight in Addis Ababa. */
+export const yearEndsAt = instant('2026-12-31T21:00:00Z');
+
+export const members = [1, 2, 3, 4, 5].map(memberId);
+export const buyerId = 'supplier_buyer';
+
+const furtherOfficers = [
+  ['person_coordinator2' as PersonId, 'COORDINATOR'],
+  ['person_treasurer3' as PersonId, 'TREASURER'],
+  ['person_verifier2' as PersonId, 'VERIFIER'],
+  [cast.mediator, 'MEDIATOR'],
+  [cast.secondMediator, 'MEDIATOR'],
+] as const;
+
+export const officers = [...[...cast.officers, ...furtherOfficers].map(([person]) => person), cast.custodian];
+
+/** The coordinator and a treasurer have firms of their own, and sometimes the verifier has one too. */
+export function found(dice: Dice): SimulatedWorld {
+  const world = new SimulatedWorld(foundedAt);
+  const rules = {
+    ...dice.maybe({ salesTax: '0.15' }),
+    ...dice.maybe({ purchaseFee: '0.025' }),
+    ...dice.maybe({ smallDifferenceLimit: etb(1) }),
+  };
+  const story = new cast.Story({ members: members.length, rules }, world);
+  for (const person of [...officers, ...members.map(cast.delegateOf)])
+    world.tell(personStream(testAssociation, person), cast.personRegistered(person));
+  for (const [person, role] of furtherOfficers) story.grant(person, role);
+  for (const id of [buyerId, cast.municipality])
+    world.tell(supplierStream(testAssociation, id), cast.supplierRegistered(id));
+  for (const [place, person] of [coordinator, treasurer, verifier].slice(0, dice.pick([2, 3])).entries()) {
+    const enterpriseId = memberId(place + 2);
+    world.tell(enterpriseStream(testAssociation, enterpriseId), cast.delegateAppointed(person, { enterpriseId }));
+  }
+  story.saves(dice.pick([50_000_00, 100_00]));
+  return world;
+}

@@ -1,0 +1,87 @@
+// The one generator: a history is a list of moves, each with the seed of its choices.
+import { mapValues } from 'es-toolkit';
+import fc from 'fast-check';
+import { yearEndsAt } from './founding';
+import { associationMoves } from './moves/association';
+import { campaign } from './moves/campaign';
+import { consortium } from './moves/consortium';
+import { movesOf, type Moves } from './moves/course';
+import { disputeMoves } from './moves/disputes';
+import { machine } from './moves/machine';
+import { paymentMoves } from './moves/payments';
+import { purchase } from './moves/purchase';
+import { round } from './moves/round';
+import { sale } from './moves/sale';
+import { Play, type Manner } from './play';
+
+const ofKinds = mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf);
+const ofAllKinds = { disputes: disputeMoves, payments: paymentMoves, association: associationMoves };
+const subjects: Readonly<Record<string, Moves>> = { ...ofKinds, ...ofAllKinds };
+
+type Step = readonly [subject: string, move: string, seed: number, manner: Manner];
+
+export interface History {
+  /** Chooses the association's rules, and what the laws pick, such as the days at which they cut. */
+  readonly seed: number;
+  readonly steps: readonly Step[];
+}
+
+export function playHistory({ seed, steps }: History, play = new Play(seed)): Play {
+  for (const [subject, name, ...choices] of steps) {
+    const move = subjects[subject]?.[name];
+    if (!move) throw new Error(`There is no move "${subject}: ${name}".`);
+    play.step(`${subject}: ${name}`, move, ...choices).wait(0.25);
+  }
+  play.world.passTime(yearEndsAt);
+  return play;
+}
+
+/** A value shrinks to the plain one or stays. A seed that is merely smaller makes no simpler story. */
+const plainOr = <Value>(plain: Value, other: fc.Arbitrary<Value>, plainShare: number): fc.Arbitrary<Value> =>
+  fc.oneof(
+    { withCrossShrink: true },
+    { arbitrary: fc.constant(plain), weight: plainShare },
+    { arbitrary: fc.noShrink(other), weight: 100 - plainShare },
+  );
+
+const anySeed = plainOr(0, fc.integer({ min: 1, max: 999_999 }), 5);
+const anyManner = plainOr<Manner>(
+  'plainly',
+  fc.constantFrom('on paper', 'after a rejection', 'without approval', 'twice'),
+  80,
+);
+
+const movesAbout = (subject: string) => Object.keys(subjects[subject] ?? {}).map((name) => [subject, name] as const);
+const wholeCourses = Object.keys(ofKinds).map((kind) => [kind, 'runs its course'] as const);
+
+/** A move of these kinds, or one that concerns all kinds. */
+function anyStep(kinds: readonly string[]): fc.Arbitrary<Step> {
+  const groups = [...kinds, ...Object.keys(ofAllKinds), 'payments'].map(movesAbout);
+  const courses = wholeCourses.filter(([kind]) => kinds.includes(kind));
+  const anyMove = fc.noShrink(fc.oneof(...[...groups, courses].map((moves) => fc.constantFrom(...moves))));
+  return fc.tuple(anyMove, anySeed, anyManner).map(([move, seed, manner]) => [...move, seed, manner]);
+}
+
+const anySteps = (kinds: readonly string[], maxLength: number) => fc.array(anyStep(kinds), { maxLength, size: 'max' });
+
+/** Half of the histories have all kinds. The others have one, so that many mistakes meet in one bill. */
+export const anyHistory: fc.Arbitrary<History> = fc.noBias(
+  fc.record({
+    steps: fc.oneof(
+      anySteps(Object.keys(ofKinds), 100),
+      fc.oneof(...Object.keys(ofKinds).map((kind) => anySteps([kind, kind, kind], 50))),
+    ),
+    seed: anySeed,
+  }),
+);
+
+const tourOf = (moves: readonly (readonly [string, string])[]): History => ({
+  seed: 0,
+  steps: moves.map((move) => [...move, 0, 'after a rejection']),
+});
+
+/** Every move once, with its plainest choices. So the count of commands does not depend on luck. */
+export const tours: Readonly<Record<string, History>> = {
+  ...mapValues(ofKinds, (_, kind) => tourOf(movesAbout(kind))),
+  'all kinds': tourOf([...wholeCourses, ...Object.keys(ofAllKinds).flatMap(movesAbout)]),
+};

@@ -1,0 +1,22 @@
+import { range } from 'es-toolkit';
+import { listNeedlessReasons, listUnplayed } from './commands';
+import { playHistory, tours } from './history';
+import { laws, quickLaws } from './laws';
+import { findBreach, trySeed } from './search';
+
+describe('The simulation', () => {
+  it('gets every command accepted that moves money or a figure', () => {
+    const plays = Object.values(tours).map((tour) => playHistory(tour));
+    expect(listUnplayed(plays)).toEqual([]);
+    expect(listNeedlessReasons(plays)).toEqual([]);
+  });
+
+  it.each(Object.entries(tours))('finds no breach of a law in the tour of %s', async (name, tour) => {
+    const finding = await findBreach(tour, name === 'all kinds' ? laws : quickLaws);
+    expect(finding?.report).toBeUndefined();
+  });
+
+  it.each(range(1, 13))('finds no breach of a law in the history of seed %i', async (seed) => {
+    expect(await trySeed(seed, seed === 1 ? laws : quickLaws)).toBeUndefined();
+  });
+});

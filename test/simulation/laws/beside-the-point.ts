@@ -1,0 +1,98 @@
+// Law 3. Some things move no figure. Each check plays the history with and without one of them.
+import { mapAsync, pickBy } from 'es-toolkit';
+import * as domain from '@jointly/domain';
+import { paper } from '@jointly/domain/testing';
+import { listResults } from '@jointly/indicators';
+import { isMembersBill, listDebts } from '../books';
+import { Dice } from '../dice';
+import { withFigures } from '../figures';
+import { members } from '../founding';
+import { playHistory } from '../history';
+import { advance, listActions } from '../moves/course';
+import { billMembers, enterAgain } from '../moves/entering-again';
+import { machine } from '../moves/machine';
+import { pay, payIn } from '../moves/payments';
+import { purchase } from '../moves/purchase';
+import { round } from '../moves/round';
+import { Play } from '../play';
+import { requireSame, type Law } from './law';
+
+/** The results of each member in each joint action at each moment, and each member's reliability. */
+function readFigures(play: Play, compared: RegExp): Promise<object> {
+  // Commitments are judged at the last event, so both plays end with one.
+  const { world } = play.fork().step('the end', (last) => last.officer(domain.RegisterSupplier, { name: 'Last' }));
+  return withFigures(world, async ({ results, indicators }) => {
+    const amounts = listResults(await results.lines()).map((line) => line.split(/ (?=\S+$)/));
+    const trust = await mapAsync(members, async (id) => [
+      `${id} reliability`,
+      (await indicators.reliability(id)).expected,
+    ]);
+    const figures = Object.fromEntries([...amounts, ...trust]) as Record<string, unknown>;
+    return pickBy(figures, (value, name) => value !== '0' && compared.test(name));
+  });
+}
+
+async function requireSameFigures(changed: Play, plain: Play, compared = /./): Promise<void> {
+  requireSame('It moved figures', await readFigures(changed, compared), await readFigures(plain, compared), changed);
+}
+
+const asides: Law = {
+  title: 'Law 3, an equal baseline, a new title or a change to an unordered article',
+  async check({ history, play }) {
+    if (play.story.some((line) => typeof line === 'string' && line.startsWith('aside')))
+      await requireSameFigures(play, playHistory(history, new Play(history.seed, false)));
+  },
+};
+
+const enteredLater: Law = {
+  title: 'Law 3, a payment that is entered later with its evidence',
+  async check({ history, play }) {
+    const dice = new Dice(history.seed);
+    // Exception: a deadline acts on what is entered by then, as when it drops an order or a share that seems unpaid.
+    const bills = listDebts(play.world).filter((debt) => isMembersBill(debt) && debt.action?.kind !== 'consortium');
+    if (bills.length === 0) return;
+    const bill = dice.pick(bills.toReversed());
+    const dayCount = dice.pick([70, 12, 35]);
+    const enter = (fork: Play) => pay(fork, bill, { paidAt: play.now, evidence: paper });
+    const wait = (fork: Play) => fork.wait(dayCount);
+    const atOnce = play.fork().step('the payment is entered', enter).step('days pass', wait);
+    await requireSameFigures(play.fork().step('days pass', wait).step('the payment is entered', enter), atOnce);
+  },
+};
+
+const paidFromCredit: Law = {
+  title: 'Law 3, paying from credit',
+  async check({ history, play }) {
+    const course = new Dice(history.seed).pick([purchase, round, machine]);
+    const payPlenty = (fork: Play) => members.forEach((id) => payIn(fork, id, 100_000));
+    const act = (fork: Play) => advance(fork, course, course.open(fork));
+    const fromCredit = play.fork().step('members pay in', payPlenty).step('they act', act);
+    const afterBills = play.fork().step('they act', act).step('members pay in', payPlenty);
+    await requireSameFigures(fromCredit, afterBills, /(Alone|Together|subsidy|Saved|Association|deeds)$/);
+  },
+};
+
+const enteredAgain: Law = {
+  title: 'Law 3, an invoice that is voided and entered again',
+  async check({ history, play }) {
+    const actions = [purchase, round].flatMap(({ kind }) => listActions(play, kind));
+    const invoiced = actions.filter((id) => play.ids(id, 'invoiceId').length > 0);
+    if (invoiced.length === 0) return;
+    const actionId = new Dice(history.seed).pick(invoiced);
+    const plain = play.fork().step(
+      'officers catch up, and days pass',
+      (fork) => {
+        for (const proposal of fork.waiting) fork.decide(proposal, 'approve');
+        billMembers(fork, actionId);
+        fork.wait(fork.dice.pick([130, 40, 1]));
+      },
+      history.seed,
+    );
+    const changed = plain
+      .fork()
+      .step('the invoice is entered again', (fork) => enterAgain(fork, actionId), history.seed);
+    await requireSameFigures(changed, plain);
+  },
+};
+
+export const besideThePoint = [asides, enteredLater, paidFromCredit, enteredAgain];

@@ -1,0 +1,21 @@
+import { besideThePoint } from './beside-the-point';
+import { everyReader } from './every-reader';
+import { requireSame, type Law } from './law';
+import { partsAddUp } from './parts-add-up';
+import { pocket } from './pocket';
+
+/** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
+const startingOver: Law = {
+  title: 'Law 8, processes that start over add nothing',
+  async check({ play }) {
+    const added = play.fork().world.startOver();
+    requireSame(
+      'The added events',
+      added.map(({ type }) => type),
+      [],
+    );
+  },
+};
+
+export const laws: readonly Law[] = [pocket, partsAddUp, ...besideThePoint, startingOver, everyReader];
+export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -1,0 +1,69 @@
+// Law 2. Figures add up over members, joint actions, kinds and adjoining periods. Each part is asked for by itself.
+import { flattenObject, mapAsync, mapValues, pickBy, sumBy, uniq } from 'es-toolkit';
+import { kindOfAction, participantsOf, rowsByAction, rowsByKind, rowsByMember, rowsByMonth } from '@jointly/indicators';
+import type { ResultLine, ResultRow, ResultSheet } from '@jointly/indicators';
+import { days, instant, later, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { Dice } from '../dice';
+import { rowOf, type Figures } from '../figures';
+import { foundedAt, members, yearEndsAt } from '../founding';
+import { requireSame, requireThat, type Law, type Played } from './law';
+
+export const partsAddUp: Law = {
+  title: 'Law 2, parts add up',
+  async check(played) {
+    const { results } = played.figures;
+    const ends = chooseCuts(played);
+    const periods = ends.map((until, place) => ({ from: ends[place - 1] ?? foundedAt, until }));
+    const whole = await results.lines();
+    const parts = await mapAsync(periods, (period) => results.lines({}, { period }));
+    requireSum(`the periods that end at ${ends.join(', ')}`, parts.map(rowOf), whole);
+    requireSame('Who took part in the periods', listParticipants(parts.flat()), listParticipants(whole));
+    const sheet = { currency: 'ETB', monthEnds: ends, membersBefore: () => members };
+    for (const [place, period] of periods.entries())
+      await checkPeriod({ ...sheet, period, lines: parts[place] ?? [] }, played.figures);
+  },
+};
+
+/** The year's end, two random days, and the very moment of a random event. The last cut is just after the history. */
+function chooseCuts({ history, play }: Played): Instant[] {
+  const dice = new Dice(history.seed + 1);
+  const anyMoment = () => dice.pick(play.world.log).recordedAt;
+  const anyDay = () => instant(`${later(anyMoment(), days(1)).slice(0, 10)}T00:00:00Z`);
+  return uniq([yearEndsAt, anyDay(), anyDay(), anyMoment(), play.inDays(1)]).sort();
+}
+
+async function checkPeriod(sheet: ResultSheet, { results }: Figures): Promise<void> {
+  const { lines, period } = sheet;
+  const ofAssociation = rowOf(lines.filter(({ enterprise }) => enterprise === null));
+  // Exception: dues and opening balances belong to no joint action.
+  const ofActions = lines.filter(({ action }) => kindOfAction(action) !== null);
+  requireSum('the members and the association', [...rowsByMember(sheet), ofAssociation], lines);
+  requireSum('the months', rowsByMonth(sheet), lines);
+  requireSum('the kinds', rowsByKind(sheet), ofActions);
+  requireSum('the joint actions', rowsByAction(sheet), ofActions);
+  for (const row of rowsByAction(sheet))
+    requireSum(`${row.actionId} alone`, [row], await results.lines({ action: row.actionId as string }, { period }));
+  for (const row of rowsByMember(sheet)) {
+    const own = await results.lines({ enterprise: row.enterpriseId as EnterpriseId }, { period });
+    requireSum(`${row.enterpriseId} alone`, [row], own);
+    requireSame(`${row.enterpriseId} alone`, { actions: rowOf(own).actions }, { actions: row.actions });
+    const hasSaved = row.membersSaved.minor > 0 || row.softSaved.minor > 0;
+    requireThat(!hasSaved || row.participants.k === 1, `${row.enterpriseId} saved without taking part.`);
+  }
+}
+
+const listParticipants = (lines: readonly ResultLine[]) => [...participantsOf(lines)].sort();
+
+/** Every amount of money, and the counts of commitments. */
+const summandsOf = (row: ResultRow) =>
+  pickBy(flattenObject(row), (_, name) => /\.minor$|^kept\.[kn]$/.test(name)) as Record<string, number>;
+
+function requireSum(name: string, rows: readonly ResultRow[], whole: readonly ResultLine[]): void {
+  const total = summandsOf(rowOf(whole));
+  const parts = rows.map(summandsOf);
+  requireSame(
+    `The sum over ${name}`,
+    mapValues(total, (_, field) => sumBy(parts, (part) => part[field] ?? 0)),
+    total,
+  );
+}

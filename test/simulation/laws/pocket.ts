@@ -1,0 +1,131 @@
+// Law 1. What a member is told that it paid or received is what its account and its invoices say.
+import { sumBy, uniqBy } from 'es-toolkit';
+import { isJointAction } from '@jointly/domain';
+import type { ResultLine } from '@jointly/indicators';
+import { sumMinor, type ActionRef } from '@jointly/kernel';
+import { listInvoices, listItems, listPostings, type AccountItem } from '../books';
+import { rowOf } from '../figures';
+import { members } from '../founding';
+import type { Play } from '../play';
+import { requireSame, requireThat, type Law } from './law';
+
+/** One member in one joint action: what it is told, and what the books have. */
+interface Pocket {
+  readonly name: string;
+  readonly action: ActionRef;
+  readonly lines: readonly ResultLine[];
+  readonly items: readonly AccountItem[];
+  readonly invoices: ReturnType<typeof listInvoices>;
+}
+
+export const pocket: Law = {
+  title: 'Law 1, pocket',
+  async check({ play, figures }) {
+    const allLines = await figures.results.lines();
+    const debts = listItems(play.world).filter(({ kind, undoes }) => kind === 'OBLIGATION' && undoes === undefined);
+    const actions = [...allLines, ...debts].flatMap(({ action }) => (action && isJointAction(action) ? action : []));
+    for (const action of uniqBy(actions, ({ id }) => id)) {
+      const lines = allLines.filter((line) => line.action.id === action.id);
+      const items = debts.filter((item) => item.action?.id === action.id);
+      const invoices = listInvoices(play.world, action.id);
+      checkAssociation(play, { action, lines, items });
+      for (const member of members)
+        checkMember(play, {
+          name: `${member} in ${action.id}`,
+          action,
+          lines: lines.filter(({ enterprise }) => enterprise === member),
+          items: items.filter((item) => item.whose.party.id === member && !isLoan(item)),
+          invoices: invoices.filter(({ enterpriseId }) => enterpriseId === member),
+        });
+    }
+  },
+};
+
+/** Exception: a called guarantee and an advance on a grant are loans, so they are no cost and no income. */
+const isLoan = ({ action, itemId }: AccountItem): boolean =>
+  action?.part?.startsWith('guarantee_') === true || itemId.startsWith('grant_') || itemId.startsWith('bridge_');
+
+const charged = (items: readonly AccountItem[]): number => sumBy(items, ({ minor, left }) => Math.sign(minor) * left);
+
+/** What leaves the parties' pockets in the end. */
+const payable = (items: readonly AccountItem[]): number =>
+  charged(items) - sumBy(items, ({ minor, lost }) => Math.sign(minor) * lost);
+
+function checkMember(play: Play, own: Pocket): void {
+  const { membersSaved, gained, costAlone, incomeTogether } = rowOf(own.lines);
+  const saved = membersSaved.minor - gained.minor;
+  requireThat(saved <= costAlone.minor, `${own.name} saved ${saved} on what costs ${costAlone.minor} alone.`);
+  requireThat(gained.minor <= incomeTogether.minor, `${own.name} gained more than its proceeds.`);
+  checkAccount(own);
+  if (own.action.kind === 'jointSale') checkProceeds(own);
+  else for (const bill of own.action.kind === 'sharedAsset' ? billsOfMachine(own) : [own]) checkCost(play, bill);
+}
+
+function checkAccount({ name, action, lines, items, invoices }: Pocket): void {
+  const { account } = rowOf(lines);
+  if (!account) throw new Error('The row has no account.');
+  const { billed, invested, earned, dividends, unpaid, writtenOff } = account;
+  const bills = items.filter(({ minor }) => minor > 0);
+  const net = billed.minor + invested.minor - earned.minor - dividends.minor;
+  requireSame(
+    `The account of ${name}`,
+    { net, unpaid: unpaid.minor, writtenOff: writtenOff.minor },
+    { net: charged(items), unpaid: sumBy(bills, ({ open }) => open), writtenOff: sumBy(bills, ({ lost }) => lost) },
+  );
+  // Exception: a prepayment has no invoice yet, and a machine's fees and runs get none.
+  if (invoices.length > 0 && action.kind !== 'sharedAsset')
+    requireSame(
+      `The invoices of ${name}`,
+      { billed: billed.minor },
+      { billed: sumBy(invoices, ({ total }) => total.minor) },
+    );
+}
+
+function checkProceeds({ name, lines, items }: Pocket): void {
+  const { incomeAlone, incomeTogether } = rowOf(lines);
+  if (incomeAlone.minor !== 0 || incomeTogether.minor !== 0)
+    requireSame(`The proceeds of ${name}`, { received: incomeTogether.minor }, { received: -payable(items) });
+}
+
+/** Each use that has a bill of its own. */
+function billsOfMachine(own: Pocket): Pocket[] {
+  return own.lines.flatMap((line) => {
+    const items = own.items.filter(({ action, against }) => action?.part === line.action.part && against !== 'income');
+    return line.comparison && items.length > 0 ? [{ ...own, lines: [line], items, invoices: [] }] : [];
+  });
+}
+
+/** The cost is all that the member pays, unless the bill has tax, deposits or things without a price alone. */
+function checkCost(play: Play, { name, action, lines, items, invoices }: Pocket): void {
+  const { costAlone, costTogether } = rowOf(lines);
+  if (costAlone.minor === 0 && costTogether.minor === 0) return;
+  const billed = invoices.flatMap((invoice) => invoice.lines);
+  const tax = sumBy(invoices, ({ total }) => total.minor) - sumMinor(billed);
+  const hasOtherThings =
+    play.ids(action.id, 'line').includes('Posters') ||
+    billed.some(({ kind, code }) => kind === 'DEPOSIT' || code === 'SALT');
+  // Exception: returned empties pay a part of the bill in kind.
+  if (billed.some(({ kind }) => kind === 'EMPTIES')) return;
+  const paid = payable(items);
+  const isWhole = paid === charged(items);
+  const most = isWhole ? paid - tax : paid;
+  const least = hasOtherThings ? 0 : paid - tax;
+  const rounding = tax === 0 ? 0 : invoices.length;
+  const fits = costTogether.minor >= least - rounding && costTogether.minor <= most + rounding;
+  requireThat(fits, `${name} is told a cost of ${costTogether.minor}, but pays ${paid} with a tax of ${tax}.`);
+}
+
+/** The association bears what it pays for a purchase, a round, a sale or a campaign, and gets back from nobody. */
+function checkAssociation(play: Play, { action, lines, items }: Pick<Pocket, 'action' | 'lines' | 'items'>): void {
+  if (action.kind === 'consortium') return;
+  const entries = listPostings(play.world).flatMap((posting) =>
+    posting.action?.id === action.id && posting.kind !== 'PAYMENT' ? posting.lines : [],
+  );
+  // These accounts hold tax that comes back, and costs that nobody was billed for yet.
+  const held = sumMinor(entries.filter(({ account }) => /^(tax|action:)/.test(account)));
+  const isInvestment = ({ against = '' }: AccountItem) =>
+    action.kind === 'sharedAsset' && ['asset', 'capital', 'grant', 'surplus'].includes(against);
+  const outOfPocket = charged(items.filter(isInvestment)) - payable(items) - held;
+  const borne = rowOf(lines).borneByAssociation.minor;
+  requireSame(`The association in ${action.id}`, { borne }, { borne: Math.max(0, outOfPocket) });
+}

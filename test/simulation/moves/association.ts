@@ -1,0 +1,70 @@
+// What happens outside joint actions: time, membership, dues and the association's own books.
+import * as domain from '@jointly/domain';
+import { etb, oilCluster, paper } from '@jointly/domain/testing';
+import { foundedAt, members, yearEndsAt } from '../founding';
+import { created, type Play } from '../play';
+import { reason, type Moves } from './course';
+
+const period = (play: Play) => ({ periodStartsAt: play.now, periodEndsAt: play.inDays(30), dueAt: play.inDays(14) });
+const entry = (play: Play) => ({
+  amount: etb(play.dice.typed(120)),
+  paidAt: play.now,
+  reason: 'For the office.',
+  evidence: paper,
+});
+
+function chargeDues(play: Play) {
+  const firm = { size: 'MICRO', kind: 'FIRM', clusterId: oilCluster, joinedAt: foundedAt } as const;
+  const payers = members.map((id) => ({ id, ...firm }));
+  return play.officer(domain.ProposeDues, { title: 'Dues', ...period(play), rates: [{ amount: etb(60) }], payers });
+}
+
+/** It mostly comes back, or few members would be left. */
+export function leave(play: Play): void {
+  const enterpriseId = play.dice.pick(members);
+  play.officer(domain.EndMembership, { enterpriseId, reason: 'It moves away.' });
+  if (!play.dice.oneIn(4)) play.officer(domain.AdmitMember, { enterpriseId });
+}
+
+export const associationMoves: Moves = {
+  'the books get an opening list': (play) => {
+    const party = { kind: 'MEMBER', id: play.dice.pick(members) } as const;
+    const lines = [{ kind: 'RECEIVABLE' as const, party, amount: etb(75), dueAt: foundedAt }];
+    play.officer(domain.ProposeOpeningList, { datedAt: foundedAt, lines });
+  },
+  'dues are charged and taken back': (play) => {
+    const ofMember = play.dice.maybe({ partyId: play.dice.pick(members) });
+    play.officer(domain.ReverseBatch, { batchId: created(chargeDues(play), 'batchId'), reason, ...ofMember });
+  },
+  'dues are charged': chargeDues,
+  'a training is charged': (play) => {
+    const charge = { title: 'Training', account: 'revenue:services', amount: etb(40), ...period(play) };
+    const credit = play.dice.maybe({ isCredit: true });
+    play.officer(domain.ProposeCharges, { ...charge, ...credit, isRepeated: true, memberIds: play.dice.most(members) });
+  },
+  'the office has income and expenses': (play) => {
+    play.officer(domain.EnterIncome, { category: 'DONATIONS', ...entry(play) });
+    play.officer(domain.EnterExpense, { category: 'RENT', ...entry(play) });
+    play.officer(domain.EnterIncomeOrExpense, { account: 'expense:office', ...entry(play) });
+  },
+  'the rules change': (play) =>
+    play.officer(
+      domain.ChangeRules,
+      play.dice.pick([{ invoiceTolerance: '0.2' }, { paymentDueDays: 10 }, { graceDays: 5 }, { purchaseFee: '0.05' }]),
+    ),
+  'a joint action gets a new title': (play) => {
+    const id = play.dice.pick([...play.progress.keys()]);
+    play.aside('a new title', () => play.officer(domain.CorrectEntry, { id, name: `Renamed at ${play.now}` }));
+  },
+  'a member leaves': leave,
+  'officers decide on what has waited': (play) => {
+    for (const proposal of play.waiting.splice(0)) play.decide(proposal, play.dice.oneIn(4) ? 'reject' : 'approve');
+  },
+  'days pass': (play) => play.wait(play.dice.pick([1, 5, 12])),
+  'months pass': (play) => play.wait(play.dice.pick([40, 40, 130])),
+  'the year is closed': (play) => {
+    play.world.passTime(yearEndsAt);
+    play.officer(domain.CloseYear, { yearEndsAt, cashCounted: etb(0), isBankCompared: true });
+  },
+  'the year is reopened': (play) => play.officer(domain.ReopenYear, { yearEndsAt, reason }),
+};

@@ -1,0 +1,59 @@
+import * as domain from '@jointly/domain';
+import { etb, oilCluster, paper, supplierId } from '@jointly/domain/testing';
+import type { EnterpriseId } from '@jointly/kernel';
+import { created, type Play } from '../play';
+import { ending, reason, type Course, type Detours } from './course';
+import { afterRaising, callPledges, raise, whileRaising } from './funding';
+import { settleAction } from './payments';
+
+function open(play: Play): string {
+  const opening = { clusterId: oilCluster, title: 'Fair', purpose: 'To find buyers.', salesRule: 'Ordered there.' };
+  return created(play.officer(domain.OpenCampaign, opening), 'campaignId');
+}
+
+function budget(play: Play, campaignId: string): void {
+  const lines = [
+    { name: 'Stands', amount: etb(1300), alone: etb(1400) },
+    { name: 'Posters', amount: etb(200) },
+  ];
+  play.officer(domain.ProposeCampaignBudget, { campaignId, lines, assetIds: [], evidence: paper });
+}
+
+function spend(play: Play, campaignId: string, line = 'Stands', birr = 1000): void {
+  const amount = etb(play.dice.typed(birr));
+  play.officer(domain.RecordCampaignCost, { campaignId, line, amount, supplierId, evidence: paper });
+}
+
+function end(play: Play, campaignId: string): void {
+  const called = play.world.log.filter(
+    ({ type, stream }) => type === 'ContributionCalled' && stream.endsWith(campaignId),
+  );
+  const contributors = new Set(called.map(({ data }) => data['enterpriseId'] as EnterpriseId));
+  play.officer(domain.EndCampaign, { campaignId, enterpriseIds: play.dice.most([...contributors]) });
+}
+
+const voidCost = (play: Play, campaignId: string) =>
+  play.officer(domain.VoidCampaignCost, { campaignId, costId: play.anyId(campaignId, 'costId'), reason });
+
+const afterSpending: Detours = {
+  'it is called off': ending((play, campaignId) => play.officer(domain.EndCampaign, { campaignId, reason })),
+  'posters cost more than planned': (play, campaignId) => spend(play, campaignId, 'Posters', 250),
+  'a cost is voided': voidCost,
+  'everybody pays': settleAction,
+};
+
+const afterEnd: Detours = {
+  'a member reports its sales': (play, campaignId) => {
+    const enterpriseId = play.anyId<EnterpriseId>(campaignId, 'enterpriseId');
+    play.member(domain.ReportCampaignSales, { campaignId, enterpriseId, amount: etb(play.dice.typed(5000)) });
+  },
+  'a cost arrives after the end': (play, campaignId) => spend(play, campaignId, 'Stands', 100),
+  'a cost is voided after the end': voidCost,
+  'it is ended again': end,
+};
+
+export const campaign: Course = {
+  kind: 'campaign',
+  open,
+  stages: [[budget], [raise, whileRaising], [callPledges, afterRaising], [spend, afterSpending], [end, afterEnd]],
+};

@@ -1,0 +1,59 @@
+import { attempt, type Play } from '../play';
+
+export type Move = (play: Play) => unknown;
+export type Moves = Readonly<Record<string, Move>>;
+
+type ActionMove = (play: Play, actionId: string) => unknown;
+export type Detours = Readonly<Record<string, ActionMove>>;
+
+/** The life of a kind of joint action. */
+export interface Course {
+  readonly kind: string;
+  /** @returns the id of a new joint action */
+  readonly open: (play: Play) => string;
+  /** What usually happens, in its order. Each stage comes with what else people may do just after it. */
+  readonly stages: readonly (readonly [usual: ActionMove, detours?: Detours])[];
+}
+
+export const reason = 'It was a mistake.';
+
+/** Plays the stages that a joint action has not passed yet, by default to its end. */
+export function advance(play: Play, { kind, stages }: Course, actionId: string, until = stages.length): string {
+  const passed = play.progress.get(actionId)?.stages ?? 0;
+  play.progress.set(actionId, { kind, stages: Math.max(passed, until) });
+  for (const [usual] of stages.slice(passed, until)) attempt(() => usual(play, actionId));
+  return actionId;
+}
+
+/** The joint actions that have passed at most so many stages, the latest first. */
+export const listActions = (play: Play, kind: string, stages = Infinity): string[] =>
+  [...play.progress].flatMap(([id, action]) => (action.kind === kind && action.stages <= stages ? id : [])).reverse();
+
+/** Brings a joint action to a stage. Sometimes it is past that stage, so people also try things too late. */
+function reach(play: Play, course: Course, stages: number): string {
+  const candidates = listActions(play, course.kind, play.dice.oneIn(5) ? Infinity : stages);
+  return advance(play, course, candidates.length > 0 ? play.dice.pick(candidates) : course.open(play), stages);
+}
+
+/** Every move brings about the stage that it needs. So any list of moves is a history, and shrinks to few of them. */
+export function movesOf(course: Course): Moves {
+  const { kind, stages, open } = course;
+  const detours = stages.flatMap(([, ofStage = {}], place) =>
+    Object.entries(ofStage).map(([name, detour]): [string, Move] => [
+      name,
+      (play) => detour(play, reach(play, course, place + 1)),
+    ]),
+  );
+  return {
+    ...Object.fromEntries(detours),
+    'runs its course': (play) => advance(play, course, listActions(play, kind, stages.length - 1)[0] ?? open(play)),
+  };
+}
+
+/** For a detour that ends a joint action: later moves take another one. */
+export const ending =
+  (detour: ActionMove): ActionMove =>
+  (play, actionId) => {
+    if (!play.dice.oneIn(4)) play.progress.delete(actionId);
+    detour(play, actionId);
+  };

@@ -1,0 +1,45 @@
+import { sortBy } from 'es-toolkit';
+import * as domain from '@jointly/domain';
+import { treasurer } from '@jointly/domain/testing';
+import { money, type EnterpriseId } from '@jointly/kernel';
+import { isMembersBill, listItems } from '../books';
+import { NothingToDo } from '../dice';
+import { created, type Play } from '../play';
+import { reason, type Moves } from './course';
+
+function dispute(play: Play) {
+  const bills = listItems(play.world).filter((item) => isMembersBill(item) && item.left > 0 && !item.disputed);
+  // The plainest choice is a bill that mediators have not seen yet.
+  const sorted = sortBy(bills, [({ decidedBy = [] }) => decidedBy.length]);
+  const { whose, itemId: lineId, action, dues, left } = play.dice.pick(sorted);
+  if (!action) throw new NothingToDo();
+  const enterpriseId = whose.party.id as EnterpriseId;
+  // The API finds this in the log.
+  const line = { action, dueAt: dues.at(-1)?.dueAt ?? play.now, handledBy: [treasurer] };
+  const claim = { enterpriseId, lineId, line, reason: 'WRONG_FIGURE' as const, statement: reason };
+  return { enterpriseId, action, left, disputeId: created(play.member(domain.OpenDispute, claim), 'disputeId') };
+}
+
+function lowerBill(play: Play, { left, ...disputed }: ReturnType<typeof dispute>): void {
+  const amount = money(Math.round(left * play.dice.pick([0.5, 0, 0.9])), 'ETB');
+  play.officer(domain.ProposeDisputeOutcome, { ...disputed, amount, grounds: reason });
+}
+
+export const disputeMoves: Moves = {
+  'mediators lower a bill': (play) => lowerBill(play, dispute(play)),
+  'mediators decide twice': (play) => {
+    const disputed = dispute(play);
+    lowerBill(play, disputed);
+    lowerBill(play, disputed);
+  },
+  'a bill is disputed': dispute,
+  'a dispute is withdrawn': (play) => {
+    const { enterpriseId, disputeId } = dispute(play);
+    play.member(domain.AddDisputeStatement, { enterpriseId, disputeId, statement: reason });
+    play.member(domain.WithdrawDispute, { enterpriseId, disputeId });
+  },
+  'mediators uphold a bill': (play) => {
+    const { left: _, ...disputed } = dispute(play);
+    play.officer(domain.ProposeDisputeOutcome, { ...disputed, ...play.dice.maybe({ excused: true }), grounds: reason });
+  },
+};

@@ -1,0 +1,49 @@
+// Raising money for a machine or a campaign.
+import * as domain from '@jointly/domain';
+import { delegateOf, etb, municipality, paper } from '@jointly/domain/testing';
+import { members } from '../founding';
+import type { Play } from '../play';
+import { leave } from './association';
+import { reason, type Detours } from './course';
+
+export function pledge(play: Play, actionId: string): void {
+  for (const enterpriseId of play.dice.most(members.slice(0, 4)))
+    play.member(domain.Pledge, { actionId, enterpriseId, amount: etb(play.dice.pick([1000, 500, 700])) });
+}
+
+function grant(play: Play, actionId: string): void {
+  const grantor = { grantor: 'The town', grantorId: municipality, evidence: paper };
+  const goesBack = play.dice.pick(['FIRST', 'ALIKE', 'NEVER']);
+  play.officer(domain.RecordGrant, { actionId, ...grantor, amount: etb(300), goesBack });
+}
+
+export function raise(play: Play, actionId: string): void {
+  play.officer(domain.OpenFunding, { actionId, target: etb(1500), closesAt: play.inDays(60) });
+  pledge(play, actionId);
+  if (play.dice.oneIn(3)) grant(play, actionId);
+}
+
+export const callPledges = (play: Play, actionId: string) => play.officer(domain.CloseFunding, { actionId });
+
+export const whileRaising: Detours = {
+  'a member leaves the association': leave,
+  'a pledge is withdrawn': (play, actionId) =>
+    play.member(domain.WithdrawPledge, { actionId, enterpriseId: play.anyId(actionId, 'enterpriseId') }),
+  'the town gives a grant': grant,
+};
+
+export const afterRaising: Detours = {
+  'somebody advances the grant': (play, actionId) => {
+    const bridge = { actionId, grantId: play.anyId(actionId, 'grantId'), evidence: paper };
+    const partyId = play.dice.pick(members);
+    if (play.dice.oneIn(2)) play.officer(domain.BridgeGrant, bridge);
+    else play.send(domain.BridgeGrant, { ...bridge, partyId }, [delegateOf(partyId)]);
+  },
+  'the grant is withdrawn': (play, actionId) =>
+    play.officer(domain.WithdrawGrant, { actionId, grantId: play.anyId(actionId, 'grantId'), reason }),
+  'the funding is cancelled and begun again': (play, actionId) => {
+    play.officer(domain.CancelFunding, { actionId, fundingId: play.anyId(actionId, 'fundingId'), reason });
+    raise(play, actionId);
+    callPledges(play, actionId);
+  },
+};

@@ -1,0 +1,119 @@
+import * as domain from '@jointly/domain';
+import { delegateOf, memberId, testAssociation } from '@jointly/domain/testing';
+import { later } from '@jointly/kernel';
+import { foundedAt, members } from '../founding';
+import { created, type Play } from '../play';
+import { leave } from './association';
+import { reason, type Detours } from './course';
+
+const hour = 3_600_000;
+
+export const assetOf = ({ world }: Play, assetId: string): domain.Asset =>
+  world.state(domain.sharedAssetStream(testAssociation, assetId));
+
+/** The meter counts the hours since the founding. */
+export const readMeter = ({ now }: Play): string =>
+  String(Math.floor((Date.parse(now) - Date.parse(foundedAt)) / hour));
+
+export function changeRules(play: Play, assetId: string, change: Partial<domain.AccessRules>): void {
+  const { rules, rulesVersion } = assetOf(play, assetId);
+  play.officer(domain.ChangeAccessRules, { assetId, rulesVersion, rules: { ...rules, ...change } });
+}
+
+/** Three hours, from three hours after now. */
+export const nextSlot = ({ now }: Play) => ({ start: later(now, 3 * hour), end: later(now, 6 * hour) });
+
+function book(play: Play, assetId: string, details: object = {}, enterpriseId = play.dice.pick(members)) {
+  const sinceEvent = play.world.log.length;
+  const { refusal } = play.member(domain.RequestBooking, { assetId, enterpriseId, ...nextSlot(play), ...details });
+  return {
+    assetId,
+    enterpriseId,
+    bookingId: created({ refusal, events: play.world.log.slice(sinceEvent) }, 'bookingId'),
+  };
+}
+type Booked = ReturnType<typeof book>;
+
+function handOver(play: Play, booking: Booked): Booked {
+  play.wait(3 / 24);
+  play.officer(domain.RecordHandOver, { ...booking, condition: 'GOOD', reading: readMeter(play) });
+  return booking;
+}
+
+function takeBack(play: Play, booking: Booked): Booked {
+  play.wait(play.dice.pick([3, 2, 9]) / 24);
+  play.officer(domain.RecordReturn, { ...booking, condition: 'GOOD', reading: readMeter(play) });
+  return booking;
+}
+
+export const use = (play: Play, assetId: string): Booked => takeBack(play, handOver(play, book(play, assetId)));
+
+function stayAway(play: Play, assetId: string, enterpriseId = play.dice.pick(members)): Booked {
+  const booking = book(play, assetId, {}, enterpriseId);
+  play.wait(1);
+  return booking;
+}
+
+export const bookingDetours: Detours = {
+  'a member uses it': use,
+  'a reading is corrected': (play, assetId) => {
+    use(play, assetId);
+    const [readingId = ''] = play.ids(assetId, 'readingId');
+    play.officer(domain.CorrectMeterReading, {
+      assetId,
+      readingId,
+      reading: String(Number(readMeter(play)) - 1),
+      reason,
+    });
+  },
+  'a member stays away': stayAway,
+  'an officer’s firm stays away and is excused': (play, assetId) =>
+    play.officer(domain.ExcuseBooking, { ...stayAway(play, assetId, memberId(2)), reason }),
+  'an earlier booking is excused': (play, assetId) => {
+    const bookingId = play.anyId(assetId, 'bookingId');
+    const enterpriseId = assetOf(play, assetId).bookings.get(bookingId)?.enterpriseId;
+    if (enterpriseId) play.officer(domain.ExcuseBooking, { assetId, bookingId, enterpriseId, reason });
+  },
+  'a held booking is confirmed and shortened': (play, assetId) => {
+    const booking = book(play, assetId, { hold: true, start: play.inDays(3), end: play.inDays(3.125) });
+    play.member(domain.ConfirmBooking, booking);
+    play.member(domain.ChangeBooking, { ...booking, start: play.inDays(3), end: play.inDays(3.0625) });
+  },
+  'a member with bookings leaves the association': leave,
+  'a booking is released late, while another member waits': (play, assetId) => {
+    const booking = book(play, assetId);
+    book(play, assetId, { orWait: true }, memberId(5));
+    play.member(domain.ReleaseBooking, booking);
+    play.wait(1);
+  },
+  'a member books every week': (play, assetId) => {
+    const series = { ...nextSlot(play), every: 'WEEK', lastAt: play.inDays(15), onConflict: 'SKIP' } as const;
+    play.member(domain.RequestRecurringBooking, { assetId, enterpriseId: play.dice.pick(members), ...series });
+    play.wait(0.5);
+  },
+  'it breaks down in use': (play, assetId) => {
+    const booking = handOver(play, book(play, assetId));
+    play.member(domain.ReportBreakdown, { ...booking, summary: 'It stopped.' });
+    takeBack(play, booking);
+    play.officer(domain.ReportDamage, { assetId, bookingId: booking.bookingId, summary: 'The belt tore.' });
+    play.officer(domain.EndDowntime, { assetId });
+    play.officer(domain.ReportDowntime, { assetId, cause: 'INSPECTION', expectedEndAt: play.inDays(1) });
+    play.wait(1);
+    play.officer(domain.EndDowntime, { assetId });
+  },
+  'a request is declined, and a use is reviewed': (play, assetId) => {
+    changeRules(play, assetId, { approval: 'REQUIRED', reviewDays: 3 });
+    const enterpriseId = play.dice.pick(members);
+    const request = play.send(domain.RequestBooking, { assetId, enterpriseId, ...nextSlot(play) }, [
+      delegateOf(enterpriseId),
+    ]);
+    play.officer(domain.DeclineBooking, { assetId, enterpriseId, bookingId: created(request, 'bookingId'), reason });
+    play.officer(domain.BillBooking, { assetId, bookingId: use(play, assetId).bookingId });
+  },
+  'hours are billed as booked': (play, assetId) => {
+    changeRules(play, assetId, { isBilledAsBooked: true, approval: 'NONE', reviewDays: 3 });
+    const { start } = nextSlot(play);
+    const booking = stayAway(play, assetId);
+    if (!play.dice.oneIn(2)) play.member(domain.CorrectUse, { ...booking, start, end: later(start, 4 * hour) });
+  },
+};

@@ -1,0 +1,92 @@
+// Buying, owning and keeping up a shared machine.
+import * as domain from '@jointly/domain';
+import { custodian, easyRules, etb, hourlyTariff, memberId, oilCluster } from '@jointly/domain/testing';
+import { paper, price, supplierId } from '@jointly/domain/testing';
+import { members } from '../founding';
+import { created, type Play } from '../play';
+import { ending, reason, type Course, type Detours } from './course';
+import { afterRaising, callPledges, raise, whileRaising } from './funding';
+import { assetOf, bookingDetours, changeRules, readMeter, use } from './machine-bookings';
+import { runDetours } from './machine-runs';
+import { settleAction } from './payments';
+
+function open(play: Play): string {
+  const ownership = play.dice.pick([
+    { owner: { kind: 'SHAREHOLDERS' }, shareCapital: { shares: 100, capPercent: 60 } },
+    { owner: { kind: 'ASSOCIATION' } },
+    { owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } },
+  ]);
+  const fee = ownership.owner.kind === 'ENTERPRISE' && { associationFee: '0.1' };
+  const rules = { ...easyRules, ...fee, ...play.dice.maybe({ isInvoicedMonthly: true }) };
+  const press = { clusterId: oilCluster, title: 'Press', kind: 'EQUIPMENT', meterUnit: 'h' } as const;
+  const registration = { ...press, ...ownership, custodians: [custodian], rules };
+  return created(play.officer(domain.RegisterAsset, registration), 'assetId');
+}
+
+function acquire(play: Play, assetId: string): void {
+  const bought = { price: etb(1500), salvage: etb(0), lifeYears: 10, supplierId, evidence: paper };
+  play.officer(domain.AgreeOnSharing, { actionId: assetId, reserves: [], rest: play.dice.pick(['USE', 'EQUAL']) });
+  play.officer(domain.RecordAcquisition, { assetId, ...bought });
+  play.officer(domain.CommissionAsset, { assetId, reading: readMeter(play) });
+  play.officer(domain.SetTariff, { assetId, ...hourlyTariff });
+}
+
+function declareHireRate(play: Play, assetId: string): void {
+  const quote = { rate: price(play.dice.pick(['300', '180'])), source: 'A firm', quotedAt: play.now, evidence: paper };
+  const declare = () =>
+    play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', ...quote });
+  const waitingBefore = play.waiting.length;
+  if (!declare().refusal && play.waiting.length === waitingBefore) play.aside('a second, equal baseline', declare);
+}
+
+const ownershipDetours: Detours = {
+  'shares are issued and passed on': (play, assetId) => {
+    const enterpriseId = play.dice.pick(members);
+    settleAction(play, assetId);
+    play.officer(domain.IssueShare, { assetId, enterpriseId, shares: 10 });
+    play.member(domain.TransferShare, { assetId, enterpriseId, to: memberId(5), shares: 4 });
+  },
+  'the surplus is shared out': (play, actionId) => {
+    settleAction(play, actionId);
+    play.officer(domain.ProposeDistribution, { actionId });
+  },
+  'a distribution is undone': (play, actionId) =>
+    play.officer(domain.ProposeDistribution, { actionId, undoes: play.anyId(actionId, 'distributionId') }),
+  'the tariff changes': (play, assetId) => {
+    const basis = play.dice.pick(['HOUR', 'METER', 'BOOKING']);
+    play.officer(domain.SetTariff, { assetId, ...hourlyTariff, basis, member: price('133.33') });
+  },
+  'the hire rate changes': declareHireRate,
+  'invoices become monthly, or single again': (play, assetId) =>
+    changeRules(play, assetId, { isInvoicedMonthly: !assetOf(play, assetId).rules.isInvoicedMonthly }),
+};
+
+const upkeepDetours: Detours = {
+  'it is repaired': (play, assetId) => {
+    const cost = { amount: etb(play.dice.pick([1200, 90])), evidence: paper, ...play.dice.maybe({ supplierId }) };
+    play.officer(domain.RecordAssetCost, { assetId, category: 'MAINTENANCE', variable: false, ...cost });
+  },
+  'a cost is voided': (play, assetId) =>
+    play.officer(domain.VoidAssetCost, { assetId, costId: play.anyId(assetId, 'costId'), reason }),
+  'it is maintained': (play, assetId) => {
+    const plan = { assetId, title: 'Oiling', start: play.inDays(1), end: play.inDays(1.25) };
+    play.officer(domain.SetMaintenancePlan, { assetId, everyDays: 300 });
+    const maintenanceId = created(play.officer(domain.ScheduleMaintenance, plan), 'maintenanceId');
+    play.officer(domain.CancelMaintenance, { assetId, maintenanceId });
+    play.officer(domain.RecordMeterReading, { assetId, reading: readMeter(play) });
+    play.officer(domain.CompleteMaintenance, { assetId, reading: readMeter(play) });
+  },
+  'it is retired': ending((play, assetId) => play.officer(domain.RetireAsset, { assetId, reason })),
+};
+
+export const machine: Course = {
+  kind: 'sharedAsset',
+  open,
+  stages: [
+    [raise, whileRaising],
+    [callPledges, afterRaising],
+    [acquire],
+    [declareHireRate],
+    [use, { ...bookingDetours, ...runDetours, ...ownershipDetours, ...upkeepDetours }],
+  ],
+};

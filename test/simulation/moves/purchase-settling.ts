@@ -1,0 +1,94 @@
+// A bulk purchase after its order.
+import * as domain from '@jointly/domain';
+import { etb, kg, paper, supplierId, testAssociation } from '@jointly/domain/testing';
+import { listInvoices } from '../books';
+import { members } from '../founding';
+import { created, type Play } from '../play';
+import { ending, reason, type Detours } from './course';
+import { enterAgain } from './entering-again';
+import { settleAction } from './payments';
+
+export const purchaseOf = ({ world }: Play, purchaseId: string): domain.Purchase =>
+  world.state(domain.bulkPurchaseStream(testAssociation, purchaseId));
+
+const orderedKg = (play: Play, purchaseId: string): number =>
+  Math.floor(Number(purchaseOf(play, purchaseId).confirmation?.quantity.value ?? 0));
+
+function inspect(play: Play, purchaseId: string, deliveryId: string): void {
+  const delivered = Number(purchaseOf(play, purchaseId).deliveries.get(deliveryId)?.quantity.value ?? 0);
+  const rejected = delivered * play.dice.pick([0, 0, 0, 0, 0.25, 1]);
+  const why = rejected > 0 && { rejectionReason: 'QUALITY' as const };
+  const found = { accepted: kg(delivered - rejected), rejected: kg(rejected), ...why };
+  play.officer(domain.InspectDelivery, { purchaseId, deliveryId, ...found });
+}
+
+function receive(play: Play, purchaseId: string, kilograms: number): void {
+  const arrivedAt = play.now;
+  play.wait(play.dice.pick([0, 0, 6]));
+  const delivery = play.officer(domain.RecordDelivery, { purchaseId, quantity: kg(kilograms) }, arrivedAt);
+  inspect(play, purchaseId, created(delivery, 'deliveryId'));
+}
+
+export function deliver(play: Play, purchaseId: string): void {
+  const rest = orderedKg(play, purchaseId) - 30 * purchaseOf(play, purchaseId).deliveries.size;
+  receive(play, purchaseId, rest + play.dice.pick([0, 0, -15, 4]));
+  play.officer(domain.DeclareDeliveryComplete, { purchaseId });
+}
+
+function invoice(play: Play, purchaseId: string, kind: domain.CostKind, birr: number, credit?: { credits: string }) {
+  const number = `${purchaseId.slice(-4)}-${play.ids(purchaseId, 'invoiceId').length}`;
+  const lines = [{ kind, amount: etb(birr), ...play.dice.maybe({ taxRate: '0.15' }) }];
+  play.officer(domain.RecordInvoice, { purchaseId, supplierId, number, lines, evidence: paper, ...credit });
+  if (!play.dice.oneIn(5)) play.officer(domain.AbsorbExcessCost, { purchaseId, asLoss: !play.dice.oneIn(3) });
+}
+
+export const invoiceGoods = (play: Play, purchaseId: string): void =>
+  invoice(play, purchaseId, 'GOODS', play.dice.typed(8 * orderedKg(play, purchaseId)));
+
+function handOut(play: Play, purchaseId: string): void {
+  const takers = members.filter((id) => purchaseOf(play, purchaseId).commitments.has(id));
+  const taken = takers.map((enterpriseId) => ({ enterpriseId, quantity: kg(play.dice.pick([30, 50, 0, 55])) }));
+  play.officer(domain.RecordHandOut, { purchaseId, members: taken, evidence: paper });
+}
+
+function inspectAgain(play: Play, purchaseId: string): void {
+  const deliveryId = play.anyId(purchaseId, 'deliveryId');
+  play.officer(domain.WithdrawInspection, { purchaseId, deliveryId, reason });
+  inspect(play, purchaseId, deliveryId);
+  play.officer(domain.DeclareDeliveryComplete, { purchaseId });
+}
+
+export const afterOrder: Detours = {
+  'it is called off': ending((play, purchaseId) => play.officer(domain.CancelBulkPurchase, { purchaseId, reason })),
+  'only a part ever arrives': ending((play, purchaseId) => {
+    receive(play, purchaseId, 30);
+    play.officer(domain.DeclareDeliveryComplete, { purchaseId });
+    invoice(play, purchaseId, 'GOODS', 240);
+  }),
+  'a part arrives early': (play, purchaseId) => receive(play, purchaseId, 30),
+};
+
+export const afterDelivery: Detours = {
+  'an inspection is corrected': inspectAgain,
+  'freight is invoiced first': (play, purchaseId) => invoice(play, purchaseId, 'FREIGHT', 35),
+};
+
+export const afterInvoice: Detours = {
+  'an invoice is voided and entered again': enterAgain,
+  'a member’s invoice is replaced': (play, id) => {
+    const { billingId, enterpriseId } = play.dice.pick(listInvoices(play.world, id).toReversed());
+    const invoiceId = domain.memberInvoiceId(billingId, enterpriseId);
+    play.officer(domain.ReplaceMemberInvoice, { action: { kind: 'bulkPurchase', id }, enterpriseId, invoiceId });
+  },
+  'members took other quantities': handOut,
+  'the supplier sends a credit note': (play, purchaseId) =>
+    invoice(play, purchaseId, 'GOODS', play.dice.typed(100), { credits: play.anyId(purchaseId, 'invoiceId') }),
+  'freight is invoiced later': (play, purchaseId) => invoice(play, purchaseId, 'FREIGHT', play.dice.pick([900, 35])),
+  'an inspection is corrected after the bills': inspectAgain,
+  'an invoice is voided': (play, purchaseId) =>
+    play.officer(domain.VoidInvoice, { purchaseId, invoiceId: play.anyId(purchaseId, 'invoiceId'), reason }),
+  'the goods are invoiced again': invoiceGoods,
+  'everybody pays': settleAction,
+  'it is opened again': (play, previousPurchaseId) =>
+    play.officer(domain.OpenBulkPurchaseAgain, { previousPurchaseId, demandClosesAt: play.inDays(10) }),
+};

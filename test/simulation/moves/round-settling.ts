@@ -1,0 +1,91 @@
+// An order round after its order.
+import * as domain from '@jointly/domain';
+import { etb, paper, price, testAssociation } from '@jointly/domain/testing';
+import { money } from '@jointly/kernel';
+import { members } from '../founding';
+import type { Play } from '../play';
+import { reason, type Detours } from './course';
+import { enterAgain } from './entering-again';
+import { settleAction } from './payments';
+
+const roundOf = ({ world }: Play, roundId: string): domain.Round =>
+  world.state(domain.orderRoundStream(testAssociation, roundId));
+
+export function receive(play: Play, roundId: string): void {
+  const round = roundOf(play, roundId);
+  if (!round.order) return;
+  const arrived = Math.floor(Number(domain.orderedOf(round, 'FLOUR')) * play.dice.pick([1, 1, 1, 0.6, 1.3, 0]));
+  const arrivedAt = play.now;
+  if (!round.receipt) play.wait(play.dice.pick([0, 0, 6]));
+  play.officer(
+    domain.RecordRoundReceipt,
+    { roundId, lines: [{ article: 'FLOUR', quantity: String(arrived) }] },
+    arrivedAt,
+  );
+}
+
+/** Records an invoice at this price of flour, or a credit note that lowers an invoice to it. */
+function invoice(play: Play, roundId: string, flourPrice: string, credited?: domain.Round['invoices'][number]): void {
+  const round = roundOf(play, roundId);
+  if (!round.receipt) return;
+  const { articles } = play.world.state<domain.SupplierPriceList>(
+    domain.priceListStream(testAssociation, round.priceListId),
+  );
+  const pallet = { name: 'Pallet', amount: etb(15), taxRate: '0', borneBy: play.dice.pick(['MEMBERS', 'ASSOCIATION']) };
+  const lines = [{ article: 'FLOUR', unitPrice: price(flourPrice) }];
+  const stated = { lines, freeLines: play.dice.oneIn(5) ? [pallet] : [] };
+  const after = domain.restated(round, articles, credited ?? domain.uninvoiced(round, articles), stated);
+  const minor = domain.grossAmountOf(round, after) - (credited ? domain.grossAmountOf(round, credited) : 0);
+  const number = `${round.reference}/${play.ids(roundId, 'invoiceId').length}`;
+  const head = { roundId, number, total: money(Math.abs(minor), 'ETB'), evidence: paper };
+  play.officer(domain.RecordRoundInvoice, {
+    ...head,
+    ...stated,
+    ...(credited && { credits: credited.owed.invoiceId }),
+  });
+}
+
+const bill = (play: Play, roundId: string) => play.officer(domain.BillRound, { roundId, isBeforeInvoice: true });
+
+/** The treasurer mostly bills at once what has changed. */
+const billing =
+  (change: Detours[string]): Detours[string] =>
+  (play, roundId) => {
+    change(play, roundId);
+    if (!play.dice.oneIn(8)) bill(play, roundId);
+  };
+
+export const invoiceAndBill = billing((play, roundId) => invoice(play, roundId, play.dice.pick(['8', '12', '7.5'])));
+
+/** One member takes less, and another may take the rest. Mostly nobody signs for that. */
+function handOut(play: Play, roundId: string): void {
+  const takes = (quantities: readonly string[]) => {
+    const lines = [{ article: 'FLOUR', quantity: play.dice.pick(quantities) }];
+    return { roundId, members: [{ enterpriseId: play.dice.pick(members), lines }] };
+  };
+  play.officer(domain.RecordRoundHandOut, takes(['2', '0']));
+  play.officer(domain.RecordRoundHandOut, { ...takes(['5']), isAdded: true, ...play.dice.maybe({ evidence: paper }) });
+}
+
+export const afterReceipt: Detours = {
+  'members take other quantities': handOut,
+  'members are billed before the invoice': bill,
+};
+
+export const afterBilling: Detours = {
+  'an invoice is voided and entered again': enterAgain,
+  'a hand-out is corrected': billing(handOut),
+  'the receipt is corrected': billing(receive),
+  'a member returns empties': billing((play, roundId) => {
+    const empties = { lines: [{ article: 'OIL', quantity: play.dice.pick(['4', '200']) }], isFromEarlierRounds: true };
+    play.officer(domain.RecordRoundEmpties, { roundId, enterpriseId: play.dice.pick(members), ...empties });
+  }),
+  'the supplier sends a credit note': billing((play, roundId) =>
+    invoice(play, roundId, '6', play.dice.pick(roundOf(play, roundId).invoices)),
+  ),
+  'an invoice is voided': billing((play, roundId) =>
+    play.officer(domain.VoidRoundInvoice, { roundId, invoiceId: play.anyId(roundId, 'invoiceId'), reason }),
+  ),
+  'another invoice arrives': invoiceAndBill,
+  'everybody pays': settleAction,
+};

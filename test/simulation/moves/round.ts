@@ -1,0 +1,87 @@
+// A supply agreement, and an order round until its order.
+import * as domain from '@jointly/domain';
+import { article, basketLines, etb, oilCluster, paper, price, supplierId } from '@jointly/domain/testing';
+import { members } from '../founding';
+import { created, type Deed, type Play } from '../play';
+import { leave } from './association';
+import { ending, reason, type Course, type Detours } from './course';
+import { afterBilling, afterReceipt, invoiceAndBill, receive } from './round-settling';
+
+const agreementId = domain.agreementIdOf(supplierId);
+
+const articles = [
+  article('FLOUR', '8', { priceAlone: price('10') }),
+  article('OIL', '3.33', { priceAlone: price('4.5'), caseSize: '6', taxRate: '0.15', deposit: price('0.5') }),
+  article('SALT', '1.2'),
+];
+/** Nobody orders it. */
+const yeast = article('YEAST', '2', { priceAlone: price('3') });
+
+const importList = (play: Play, list: domain.Article[]): string =>
+  created(play.officer(domain.ImportPriceList, { supplierId, articles: list, isLast: true }), 'priceListId');
+
+function agree(play: Play): void {
+  const terms: domain.SupplyTerms = {
+    freight: etb(play.dice.pick([0, 10])),
+    freightTaxRate: '0',
+    freightBy: 'VALUE',
+    fillFrom: play.dice.pick(['1', '0.5']),
+    paidAhead: false,
+    ceiling: etb(1_000_000),
+    payment: 'IN_30_DAYS',
+    expiresAt: play.inDays(360),
+    slipFrom: etb(100),
+  };
+  const proof = !play.dice.oneIn(6) && { pricesAlone: { quotedAt: play.now, evidence: paper } };
+  const priceListId = importList(play, [...articles, yeast]);
+  play.officer(domain.ProposeSupplyTerms, { supplierId, code: 'MILL', priceListId, terms, evidence: paper, ...proof });
+}
+
+/** Proposes the terms in force again, with their evidence, as the API does for a change of prices. */
+function dropYeast(play: Play): void {
+  const deeds = play.story.filter((deed): deed is Deed => typeof deed !== 'string' && deed.type.includes('Supply'));
+  const [proposal, approval] = deeds.slice(-2);
+  if (proposal?.type !== domain.ProposeSupplyTerms.type || approval?.type !== domain.ApproveSupplyTerms.type) return;
+  const priceListId = importList(play, articles);
+  play.officer(domain.ProposeSupplyTerms, { ...(proposal.data as object), priceListId } as never);
+}
+
+function open(play: Play): string {
+  const number = play.world.log.filter(({ type }) => type === 'OrderRoundOpened').length + 1;
+  if (number === 1 || play.dice.oneIn(4)) agree(play);
+  else if (!play.dice.oneIn(2)) play.aside('an article that nobody orders leaves the list', () => dropYeast(play));
+  const opening = { agreementId, number, clusterId: oilCluster, closesAt: play.inDays(20) };
+  return created(play.officer(domain.OpenOrderRound, opening), 'roundId');
+}
+
+const anyBasket = ({ dice }: Play) =>
+  basketLines({ FLOUR: dice.pick([50, 7]), ...dice.maybe({ OIL: [5, 8] }), ...dice.maybe({ SALT: 3 }) });
+
+function fillBaskets(play: Play, roundId: string): void {
+  for (const enterpriseId of play.dice.most(members.slice(0, 3)))
+    play.member(domain.SetBasket, { roundId, enterpriseId, lines: anyBasket(play) });
+}
+
+function order(play: Play, roundId: string): void {
+  play.officer(domain.ChangeRoundDeadline, { roundId });
+  const leftOut = play.dice.oneIn(6) && { leftOut: [{ enterpriseId: play.dice.pick(members), reason }] };
+  if (play.officer(domain.PlaceRoundOrder, { roundId, ...leftOut }).refusal)
+    play.officer(domain.PlaceRoundOrder, { roundId });
+}
+
+const whileOpen: Detours = {
+  'a member leaves the association': leave,
+  'it is called off': ending((play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason })),
+  'a member empties its basket': (play, roundId) =>
+    play.member(domain.SetBasket, { roundId, enterpriseId: play.dice.pick(members), lines: [] }),
+  'a member orders by phone': (play, roundId) => {
+    const enterpriseId = play.dice.pick(members.toReversed());
+    play.officer(domain.RecordPhoneOrder, { roundId, enterpriseId, lines: basketLines({ FLOUR: 5, OIL: 6 }) });
+  },
+};
+
+export const round: Course = {
+  kind: 'orderRound',
+  open,
+  stages: [[fillBaskets, whileOpen], [order], [receive, afterReceipt], [invoiceAndBill, afterBilling]],
+};

@@ -1,0 +1,133 @@
+import { sumBy } from 'es-toolkit';
+import * as domain from '@jointly/domain';
+import { etb, kg, oilCluster, paper, price, supplierId, testAssociation } from '@jointly/domain/testing';
+import type { EnterpriseId } from '@jointly/kernel';
+import { buyerId, members } from '../founding';
+import { created, type Play } from '../play';
+import { leave } from './association';
+import { ending, reason, type Course, type Detours } from './course';
+import { settleAction } from './payments';
+
+const grade = 'ordinary';
+const sellers = members.slice(0, 3);
+const pricedAt = (amount: string) => ({ prices: [{ grade, unitPrice: price(amount) }], evidence: paper });
+
+function open(play: Play): string {
+  const terms: domain.SaleTerms = {
+    target: kg(200),
+    grades: [grade],
+    priceAlone: 'Two traders, on the day.',
+    ...play.dice.maybe({ advance: '0.6' }),
+    advancesFrom: play.dice.pick(['BUYER', 'RESERVE']),
+    overpaid: play.dice.pick(['OWED', 'KEPT']),
+    rejectsBorneBy: play.dice.pick(['DELIVERERS', 'GRADE']),
+    countedWeight: 'FIRST',
+  };
+  const item = { name: 'Cocoa', unit: 'kg', unitDecimals: 3 };
+  return created(play.officer(domain.OpenJointSale, { clusterId: oilCluster, title: 'Cocoa', item, terms }), 'saleId');
+}
+
+function promise(play: Play, saleId: string): void {
+  for (const enterpriseId of sellers)
+    play.member(domain.PromiseToSell, { saleId, enterpriseId, promised: [{ grade, quantity: kg(100) }] });
+}
+
+const noteGatePrice = (play: Play, saleId: string) =>
+  play.officer(domain.NoteGatePrices, { saleId, ...pricedAt(play.dice.pick(['1.6', '2.9'])), notedAt: play.now });
+
+function contract(play: Play, saleId: string): void {
+  noteGatePrice(play, saleId);
+  const times = { deliveryDueAt: play.inDays(60), expiresAt: play.inDays(30) };
+  play.officer(domain.RecordSaleOffer, { saleId, buyerId, ...pricedAt('2.6'), ...times });
+  play.officer(domain.ProposeSaleContract, { saleId, buyerId, reason: 'It pays most.' });
+}
+
+function weigh(play: Play, saleId: string, enterpriseId: EnterpriseId, correction?: { corrects: string }): void {
+  const delivery = { grade, quantity: kg(play.dice.pick([100, 100, 61.5, 130])), weighedAt: play.now, evidence: paper };
+  play.officer(domain.RecordSaleDelivery, { saleId, enterpriseId, ...delivery, ...correction });
+}
+
+function deliver(play: Play, saleId: string): void {
+  for (const enterpriseId of play.dice.most(sellers)) {
+    weigh(play, saleId, enterpriseId);
+    play.wait(play.dice.pick([0, 2]));
+  }
+}
+
+function correctWeight(play: Play, saleId: string): void {
+  const corrects = play.anyId(saleId, 'deliveryId');
+  const delivery = saleOf(play, saleId).deliveries.get(corrects);
+  if (delivery) weigh(play, saleId, delivery.enterpriseId, { corrects });
+}
+
+const saleOf = ({ world }: Play, saleId: string): domain.Sale =>
+  world.state(domain.jointSaleStream(testAssociation, saleId));
+
+function judge(play: Play, saleId: string): void {
+  const sent = sumBy([...saleOf(play, saleId).deliveries.values()], ({ quantity }) => Number(quantity.value));
+  const result = {
+    accepted: kg(sent * play.dice.pick([1, 1, 0.75, 0.25])),
+    ...play.dice.maybe({ deduction: etb(11) }),
+  };
+  play.officer(domain.RecordSaleLotResult, { saleId, lotId: play.anyId(saleId, 'lotId'), ...result, evidence: paper });
+}
+
+function send(play: Play, saleId: string): void {
+  const standing = play.ids(saleId, 'deliveryId').filter((id) => saleOf(play, saleId).deliveries.has(id));
+  const deliveries = standing.map((deliveryId) => ({ deliveryId }));
+  play.officer(domain.SendSaleLot, { saleId, reference: 'Waybill', deliveries });
+  if (play.officer(domain.CloseSaleDeliveries, { saleId }).refusal && play.dice.oneIn(2))
+    play.world.passTime(saleOf(play, saleId).contract?.deliveryDueAt ?? play.now);
+  judge(play, saleId);
+}
+
+function share(play: Play, saleId: string): void {
+  settleAction(play, saleId);
+  play.officer(domain.ShareSaleProceeds, { saleId });
+}
+
+function recordCost(play: Play, saleId: string): void {
+  const cost = {
+    what: 'Transport',
+    amount: etb(play.dice.typed(50)),
+    borneBy: play.dice.pick(['ALL', 'ALL', 'SHORT']),
+  };
+  play.officer(domain.RecordSaleCost, { saleId, ...cost, ...play.dice.maybe({ supplierId }), evidence: paper });
+}
+
+const afterContract: Detours = {
+  'a promise is excused': (play, saleId) => {
+    const excuse = { cause: 'WEATHER', isExcused: true, evidence: paper } as const;
+    play.officer(domain.ExcuseSalePromise, { saleId, enterpriseId: play.dice.pick(sellers.toReversed()), ...excuse });
+  },
+  'it is called off': ending((play, saleId) => play.officer(domain.CancelJointSale, { saleId, reason })),
+  'the gate price moves': noteGatePrice,
+};
+
+const afterDelivery: Detours = {
+  'a weight is corrected': correctWeight,
+  'any member delivers more': (play, saleId) => weigh(play, saleId, play.dice.pick(members)),
+  'transport is charged': recordCost,
+};
+
+const afterSharing: Detours = {
+  'a cost arrives after the sharing': recordCost,
+  'a weight is corrected after the sharing': correctWeight,
+  'the buyer corrects its result': (play, saleId) => {
+    judge(play, saleId);
+    share(play, saleId);
+  },
+  'the proceeds are shared again': share,
+};
+
+export const sale: Course = {
+  kind: 'jointSale',
+  open,
+  stages: [
+    [promise, { 'a member leaves the association': leave }],
+    [contract, afterContract],
+    [deliver, afterDelivery],
+    [send],
+    [share, afterSharing],
+  ],
+};

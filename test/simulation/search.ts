@@ -1,0 +1,49 @@
+// Looks for a history that breaks a law, and shrinks it to a short story.
+import fc from 'fast-check';
+import { withFigures } from './figures';
+import { anyHistory, playHistory, type History } from './history';
+import { Breach, type Law } from './laws/law';
+import { Play } from './play';
+import { tell } from './telling';
+
+interface Finding {
+  /** Absent if a command, a process or the read model threw an error. */
+  readonly law: Law | undefined;
+  readonly report: string;
+}
+
+export async function findBreach(history: History, laws: readonly Law[]): Promise<Finding | undefined> {
+  const play = new Play(history.seed);
+  let law: Law | undefined;
+  try {
+    playHistory(history, play);
+    await withFigures(play.world, async (figures) => {
+      for (law of laws) await law.check({ history, play, figures });
+    });
+    return undefined;
+  } catch (error) {
+    const breach = error instanceof Breach ? error : new Breach((error as Error).stack ?? String(error));
+    const story = tell(`${law?.title ?? 'The play failed'}. ${breach.message}`, breach.play ?? play);
+    return { law, report: `${story}\n\nThe history: ${JSON.stringify(history)}` };
+  }
+}
+
+/**
+ * Plays the history of a seed. While it is shrunk, only the law that it broke is checked.
+ * @returns the shortest story that was found in time, or undefined if all laws hold
+ */
+export async function trySeed(seed: number, laws: readonly Law[], shrinkSeconds = 120): Promise<string | undefined> {
+  const stopAt = Date.now() + shrinkSeconds * 1000;
+  let shortest: Finding | undefined;
+  const holds = async (history: History): Promise<boolean> => {
+    if (shortest && Date.now() > stopAt) return true;
+    const finding = await findBreach(
+      history,
+      laws.filter((law) => !shortest || law === shortest.law),
+    );
+    shortest = finding ?? shortest;
+    return !finding;
+  };
+  await fc.check(fc.asyncProperty(anyHistory, holds), { seed, numRuns: 1 });
+  return shortest && `${shortest.report}\nPlay it again: npm run simulate -- --seed ${seed}`;
+}

@@ -1,0 +1,30 @@
+// `npm run simulate`: plays new seeds for some minutes, or one seed again. See docs/simulation.md.
+import { randomInt } from 'node:crypto';
+import { parseArgs } from 'node:util';
+import { laws, quickLaws } from './laws';
+import { trySeed } from './search';
+
+const slowLawsEvery = 20;
+
+async function simulate(firstSeed: number, minutes: number): Promise<void> {
+  const endsAt = Date.now() + minutes * 60_000;
+  const failed: number[] = [];
+  let played = 0;
+  console.log(`The first seed is ${firstSeed}.`);
+  do {
+    const seed = firstSeed + played;
+    const report = await trySeed(seed, played++ % slowLawsEvery === 0 ? laws : quickLaws);
+    if (report) {
+      failed.push(seed);
+      console.log(`\n${report}\n`);
+    }
+  } while (Date.now() < endsAt);
+  console.log(`Histories played: ${played}. Seeds that broke a law: ${failed.join(', ') || 'none'}.`);
+  if (failed.length > 0) process.exitCode = 1;
+}
+
+const { values } = parseArgs({ options: { minutes: { type: 'string' }, seed: { type: 'string' } } });
+const seed = Number(values.seed ?? randomInt(1e9));
+const minutes = Number(values.minutes ?? (values.seed === undefined ? 1 : 0));
+if (!Number.isInteger(seed) || !(minutes >= 0)) throw new Error('--seed takes a whole number, and --minutes a number.');
+void simulate(seed, minutes);
