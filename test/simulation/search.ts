@@ -4,6 +4,7 @@ import { withFigures } from './figures';
 import { anyHistory, playHistory, type History } from './history';
 import { Breach, type Law } from './laws/law';
 import { Play } from './play';
+import { ShrinkingHistories } from './shrinking';
 import { tell } from './telling';
 
 interface Finding {
@@ -44,6 +45,6 @@ export async function trySeed(seed: number, laws: readonly Law[], shrinkSeconds 
     shortest = finding ?? shortest;
     return !finding;
   };
-  await fc.check(fc.asyncProperty(anyHistory, holds), { seed, numRuns: 1 });
+  await fc.check(fc.asyncProperty(new ShrinkingHistories(anyHistory), holds), { seed, numRuns: 1 });
   return shortest && `${shortest.report}\nPlay it again: npm run simulate -- --seed ${seed}`;
 }

@@ -6,6 +6,7 @@ import { sumMinor, type ActionRef } from '@jointly/kernel';
 import { listInvoices, listItems, listPostings, type AccountItem } from '../books';
 import { rowOf } from '../figures';
 import { members } from '../founding';
+import { purchaseOf } from '../moves/purchase-settling';
 import type { Play } from '../play';
 import { requireSame, requireThat, type Law } from './law';
 
@@ -15,7 +16,9 @@ interface Pocket {
   readonly action: ActionRef;
   readonly lines: readonly ResultLine[];
   readonly items: readonly AccountItem[];
-  readonly invoices: ReturnType<typeof listInvoices>;
+  /** What is left of a prepayment. Exception: it stays on the account for later invoices, and is no cost yet. */
+readonly prepaid: number;
+readonly invoices: ReturnType<typeof listInvoices>;
 }
 
 export const pocket: Law = {
@@ -35,15 +38,15 @@ export const pocket: Law = {
           action,
           lines: lines.filter(({ enterprise }) => enterprise === member),
           items: items.filter((item) => item.whose.party.id === member && !isLoan(item)),
-          invoices: invoices.filter(({ enterpriseId }) => enterpriseId === member),
+          prepaid: action.kind === 'bulkPurchase' ? purchaseOf(play, action.id).prepayments.get(member, 0) : 0,
+invoices: invoices.filter(({ enterpriseId }) => enterpriseId === member),
         });
     }
   },
 };
 
 /** Exception: a called guarantee and an advance on a grant are loans, so they are no cost and no income. */
-const isLoan = ({ action, itemId }: AccountItem): boolean =>
-  action?.part?.startsWith('guarantee_') === true || itemId.startsWith('grant_') || itemId.startsWith('bridge_');
+const isLoan = ({ action, against }: AccountItem): boolean => /^(guarantee|funding)_/.test(action?.part ?? '') && against !== 'capital';
 
 const charged = (items: readonly AccountItem[]): number => sumBy(items, ({ minor, left }) => Math.sign(minor) * left);
 
@@ -61,7 +64,7 @@ function checkMember(play: Play, own: Pocket): void {
   else for (const bill of own.action.kind === 'sharedAsset' ? billsOfMachine(own) : [own]) checkCost(play, bill);
 }
 
-function checkAccount({ name, action, lines, items, invoices }: Pocket): void {
+function checkAccount({ name, action, lines, items, invoices, prepaid }: Pocket): void {
   const { account } = rowOf(lines);
   if (!account) throw new Error('The row has no account.');
   const { billed, invested, earned, dividends, unpaid, writtenOff } = account;
@@ -72,11 +75,11 @@ function checkAccount({ name, action, lines, items, invoices }: Pocket): void {
     { net, unpaid: unpaid.minor, writtenOff: writtenOff.minor },
     { net: charged(items), unpaid: sumBy(bills, ({ open }) => open), writtenOff: sumBy(bills, ({ lost }) => lost) },
   );
-  // Exception: a prepayment has no invoice yet, and a machine's fees and runs get none.
+  // Exception: a machine's fees and runs have no invoice.
   if (invoices.length > 0 && action.kind !== 'sharedAsset')
     requireSame(
       `The invoices of ${name}`,
-      { billed: billed.minor },
+      { billed: billed.minor - prepaid },
       { billed: sumBy(invoices, ({ total }) => total.minor) },
     );
 }
@@ -96,7 +99,7 @@ function billsOfMachine(own: Pocket): Pocket[] {
 }
 
 /** The cost is all that the member pays, unless the bill has tax, deposits or things without a price alone. */
-function checkCost(play: Play, { name, action, lines, items, invoices }: Pocket): void {
+function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }: Pocket): void {
   const { costAlone, costTogether } = rowOf(lines);
   if (costAlone.minor === 0 && costTogether.minor === 0) return;
   const billed = invoices.flatMap((invoice) => invoice.lines);
@@ -109,7 +112,7 @@ function checkCost(play: Play, { name, action, lines, items, invoices }: Pocket)
   const paid = payable(items);
   const isWhole = paid === charged(items);
   const most = isWhole ? paid - tax : paid;
-  const least = hasOtherThings ? 0 : paid - tax;
+  const least = hasOtherThings ? 0 : paid - tax - prepaid;
   const rounding = tax === 0 ? 0 : invoices.length;
   const fits = costTogether.minor >= least - rounding && costTogether.minor <= most + rounding;
   requireThat(fits, `${name} is told a cost of ${costTogether.minor}, but pays ${paid} with a tax of ${tax}.`);

@@ -25,7 +25,7 @@ function open(play: Play): string {
 
 function sign(play: Play, consortiumId: string, enterpriseId: EnterpriseId, from?: { sellerId: EnterpriseId }): void {
   const statutesVersion = consortiumOf(play, consortiumId).version;
-  const shares = play.dice.pick([2, 1]);
+  const shares = from ? 1 : play.dice.pick([2, 1]);
   play.member(domain.SignStatutes, { consortiumId, enterpriseId, shares, statutesVersion, ...from });
 }
 
@@ -72,7 +72,9 @@ const businessDetours: Detours = {
       reason: 'Oil.',
       evidence: paper,
     });
-    resolve(play, book, { subject: 'APPROVE_ACCOUNTS', amount: etb(4000) });
+    // The API takes this figure from the books.
+play.officer(domain.NoteNetAssets, { consortiumId: book, netAssets: etb(4000) });
+resolve(play, book, { subject: 'APPROVE_ACCOUNTS', amount: etb(4000) });
     resolve(play, book, { subject: 'PAY_OUT', amount: etb(100) });
   },
   'its officers spend money': (play, consortiumId) =>
@@ -84,11 +86,12 @@ const businessDetours: Detours = {
     resolve(play, consortiumId, { subject: 'BORROW', supplierId, amount: etb(500), dueAt: play.inDays(90) }),
   'its guarantee for a member is called': (play, consortiumId) => {
     const lender = !play.dice.oneIn(2) && { supplierId };
-    const guarantee = { enterpriseId: play.dice.pick(founders), amount: etb(100), part: '1', ...lender };
+    const guarantee = { enterpriseId: play.dice.pick(founders), amount: etb(300), part: '1', ...lender };
     resolve(play, consortiumId, { subject: 'GUARANTEE', ...guarantee });
-    const debt = { consortiumId, guaranteeId: play.anyId(consortiumId, 'guaranteeId'), debt: etb(80), evidence: paper };
+    const debt = { consortiumId, guaranteeId: play.anyId(consortiumId, 'guaranteeId'), debt: etb(280), evidence: paper };
     play.officer(domain.RecordGuaranteedDebt, debt);
     play.officer(domain.CallGuarantee, debt);
+if (!play.dice.oneIn(2)) settleAction(play, consortiumId);
   },
   'it calls for capital': (play, consortiumId) => {
     resolve(play, consortiumId, { subject: 'CALL_CAPITAL', amount: etb(1000), closesAt: play.inDays(20) });

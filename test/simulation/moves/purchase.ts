@@ -84,13 +84,11 @@ function askForPrepayment(play: Play, purchaseId: string, waiver?: { waivedForGo
   play.officer(domain.ChangeTerms, { ...current(play, purchaseId), terms });
 }
 
-/** Members earn their good record with three months of purchases that they pay ahead. */
+/** Members earn their good record with three months of purchases that they pay at once. */
 function waivePrepayment(play: Play, purchaseId: string): void {
   askForPrepayment(play, purchaseId, { waivedForGoodRecord: true });
   for (let month = 0; month < 3; month++) {
-    const earlierId = open(play);
-    askForPrepayment(play, earlierId);
-    settleAction(play, advance(play, purchase, earlierId));
+settleAction(play, advance(play, purchase, open(play)));
     play.wait(31);
   }
   advance(play, purchase, purchaseId);
@@ -98,7 +96,8 @@ function waivePrepayment(play: Play, purchaseId: string): void {
 
 const afterInvitation: Detours = {
   'members with a good record need not pay ahead': waivePrepayment,
-  'the terms now ask for a prepayment': askForPrepayment,
+  'members pay all ahead': (play, purchaseId) => {askForPrepayment(play, purchaseId); advance(play, purchase, purchaseId);},
+'the terms now ask for a prepayment': askForPrepayment,
   'a member declines': (play, purchaseId) =>
     play.member(domain.DeclineInvitation, { purchaseId, enterpriseId: play.dice.pick(members), reason: 'COST' }),
 };
