@@ -27,8 +27,8 @@ export const officers = [...[...cast.officers, ...furtherOfficers].map(([person]
 export function found(dice: Dice): SimulatedWorld {
   const world = new SimulatedWorld(foundedAt);
   const rules = {
-// Bills are small here, and three of them should make a good record.
-paymentReference: etb(100),
+    // Bills are small here, and three of them should make a good record.
+    paymentReference: etb(100),
     ...dice.maybe({ salesTax: '0.15' }),
     ...dice.maybe({ purchaseFee: '0.025' }),
     ...dice.maybe({ smallDifferenceLimit: etb(1) }),

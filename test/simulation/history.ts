@@ -38,8 +38,9 @@ export function playHistory({ seed, steps }: History, play = new Play(seed)): Pl
 
 const anySeed = fc.nat(999_999);
 const anyManner = fc.oneof(
-{ arbitrary: fc.constant('plainly'), weight: 4 },
-fc.constantFrom('on paper', 'after a rejection', 'without approval', 'twice'));
+  { arbitrary: fc.constant('plainly'), weight: 4 },
+  fc.constantFrom('on paper', 'after a rejection', 'without approval', 'twice'),
+);
 
 const movesAbout = (subject: string) => Object.keys(subjects[subject] ?? {}).map((name) => [subject, name] as const);
 const wholeCourses = Object.keys(ofKinds).map((kind) => [kind, 'runs its course'] as const);
@@ -48,20 +49,21 @@ const wholeCourses = Object.keys(ofKinds).map((kind) => [kind, 'runs its course'
 function anyStep(kinds: readonly string[]): fc.Arbitrary<Step> {
   const groups = [...kinds, ...Object.keys(ofAllKinds), 'payments'].map(movesAbout);
   const courses = wholeCourses.filter(([kind]) => kinds.includes(kind));
-  const anyMove = (fc.oneof(...[...groups, courses].map((moves) => fc.constantFrom(...moves))));
+  const anyMove = fc.oneof(...[...groups, courses].map((moves) => fc.constantFrom(...moves)));
   return fc.tuple(anyMove, anySeed, anyManner).map(([move, seed, manner]) => [...move, seed, manner]);
 }
 
-const anySteps = (kinds: readonly string[], maxLength: number) => fc.array(anyStep(kinds), { minLength: maxLength / 2, maxLength, size: 'max' });
+const anySteps = (kinds: readonly string[], maxLength: number) =>
+  fc.array(anyStep(kinds), { minLength: maxLength / 2, maxLength, size: 'max' });
 
 /** Half of the histories have all kinds. The others have one, so that many mistakes meet in one bill. */
-export const anyHistory: fc.Arbitrary<History> = (
-  fc.record({
-    steps: fc.oneof(
-      anySteps(Object.keys(ofKinds), 80),
-      fc.oneof(...Object.keys(ofKinds).map((kind) => anySteps([kind, kind, kind], 50))),
-    ),
-    seed: anySeed,}));
+export const anyHistory: fc.Arbitrary<History> = fc.record({
+  steps: fc.oneof(
+    anySteps(Object.keys(ofKinds), 80),
+    fc.oneof(...Object.keys(ofKinds).map((kind) => anySteps([kind, kind, kind], 50))),
+  ),
+  seed: anySeed,
+});
 
 const tourOf = (moves: readonly (readonly [string, string])[]): History => ({
   seed: 0,

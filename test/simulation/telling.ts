@@ -8,7 +8,7 @@ function describeValue(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value).replace(/T[\d:.]+Z$/, '');
   if (Array.isArray(value)) return `[${value.map(describeValue).join('; ')}]`;
   if ('minor' in value) return formatMoney(value as Money);
-  if ('currency' in value || 'unit' in value) return Object.values(value).map(describeValue).join(' ');
+  if ('currency' in value || 'value' in value) return Object.values(value).map(describeValue).join(' ');
   return Object.entries(value)
     .filter(([name]) => !leftOut.has(name))
     .map(([name, field]) => (name.endsWith('Id') ? describeValue(field) : `${name} ${describeValue(field)}`))

@@ -72,7 +72,8 @@ const paidFromCredit: Law = {
   },
 };
 
-const invoicedTo = (member: string, { world }: Play, actionId: string): number => sumBy(listInvoices(world, actionId), ({ enterpriseId, total }) => enterpriseId === member ? total.minor : 0);
+const invoicedTo = (member: string, { world }: Play, actionId: string): number =>
+  sumBy(listInvoices(world, actionId), ({ enterpriseId, total }) => (enterpriseId === member ? total.minor : 0));
 
 const enteredAgain: Law = {
   title: 'Law 3, an invoice that is voided and entered again',
@@ -94,8 +95,9 @@ const enteredAgain: Law = {
       .fork()
       .step('the invoice is entered again', (fork) => enterAgain(fork, actionId), history.seed);
     // Exception: the invoice's id decides who pays an odd cent, so that cent can move to another member.
-const movesCent = (id: string) => [1, 2].includes(Math.abs(invoicedTo(id, changed, actionId) - invoicedTo(id, plain, actionId)));
-if (!members.some(movesCent)) await requireSameFigures(changed, plain);
+    const movesCent = (id: string) =>
+      [1, 2].includes(Math.abs(invoicedTo(id, changed, actionId) - invoicedTo(id, plain, actionId)));
+    if (!members.some(movesCent)) await requireSameFigures(changed, plain);
   },
 };
 

@@ -72,7 +72,7 @@ async function compareWithPlay(shown: Record<'saved' | 'kept' | 'actions', unkno
 function audit(directory: string): void {
   const file = join(directory, 'export.ndjson');
   jointly(directory, 'audit', 'export', testAssociation, '--to', file);
-  requireThat(readFileSync(file, 'utf8').includes('"results"'), 'The export has no results to compare.');
+  requireThat(readFileSync(file, 'utf8').includes('"id":"results/'), 'The export has no results to compare.');
   jointly(directory, 'audit', 'verify', file);
 }
 

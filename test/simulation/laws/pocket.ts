@@ -17,8 +17,8 @@ interface Pocket {
   readonly lines: readonly ResultLine[];
   readonly items: readonly AccountItem[];
   /** What is left of a prepayment. Exception: it stays on the account for later invoices, and is no cost yet. */
-readonly prepaid: number;
-readonly invoices: ReturnType<typeof listInvoices>;
+  readonly prepaid: number;
+  readonly invoices: ReturnType<typeof listInvoices>;
 }
 
 export const pocket: Law = {
@@ -39,14 +39,15 @@ export const pocket: Law = {
           lines: lines.filter(({ enterprise }) => enterprise === member),
           items: items.filter((item) => item.whose.party.id === member && !isLoan(item)),
           prepaid: action.kind === 'bulkPurchase' ? purchaseOf(play, action.id).prepayments.get(member, 0) : 0,
-invoices: invoices.filter(({ enterpriseId }) => enterpriseId === member),
+          invoices: invoices.filter(({ enterpriseId }) => enterpriseId === member),
         });
     }
   },
 };
 
 /** Exception: a called guarantee and an advance on a grant are loans, so they are no cost and no income. */
-const isLoan = ({ action, against }: AccountItem): boolean => /^(guarantee|funding)_/.test(action?.part ?? '') && against !== 'capital';
+const isLoan = ({ action, against }: AccountItem): boolean =>
+  /^(guarantee|funding)_/.test(action?.part ?? '') && against !== 'capital';
 
 const charged = (items: readonly AccountItem[]): number => sumBy(items, ({ minor, left }) => Math.sign(minor) * left);
 
@@ -110,7 +111,8 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
   // Exception: returned empties pay a part of the bill in kind.
   if (billed.some(({ kind }) => kind === 'EMPTIES')) return;
   const paid = payable(items);
-  const isWhole = paid === charged(items);
+  // A write-off or a decision takes off a part of the tax too.
+  const isWhole = paid === charged(items) && !billed.some(({ kind }) => kind === 'DECISION');
   const most = isWhole ? paid - tax : paid;
   const least = hasOtherThings ? 0 : paid - tax - prepaid;
   const rounding = tax === 0 ? 0 : invoices.length;

@@ -16,6 +16,7 @@ const statutes = (sharePrice: string) =>
   cast.rulesWith(
     { SHARE_PRICE: sharePrice, NOTICE_DAYS: '1', EXIT_NOTICE_DAYS: '10', EXIT_PAID_DAYS: '20', GUARANTEES_UP_TO: '3' },
     { rule: 'OFFICERS_UP_TO', subject: 'SPEND', value: '500', clause: 'art. 20' },
+    { rule: 'OFFICERS_UP_TO', subject: 'AWARD', value: '5000', clause: 'art. 21' },
   );
 
 function open(play: Play): string {
@@ -73,8 +74,8 @@ const businessDetours: Detours = {
       evidence: paper,
     });
     // The API takes this figure from the books.
-play.officer(domain.NoteNetAssets, { consortiumId: book, netAssets: etb(4000) });
-resolve(play, book, { subject: 'APPROVE_ACCOUNTS', amount: etb(4000) });
+    play.officer(domain.NoteNetAssets, { consortiumId: book, netAssets: etb(4000) });
+    resolve(play, book, { subject: 'APPROVE_ACCOUNTS', amount: etb(4000) });
     resolve(play, book, { subject: 'PAY_OUT', amount: etb(100) });
   },
   'its officers spend money': (play, consortiumId) =>
@@ -84,15 +85,6 @@ resolve(play, book, { subject: 'APPROVE_ACCOUNTS', amount: etb(4000) });
     }),
   'it borrows': (play, consortiumId) =>
     resolve(play, consortiumId, { subject: 'BORROW', supplierId, amount: etb(500), dueAt: play.inDays(90) }),
-  'its guarantee for a member is called': (play, consortiumId) => {
-    const lender = !play.dice.oneIn(2) && { supplierId };
-    const guarantee = { enterpriseId: play.dice.pick(founders), amount: etb(300), part: '1', ...lender };
-    resolve(play, consortiumId, { subject: 'GUARANTEE', ...guarantee });
-    const debt = { consortiumId, guaranteeId: play.anyId(consortiumId, 'guaranteeId'), debt: etb(280), evidence: paper };
-    play.officer(domain.RecordGuaranteedDebt, debt);
-    play.officer(domain.CallGuarantee, debt);
-if (!play.dice.oneIn(2)) settleAction(play, consortiumId);
-  },
   'it calls for capital': (play, consortiumId) => {
     resolve(play, consortiumId, { subject: 'CALL_CAPITAL', amount: etb(1000), closesAt: play.inDays(20) });
     pledge(play, consortiumId);
@@ -112,8 +104,22 @@ const membershipDetours: Detours = {
     play.member(domain.AgreeToShareTransfer, { consortiumId, enterpriseId: sellerId, buyerId: memberId(5) });
     resolve(play, consortiumId, { subject: 'TRANSFER', enterpriseId: memberId(5) });
   },
+  'its guarantee for a member is called': (play, consortiumId) => {
+    const lender = !play.dice.oneIn(2) && { supplierId };
+    const guarantee = { enterpriseId: play.dice.pick(founders.toReversed()), amount: etb(3000), part: '1', ...lender };
+    resolve(play, consortiumId, { subject: 'GUARANTEE', ...guarantee });
+    const debt = {
+      consortiumId,
+      guaranteeId: play.anyId(consortiumId, 'guaranteeId'),
+      debt: etb(play.dice.pick([2800, 80])),
+      evidence: paper,
+    };
+    play.officer(domain.RecordGuaranteedDebt, debt);
+    play.officer(domain.CallGuarantee, debt);
+    if (!play.dice.oneIn(2)) settleAction(play, consortiumId);
+  },
   'a member gives notice': (play, consortiumId) =>
-    play.member(domain.LeaveConsortium, { consortiumId, enterpriseId: play.dice.pick(founders.toReversed()) }),
+    play.member(domain.LeaveConsortium, { consortiumId, enterpriseId: play.dice.pick(members.toReversed()) }),
   'a member is excluded': (play, consortiumId) =>
     resolve(play, consortiumId, { subject: 'EXCLUDE', enterpriseId: play.dice.pick(founders) }),
   'it is dissolved': ending((play, consortiumId) => resolve(play, consortiumId, { subject: 'DISSOLVE' })),

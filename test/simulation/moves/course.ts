@@ -29,6 +29,12 @@ export function advance(play: Play, { kind, stages }: Course, actionId: string, 
 export const listActions = (play: Play, kind: string, stages = Infinity): string[] =>
   [...play.progress].flatMap(([id, action]) => (action.kind === kind && action.stages <= stages ? id : [])).reverse();
 
+/** Sometimes a consortium runs a new joint action in its own book. */
+export function anyBook(play: Play): { book: string } | undefined {
+  const [book] = listActions(play, 'consortium').filter((id) => play.ids(id, 'electionId').length > 0);
+  return book === undefined ? undefined : play.dice.maybe({ book });
+}
+
 /** Brings a joint action to a stage. Sometimes it is past that stage, so people also try things too late. */
 function reach(play: Play, course: Course, stages: number): string {
   const candidates = listActions(play, course.kind, play.dice.oneIn(5) ? Infinity : stages);

@@ -5,7 +5,7 @@ import { listDebts } from '../books';
 import { members } from '../founding';
 import { created, type Play } from '../play';
 import { leave } from './association';
-import { advance, reason, type Course, type Detours } from './course';
+import { advance, anyBook, reason, type Course, type Detours } from './course';
 import { pay, settleAction } from './payments';
 import { afterDelivery, afterInvoice, afterOrder, deliver, invoiceGoods, purchaseOf } from './purchase-settling';
 
@@ -20,7 +20,7 @@ function open(play: Play): string {
   const prepayment = { share: play.dice.pick(['0.5', '1']), dueAt: play.inDays(155) };
   const terms = { ...termsOf(play), ...play.dice.maybe({ prepayment }) };
   const item = { name: 'Seed', unit: 'kg', unitDecimals: 3 };
-  const opening = { clusterId: oilCluster, title: 'Seed', item, terms };
+  const opening = { clusterId: oilCluster, title: 'Seed', item, terms, ...anyBook(play) };
   return created(play.officer(domain.OpenBulkPurchase, opening), 'purchaseId');
 }
 
@@ -88,7 +88,7 @@ function askForPrepayment(play: Play, purchaseId: string, waiver?: { waivedForGo
 function waivePrepayment(play: Play, purchaseId: string): void {
   askForPrepayment(play, purchaseId, { waivedForGoodRecord: true });
   for (let month = 0; month < 3; month++) {
-settleAction(play, advance(play, purchase, open(play)));
+    settleAction(play, advance(play, purchase, open(play)));
     play.wait(31);
   }
   advance(play, purchase, purchaseId);
@@ -96,8 +96,11 @@ settleAction(play, advance(play, purchase, open(play)));
 
 const afterInvitation: Detours = {
   'members with a good record need not pay ahead': waivePrepayment,
-  'members pay all ahead': (play, purchaseId) => {askForPrepayment(play, purchaseId); advance(play, purchase, purchaseId);},
-'the terms now ask for a prepayment': askForPrepayment,
+  'members pay all ahead': (play, purchaseId) => {
+    askForPrepayment(play, purchaseId);
+    advance(play, purchase, purchaseId);
+  },
+  'the terms now ask for a prepayment': askForPrepayment,
   'a member declines': (play, purchaseId) =>
     play.member(domain.DeclineInvitation, { purchaseId, enterpriseId: play.dice.pick(members), reason: 'COST' }),
 };

@@ -8,7 +8,7 @@ import { reason, type Detours } from './course';
 import { enterAgain } from './entering-again';
 import { settleAction } from './payments';
 
-const roundOf = ({ world }: Play, roundId: string): domain.Round =>
+export const roundOf = ({ world }: Play, roundId: string): domain.Round =>
   world.state(domain.orderRoundStream(testAssociation, roundId));
 
 export function receive(play: Play, roundId: string): void {
@@ -36,11 +36,15 @@ function invoice(play: Play, roundId: string, flourPrice: string, credited?: dom
   const stated = { lines, freeLines: play.dice.oneIn(5) ? [pallet] : [] };
   const after = domain.restated(round, articles, credited ?? domain.uninvoiced(round, articles), stated);
   const minor = domain.grossAmountOf(round, after) - (credited ? domain.grossAmountOf(round, credited) : 0);
+  // With its quantity and its freight, the same input means the same paper after a later receipt.
+  const quantity = after.lines.find(({ article }) => article === 'FLOUR')?.quantity ?? '0';
+  const spelledOut = { lines: lines.map((line) => ({ ...line, quantity })), freight: money(after.freight, 'ETB') };
   const number = `${round.reference}/${play.ids(roundId, 'invoiceId').length}`;
   const head = { roundId, number, total: money(Math.abs(minor), 'ETB'), evidence: paper };
   play.officer(domain.RecordRoundInvoice, {
     ...head,
     ...stated,
+    ...spelledOut,
     ...(credited && { credits: credited.owed.invoiceId }),
   });
 }

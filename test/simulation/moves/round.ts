@@ -5,7 +5,8 @@ import { members } from '../founding';
 import { created, type Deed, type Play } from '../play';
 import { leave } from './association';
 import { ending, reason, type Course, type Detours } from './course';
-import { afterBilling, afterReceipt, invoiceAndBill, receive } from './round-settling';
+import { payIn } from './payments';
+import { afterBilling, afterReceipt, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const agreementId = domain.agreementIdOf(supplierId);
 
@@ -26,7 +27,7 @@ function agree(play: Play): void {
     freightTaxRate: '0',
     freightBy: 'VALUE',
     fillFrom: play.dice.pick(['1', '0.5']),
-    paidAhead: false,
+    paidAhead: play.dice.oneIn(6),
     ceiling: etb(1_000_000),
     payment: 'IN_30_DAYS',
     expiresAt: play.inDays(360),
@@ -63,6 +64,7 @@ function fillBaskets(play: Play, roundId: string): void {
 }
 
 function order(play: Play, roundId: string): void {
+  if (roundOf(play, roundId).terms.paidAhead) for (const id of play.dice.most(members)) payIn(play, id, 1000);
   play.officer(domain.ChangeRoundDeadline, { roundId });
   const leftOut = play.dice.oneIn(6) && { leftOut: [{ enterpriseId: play.dice.pick(members), reason }] };
   if (play.officer(domain.PlaceRoundOrder, { roundId, ...leftOut }).refusal)
