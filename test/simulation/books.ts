@@ -28,5 +28,5 @@ export const listInvoices = ({ log }: World, actionId: string) =>
   log.flatMap((event) => {
     const invoice = findMemberInvoice(event);
     const action = event.data['action'] as { id: string } | undefined;
-    return invoice && (action?.id === actionId || event.stream.endsWith(actionId)) ? [invoice] : [];
+    return invoice && (action?.id === actionId || event.stream.endsWith(`.${actionId}`)) ? [invoice] : [];
   });

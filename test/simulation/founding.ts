@@ -29,6 +29,7 @@ export function found(dice: Dice): SimulatedWorld {
   const rules = {
     // Bills are small here, and three of them should make a good record.
     paymentReference: etb(100),
+    reliability: { halfLifeDays: 365, minimumObservations: 1 },
     ...dice.maybe({ salesTax: '0.15' }),
     ...dice.maybe({ purchaseFee: '0.025' }),
     ...dice.maybe({ smallDifferenceLimit: etb(1) }),

@@ -127,15 +127,15 @@ export class Play {
     return !refusal;
   }
 
-  /** The values of a field in the events of a joint action or a party, the latest first. */
-  ids<Id extends string = string>(ownerId: string, field: string): Id[] {
-    const events = this.world.log.filter(({ stream, data }) => field in data && stream.endsWith(ownerId));
+  /** The values of a field in the events of a joint action, the latest first. */
+  ids<Id extends string = string>(actionId: string, field: string): Id[] {
+    const events = this.world.log.filter(({ stream, data }) => field in data && stream.endsWith(`.${actionId}`));
     return uniq(events.map(({ data }) => data[field] as Id)).reverse();
   }
 
   /** One of these values. @throws NothingToDo */
-  anyId<Id extends string = string>(ownerId: string, field: string): Id {
-    return this.dice.pick(this.ids<Id>(ownerId, field));
+  anyId<Id extends string = string>(actionId: string, field: string): Id {
+    return this.dice.pick(this.ids<Id>(actionId, field));
   }
 
   private inManner(send: () => Answer, manner = this.manner): Answer {

@@ -6,20 +6,22 @@ import { trySeed } from './search';
 
 const slowLawsEvery = 20;
 
+const print = (text: string) => process.stdout.write(`${text}\n`);
+
 async function simulate(firstSeed: number, minutes: number): Promise<void> {
   const endsAt = Date.now() + minutes * 60_000;
   const failed: number[] = [];
   let played = 0;
-  console.log(`The first seed is ${firstSeed}.`);
+  print(`The first seed is ${firstSeed}.`);
   do {
     const seed = firstSeed + played;
     const report = await trySeed(seed, played++ % slowLawsEvery === 0 ? laws : quickLaws);
     if (report) {
       failed.push(seed);
-      console.log(`\n${report}\n`);
+      print(`\n${report}\n`);
     }
   } while (Date.now() < endsAt);
-  console.log(`Histories played: ${played}. Seeds that broke a law: ${failed.join(', ') || 'none'}.`);
+  print(`Histories played: ${played}. Seeds that broke a law: ${failed.join(', ') || 'none'}.`);
   if (failed.length > 0) process.exitCode = 1;
 }
 

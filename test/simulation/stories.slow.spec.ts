@@ -109,11 +109,12 @@ describe('Commitments', () => {
   });
 
   it('stay missed when the invoice behind a bill that is 100 days overdue is voided and entered again', async () => {
-    const story = new PurchaseStory().charge();
+    const story = new PurchaseStory({ rules: { reliability: { halfLifeDays: 365, minimumObservations: 1 } } }).charge();
     const reliability = () =>
-      withFigures(story.world, async ({ indicators }) => (await indicators.reliability(first)).expected);
+      withFigures(story.world, async ({ indicators }) => (await indicators.reliability(first)).figure.expected);
     wait(story, 130);
     const before = await reliability();
+    expect(before).not.toBeNull();
     const [invoiceId = ''] = story.purchase.invoices.keys();
     story.does(domain.VoidInvoice, { invoiceId, reason: 'Its number was wrong.' }, treasurer);
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], 'B-2');

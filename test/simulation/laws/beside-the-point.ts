@@ -25,7 +25,7 @@ function readFigures(play: Play, compared: RegExp): Promise<object> {
     const amounts = listResults(await results.lines()).map((line) => line.split(/ (?=\S+$)/));
     const trust = await mapAsync(members, async (id) => [
       `${id} reliability`,
-      (await indicators.reliability(id)).expected,
+      (await indicators.reliability(id)).figure.expected,
     ]);
     const figures = Object.fromEntries([...amounts, ...trust]) as Record<string, unknown>;
     return pickBy(figures, (value, name) => value !== '0' && compared.test(name));

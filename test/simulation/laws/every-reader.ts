@@ -49,7 +49,7 @@ export const everyReader: Law = {
 
 /** A server compiles a query that it is often asked, and keeps what it has computed. */
 async function askServer(directory: string, query: string, uses: number) {
-  const server = await SpawnedServer.start(directory);
+  const server = await SpawnedServer.start(directory, { JOINTLY_LOG_LEVEL: 'error' });
   try {
     await caughtUp(server);
     const client = await Client.of(server, reader, testAssociation);
