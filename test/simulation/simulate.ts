@@ -1,8 +1,9 @@
 // `npm run simulate`: plays new seeds for some minutes, or one seed again. See docs/simulation.md.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
+import type { History } from './history';
 import { laws, quickLaws } from './laws';
-import { trySeed } from './search';
+import { findBreach, trySeed } from './search';
 
 const slowLawsEvery = 20;
 
@@ -25,8 +26,16 @@ async function simulate(firstSeed: number, minutes: number): Promise<void> {
   if (failed.length > 0) process.exitCode = 1;
 }
 
-const { values } = parseArgs({ options: { minutes: { type: 'string' }, seed: { type: 'string' } } });
+async function replay(history: History): Promise<void> {
+  const finding = await findBreach(history, laws);
+  print(finding?.report ?? 'All laws hold.');
+  if (finding) process.exitCode = 1;
+}
+
+const { values } = parseArgs({
+  options: { minutes: { type: 'string' }, seed: { type: 'string' }, history: { type: 'string' } },
+});
 const seed = Number(values.seed ?? randomInt(1e9));
 const minutes = Number(values.minutes ?? (values.seed === undefined ? 1 : 0));
 if (!Number.isInteger(seed) || !(minutes >= 0)) throw new Error('--seed takes a whole number, and --minutes a number.');
-void simulate(seed, minutes);
+void (values.history === undefined ? simulate(seed, minutes) : replay(JSON.parse(values.history) as History));

@@ -1,15 +1,14 @@
 // Law 3. Some things move no figure. Each check plays the history with and without one of them.
-import { mapAsync, pickBy, sumBy } from 'es-toolkit';
+import { mapAsync, pickBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { paper } from '@jointly/domain/testing';
 import { listResults } from '@jointly/indicators';
-import { isMembersBill, listDebts, listInvoices } from '../books';
+import { isMembersBill, listDebts } from '../books';
 import { Dice } from '../dice';
 import { withFigures } from '../figures';
 import { members } from '../founding';
 import { playHistory } from '../history';
-import { advance, listActions } from '../moves/course';
-import { billMembers, enterAgain } from '../moves/entering-again';
+import { advance } from '../moves/course';
 import { machine } from '../moves/machine';
 import { pay, payIn } from '../moves/payments';
 import { purchase } from '../moves/purchase';
@@ -32,7 +31,9 @@ function readFigures(play: Play, compared: RegExp): Promise<object> {
   });
 }
 
-async function requireSameFigures(changed: Play, plain: Play, compared = /./): Promise<void> {
+export const savingsAndDeeds = /(Alone|Together|subsidy|Saved|Association|deeds)$/;
+
+export async function requireSameFigures(changed: Play, plain: Play, compared = /./): Promise<void> {
   requireSame('It moved figures', await readFigures(changed, compared), await readFigures(plain, compared), changed);
 }
 
@@ -48,7 +49,7 @@ const enteredLater: Law = {
   title: 'Law 3, a payment that is entered later with its evidence',
   async check({ history, play }) {
     const dice = new Dice(history.seed);
-    // Exception: a deadline acts on what is entered by then, as when it drops an order or a share that seems unpaid.
+    // Exception: a consortium's deadlines act on the payments that are entered by then, as in valuing a leaver's shares.
     const bills = listDebts(play.world).filter((debt) => isMembersBill(debt) && debt.action?.kind !== 'consortium');
     if (bills.length === 0) return;
     const bill = dice.pick(bills.toReversed());
@@ -68,37 +69,8 @@ const paidFromCredit: Law = {
     const act = (fork: Play) => advance(fork, course, course.open(fork));
     const fromCredit = play.fork().step('members pay in', payPlenty).step('they act', act);
     const afterBills = play.fork().step('they act', act).step('members pay in', payPlenty);
-    await requireSameFigures(fromCredit, afterBills, /(Alone|Together|subsidy|Saved|Association|deeds)$/);
+    await requireSameFigures(fromCredit, afterBills, savingsAndDeeds);
   },
 };
 
-const invoicedTo = (member: string, { world }: Play, actionId: string): number =>
-  sumBy(listInvoices(world, actionId), ({ enterpriseId, total }) => (enterpriseId === member ? total.minor : 0));
-
-const enteredAgain: Law = {
-  title: 'Law 3, an invoice that is voided and entered again',
-  async check({ history, play }) {
-    const actions = [purchase, round].flatMap(({ kind }) => listActions(play, kind));
-    const invoiced = actions.filter((id) => play.ids(id, 'invoiceId').length > 0);
-    if (invoiced.length === 0) return;
-    const actionId = new Dice(history.seed).pick(invoiced);
-    const plain = play.fork().step(
-      'officers catch up, and days pass',
-      (fork) => {
-        for (const proposal of fork.waiting) fork.decide(proposal, 'approve');
-        billMembers(fork, actionId);
-        fork.wait(fork.dice.pick([130, 40, 1]));
-      },
-      history.seed,
-    );
-    const changed = plain
-      .fork()
-      .step('the invoice is entered again', (fork) => enterAgain(fork, actionId), history.seed);
-    // Exception: the invoice's id decides who pays an odd cent, so that cent can move to another member.
-    const movesCent = (id: string) =>
-      [1, 2].includes(Math.abs(invoicedTo(id, changed, actionId) - invoicedTo(id, plain, actionId)));
-    if (!members.some(movesCent)) await requireSameFigures(changed, plain);
-  },
-};
-
-export const besideThePoint = [asides, enteredLater, paidFromCredit, enteredAgain];
+export const besideThePoint = [asides, enteredLater, paidFromCredit];

@@ -1,4 +1,5 @@
 import { besideThePoint } from './beside-the-point';
+import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
 import { requireSame, type Law } from './law';
 import { partsAddUp } from './parts-add-up';
@@ -17,5 +18,5 @@ const startingOver: Law = {
   },
 };
 
-export const laws: readonly Law[] = [pocket, partsAddUp, ...besideThePoint, startingOver, everyReader];
+export const laws: readonly Law[] = [pocket, partsAddUp, ...besideThePoint, enteredAgain, startingOver, everyReader];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

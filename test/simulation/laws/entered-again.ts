@@ -1,0 +1,57 @@
+// Law 3 for a supplier's invoice that is voided and entered again.
+import { sumBy } from 'es-toolkit';
+import { listInvoices, listItems } from '../books';
+import { Dice } from '../dice';
+import { members } from '../founding';
+import { listActions } from '../moves/course';
+import { billMembers, enterAgain } from '../moves/entering-again';
+import { purchaseOf } from '../moves/purchase-settling';
+import type { Play } from '../play';
+import { requireSameFigures, savingsAndDeeds } from './beside-the-point';
+import type { Law } from './law';
+
+export const enteredAgain: Law = {
+  title: 'Law 3, an invoice that is voided and entered again',
+  async check({ history: { seed }, play }) {
+    const actions = ['bulkPurchase', 'orderRound'].flatMap((kind) => listActions(play, kind));
+    const invoiced = actions.filter((id) => play.ids(id, 'invoiceId').length > 0);
+    if (invoiced.length === 0) return;
+    const actionId = new Dice(seed).pick(invoiced);
+    const plain = play.fork().step('officers catch up, and days pass', (fork) => catchUp(fork, actionId), seed);
+    const changed = plain.fork().step('the invoice is entered again', (fork) => enterAgain(fork, actionId), seed);
+    if (hasOutdatedBills(plain, actionId) || isForgiven(plain, actionId) || movesCent(changed, plain, actionId)) return;
+    await requireSameFigures(changed, plain, holdsPrepayment(plain, actionId) ? savingsAndDeeds : undefined);
+  },
+};
+
+function catchUp(play: Play, actionId: string): void {
+  for (const proposal of play.waiting) play.decide(proposal, 'approve');
+  billMembers(play, actionId);
+  play.wait(play.dice.pick([130, 40, 1]));
+}
+
+/** Exception: a delivery that was corrected after the bills reaches them only with the next invoice. */
+function hasOutdatedBills({ world }: Play, actionId: string): boolean {
+  const types = world.log.filter(({ stream }) => stream.endsWith(actionId)).map(({ type }) => type);
+  const billedAt = types.lastIndexOf('CostsAllocated');
+  return billedAt >= 0 && types.slice(billedAt).some((type) => /^(Delivery|Inspection)/.test(type));
+}
+
+/** Exception: a debt to the supplier that was written off is owed again with a new invoice. */
+const isForgiven = ({ world }: Play, actionId: string): boolean =>
+  listItems(world).some(
+    ({ whose, action, lost }) => whose.party.kind === 'SUPPLIER' && action?.id === actionId && lost > 0,
+  );
+
+/** Exception: the invoice's id decides who pays an odd cent, so that cent can move to another member. */
+function movesCent(changed: Play, plain: Play, actionId: string): boolean {
+  const invoicedTo = (member: string, { world }: Play): number =>
+    sumBy(listInvoices(world, actionId), ({ enterpriseId, total }) => (enterpriseId === member ? total.minor : 0));
+  const largestChange = Math.max(...members.map((id) => Math.abs(invoicedTo(id, changed) - invoicedTo(id, plain))));
+  return largestChange === 1 || largestChange === 2;
+}
+
+/** Exception: the new bill uses up what was left of a prepayment, which changes the account and no saving. */
+const holdsPrepayment = (play: Play, actionId: string): boolean =>
+  play.progress.get(actionId)?.kind === 'bulkPurchase' &&
+  purchaseOf(play, actionId).prepayments.some((minor) => minor > 0);
