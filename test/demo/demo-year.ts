@@ -31,14 +31,10 @@ export function checkYearOfOilPressers(demo: () => Ready, coordinator: () => Vis
   it('shows a new coordinator what was saved, who takes no part, and whom not to give credit', async () => {
     const open = async (path: string) => (await coordinator().open(path)).text();
     const textOf = (html: string) => html.replaceAll(/(<[^>]*>|\s)+/g, ' ');
-    const data = await ask('{ savings { class realised { saving { amount } } } }');
-    const all = data['savings'] as { class: string; realised: { saving: { amount: string } } | null }[];
-    const proven = all
-      .filter((one) => one.class === 'HARD')
-      .map(({ realised }) => Number(realised?.saving.amount ?? 0));
-    const saved = proven.reduce((sum, one) => sum + one).toLocaleString('en', { minimumFractionDigits: 2 });
+    const data = await ask('{ results { total { saved { amount } } } }');
+    const saved = Number(data['results'].total.saved.amount).toLocaleString('en', { minimumFractionDigits: 2 });
     expect(textOf(await open('/reop'))).toContain(`Saved, last 12 months ${saved} ETB`);
-    const results = await open('/reop/results');
+    const results = await open('/reop/results/details');
     expect(textOf(results)).toMatch(/4 members did not take part .*Hamle Oil/);
     const weakestFirst = await open(/href="([^"]*sort=record)"/.exec(results)![1]!);
     const [, first, second] = weakestFirst.split('<th scope="row"');

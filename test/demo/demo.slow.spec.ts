@@ -9,6 +9,7 @@ import { expectSameAnswerCompiled } from './compiled-queries';
 import { expectSoundCopy } from './demo-copy';
 import { expectStartPage } from './demo-start-page';
 import { visitWith, type Visitor } from './every-page';
+import { expectBillsToAddUp, expectResultsOnTwoSheets } from './results-pages';
 import { freshDirectory } from '../harness/spawned-server';
 import { step } from '../harness/story';
 
@@ -62,6 +63,14 @@ describe('The demonstration', () => {
     });
     return (await response.json()) as Answer;
   }
+
+  it('prints the results on at most two sheets, and leads from members’ figures to their bills', async () => {
+    for (const [role, visitor] of visitors) {
+      if (!role.startsWith('coordinator')) continue;
+      await expectResultsOnTwoSheets(visitor);
+      await expectBillsToAddUp(visitor);
+    }
+  });
 
   it('answers the query of the README as the README says', () => {
     expect(firstAnswer).toEqual(JSON.parse(readmeAnswer!));

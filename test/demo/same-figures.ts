@@ -7,7 +7,7 @@ import type { Found, Visitor } from './every-page';
 const words = {
   keptOnTime: /(?:Kept on time|Commitments kept):? (\d+ of \d+)/g,
   reliability: /Reliability:? (\d+%)/g,
-  actionsTakenPartIn: /Took part in (\d+ of \d+)/g,
+  actionsTakenPartIn: /Took part in (\d+) joint action/g,
   membersTakingPart: /(\d+) of \d+ members took part|Members taking part (\d+) of/g,
   // A cluster’s targets are in whole units, or rounded down for members.
   saved: /(?:Saved, last 12 months|Saved by acting together|Saved|You saved) ([\d,]+\.\d\d) [A-Z]{3}/g,
@@ -31,10 +31,12 @@ function partsOf({ place, html }: Found): (readonly [subject: string, html: stri
   const main = html.slice(html.indexOf('<main'));
   if (path === '/members') return main.split('<tr>').map((row) => [memberIn(row) ?? '', row]);
   if (path.startsWith('/members/')) return [[memberIn(path) ?? '', main]];
+  // Only the three figures at the top of the results are about the whole association.
+  if (path === '/results' && !place.includes('?')) return [[`${association}`, main.split('id="actions"')[0] ?? '']];
   // A member's home links to its record for a lender.
   if (path === '') return [[/\/records\/(enterprise_\w+)/.exec(main)?.[1] ?? `${association}`, main]];
   // Other pages are about one joint action or account, or about a period or a cluster that somebody chose.
-  const isOfAll = /^\/(results|clusters)/.test(path) && !/[?&](from|until|cluster)=/.test(place);
+  const isOfAll = /^\/(results\/details|clusters)/.test(path) && !/[?&](from|until|cluster)=/.test(place);
   return isOfAll || place.endsWith(report) ? [[association!, main]] : [];
 }
 

@@ -58,6 +58,7 @@ export const downloadColumns = {
   invoices: ['number', 'member', 'action', 'issued', 'due', 'total'],
   'invoices.own': ['number', 'action', 'issued', 'due', 'total'],
   journal: ['entry', 'date', 'number', 'account', 'of', 'text', 'debit', 'credit', 'currency', 'belongsTo', 'recorded'],
+  memberResults: ['member', 'actions', 'kept', 'due', 'saving'],
   members: ['name', 'number', 'village', 'person', 'phone'],
   money: ['name', 'receive', 'pay', 'due'],
   officers: ['name', 'role', 'phone'],

@@ -85,10 +85,15 @@ export const isOnOnePage = (page: Page): Promise<void> =>
   });
 
 /** Clicks a link to a file, and returns the file. */
-export async function download(page: Page, name: string): Promise<{ name: string; text: string }> {
+export async function download(
+  page: Page,
+  name: string,
+  within: Pick<Page, 'getByRole' | 'locator'> = page,
+): Promise<{ name: string; text: string }> {
   const links = page.getByRole('link', { name, includeHidden: true });
   // A page's own download comes after those of its tables.
-  const [link, menu] = [links.last(), page.locator('details:not([open])', { has: links }).locator('summary').last()];
+  const link = within.getByRole('link', { name, includeHidden: true }).last();
+  const menu = within.locator('details:not([open])', { has: links }).locator('summary').last();
   if ((await menu.count()) > 0) await menu.click();
   if (page instanceof HttpPage) {
     const answer = await page.fetch(new URL((await link.getAttribute('href'))!, page.url()));

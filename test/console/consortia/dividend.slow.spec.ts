@@ -112,6 +112,14 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
     expect(await read(keeper)).toMatch(/^(?![^]*Next step)[^]*Bank\s+3,300.00 ETB/);
   });
 
+  await step('shows a member its dividend and its share, with their entries', async () => {
+    await member.goto(`${server.url}/village`);
+    await member.getByRole('link', { name: 'Was it worth it?' }).click();
+    expect(await textOf(member)).toMatch(/300.00 ETB better off[^]*surplus\s+300.00[^]*1,000.00\s+1,000.00/);
+    await member.getByRole('table', { name: 'Dividends and surplus' }).getByRole('link').click();
+    expect(await textOf(member)).toMatch(/Bills and credits[^]*1,000.00[^]*-300.00\s+Total\s+700.00/);
+  });
+
   await step('pays no dividend that a loss after the last vote has used up', async () => {
     const [book, by] = [address.split('/').at(-1), village.members[1]!.by];
     const agenda = [{ subject: 'APPROVE_ACCOUNTS' }, { subject: 'PAY_OUT', amount: birr(300) }];

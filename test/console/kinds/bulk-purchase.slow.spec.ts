@@ -140,7 +140,7 @@ test('A whole purchase from the console alone', async () => {
     const { coordinator, inspector, treasurer } = staff;
     await moveClock(server, '2026-02-12T08:00:00Z');
     await at(coordinator);
-    await send(coordinator, 'Record delivery');
+    await send(coordinator, 'Record delivery', { 'Arrived on': '2026-02-11T09:00' });
     await at(inspector);
     await send(inspector, 'Save inspection');
     await at(treasurer);
@@ -222,10 +222,11 @@ test('A whole purchase from the console alone', async () => {
     const [page] = members;
     const saved = page!.getByRole('link', { name: /Oilseed for spring/ });
     await eventually(
-      () => page!.goto(`${server.url}/village`).then(() => saved.count()),
+      () => page!.goto(`${server.url}/village/benefits`).then(() => saved.count()),
       (count) => count > 0,
     );
     await saved.click();
+    await page!.getByRole('link', { name: 'See the prices that were compared' }).click();
     await page!.getByText('Verified by verifier.').waitFor();
     expect(await page!.locator('.facts .total').first().innerText()).toContain('1,450.00');
   });

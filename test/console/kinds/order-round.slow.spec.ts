@@ -203,7 +203,7 @@ test('Order rounds in the pages', async () => {
   await step('a member is asked at home to pay the bill of a round', async () => {
     await open(ama, 'home');
     expect(await text(ama)).toMatch(/Pay ([\d.]+) ETB\s+MILL-1[^]*You owe\s+\1/);
-    expect(await text(ama)).toContain('Your savings are not counted here');
+    expect(await text(ama)).toContain('Not counted: an estimated saving of');
     await open(ama, 'money');
     await link(ama, 'Report a problem').click();
     expect(await text(ama)).toContain('MILL-1');

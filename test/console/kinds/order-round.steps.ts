@@ -28,6 +28,13 @@ export async function tapsOnSlowConnection(member: Page, round: string): Promise
   await phone.getByText('30.00 ETB').waitFor();
 }
 
+async function confirmShopPrice(officer: Page, submit: string): Promise<void> {
+  await button(officer, submit).click();
+  expect(await alert(officer)).toContain('Yeast: the price is 12 ETB alone and 3 ETB together');
+  await officer.getByLabel('Yes, these prices are right').check();
+  await send(officer, submit);
+}
+
 export async function changeSingleArticles(coordinator: Page, approver: Page): Promise<void> {
   const change = async (name: string) => {
     await link(coordinator, 'Change one article').click();
@@ -46,7 +53,9 @@ export async function changeSingleArticles(coordinator: Page, approver: Page): P
   await change('Add an article');
   await coordinator.getByLabel('Price', { exact: true }).fill('3');
   await coordinator.getByLabel('Unit', { exact: true }).fill('500g');
-  await send(coordinator, 'Send for approval', { Code: 'Y1', Name: 'Yeast', 'Tax rate': '0' });
+  for (const [label, value] of Object.entries({ Code: 'Y1', Name: 'Yeast', 'Tax rate': '0', 'Shop price': '12' }))
+    await coordinator.getByLabel(label).first().fill(value);
+  await confirmShopPrice(coordinator, 'Send for approval');
   await change('Spice 0');
   await send(coordinator, 'Withdraw this article');
   await link(coordinator, 'Order rounds').click();
@@ -55,7 +64,7 @@ export async function changeSingleArticles(coordinator: Page, approver: Page): P
   const [card = ''] = (await text(approver)).split('Valid until');
   expect(card).toMatch(/Salt[^]*55.00[^]*Yeast[^]*Spice 0/);
   expect(card).not.toMatch(/White flour|Freight/);
-  await send(approver, 'Approve');
+  await confirmShopPrice(approver, 'Approve');
 }
 
 async function orderAsLastTime(member: Page): Promise<void> {

@@ -68,7 +68,8 @@ test('Members pool money, in the pages alone', async () => {
     for (const name of ['Presser 0', 'Presser 1']) await coordinator.getByRole('checkbox', { name }).check();
     await send(coordinator, 'End campaign');
     expect(await coordinator.getByText('Next', { exact: true }).count()).toBe(0);
-    await shows(first, 'Alone this costs 1,500.00, together 900.00.');
+    // Stands are 1,800 of the 2,100 spent. That share of its 1,000, and of half the grant that was used, is compared.
+    await shows(first, 'Alone this costs 1,500.00, together 857.14. Grants paid another 42.86');
     await send(first, 'Report sales', { 'Total so far': '9,000' });
     await coordinator.goto(campaign);
     expect(await stat(coordinator, 'Reported sales')).toBe('9,000.00');

@@ -267,6 +267,15 @@ test('A cluster’s plan', async () => {
     await page.getByText('Revise the plan').waitFor();
   });
 
+  await step('has results that a coordinator of this cluster alone can follow to each member', async () => {
+    const local = await giveRole(server, village, 'local', { role: 'COORDINATOR', clusterIds: [village.clusterId] });
+    const [page] = await signIn(server, village, [local]);
+    await page.goto(`${server.url}/village/results?cluster=${village.clusterId}`);
+    await page.getByRole('link', { name: 'Presser 0' }).click();
+    expect(await page.locator('main').innerText()).toContain('Manage this member');
+    expect(await page.getByRole('link', { name: 'Was it worth it?' }).count()).toBe(0);
+  });
+
   await step('has no accessibility fault by axe', async () => {
     await agent.goto(`${server.url}/village/clusters`);
     expect(await flawsOf(agent)).toEqual([]);

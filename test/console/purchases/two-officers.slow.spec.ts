@@ -247,7 +247,10 @@ test('A coordinator and a treasurer, with nobody else', async () => {
       () => coordinator.goto(`${server.url}/village/results`).then(() => total.allInnerTexts()),
       ([saved]) => saved === '10,000.00',
     );
-    expect((await download(coordinator, 'CSV')).name).toBe('Results.csv');
+    expect((await download(coordinator, 'CSV', coordinator.locator('.head'))).text).toMatch(
+      /Seed.*,10000.00,.*Compared with buying alone/,
+    );
+    expect((await download(coordinator, 'CSV')).name).toBe('Members.csv');
     await coordinator.goto(`${server.url}/village/purchases`);
     expect(await coordinator.getByRole('row').filter({ hasText: 'Seed' }).innerText()).toContain('Complete');
     await coordinator.getByRole('link', { name: 'Seed' }).first().click();

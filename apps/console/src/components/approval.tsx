@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
 import { Input } from './input';
-import { isRefused, MutationForm } from './form';
+import { Hidden, isRefused, MutationForm } from './form';
 import { Icon } from './icon';
 import { present, Stack, type Some, type WithChildren } from './layout';
 import { toneIcons, type Tone } from './status';
@@ -94,6 +94,8 @@ interface ApprovalProps extends WithChildren {
   readonly aside?: ComponentChildren;
   /** Something speaks against it, so the button is not highlighted. */
   readonly isDoubtful?: boolean;
+  /** The id of the joint action or agreement whose prices alone are checked before the approval. */
+  readonly pricesOf?: string | undefined;
   readonly then?: string;
 }
 
@@ -129,8 +131,9 @@ function Decision({
   id,
   approve,
   isDoubtful,
+  pricesOf,
   then,
-}: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'then'> & { id: string }) {
+}: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'pricesOf' | 'then'> & { id: string }) {
   const visit = useVisit();
   const { t } = visit;
   const formFor = (verdict: 'FOR' | 'AGAINST') =>
@@ -140,7 +143,12 @@ function Decision({
     isRefused(visit, formFor('FOR')) && visit.refused!.reasons.some(({ code }) => code === 'SIGNS_IN_OTHERWISE');
   return (
     <footer>
-      <MutationForm {...formFor('FOR')} done={t('decision.approved')} {...(needsLogin && { class: 'form' })}>
+      <MutationForm
+        {...formFor('FOR')}
+        done={t('decision.approved')}
+        {...(isRefused(visit, formFor('FOR')) && { class: 'form' })}
+      >
+        <Hidden values={{ pricesOf }} />
         {needsLogin && (
           <>
             <Input

@@ -17,7 +17,7 @@ interface PrintSheetProps extends WithChildren {
 }
 
 /** It prints the whole page, so the style sheet shows it only on the first sheet, and only where scripts run. */
-const PrintButton = () => (
+export const PrintButton = () => (
   <button type="button" class="no-print" data-print>
     <Icon name="print" />
     {useVisit().t('print.button')}
@@ -50,3 +50,6 @@ export const PrintSheet = ({ from, title, details, signatures, footer, isWholePa
     )}
   </article>
 );
+
+/** Figures and long tables that are read on the screen, and are set tightly on paper. */
+export const Report = ({ children }: WithChildren) => <div class="report stack">{children}</div>;

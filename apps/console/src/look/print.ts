@@ -52,6 +52,18 @@ export const print = `
   tr, .chart { break-inside: avoid }
   .meter, .ticks, .steps { print-color-adjust: exact }
 }
+@media screen and (min-width: 48rem) { .report .table tbody :is(th, td) { padding-block: .3125rem } }
+@media print {
+  .report { --pad: .625rem; --gap: .5rem; display: block }
+  .report > * { margin-block-end: .5rem }
+  .report :is(details, footer:has(> details:only-child), .icon) { display: none }
+  .report :is(.table, .facts, small, .table thead th) { font-size: .75rem }
+  .report .table tr > :is(th, td) { padding-block: .0625rem }
+  .report .table small { display: inline; margin-inline-start: .5rem }
+  .report tfoot { display: table-row-group }
+  .report .figure { font-size: 1.375rem }
+  .report .stat .chart { margin-block-end: .25rem }
+}
 @media screen { .print-only { display: none } }
 @media print { .print + .print { break-before: page } }
 `;

@@ -2,6 +2,7 @@ import { route, needsId, type Page } from '../page';
 import { isOnlyAuditor } from '../visit';
 import { actions } from './actions';
 import { audit } from './audit';
+import { benefits } from './benefits';
 import { purchase } from './bulk-purchase';
 import { campaign } from './campaign';
 import { meeting } from './consortium';
@@ -30,6 +31,7 @@ import { people } from './settings';
 import { devices } from './settings/devices';
 import { equipment } from './shared-asset';
 import { tasks } from './tasks';
+import '../parts/prices-alone/questions';
 
 /** Pages by the first part of their path within an association. Some addresses lead into two folders. */
 export const pages: Readonly<Record<string, Page>> = {
@@ -60,6 +62,7 @@ export const pages: Readonly<Record<string, Page>> = {
   }),
   records: (visit, id, part) => (id ? lenderRecord(visit, id, part) : associationPage(visit)),
   results,
+  benefits, // whether membership was worth it
   members,
   audit,
 };

@@ -13,7 +13,7 @@ import { listFindings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 import { Scope } from './overview';
 import { getUsualDays, loadReview, reviewColumns } from './review';
-import { describeBasis } from './savings';
+import { isZero, negate, unlessZero } from '../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -30,21 +30,37 @@ const document = graphql(
   [sealFields, logCheckFields],
 );
 
+const savingFields = graphql(`
+  fragment AuditedSaving on ResultRow {
+    saved {
+      amount
+      currency
+    }
+    membersSaved {
+      amount
+      currency
+    }
+    borneByAssociation {
+      amount
+      currency
+    }
+    softSaved {
+      amount
+      currency
+    }
+  }
+`);
+
 const totalsDocument = graphql(
   `
     query AuditTotals($start: DateTime!, $end: DateTime!, $isUntilToday: Boolean!) {
-      results(start: $start, end: $end) {
-        savings {
-          basis
-          class
-          saving {
-            amount
-            currency
+      results(periodStartsAt: $start, periodEndsAt: $end) {
+        total {
+          ...AuditedSaving
+          kept {
+            k
+            n
           }
-        }
-        kept {
-          k
-          n
         }
       }
       cashBookTotals(periodStartsAt: $start, periodEndsAt: $end) {
@@ -66,43 +82,42 @@ const totalsDocument = graphql(
       }
     }
   `,
-  [balanceFields],
+  [balanceFields, savingFields],
 );
 
 /** Under a permit that names joint actions, these are the ones that it opens. */
-const actionsDocument = graphql(`
-  query AuditedActions {
-    jointActions(first: 100) {
-      nodes {
-        title
-        savings {
-          basis
-          class
-          realised {
-            saving {
-              amount
-              currency
-            }
+const actionsDocument = graphql(
+  `
+    query AuditedActions {
+      jointActions(first: 100) {
+        nodes {
+          title
+          results {
+            ...AuditedSaving
           }
         }
       }
     }
-  }
-`);
+  `,
+  [savingFields],
+);
 
-type Saving = NonNullable<ResultOf<typeof totalsDocument>['results']>['savings'][number];
-
-const savingLine = (visit: AuditVisit, of: string, one: Saving) =>
-  [
-    joinWithDots(of, describeBasis(visit, one), one.class === 'SOFT' && visit.t('audit.savings.soft')),
-    one.saving,
+/** @param title that of the joint action, if the figures are those of one */
+function savingLines({ t }: AuditVisit, row: ResultOf<typeof savingFields>, title?: string) {
+  const lines = [
+    [t('saving.membersSaved'), isZero(row.borneByAssociation) ? undefined : row.membersSaved],
+    [t('results.borne'), unlessZero(negate(row.borneByAssociation))],
+    [t('report.saved'), row.saved],
+    [t('results.estimated'), unlessZero(row.softSaved)],
   ] as const;
+  return lines.map(([label, amount]) => [joinWithDots(title, label), amount] as const);
+}
 
 /** A permit that names joint actions opens no books, and gives the savings of those. */
 async function loadSavingsOfActions(visit: AuditVisit) {
   const { jointActions } = await visit.query(actionsDocument);
-  const lines = jointActions!.nodes.flatMap(({ title, savings }) =>
-    (savings ?? []).map(({ realised, ...one }) => realised && savingLine(visit, title, { ...one, ...realised })),
+  const lines = jointActions!.nodes.flatMap(({ title, results }) =>
+    results ? savingLines(visit, results, title) : [],
   );
   return <Facts of={lines} />;
 }
@@ -120,8 +135,8 @@ async function loadMoney(visit: AuditVisit, start: string, end: string) {
     <>
       <Facts
         of={[
-          ...results!.savings.map((one) => savingLine(visit, t('report.saved'), one)),
-          [t('results.trust.kept'), t('results.share', results!.kept)],
+          ...savingLines(visit, results!.total),
+          [t('results.trust.kept'), t('results.share', results!.total.kept)],
           [t('money.cashBook.received'), cashBookTotals!.received],
           [t('money.cashBook.paid'), cashBookTotals!.paid],
           ...(books ? [...listFigures(visit, books), [t('report.books.reserves'), books.reserves] as const] : []),

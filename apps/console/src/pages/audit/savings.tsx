@@ -1,12 +1,14 @@
 // From the association's saving to joint actions, to members, and to the papers.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, EmptyState, Figure, LinkButton, Table, Task, TaskCard } from '../../components';
-import { useMemberVisit, type Visit } from '../../visit';
+import { Card, EmptyState, Figure, LinkButton, Stack, Table, Task, TaskCard, type Column } from '../../components';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { EntryList } from './entry-list';
 import { entryFields } from './entry-parts';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit } from './frame';
 import { loadSubjects } from './subjects';
 import { savingColumns } from '../../parts/results/saving-columns';
+import { isZero, negate, unlessZero } from '../../parts/money/amounts';
+import { Unproven } from '../../parts/results/calculation';
 
 const document = graphql(
   `
@@ -15,6 +17,38 @@ const document = graphql(
         within {
           id
           name
+        }
+        total {
+          saved {
+            amount
+            currency
+          }
+          borneByAssociation {
+            amount
+            currency
+          }
+          softSaved {
+            amount
+            currency
+          }
+        }
+        parts {
+          of {
+            id
+            name
+          }
+          saved {
+            amount
+            currency
+          }
+          membersSaved {
+            amount
+            currency
+          }
+          borneByAssociation {
+            amount
+            currency
+          }
         }
         totals {
           basis
@@ -68,16 +102,16 @@ export const savings: AuditPage = async (visit, ...path) => {
   const body = (
     <>
       {trace.within && <Heading trace={trace} isOfMember={enterpriseId !== null} />}
-      {trace.totals.length === 0 && (
+      {trace.totals.length + trace.parts.length === 0 && (
         <Card isFlush>
           <EmptyState icon="chart" title={t('audit.savings.none')}>
             {t('audit.savings.noneHelp')}
           </EmptyState>
         </Card>
       )}
-      {trace.totals.map((total, place) => (
-        <Parts total={total} id={`parts${place}`} path={path} />
-      ))}
+      <Total trace={trace} path={path} />
+      <Unproven of={trace.total} />
+      {trace.totals.length > 0 && <ByBasis trace={trace} path={path} />}
       {trace.sources.map((source) => (
         <Source source={source} actionId={actionId!} />
       ))}
@@ -102,7 +136,7 @@ async function permittedActions(visit: AuditVisit) {
 function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
   const { t, format, linkTo } = useMemberVisit();
   const { id, name } = trace.within!;
-  const member = isOfMember && format.name(trace.totals[0]?.parts[0]?.of);
+  const member = isOfMember && format.name(trace.parts[0]?.of ?? trace.totals[0]?.parts[0]?.of);
   return (
     <h2>
       <a href={linkTo('audit', 'savings')}>{t('audit.savings.all')}</a>
@@ -113,7 +147,65 @@ function Heading({ trace, isOfMember }: { trace: Trace; isOfMember: boolean }) {
   );
 }
 
-export const describeBasis = ({ t }: Visit, { basis }: { readonly basis: string }): string =>
+interface TraceProps {
+  readonly trace: Trace;
+  readonly path: readonly string[];
+}
+
+/** A joint action leads to its members, and a member to its papers. */
+function partColumn(
+  { t, format, linkTo }: MemberVisit,
+  path: readonly string[],
+): Column<Pick<Trace['parts'][number], 'of'>> {
+  return {
+    label: t(path.length === 0 ? 'audit.history.action' : 'audit.savings.member'),
+    value: ({ of }) => format.name(of),
+    href: ({ of }) => (path.length < 2 ? linkTo('audit', 'savings', ...path, of.id) : undefined),
+  };
+}
+
+/** The figure that other pages show, with the joint actions or the members that it consists of. */
+function Total({ trace: { total, parts }, path }: TraceProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const borne = unlessZero(total.borneByAssociation);
+  const hasBurden = parts.some(({ borneByAssociation }) => !isZero(borneByAssociation));
+  return (
+    <Table<Trace['parts'][number]>
+      id="total"
+      title={t('results.saved')}
+      note={borne && `${t('results.borne')} ${format.money(borne)}`}
+      action={<Figure value={total.saved} />}
+      rows={parts}
+      hasSearch={parts.length > 10}
+      columns={{
+        name: partColumn(visit, path),
+        members: hasBurden && { label: t('saving.membersSaved'), value: 'membersSaved' },
+        borne: hasBurden && { label: t('results.borne'), value: (part) => negate(part.borneByAssociation) },
+        saving: { label: t('audit.savings.saving'), value: 'saved', place: 'key' },
+      }}
+      empty={false}
+    />
+  );
+}
+
+/** It is open for one member, and while the address searches or pages one of its tables. */
+function ByBasis({ trace, path }: TraceProps) {
+  const { t, address } = useMemberVisit();
+  return (
+    <details open={path.length > 1 || /[?&]parts\d/.test(address.search)}>
+      <summary>{t('audit.savings.byBasis')}</summary>
+      <Stack>
+        <small>{t('audit.savings.byBasisHelp')}</small>
+        {trace.totals.map((total, place) => (
+          <Parts total={total} id={`parts${place}`} path={path} />
+        ))}
+      </Stack>
+    </details>
+  );
+}
+
+const describeBasis = ({ t }: Visit, { basis }: { readonly basis: string }): string =>
   t.optional(`results.bases.${basis}`) ?? t.optional(`audit.savings.bases.${basis}`) ?? basis;
 
 interface PartsProps {
@@ -125,7 +217,7 @@ interface PartsProps {
 /** The joint actions or the members that add up to one total. */
 function Parts({ total, id, path }: PartsProps) {
   const visit = useMemberVisit();
-  const { t, format, linkTo } = visit;
+  const { t } = visit;
   return (
     <Table
       id={id}
@@ -137,11 +229,7 @@ function Parts({ total, id, path }: PartsProps) {
       hasSearch={total.parts.length > 10}
       download={path.length === 0 ? 'auditSavings' : 'auditSavings.members'}
       columns={{
-        name: {
-          label: t(path.length === 0 ? 'audit.history.action' : 'audit.savings.member'),
-          value: ({ of }) => format.name(of),
-          href: ({ of }) => (path.length < 2 ? linkTo('audit', 'savings', ...path, of.id) : undefined),
-        },
+        name: partColumn(visit, path),
         ...savingColumns(t.labels('audit.savings', ['alone', 'together', 'saving'])),
       }}
     />

@@ -2,23 +2,20 @@ import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import type { MemberVisit } from '../../visit';
-import { provenSaving, stageFields } from '../../parts/money/gain';
+import { actionSavingFields } from '../../parts/results/action-savings';
 import type { Phase } from './stage';
 
 const savingsDocument = graphql(
   `
     query SavedByPurchase($id: ID!) {
       bulkPurchase(id: $id) {
-        savings {
-          class
-          realised {
-            ...StageFields
-          }
+        results {
+          ...ActionSavingFields
         }
       }
     }
   `,
-  [stageFields],
+  [actionSavingFields],
 );
 
 const invoicesDocument = graphql(`
@@ -59,5 +56,5 @@ export async function loadOutcome(visit: MemberVisit, purchase: Purchase) {
     loadInvoices(visit, purchase),
     purchase.phase === 'CLOSED' ? visit.query(savingsDocument, { id: purchase.id }) : undefined,
   ]);
-  return { invoices, saving: provenSaving(unlessWithheld(() => data?.bulkPurchase?.savings))?.realised?.saving };
+  return { invoices, saving: unlessWithheld(() => data?.bulkPurchase?.results) };
 }

@@ -4,7 +4,7 @@ import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisio
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, Raised } from '../../parts/funding/raised';
 import { FundingSteps, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
-import { Gain, provenSaving } from '../../parts/money/gain';
+import { Gain, realisedGain } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
@@ -116,13 +116,12 @@ function Figures({ campaign: found }: CampaignProps) {
   );
 }
 
-function Saved({ campaign: { savings } }: CampaignProps) {
+function Saved({ campaign: { results } }: CampaignProps) {
   const { t, format } = useVisit();
-  const realised = provenSaving(savings)?.realised;
-  const subsidy = realised?.subsidy && isAboveZero(realised.subsidy) ? format.money(realised.subsidy) : undefined;
+  const subsidy = results && isAboveZero(results.subsidy) ? format.money(results.subsidy) : undefined;
   return (
     <Gain
-      of={realised}
+      of={realisedGain(results)}
       title={t('campaign.saved')}
       comparison="campaign.comparison"
       note={subsidy && t('campaign.subsidy', { subsidy })}

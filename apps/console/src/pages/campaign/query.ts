@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
-import { stageFields } from '../../parts/money/gain';
+import { savingFields } from '../../parts/results/calculation';
 import { fundingFields } from '../../parts/funding/query';
 import { dueFields } from '../../parts/tasks/due';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
@@ -75,15 +75,8 @@ export const campaignDocument = graphql(
         fundings {
           ...FundingFields
         }
-        savings(enterpriseId: $firm) {
-          class
-          realised {
-            ...StageFields
-            subsidy {
-              amount
-              currency
-            }
-          }
+        results(enterpriseId: $firm) {
+          ...SavingFields
         }
         viewerActions(enterpriseId: $firm) {
           command
@@ -113,7 +106,7 @@ export const campaignDocument = graphql(
       }
     }
   `,
-  [budgetFields, dueFields, rejectedPaperFields, fundingFields, stageFields, proposalFields],
+  [budgetFields, dueFields, rejectedPaperFields, fundingFields, savingFields, proposalFields],
 );
 
 export type CampaignData = ResultOf<typeof campaignDocument>;

@@ -1,11 +1,11 @@
 // A member's home: what to do, what it owes, what it saved, and its record.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Figure, LinkButton, Meter, Row } from '../../components';
+import { Card, Figure, LinkButton, Row } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, type Firm, type MemberVisit } from '../../visit';
 import { cashierFields, PayTo } from '../../parts/money/pay-to';
-import { splitSavings, stageFields, SavingsByBasis } from '../../parts/money/gain';
+import { worthFields, WorthInBrief } from '../../parts/results/worth';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
@@ -13,9 +13,7 @@ import type { Waiting } from '../../parts/tasks/to-do.query';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
-import { isAboveZero, plus } from '../../parts/money/amounts';
-import { gatePrice } from '@jointly/kernel';
-import { folders } from '../../parts/joint-actions/folders';
+import { plus } from '../../parts/money/amounts';
 
 const document = graphql(
   `
@@ -23,20 +21,7 @@ const document = graphql(
       association {
         ...CashierFields
       }
-      jointActions(first: 20) {
-        nodes {
-          __typename
-          id
-          title
-          savings(enterpriseId: $firm) {
-            basis
-            class
-            realised {
-              ...StageFields
-            }
-          }
-        }
-      }
+
       bulkPurchases(first: 50, phases: [DELIVERING, SETTLING]) {
         nodes {
           id
@@ -50,21 +35,11 @@ const document = graphql(
         }
       }
       enterprise(id: $firm) {
-        savings {
-          basis
-          class
-          realised {
-            ...StageFields
-            subsidy {
-              amount
-              currency
-            }
-          }
-        }
+        ...WorthFields
       }
     }
   `,
-  [cashierFields, stageFields],
+  [cashierFields, worthFields],
 );
 
 interface Props {
@@ -87,8 +62,14 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
       <FirstSteps steps={steps} />
       <OwnTasks all={[...toDos, ...toCollect(visit, props)]} />
       <Owed {...props} waiting={waiting} />
-      <Saved {...props} />
-      {record && (record.entries.length > 0 || Boolean(record.participation?.invited)) && (
+      {data.enterprise && (
+        <WorthInBrief
+          of={data.enterprise}
+          title={visit.t('common.youSaved')}
+          href={visit.linkAs(firm.id, 'benefits', firm.id)}
+        />
+      )}
+      {record && (record.entries.length > 0 || record.actions > 0) && (
         <RecordCard of={record}>
           <a href={visit.linkAs(firm.id, 'records', firm.id)}>{visit.t('record.lender.title')}</a>
         </RecordCard>
@@ -134,40 +115,5 @@ function Owed({ firm, data, waiting }: Props & { readonly waiting: readonly Wait
       </Card>
       <PayTo bills={bills} association={data.association} />
     </>
-  );
-}
-
-/** All that the member saved and gained, by comparison and by joint action. That of a purchase is explained at `/why`. */
-function Saved({ firm, data }: Props) {
-  const visit = useMemberVisit();
-  const { t, format, linkAs } = visit;
-  const all = data.enterprise?.savings;
-  const { added, rest, total } = splitSavings(visit, all);
-  // Costs can be compared only on one basis, and a sale has none.
-  const only = added.length === 1 && added[0]!.basis !== gatePrice && added[0]!.realised;
-  const byAction = (data.jointActions?.nodes ?? []).flatMap(({ __typename: kind, id, title, savings }) => {
-    const saving = splitSavings(visit, savings).total;
-    const href = linkAs(firm.id, kind === 'BulkPurchase' ? 'why' : folders[kind], id);
-    return saving && isAboveZero(saving) ? [[<a href={href}>{title}</a>, saving] as const] : [];
-  });
-  return (
-    <Card title={t('common.youSaved')}>
-      {total ? (
-        <Figure value={total} />
-      ) : (
-        <small>{t(rest.length > 0 ? 'home.savingsUnproven' : 'home.noSavingsYet')}</small>
-      )}
-      {only && (
-        <>
-          <Meter value={only.saving} of={only.baselineCost} tone="gold" isThick />
-          <small>
-            {t('home.paidAndAlone', { paid: format.money(only.jointCost), alone: format.money(only.baselineCost) })}{' '}
-            {isAboveZero(only.subsidy) && t('campaign.subsidy', { subsidy: format.money(only.subsidy) })}
-          </small>
-        </>
-      )}
-      <SavingsByBasis all={all} />
-      {byAction.length > 0 && <Facts of={byAction} />}
-    </Card>
   );
 }

@@ -11,7 +11,7 @@ import { balanceFields, BalanceStat, NegativeBalance } from '../../parts/money/b
 import { folders } from '../../parts/joint-actions/folders';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
-import { Achievements, loadAchievements } from './achievements';
+import { loadAchievements } from './achievements';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
@@ -61,7 +61,7 @@ export async function overview(visit: MemberVisit): Promise<PageContent> {
     <>
       <FirstSteps steps={steps} />
       <Stack>
-        {achievements && <Achievements of={achievements} />}
+        {achievements}
         <Columns leadsOnPhone>
           <OwnTasks all={toDos} />
           <RunningNow all={unlessWithheld(() => data.running?.nodes) ?? []} />

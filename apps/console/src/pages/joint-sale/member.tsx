@@ -4,7 +4,7 @@ import { Card, Figure, Meter, MoreActions, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
-import { Gain, provenSaving } from '../../parts/money/gain';
+import { Gain, realisedGain } from '../../parts/money/gain';
 import { Waiting } from '../../parts/tasks/due';
 import { MyPromise } from './promise';
 import { saleDocument, type Sale } from './query';
@@ -20,7 +20,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
   if (!sale) return undefined;
   const { title, item, phase, progress, terms } = sale;
   // The gain is expected from the member's promise until proceeds are shared, and known once they are shared in full.
-  const { realised, contracted } = provenSaving(savings) ?? {};
+  const realised = realisedGain(sale.results);
+  const contracted = savings?.find((saving) => saving.class === 'HARD')?.contracted;
   return withHeader(
     {
       back: [linkTo('sales'), t('navigation.to.sales')],

@@ -2,6 +2,7 @@ import { graphql, type ResultField } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
 import { dueFields } from '../../parts/tasks/due';
 import { stageFields } from '../../parts/money/gain';
+import { savingFields } from '../../parts/results/calculation';
 
 /**
  * A joint sale with the part of one member, `firm`, and its gain. Gate prices are those that traders pay a member that
@@ -88,6 +89,9 @@ export const saleDocument = graphql(
             }
           }
         }
+        results(enterpriseId: $firm) {
+          ...SavingFields
+        }
         ...DueFields
         viewerActions(enterpriseId: $firm) {
           command
@@ -101,16 +105,13 @@ export const saleDocument = graphql(
         contracted {
           ...StageFields
         }
-        realised {
-          ...StageFields
-        }
       }
       proposals {
         ...ProposalFields
       }
     }
   `,
-  [dueFields, stageFields, proposalFields],
+  [dueFields, savingFields, stageFields, proposalFields],
 );
 
 export type Sale = ResultField<typeof saleDocument, 'jointSale'>;

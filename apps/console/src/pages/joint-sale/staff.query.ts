@@ -7,6 +7,7 @@ import { loadAll } from '../../api/all';
 import type { MemberVisit } from '../../visit';
 import { searchedSupplier } from '../../parts/pickers/find-supplier';
 import { membersByName } from '../../parts/pickers/members-by-name';
+import { actionSavingFields } from '../../parts/results/action-savings';
 
 const priceFields = graphql(`
   fragment PriceFields on GradePrice {
@@ -50,14 +51,8 @@ const staffDocument = graphql(
           value
           unit
         }
-        savings {
-          class
-          realised {
-            saving {
-              amount
-              currency
-            }
-          }
+        results {
+          ...ActionSavingFields
         }
         gatePrices {
           notedAt
@@ -192,7 +187,7 @@ const staffDocument = graphql(
       }
     }
   `,
-  [dueFields, priceFields, proposalFields, rejectedPaperFields],
+  [actionSavingFields, dueFields, priceFields, proposalFields, rejectedPaperFields],
 );
 
 const partsDocument = graphql(`

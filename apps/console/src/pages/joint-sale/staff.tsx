@@ -4,7 +4,7 @@ import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
 import { useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
-import { provenSaving } from '../../parts/money/gain';
+import { ActionSavings } from '../../parts/results/action-savings';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
@@ -48,14 +48,13 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
 }
 
 /** What members gained, and what was sold, delivered and promised. */
-function Figures({ sale: { terms, promised, handedOver, contract, lots, savings } }: OfSale) {
+function Figures({ sale: { terms, promised, handedOver, contract, lots, results } }: OfSale) {
   const { t, format } = useVisit();
   if (!promised) return null;
   const sold = sumValues(lots.map(({ result }) => result?.amount)) as Money | undefined;
-  const gained = provenSaving(savings)?.realised?.saving;
   return (
     <Stats>
-      {gained && <Stat label={t('results.sale.saved')} value={gained} note={t('results.bases.GATE_PRICE')} isSaved />}
+      <ActionSavings of={results} label={t('results.sale.saved')} />
       {sold && <Stat label={t('sale.sold')} value={sold} note={contract?.buyer?.name} />}
       {contract && handedOver && (
         <Stat

@@ -50,14 +50,14 @@ export const firmDocument = graphql(`
           currency
         }
       }
-      savings {
-        basis
-        class
-        realised {
-          saving {
-            amount
-            currency
-          }
+      results {
+        saved {
+          amount
+          currency
+        }
+        softSaved {
+          amount
+          currency
         }
       }
     }

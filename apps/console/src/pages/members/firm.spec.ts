@@ -7,8 +7,7 @@ it('The page of a member lets a coordinator end the mandate of somebody who no l
     name: 'Mill',
     membership: 'MEMBER',
     plots: [],
-    savings: null,
-    participation: null,
+    results: null,
   };
   const answer = () => ({ enterprise: { ...enterprise, mandates: [mandate] }, association: { roles: [] } });
   const shownTo = (...roles: string[]) => shown(visitBy(roles, answer), 'members', 'enterprise_1');

@@ -20,7 +20,7 @@ import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
-import { splitSavings, SavingsByBasis } from '../../parts/money/gain';
+import { Unproven } from '../../parts/results/calculation';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm } from './edit-firm';
 import { EditPerson } from './edit-person';
@@ -41,7 +41,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const { memberNumber, village, sector, membership } = enterprise;
   const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
   // Whoever may see the savings may also see the account.
-  const seesAccount = unlessWithheld(() => enterprise.savings);
+  const seesAccount = unlessWithheld(() => enterprise.results);
   const record = seesAccount ? await loadRecord(visit, id) : undefined;
   return withHeader(
     {
@@ -86,20 +86,19 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
 
 /** Figures that the viewer may not see are left out. */
 function Figures({ enterprise }: Parts) {
-  const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t, format, linkTo } = useMemberVisit();
   const owed = unlessWithheld(() => enterprise.owed);
-  const savings = unlessWithheld(() => enterprise.savings);
-  const { total, rest } = splitSavings(visit, savings);
-  if (!owed && !savings) return null;
+  const results = unlessWithheld(() => enterprise.results);
+  if (!owed && !results) return null;
   const overdue =
     owed && isAboveZero(owed.overdue) && t('people.members.overdue', { amount: format.exact(owed.overdue) });
   return (
     <Stats>
       {owed && <Stat label={t('people.members.owes')} value={owed.open} note={overdue} />}
-      {(total ?? rest[0]) && (
-        <Stat label={t('saving.saved')} value={total ?? '–'} isSaved>
-          <SavingsByBasis all={savings} />
+      {results && (
+        <Stat label={t('saving.saved')} value={results.saved} isSaved>
+          <Unproven of={results} />
+          <a href={linkTo('benefits', enterprise.id)}>{t('benefits.title')}</a>
         </Stat>
       )}
     </Stats>

@@ -1,17 +1,7 @@
 // All members: their contact persons, how they take part, their record, what they saved and what they owe.
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import {
-  Badge,
-  EmptyState,
-  LinkButton,
-  Meter,
-  loadPage,
-  Table,
-  Ticks,
-  type Column,
-  type FileCells,
-} from '../../components';
+import { Badge, EmptyState, LinkButton, loadPage, Table, Ticks, type Column, type FileCells } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { keepsBooks, isCoordinator, isDownload, type MemberVisit } from '../../visit';
@@ -20,7 +10,6 @@ import { listTicks } from '../../parts/members/record-in-brief';
 import { Phone } from '../../parts/members/phone';
 import { membersPage } from './header';
 import { isAboveZero } from '../../parts/money/amounts';
-import { splitSavings } from '../../parts/money/gain';
 
 /** The size of a page is fixed, since 100 members with all their figures would cost more than a request may. */
 const document = graphql(`
@@ -61,9 +50,12 @@ const document = graphql(`
             phone
           }
         }
-        participation @include(if: $hasFigures) {
-          invited
-          tookPart
+        results @include(if: $hasFigures) {
+          actions
+          saved {
+            amount
+            currency
+          }
         }
         record @include(if: $hasFigures) {
           kept {
@@ -75,16 +67,7 @@ const document = graphql(`
             result
           }
         }
-        savings @include(if: $hasFigures) {
-          basis
-          class
-          realised {
-            saving {
-              amount
-              currency
-            }
-          }
-        }
+
         owed @include(if: $hasFigures) {
           open {
             amount
@@ -103,8 +86,10 @@ const document = graphql(`
 type Member = ResultRow<typeof document, 'enterprises'>;
 type Columns = Readonly<Record<string, Column<Member>>>;
 
-const orders = { name: 'NAME', tookPart: 'TOOK_PART', record: 'RELIABILITY', saved: 'SAVED', owed: 'OWED' } as const;
+const orders = { name: 'NAME', tookPart: 'ACTIONS', record: 'RELIABILITY', saved: 'SAVED', owed: 'OWED' } as const;
 const selections = ['OWING', 'OVERDUE', 'NOT_TAKEN_PART'] as const;
+/** The API's filter for each selection in the address. */
+const apiFilters = { OWING: 'OWING', OVERDUE: 'OVERDUE', NOT_TAKEN_PART: 'IDLE' } as const;
 
 export async function members(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo, address } = visit;
@@ -113,11 +98,12 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
   const offered = seesFigures ? selections : [];
   const rows = await loadPage(visit, async ({ after, search }, { show, sort }) => {
     const order = sortable.find((one) => one === sort?.replace(/^-/, ''));
+    const selection = offered.find((name) => name === show);
     const { enterprises } = await visit.query(document, {
       after,
       search,
       membership: show === 'FORMER' ? 'FORMER' : 'MEMBER',
-      only: offered.find((one) => one === show) ?? null,
+      only: selection ? apiFilters[selection] : null,
       orderBy: orders[order ?? 'name'],
       descending: Boolean(order && sort?.startsWith('-')),
       hasFigures: seesFigures && !isDownload(visit),
@@ -165,12 +151,11 @@ export async function members(visit: MemberVisit): Promise<PageContent> {
 function withVisibleFigures(one: Member): Member {
   const { id, name, memberNumber, village, mandates } = one;
   const figure = <Name extends keyof Member>(field: Name) => unlessWithheld(() => one[field]) ?? null;
-  const figures = { participation: figure('participation'), record: figure('record'), savings: figure('savings') };
+  const figures = { results: figure('results'), record: figure('record') };
   return { id, name, memberNumber, village, mandates, ...figures, owed: figure('owed') };
 }
 
-const hasHistory = ({ participation, record, savings }: Member): boolean =>
-  Boolean(participation?.invited || record?.entries.length || savings?.length);
+const hasHistory = ({ results, record }: Member): boolean => Boolean(results?.actions || record?.entries.length);
 
 function contactColumns(visit: MemberVisit): Columns {
   const { t, format, linkTo } = visit;
@@ -196,18 +181,10 @@ function contactColumns(visit: MemberVisit): Columns {
   };
 }
 
-const figureColumns = (visit: MemberVisit, { t, format } = visit): Columns => ({
+const figureColumns = ({ t, format }: MemberVisit): Columns => ({
   tookPart: {
     label: t('people.members.tookPart'),
-    cell: ({ participation: part }) =>
-      part?.invited ? (
-        <>
-          {t('results.share', { k: part.tookPart, n: part.invited })}
-          <Meter value={part.tookPart} of={part.invited} />
-        </>
-      ) : (
-        '–'
-      ),
+    cell: ({ results }) => (results?.actions ? t('people.members.actionCount', { count: results.actions }) : '–'),
   },
   record: {
     label: t('people.members.record'),
@@ -221,7 +198,7 @@ const figureColumns = (visit: MemberVisit, { t, format } = visit): Columns => ({
         '–'
       ),
   },
-  saved: { label: t('audit.savings.saving'), value: (one) => splitSavings(visit, one.savings).total ?? '–' },
+  saved: { label: t('audit.savings.saving'), value: ({ results }) => results?.saved ?? '–' },
   owed: {
     label: t('people.members.owes'),
     value: ({ owed }) => owed?.open ?? '–',

@@ -74,6 +74,10 @@ export const basketFields = graphql(`
         code
         name
         unit
+        priceAlone {
+          amount
+          currency
+        }
         unitDecimals
       }
       unitPrice {

@@ -15,7 +15,7 @@ import { ClusterHeader, type Chosen } from './header';
 const document = graphql(`
   query Cycle($id: ID!, $start: DateTime!, $end: DateTime!) {
     cluster(id: $id) {
-      months(start: $start, end: $end) {
+      months(periodStartsAt: $start, periodEndsAt: $end) {
         asOf
         members
         plans
@@ -24,7 +24,7 @@ const document = graphql(`
         withoutAgent
         trained
         actions
-        takingPart
+        takingPart: participants
         saved
         linked
       }

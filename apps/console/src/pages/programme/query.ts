@@ -166,8 +166,8 @@ export const programmeDocument = graphql(
           ...PlanFields
         }
         targets(version: $version) {
-          first
-          reached
+          first: atStart
+          reached: achieved
           firms
           members
         }

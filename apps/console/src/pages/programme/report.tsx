@@ -21,21 +21,21 @@ const document = graphql(
         plans {
           ...PlanFields
         }
-        targets(start: $start, end: $end) {
+        targets(periodStartsAt: $start, periodEndsAt: $end) {
           name
           indicator
           level
           value
-          first
-          reached
+          first: atStart
+          reached: achieved
           firms
           members
         }
         firmTotals {
           ...FirmTotalsFields
         }
-        results(start: $start, end: $end) {
-          members
+        results(periodStartsAt: $start, periodEndsAt: $end) {
+          members: participants
           saved {
             amount
             currency

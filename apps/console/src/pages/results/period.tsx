@@ -1,8 +1,9 @@
-// The period and the cluster whose results are shown. Both are part of the address.
+// The period, the cluster and the kind whose results are shown. They are part of the address.
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { readPeriod, PeriodForm } from '../../parts/pickers/period';
 import { getStartOfDay, lastTwelveMonths, type Period } from '../../parts/results/months';
 import { Field, Tabs } from '../../components';
+import { uses } from '../../components/shell/sections';
 import type { Clusters } from './query';
 
 /** The days that the address names, as far as they lie between the founding and today. Undefined if none does. */
@@ -14,22 +15,35 @@ export function chosenPeriod(visit: MemberVisit, foundedAt: string): Period | un
   return start < end ? { start: new Date(start).toISOString(), end: new Date(end).toISOString() } : undefined;
 }
 
+const pagesOfKinds = {
+  BULK_PURCHASE: 'purchases',
+  ORDER_ROUND: 'rounds',
+  SHARED_ASSET: 'equipment',
+  CONSORTIUM: 'consortia',
+  JOINT_SALE: 'sales',
+  CAMPAIGN: 'campaigns',
+} as const;
+
+export const kinds = Object.keys(pagesOfKinds) as (keyof typeof pagesOfKinds)[];
+
 interface ChoiceProps {
   readonly foundedAt: string;
   readonly clusters: Clusters;
   readonly clusterId: string | undefined;
+  readonly kind: string | undefined;
 }
 
 /** Tabs for the usual periods, and a form for any other. */
-export function Choice({ foundedAt, clusters, clusterId }: ChoiceProps) {
-  const { t, format, address, linkAs } = useMemberVisit();
+export function Choice({ foundedAt, clusters, clusterId, kind }: ChoiceProps) {
+  const visit = useMemberVisit();
+  const { t, format, address } = visit;
   const [founded, year] = [format.field(foundedAt), Number(format.field(format.now).slice(0, 4))];
   const tab = (label: string, from = '', until = '') => {
     const query = new URLSearchParams(
-      Object.entries({ from, until, cluster: clusterId ?? '' }).filter(([, value]) => value),
+      Object.entries({ from, until, cluster: clusterId ?? '', kind: kind ?? '' }).filter(([, value]) => value),
     );
     const isCurrent = ['from', 'until'].every((name) => (address.searchParams.get(name) || null) === query.get(name));
-    return { label, isCurrent, href: `${linkAs(undefined, 'results')}?${query}` };
+    return { label, isCurrent, href: `${address.pathname}?${query}` };
   };
   const tabs = [
     tab(t('results.periods.twelveMonths')),
@@ -38,17 +52,22 @@ export function Choice({ foundedAt, clusters, clusterId }: ChoiceProps) {
     founded < `${year}` && tab(t('results.periods.all'), founded),
   ];
   const options = { '': t('results.allClusters'), ...format.namesById(clusters) };
+  const usedKinds = kinds.filter((name) => name === kind || uses(visit, pagesOfKinds[name]));
+  const kindOptions = { '': t('results.allKinds'), ...t.labels('results.kinds', usedKinds) };
   return (
     <>
       <Tabs label={t('results.periods.label')} tabs={tabs} />
-      <details open={clusterId !== undefined || !tabs.some((one) => one && one.isCurrent)}>
-        <summary>{t(clusters.length > 1 ? 'results.otherDatesOrCluster' : 'results.otherDates')}</summary>
-        <PeriodForm>
-          {clusters.length > 1 && (
-            <Field name="cluster" label={t('results.cluster')} options={options} value={clusterId ?? ''} />
-          )}
-        </PeriodForm>
-      </details>
+      <div class="no-print">
+        <details open={Boolean(clusterId ?? kind) || !tabs.some((one) => one && one.isCurrent)}>
+          <summary>{t('results.filters')}</summary>
+          <PeriodForm>
+            {clusters.length > 1 && (
+              <Field name="cluster" label={t('results.cluster')} options={options} value={clusterId ?? ''} />
+            )}
+            <Field name="kind" label={t('common.type')} options={kindOptions} value={kind ?? ''} />
+          </PeriodForm>
+        </details>
+      </div>
     </>
   );
 }

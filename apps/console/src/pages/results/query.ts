@@ -1,4 +1,6 @@
+import type { VariablesOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
+import { figureFields, headlineFields } from '../../parts/results/headline';
 
 export const choicesDocument = graphql(`
   query ResultChoices {
@@ -14,49 +16,42 @@ export const choicesDocument = graphql(`
   }
 `);
 
-export const resultsDocument = graphql(`
-  query Results($start: DateTime!, $end: DateTime!, $clusterId: ID) {
-    results(start: $start, end: $end, clusterId: $clusterId) {
-      months {
-        endsAt
-        tookPart
-        kept {
-          k
-          n
-        }
-      }
-      hardShare
-      savings {
-        basis
-        class
-        members
-        rate
-        saving {
-          amount
-          currency
-        }
-        byMonth {
-          amount
+export const resultsDocument = graphql(
+  `
+    query Results($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {
+      results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
+        ...HeadlineFields
+        uncounted: total {
+          softSaved {
+            amount
+            currency
+          }
+          reportedSales {
+            amount
+            currency
+          }
         }
         byAction {
+          kind
           action {
             __typename
             id
             title
           }
-          members
-          rate
-          baselineCost {
+          ...ThreeFigures
+          membersSaved {
             amount
             currency
           }
-          jointCost {
+          borneByAssociation {
             amount
             currency
           }
-          saving {
-            amount
-            currency
+          account {
+            unpaid {
+              amount
+              currency
+            }
           }
         }
         byMember {
@@ -64,55 +59,36 @@ export const resultsDocument = graphql(`
             id
             name
           }
-          rate
-          baselineCost {
+          actions
+          kept {
+            k
+            n
+          }
+          saved {
             amount
             currency
           }
-          jointCost {
-            amount
-            currency
-          }
-          saving {
-            amount
-            currency
-          }
-        }
-      }
-      tookPart {
-        k
-        n
-      }
-      inactive {
-        enterprise {
-          id
-          name
-        }
-        invited
-        responded
-      }
-      funnel {
-        invited
-      }
-      declined {
-        reason
-        count
-      }
-      kept {
-        k
-        n
-      }
-      keptByKind {
-        kind
-        kept {
-          k
-          n
         }
       }
     }
-  }
-`);
+  `,
+  [headlineFields, figureFields],
+);
 
+export const totalDocument = graphql(
+  `
+    query ResultsBefore($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {
+      results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
+        total {
+          ...ThreeFigures
+        }
+      }
+    }
+  `,
+  [figureFields],
+);
+
+/** The period, the cluster and the kind whose results are shown. */
+export type Selection = VariablesOf<typeof resultsDocument>;
 export type Results = ResultField<typeof resultsDocument, 'results'>;
-export type Savings = Results['savings'][number];
 export type Clusters = ResultField<typeof choicesDocument, 'clusters'>['nodes'];

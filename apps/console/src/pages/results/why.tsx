@@ -1,13 +1,12 @@
-import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, Facts, Figure, SavingBar } from '../../components';
+import { Card, Facts, Figure, Notice, SavingBar } from '../../components';
 import type { Page } from '../../page';
-import { provenSaving, stageFields } from '../../parts/money/gain';
-import { isZero } from '../../parts/money/amounts';
+import { isCompared, savingFields } from '../../parts/results/calculation';
+import { add, isZero, negate } from '../../parts/money/amounts';
 import { useVisit, type Visit } from '../../visit';
 import { groupBy } from '@jointly/kernel';
 import { sumValues } from '../../components/table/columns';
-import type { Money } from '../../texts/formatter';
+import type { Money, Quantity } from '../../texts/formatter';
 import { withHeader } from '../../parts/page-content';
 
 const document = graphql(
@@ -22,6 +21,13 @@ const document = graphql(
         baselines {
           status
           source
+          schedule {
+            from
+            unitPrice {
+              amount
+              currency
+            }
+          }
           quotedAt
           verifiedBy {
             name
@@ -42,16 +48,13 @@ const document = graphql(
             }
           }
         }
-        savings(enterpriseId: $firm) {
-          class
-          realised {
-            ...StageFields
-          }
+        results(enterpriseId: $firm) {
+          ...SavingFields
         }
       }
     }
   `,
-  [stageFields],
+  [savingFields],
 );
 
 /** Explains a saving: what the member would have paid alone, minus what it paid. Each amount has its source. */
@@ -59,32 +62,37 @@ export const why: Page = async (visit, id) => {
   const { t, format, firm, linkAs } = visit;
   if (!firm || !id) return undefined;
   const { bulkPurchase: purchase } = await visit.query(document, { id, firm: firm.id });
-  const realised = provenSaving(purchase?.savings)?.realised;
-  if (!purchase || !realised) return undefined;
-  const { baselineCost, jointCost, saving } = realised;
+  if (!purchase?.results) return undefined;
+  const { costAlone: baselineCost, costTogether: jointCost, membersSaved: saving } = purchase.results;
   const page = withHeader(
     {
       back: [linkAs(firm.id, 'purchases', purchase.id), purchase.title],
       title: t('saving.title', { firm: firm.name }),
       isNarrow: true,
     },
-    <>
-      <Card>
-        <Figure value={saving} />
-        <SavingBar
-          base={[Number(jointCost.amount), t('saving.costPaid')]}
-          saved={[Number(saving.amount), t('saving.saved')]}
-        />
-        <Facts
-          of={[
-            [t('saving.costAlone'), format.exact(baselineCost)],
-            [t('saving.costPaid'), `−${format.exact(jointCost)}`],
-          ]}
-          total={[t('saving.saved'), format.exact(saving)]}
-        />
-      </Card>
-      <Sources purchase={purchase} realised={realised} />
-    </>,
+    isCompared(purchase.results) ? (
+      <>
+        <Card>
+          <Figure value={saving} />
+          <SavingBar
+            base={[Number(jointCost.amount), t('saving.costPaid')]}
+            saved={[Number(saving.amount), t('saving.saved')]}
+          />
+          <Facts
+            of={[
+              [t('saving.costAlone'), format.exact(baselineCost)],
+              [t('saving.costPaid'), `−${format.exact(jointCost)}`],
+            ]}
+            total={[t('saving.saved'), format.exact(saving)]}
+          />
+        </Card>
+        <Sources purchase={purchase} cost={jointCost} />
+      </>
+    ) : (
+      <Notice>
+        {t('benefits.leftOut.BULK_PURCHASE')} {t('benefits.writtenOffHelp')}
+      </Notice>
+    ),
   );
   return { ...page, title: purchase.title };
 };
@@ -92,42 +100,54 @@ export const why: Page = async (visit, id) => {
 type Purchase = ResultField<typeof document, 'bulkPurchase'>;
 
 /** One line for each kind of cost. What was charged by a wrong invoice and taken back adds up to nothing. */
-function listCosts({ t, format }: Visit, { part }: Purchase): [label: string, amount: string][] {
+function listCosts({ t, format }: Visit, { part }: Purchase, cost: Money): [label: string, amount: string][] {
   const lines = part?.allocations.flatMap((one) => one.lines) ?? [];
-  return [...groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`))].flatMap(([label, ofKind]) => {
-    const sum = sumValues(ofKind.map(({ amount }) => amount)) as Money;
-    return isZero(sum) ? [] : [[label, format.exact(sum)]];
-  });
+  const sums = [...groupBy(lines, ({ kind }) => t(`saving.costKinds.${kind}`))].map(
+    ([label, ofKind]) => [label, sumValues(ofKind.map(({ amount }) => amount)) as Money] as const,
+  );
+  const adjustment = [t('saving.adjustments'), add(cost, ...lines.map(({ amount }) => negate(amount)))] as const;
+  return [...sums, adjustment].filter(([, sum]) => !isZero(sum)).map(([label, sum]) => [label, format.exact(sum)]);
 }
 
 interface SourcesProps {
   readonly purchase: Purchase;
-  readonly realised: ResultOf<typeof stageFields>;
+  readonly cost: Money;
 }
 
 /** Where the price alone comes from, and what the member paid for each kind of cost. */
-function Sources({ purchase, realised }: SourcesProps) {
+function Sources({ purchase, cost }: SourcesProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const alone = purchase.baselines.find(({ status }) => status === 'VERIFIED');
+  const baselines = purchase.baselines.filter(({ status }) => status === 'VERIFIED');
   const acceptedQuantity = purchase.part?.acceptedQuantity;
   return (
     <>
-      {alone && acceptedQuantity && (
+      {acceptedQuantity && (
         <Card title={t('saving.costAlone')}>
-          <p>
-            {t('saving.baselineSource', {
-              amount: format.quantity(acceptedQuantity),
-              source: alone.source,
-              day: format.day(alone.quotedAt),
-            })}{' '}
-            {alone.verifiedBy?.name && t('saving.verifiedBy', { name: alone.verifiedBy.name })}
-          </p>
+          {baselines.map((baseline) => (
+            <Baseline of={baseline} quantity={acceptedQuantity} />
+          ))}
+          {baselines.length > 1 && <small>{t('saving.lowestCounts')}</small>}
         </Card>
       )}
       <Card title={t('saving.costPaid')}>
-        <Facts of={listCosts(visit, purchase)} total={[t('table.total'), format.exact(realised.jointCost)]} />
+        <Facts of={listCosts(visit, purchase, cost)} total={[t('table.total'), format.exact(cost)]} />
       </Card>
     </>
+  );
+}
+
+function Baseline({ of, quantity }: { readonly of: Purchase['baselines'][number]; readonly quantity: Quantity }) {
+  const { t, format } = useVisit();
+  const { source, quotedAt, verifiedBy, schedule } = of;
+  const prices = schedule?.map(({ from, unitPrice }) => {
+    const price = format.perUnit(unitPrice, quantity.unit);
+    return Number(from) > 0 ? t('round.tier', { from: format.number(from), price }) : price;
+  });
+  return (
+    <p>
+      {t('saving.baselineSource', { amount: format.quantity(quantity), source, day: format.day(quotedAt) })}{' '}
+      {verifiedBy?.name && t('saving.verifiedBy', { name: verifiedBy.name })} <small>{prices?.join(' · ')}</small>
+    </p>
   );
 }

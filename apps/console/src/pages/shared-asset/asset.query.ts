@@ -2,7 +2,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultField } from '../../api/graphql';
 import { fundingFields } from '../../parts/funding/query';
 import { proposalFields } from '../../parts/approvals/decisions';
-import { stageFields } from '../../parts/money/gain';
+import { savingFields } from '../../parts/results/calculation';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { dueFields } from '../../parts/tasks/due';
 
@@ -155,6 +155,9 @@ export const assetDocument = graphql(
         maintenancePlan {
           due
         }
+        results(enterpriseId: $firm) @include(if: $isMember) {
+          ...SavingFields
+        }
         hireBaselines {
           per
           source
@@ -274,15 +277,9 @@ export const assetDocument = graphql(
       proposals {
         ...ProposalFields
       }
-      savings(actionId: $id, enterpriseId: $firm) @include(if: $isMember) {
-        class
-        realised {
-          ...StageFields
-        }
-      }
     }
   `,
-  [dueFields, exchangeFields, fundingFields, pastFields, proposalFields, rejectedPaperFields, stageFields, weekFields],
+  [dueFields, exchangeFields, fundingFields, pastFields, proposalFields, rejectedPaperFields, savingFields, weekFields],
 );
 
 export type Booking = ResultField<typeof bookingsDocument, 'sharedAsset'>['bookings']['nodes'][number];

@@ -2,7 +2,7 @@ import { Columns, Stack } from '../../components';
 import { isOpen } from '../../parts/funding/steps';
 import { isStaff, isCoordinator, VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
-import { Gain, provenSaving } from '../../parts/money/gain';
+import { Gain, realisedGain } from '../../parts/money/gain';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import type { AssetData, Asset } from './asset.query';
 import { Booked, comingBookings, Displaced } from './booked';
@@ -56,13 +56,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
   const aside = (
     <>
       {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}
-      {firm && (
-        <Gain
-          of={provenSaving(data.savings)?.realised}
-          title={t('common.youSaved')}
-          comparison="equipment.comparison"
-        />
-      )}
+      {firm && <Gain of={realisedGain(asset.results)} title={t('common.youSaved')} comparison="equipment.comparison" />}
       <Prices asset={asset} />
       <Downtime asset={asset} />
       <AssetSteps asset={asset} also={['correctUse']} />

@@ -7,7 +7,7 @@ import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
 import { Changes } from './changes';
 import { RecordInBrief } from '../members/record-in-brief';
-import { getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
+import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from './proposal';
 
 /** The texts `approval.ask.<name>` of a question, with the fields that each one states. The first that fits is used. */
 const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
@@ -66,6 +66,7 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
       proposal={proposal}
       title={title}
       aside={aside}
+      pricesOf={['BASELINE', 'AWARD', 'BUDGET'].includes(kind) ? getAction(proposal)?.id : undefined}
       isDoubtful={warnings.length > 0 || isDearer(changes ?? [])}
       {...(number && { paper: t('approval.invoicePaper', { number }) })}
       {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}

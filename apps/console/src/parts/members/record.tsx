@@ -1,7 +1,7 @@
 // A member's record: what it kept, what was late or broken, and what would raise its reliability.
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
-import { Card, Checks, Facts, Table, Ticks, type WithChildren } from '../../components';
+import { Card, Checks, Facts, Stack, Table, Ticks, type WithChildren } from '../../components';
 import { uses } from '../../components/shell/sections';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
@@ -16,9 +16,8 @@ const document = graphql(`
         overdue
         goodRecord
       }
-      participation {
-        invited
-        tookPart
+      results {
+        actions
       }
       record {
         kept {
@@ -68,8 +67,8 @@ export async function loadRecord(visit: MemberVisit, id: string) {
   const data = await visit.query(document, { id });
   const figures = unlessWithheld(() => data.enterprise && { ...data.enterprise });
   if (!figures?.record || !figures.reliability) return undefined;
-  const { record, reliability, participation } = figures;
-  return { ...record, reliability, participation };
+  const { record, reliability, results } = figures;
+  return { ...record, reliability, actions: results?.actions ?? 0 };
 }
 
 type MemberRecord = NonNullable<Awaited<ReturnType<typeof loadRecord>>>;
@@ -85,7 +84,7 @@ interface RecordProps extends WithChildren {
 export function RecordCard({ of, children }: RecordProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { kept, participation: part, entries, notKept, reliability } = of;
+  const { kept, actions, entries, notKept, reliability } = of;
   return (
     <>
       <Card
@@ -95,20 +94,33 @@ export function RecordCard({ of, children }: RecordProps) {
         footer={children}
       >
         {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
-        <small>
-          {t('memberRecord.about')} {uses(visit, 'equipment') && t('memberRecord.aboutBookings')}
-        </small>
         <Facts
           of={[
-            part && [t('people.members.tookPart'), t('people.members.ofActions', part)],
+            [t('people.members.tookPart'), t('people.members.actionCount', { count: actions })],
             reliability.expected && [t('memberRecord.reliability'), reliabilityInWords(visit, reliability.expected)],
           ]}
         />
-        <small>{t(reliability.expected ? 'memberRecord.formula' : 'memberRecord.tooFewMonths')}</small>
-        <Checks of={adviceFor(visit, of).map((text) => ({ text }))} />
+        <Explanation of={of} />
       </Card>
       {notKept.length > 0 && <NotKept of={of} />}
     </>
+  );
+}
+
+function Explanation({ of }: RecordProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  return (
+    <details>
+      <summary>{t('memberRecord.explain')}</summary>
+      <Stack isTight>
+        <small>
+          {t('memberRecord.about')} {uses(visit, 'equipment') && t('memberRecord.aboutBookings')}
+        </small>
+        <small>{t(of.reliability.expected ? 'memberRecord.formula' : 'memberRecord.tooFewMonths')}</small>
+        <Checks of={adviceFor(visit, of).map((text) => ({ text }))} />
+      </Stack>
+    </details>
   );
 }
 

@@ -22,9 +22,20 @@ export function priced({ amount, currency }: Money): Money {
 
 export const subtract = (money: Money, other: Money): Money => ({ ...money, amount: less(money.amount, other.amount) });
 
+export const add = (money: Money, ...others: readonly Money[]): Money => ({
+  ...money,
+  amount: others.reduce((sum, { amount }) => plus(sum, amount), money.amount),
+});
+
+export const negate = (money: Money): Money => ({ ...money, amount: less('0', money.amount) });
+
 export const withoutSign = (money: Money): Money => ({ ...money, amount: money.amount.replace('-', '') });
 
 export const isZero = ({ amount }: Pick<Money, 'amount'>): boolean => Number(amount) === 0;
+
+/** `Facts` and `Table` leave out what is undefined. */
+export const unlessZero = (money: Money | undefined): Money | undefined =>
+  money && !isZero(money) ? money : undefined;
 
 /** False if there is no amount. */
 export const isAboveZero = (money: Pick<Money, 'amount'> | null | undefined): boolean => Number(money?.amount) > 0;

@@ -16,3 +16,12 @@ export function lastTwelveMonths(visit: Visit): Period {
   const today = getStartOfDay(visit, visit.format.now);
   return { start: moment(today.with({ day: 1 }).subtract({ months: 11 })), end: moment(today.add({ days: 1 })) };
 }
+
+/** As many days just before a period. If it begins with a month and lasts four weeks or more, as many whole months. */
+export function periodBefore(visit: Visit, { start, end }: Period): Period {
+  const firstDay = getStartOfDay(visit, start);
+  const length = (unit: 'days' | 'months') =>
+    firstDay.until(getStartOfDay(visit, end), { largestUnit: unit, smallestUnit: unit, roundingMode: 'ceil' });
+  const isByMonth = firstDay.day === 1 && length('days').days >= 28;
+  return { start: moment(firstDay.subtract(length(isByMonth ? 'months' : 'days'))), end: start };
+}

@@ -91,6 +91,14 @@ export const memberDocument = graphql(
             dueAt
             charge {
               id
+              dueAt
+              furtherParts {
+                dueAt
+                open {
+                  amount
+                  currency
+                }
+              }
               open {
                 amount
                 currency

@@ -36,7 +36,16 @@ export function prepaymentTerms({ t, format }: Visit, quoted: NonNullable<Parts[
 export function Bill({ firm, purchase, invoices }: Parts & { readonly invoices: readonly MemberInvoice[] }) {
   const { t, format, linkAs } = useMemberVisit();
   const bills = purchase.part?.allocations ?? [];
-  const openBills = bills.filter(({ settled }) => !settled);
+  // A bill that was issued again can have parts with different due dates.
+  const openBills = bills
+    .filter(({ settled }) => !settled)
+    .flatMap(({ amount, charge, dueAt }) =>
+      charge
+        ? [charge, ...charge.furtherParts]
+            .filter(({ open }) => !isZero(open))
+            .map((part) => ({ open: part.open, dueAt: part.dueAt ?? dueAt }))
+        : { open: amount, dueAt },
+    );
   const latestBill = bills.at(-1);
   if (!latestBill) return null;
   const footer = (
@@ -47,9 +56,9 @@ export function Bill({ firm, purchase, invoices }: Parts & { readonly invoices: 
   );
   return (
     <Card title={t(openBills.length > 0 ? 'purchase.toPay' : 'purchase.allPaid')} footer={footer}>
-      {openBills.map(({ amount, charge, dueAt }) => (
+      {openBills.map(({ open, dueAt }) => (
         <Row>
-          <Figure value={charge?.open ?? amount} />
+          <Figure value={open} />
           <Badge tone={dueAt > format.now ? 'wait' : 'bad'}>{t('purchase.due', { day: format.lastDay(dueAt) })}</Badge>
         </Row>
       ))}

@@ -1,12 +1,11 @@
 // The figures at the top of a purchase's page for officers.
 import Decimal from 'decimal.js';
 import { Meter, Stat, Stats } from '../../../components';
-import type { Money } from '../../../texts/formatter';
 import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
 import { askedNotOrdered } from './answers';
 import { isOver } from '../stage';
 import type { OfPurchase } from './data';
-import { isAboveZero } from '../../../parts/money/amounts';
+import { ActionSavings, type ActionSaving } from '../../../parts/results/action-savings';
 
 /** How far the purchase is from its minimum. Until members can order, their requests count. */
 export function BeforeOrder({ purchase }: OfPurchase) {
@@ -47,7 +46,7 @@ export function BeforeOrder({ purchase }: OfPurchase) {
 }
 
 /** What was saved, what was ordered, and what it costs. */
-export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving: Money | undefined }) {
+export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving: ActionSaving }) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
   const { confirmation, acceptedQuantity, award, item } = purchase;
@@ -55,14 +54,11 @@ export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving:
   if (!quantity) return null;
   return (
     <Stats>
-      {saving && isAboveZero(saving) && (
-        <Stat
-          label={t('saving.membersSaved')}
-          value={saving}
-          isSaved
-          href={keepsBooks(visit) ? linkTo('results') : undefined}
-        />
-      )}
+      <ActionSavings
+        of={saving}
+        label={t('saving.membersSaved')}
+        href={keepsBooks(visit) ? linkTo('results') : undefined}
+      />
       <Stat label={t('purchase.figures.ordered')} value={format.quantity(quantity)} note={award?.supplier?.name} />
       {acceptedQuantity && <Stat label={t('purchase.figures.accepted')} value={format.quantity(acceptedQuantity)} />}
       {landedCost && (

@@ -122,6 +122,7 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
           value={missingQuantity.gt(0) ? missingQuantity.toFixed() : undefined}
         />
         <Input name="reference" label={t('purchase.fields.deliveryNote')} />
+        <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />
         <Input name="collection" label={t('purchase.collection.label')} />
         <Input name="evidence" />
       </>

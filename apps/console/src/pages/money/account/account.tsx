@@ -8,7 +8,7 @@ import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, useVisit, type Firm, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
-import { countedFrom, describeDays, entryName, withJoinedSteps } from '../items/entry-name';
+import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { DueBadge } from '../items/item-words';
 import { noticeFields } from './notice.query';
 import { cashierFields, PayTo } from '../../../parts/money/pay-to';

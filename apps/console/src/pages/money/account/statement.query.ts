@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import type { MemberVisit } from '../../../visit';
-import { entryName, withJoinedSteps } from '../items/entry-name';
+import { entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { readPeriod } from '../../../parts/pickers/period';
 import { sealFields } from '../../../parts/print/seal';
 import { subtract } from '../../../parts/money/amounts';

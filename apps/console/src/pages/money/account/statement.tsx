@@ -5,7 +5,7 @@ import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { billFor } from '../../../parts/money/bill';
-import { countedFrom } from '../items/entry-name';
+import { countedFrom } from '../../../parts/money/entry-name';
 import { PeriodForm, readPeriod } from '../../../parts/pickers/period';
 import { printPage } from '../../../parts/page-content';
 import { Seal } from '../../../parts/print/seal';
@@ -18,8 +18,10 @@ export async function statement(visit: MemberVisit, id: string): Promise<PageCon
   const page = isDownload(visit) ? undefined : { after: address.searchParams.get('after') || null };
   const [found, issuer] = await Promise.all([loadStatement(visit, id, page), loadIssuer(visit)]);
   if (!found) return undefined;
+  // A member may read its own account in a consortium's book, but not the book.
+  const back = visit.firm?.id === id ? ([visit.linkTo('money'), t('money.title')] as const) : backToBook(visit);
   const printed = printPage(
-    { back: backToBook(visit), title: found.name, actions: <DownloadMenu /> },
+    { back, title: found.name, actions: <DownloadMenu /> },
     <>
       <PeriodForm />
       <StatementSheet of={found} issuer={issuer} />

@@ -27,6 +27,13 @@ export const invoiceFields = graphql(`
     issuedAt
     deliveredAt
     dueAt
+    increase {
+      dueAt
+      amount {
+        amount
+        currency
+      }
+    }
     action {
       id
       title
@@ -119,7 +126,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
   const { t, format } = useVisit();
   const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, action, taxes, total, prepaid } =
     invoice;
-  const { paymentAccount: account, paymentReference, replacesNumber, replacedByNumber } = invoice;
+  const { paymentAccount: account, paymentReference, replacesNumber, replacedByNumber, increase } = invoice;
   const taxLines = taxes.map(
     ({ rate, net, tax }) => [t('invoices.taxOn', { rate: format.percent(rate), net: format.exact(net) }), tax] as const,
   );
@@ -139,6 +146,10 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
           [t('invoices.issued'), format.dayAndYear(issuedAt)],
           [t('invoices.delivered'), format.dayAndYear(deliveredAt)],
           kind === 'INVOICE' && [t('invoices.due'), format.dayAndYear(lastMomentBefore(dueAt))],
+          increase && [
+            t('invoices.increaseDue', { amount: format.money(increase.amount) }),
+            format.dayAndYear(lastMomentBefore(increase.dueAt)),
+          ],
         ]}
       />
       <Lines invoice={invoice} />

@@ -5,7 +5,7 @@ import { lastMomentBefore } from '../../../texts/moments';
 import { useVisit, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
-import { entryName } from './entry-name';
+import { entryName } from '../../../parts/money/entry-name';
 import type { Item } from './items.query';
 import { isZero } from '../../../parts/money/amounts';
 

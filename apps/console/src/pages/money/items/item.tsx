@@ -10,7 +10,7 @@ import { loadBook, withQuery } from '../book';
 import { CheckNotice } from './check-notice';
 import { correctedFields, CorrectForm } from './correct-form';
 import { differenceFields, factsOfDifference } from './difference';
-import { describeDays } from './entry-name';
+import { describeDays } from '../../../parts/money/entry-name';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
 import { PayForm, ReverseForm, WriteOffForm, type ItemProps } from './item-forms';
 import { DueBadge, findFlaw, hasReceipt, isCredit, getItemWords } from './item-words';

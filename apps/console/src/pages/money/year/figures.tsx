@@ -66,7 +66,7 @@ type Parts = ReturnType<typeof buildParts>;
 export function PartTables({ of, parts }: { readonly of: Statement; readonly parts: readonly (keyof Parts)[] }) {
   const all = buildParts(useVisit(), of);
   return parts.map(
-    (name) => (name !== 'saved' || of.membersSaved.length > 0) && <PartTable part={all[name]} statement={of} />,
+    (name) => (name !== 'saved' || all.saved.lines.length > 0) && <PartTable part={all[name]} statement={of} />,
   );
 }
 

@@ -7,7 +7,7 @@ import { joinWithCommas } from '../../../texts/join';
 import { isDownload, type MemberVisit } from '../../../visit';
 import type { Book } from '../book';
 import { billFor } from '../../../parts/money/bill';
-import { entryName } from '../items/entry-name';
+import { entryName } from '../../../parts/money/entry-name';
 import { getTexts } from '../payments/payments';
 import { groupName } from '../../../parts/money/group-name';
 

@@ -5,7 +5,7 @@ import { sumValues } from '../../../components/table/columns';
 import type { Money } from '../../../texts/formatter';
 import type { MemberVisit, Visit } from '../../../visit';
 import type { Book } from '../book';
-import { subtract } from '../../../parts/money/amounts';
+import { subtract, isZero, negate } from '../../../parts/money/amounts';
 import { groupName } from '../../../parts/money/group-name';
 import type { Year } from './years';
 
@@ -100,6 +100,22 @@ const document = graphql(
         previousSurplus {
           ...YearMoney
         }
+        borneByAssociation {
+          amount {
+            ...YearMoney
+          }
+          previous {
+            ...YearMoney
+          }
+        }
+        saved {
+          amount {
+            ...YearMoney
+          }
+          previous {
+            ...YearMoney
+          }
+        }
         membersSaved {
           isHard
           amount {
@@ -150,8 +166,23 @@ export interface Part extends Pick<Line, 'isOfYear'> {
 
 type Section = 'income' | 'expenses' | 'assets' | 'liabilities' | 'funds';
 
+/** Proven savings, less what the association bore. Estimates come last, since they are in no total. */
+function listSavings(t: Visit['t'], { membersSaved, borneByAssociation: borne, saved }: Statement): Line[] {
+  const linesOf = (isHard: boolean): Line[] =>
+    membersSaved
+      .filter((line) => line.isHard === isHard)
+      .map(({ amount, previous }) => ({ label: t(isHard ? 'year.savedHard' : 'year.savedSoft'), amount, previous }));
+  if (!borne || !saved || [borne.amount, borne.previous].every(isZero)) return [...linesOf(true), ...linesOf(false)];
+  return [
+    ...linesOf(true),
+    { label: t('results.borne'), amount: negate(borne.amount), previous: negate(borne.previous) },
+    { label: t('results.saved'), ...saved, isSubtotal: true },
+    ...linesOf(false),
+  ];
+}
+
 export function buildParts({ t }: Visit, statement: Statement) {
-  const { surplus, previousSurplus, membersSaved } = statement;
+  const { surplus, previousSurplus } = statement;
   const linesOf = (section: Section, groups = /./): Line[] =>
     statement[section].rows
       .filter(({ group }) => groups.test(group))
@@ -177,10 +208,6 @@ export function buildParts({ t }: Visit, statement: Statement) {
     isOfYear: name === 'income' || name === 'expenses',
   });
   const result = { label: t('year.result'), amount: surplus, previous: previousSurplus, isOfYear: true };
-  const saved = membersSaved.map(({ isHard, ...amounts }) => ({
-    label: t(isHard ? 'year.savedHard' : 'year.savedSoft'),
-    ...amounts,
-  }));
   return {
     income: part('income'),
     expenses: { ...part('expenses'), result },
@@ -193,6 +220,6 @@ export function buildParts({ t }: Visit, statement: Statement) {
       ...withSubtotal('debts', linesOf('liabilities')),
       ...withSubtotal('funds', [...linesOf('funds'), result]),
     ]),
-    saved: { title: t('year.parts.saved'), lines: saved, isOfYear: true } satisfies Part,
+    saved: { title: t('year.parts.saved'), lines: listSavings(t, statement), isOfYear: true } satisfies Part,
   };
 }

@@ -9,11 +9,14 @@ import { articleColumn, quantityColumn } from '../article-lines';
 interface LinesProps {
   readonly lines: Basket['lines'];
   readonly title?: string;
+  /** With them, a member can check its saving. */
+  readonly hasShopPrices?: boolean;
+  readonly unprovenArticles?: readonly string[] | null;
   readonly isBare?: boolean;
 }
 
 /** What a member wants and, after the order, what it gets. */
-export function BasketLines({ lines, ...look }: LinesProps) {
+export function BasketLines({ lines, hasShopPrices = false, unprovenArticles, ...look }: LinesProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const isOrdered = lines.some(({ taken }) => taken !== null);
@@ -35,6 +38,13 @@ export function BasketLines({ lines, ...look }: LinesProps) {
           note: ({ article }) => shownCode(visit, article),
         },
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
+        alone: hasShopPrices &&
+          lines.some(({ article }) => article.priceAlone) && {
+            label: t('round.shopPrice'),
+            value: ({ article }) => article.priceAlone && priced(article.priceAlone),
+            note: ({ article }) => unprovenArticles?.includes(article.code) && t('results.estimatedHelp'),
+            place: 'brief',
+          },
         wanted: {
           ...quantityColumn(t('round.wanted'), 'quantity'),
           note: ({ most, quantity }) => most !== quantity && t('round.basket.upTo', { most: format.number(most) }),

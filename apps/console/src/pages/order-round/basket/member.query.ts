@@ -1,6 +1,7 @@
 import { graphql, type ResultField } from '../../../api/graphql';
 import { proposalFields } from '../../../parts/approvals/decisions';
 import { basketFields, roundFields } from '../fields.query';
+import { actionSavingFields } from '../../../parts/results/action-savings';
 
 export const memberDocument = graphql(
   `
@@ -9,6 +10,10 @@ export const memberDocument = graphql(
         ...RoundFields
         progress
         disclosure
+        unprovenArticles
+        results(enterpriseId: $enterpriseId) {
+          ...ActionSavingFields
+        }
         proposals {
           ...ProposalFields
         }
@@ -50,10 +55,6 @@ export const memberDocument = graphql(
               amount
               currency
             }
-            saving {
-              amount
-              currency
-            }
           }
         }
         lastBasket(enterpriseId: $enterpriseId) {
@@ -75,7 +76,7 @@ export const memberDocument = graphql(
       }
     }
   `,
-  [roundFields, basketFields, proposalFields],
+  [actionSavingFields, roundFields, basketFields, proposalFields],
 );
 
 export type MemberRound = ResultField<typeof memberDocument, 'orderRound'>;

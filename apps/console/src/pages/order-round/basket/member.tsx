@@ -14,6 +14,7 @@ import { BasketLines } from './lines';
 import { memberDocument, type MemberRound } from './member.query';
 import { loadToFill, ToFillContext } from './to-fill';
 import { withHeader } from '../../../parts/page-content';
+import { ActionSavings } from '../../../parts/results/action-savings';
 
 interface Props {
   readonly round: MemberRound;
@@ -96,15 +97,15 @@ function WhatHappensNext({ round }: Props) {
   );
 }
 
-function Bill({ round: { id, basket } }: Props) {
+function Bill({ round: { id, basket, results } }: Props) {
   const visit = useMemberVisit();
-  const { t, linkTo } = visit;
-  const { total, saving, ...parts } = basket!.bill!;
+  const { t, linkTo, firm } = visit;
+  const { total, ...parts } = basket!.bill!;
   return (
     <>
       <Stats>
         <Stat label={t('round.basket.yourBill')} value={total} />
-        {saving && <Stat label={t('common.youSaved')} value={saving} isSaved />}
+        <ActionSavings of={results} label={t('common.youSaved')} href={firm && linkTo('benefits', firm.id, id)} />
       </Stats>
       <Card>
         <Facts of={describeSums(visit, parts, ['goods', 'freight', 'other', 'fee', 'tax'])} />
@@ -168,7 +169,12 @@ function Summary({ round }: Props) {
       <Standing round={round} />
       {phase !== 'BILLED' && <Progress round={round} />}
       {basket && (isFilled || basket.lines.some(({ taken }) => taken !== null)) && (
-        <BasketLines lines={basket.lines} title={t('round.basket.yours')} />
+        <BasketLines
+          lines={basket.lines}
+          title={t('round.basket.yours')}
+          hasShopPrices={phase === 'BILLED'}
+          unprovenArticles={round.unprovenArticles}
+        />
       )}
       {basket?.lines.some(({ unsigned }) => isPositive(unsigned)) && (
         <Notice>

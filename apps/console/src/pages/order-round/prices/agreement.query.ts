@@ -37,6 +37,7 @@ const agreementFields = graphql(
       }
       versions {
         version
+        unprovenArticles
         status
         proposedAt
         rejection

@@ -56,7 +56,7 @@ async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposa
 
 function CurrentTerms({ agreement }: AgreementProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const { terms, priceList } = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
+  const { terms, priceList, unprovenArticles } = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
   const used = unlessWithheld(() => agreement.ceiling);
   return (
     <Card
@@ -65,6 +65,9 @@ function CurrentTerms({ agreement }: AgreementProps) {
       action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}
     >
       <TermsFacts terms={terms} />
+      {unprovenArticles?.[0] && (
+        <Notice>{t('round.agreement.unproven', { codes: format.list(unprovenArticles) })}</Notice>
+      )}
       {used && (
         <div>
           <p>

@@ -1,7 +1,7 @@
 // Imports a supplier's price list from a file or from pasted cells.
 import { prices, type ListedArticle } from '@jointly/tables';
 import { Decimal } from 'decimal.js';
-import { Card, EmptyState, Field, FollowUpButton, LinkButton, type TableColumns } from '../../../components';
+import { Card, EmptyState, Field, FollowUpButton, LinkButton, Notice, type TableColumns } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
 import { ListForm } from '../../../parts/lists/list-form';
@@ -11,8 +11,9 @@ import { priced } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties';
 import { joinWithDots } from '../../../texts/join';
-import type { MemberVisit } from '../../../visit';
+import { useVisit, type MemberVisit } from '../../../visit';
 import { allAgreements, versionWith } from './agreement.query';
+import { isSeveralTimes } from '../../../parts/prices-alone/gaps';
 
 const mostArticles = 10_000;
 
@@ -58,6 +59,17 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
       place: 'brief',
     },
   };
+}
+
+const mostNamed = 10;
+
+function HighShopPrices({ rows }: { readonly rows: readonly TakenRow<ListedArticle>[] }) {
+  const { t, format } = useVisit();
+  const high = rows.filter(({ value }) => isSeveralTimes(Number(value.priceAlone), Number(value.tiers[0]?.price)));
+  const names = format.list(high.slice(0, mostNamed).map(({ value }) => value.name));
+  return (
+    high.length > 0 && <Notice tone="bad">{t('round.import.highShopPrices', { count: high.length, names })}</Notice>
+  );
 }
 
 async function importForm(visit: MemberVisit, suppliers: Named[]) {
@@ -114,6 +126,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
           ? t('refusal.PRICE_LIST_TOO_LONG', { most: mostArticles })
           : joinWithDots(t('round.articleCount', { count }), t('round.withoutTax'))}
       </p>
+      <HighShopPrices rows={takenRows(list)} />
       {agreement && <p>{t('round.import.sameTerms')}</p>}
     </ListPreview>
   );

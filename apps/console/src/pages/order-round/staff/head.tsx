@@ -10,8 +10,11 @@ import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { printPage, withHeader, type Header } from '../../../parts/page-content';
 import type { Page } from '../../../page';
+import { ActionSavings } from '../../../parts/results/action-savings';
+import { unlessWithheld } from '../../../api/withheld';
 
-function Figures({ round: { order, billing, orderedAt, terms, billedAt } }: StaffProps) {
+function Figures({ round }: StaffProps) {
+  const { order, billing, orderedAt, terms, billedAt } = round;
   const { t, format } = useVisit();
   if (!order) return null;
   const saving = billing ? billing.saving : order.savingOnGoods;
@@ -20,23 +23,18 @@ function Figures({ round: { order, billing, orderedAt, terms, billedAt } }: Staf
     !orderedAt &&
     terms.minimumOrder &&
     t('round.figures.minimum', { goods: format.exact(order.goods), minimum: format.exact(terms.minimumOrder) });
-  const saved = saving && (
-    <Stat
-      label={t(billedAt ? 'saving.membersSaved' : 'round.figures.willSave')}
-      value={saving}
-      note={!billing && t('round.basket.beforeCosts')}
-      isSaved
-    />
+  const expected = saving && (
+    <Stat label={t('round.figures.willSave')} value={saving} note={!billing && t('round.basket.beforeCosts')} isSaved />
   );
   return (
     <Stats>
-      {billedAt && saved}
+      {billedAt && <ActionSavings of={unlessWithheld(() => round.results)} label={t('saving.membersSaved')} />}
       {billing?.isBilled ? (
         <Stat label={t('round.figures.billed')} value={billing.total} />
       ) : (
         <Stat label={t(orderedAt ? 'round.ordered' : 'round.figures.soFar')} value={order.total} note={minimum} />
       )}
-      {!billedAt && saved}
+      {!billedAt && expected}
       <Stat label={t('round.figures.members')} value={order.basketCount} />
       {!orderedAt && <Stat label={t('round.figures.unfilled')} value={unfilled} />}
     </Stats>

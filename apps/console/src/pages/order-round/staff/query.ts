@@ -5,6 +5,7 @@ import type { MemberVisit } from '../../../visit';
 import { waitingFields } from '../decisions';
 import { roundFields } from '../fields.query';
 import { paperFields } from './invoice.query';
+import { actionSavingFields } from '../../../parts/results/action-savings';
 
 const document = graphql(
   `
@@ -132,6 +133,9 @@ const document = graphql(
             }
           }
         }
+        results {
+          ...ActionSavingFields
+        }
         billing {
           isBilled
           goods {
@@ -170,7 +174,7 @@ const document = graphql(
       }
     }
   `,
-  [roundFields, waitingFields, paperFields],
+  [actionSavingFields, roundFields, waitingFields, paperFields],
 );
 
 type Answer = ResultField<typeof document, 'orderRound'>;

@@ -36,6 +36,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
         start={lines.length}
         articles={articles.pageInfo.hasNextPage ? undefined : others}
       />
+      {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}
       <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>
         <button class="primary">{t(receivedAt ? 'round.receipt.save' : 'round.receipt.submit')}</button>

@@ -28,7 +28,7 @@ const document = graphql(`
         name
         indicator
         value
-        reached
+        reached: achieved
         firms
         members
       }
@@ -55,7 +55,7 @@ const targetsDocument = graphql(`
         name
         indicator
         value
-        reached
+        reached: achieved
         firms
         members
       }

@@ -14,8 +14,14 @@ const document = graphql(
   `
     query MyDay($quarter: DateTime!) {
       totals: quarterTotals(at: $quarter) {
-        members
-        takingPart
+        participants {
+          k
+          n
+        }
+        achieved {
+          amount
+          currency
+        }
         saved {
           amount
           currency

@@ -2,13 +2,15 @@ import { sumBy } from 'es-toolkit';
 import { Card, EmptyState, Field, Table } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { Money } from '../../../texts/formatter';
+import { unlessWithheld } from '../../../api/withheld';
 
 /** An association with its totals; null if there are none that the person may see. */
 interface Group {
   readonly member: MemberVisit;
   readonly totals: {
-    readonly members: number;
-    readonly takingPart: number;
+    readonly participants: { readonly k: number; readonly n: number };
+    /** With later corrections. A programme gets only `saved`, which never changes. */
+    readonly achieved: Money | null;
     readonly saved: Money | null;
   } | null;
 }
@@ -30,7 +32,16 @@ export function Totals({ groups }: { readonly groups: readonly Group[] }) {
   const visit = useVisit();
   const { t, format, address } = visit;
   const groupsWithTotals = groups.flatMap(({ member, totals }) =>
-    totals ? [{ ...totals, name: member.who.association?.name }] : [],
+    totals
+      ? [
+          {
+            members: totals.participants.n,
+            takingPart: totals.participants.k,
+            saved: unlessWithheld(() => totals.achieved) ?? totals.saved,
+            name: member.who.association?.name,
+          },
+        ]
+      : [],
   );
   // Amounts in other currencies are converted to the first one.
   const [commonCurrency = '', ...others] = new Set(groupsWithTotals.flatMap(({ saved }) => saved?.currency ?? []));

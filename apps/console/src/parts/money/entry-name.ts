@@ -1,7 +1,7 @@
 import type { NameIn, Translate } from '@jointly/languages';
-import { joinWithCommas } from '../../../texts/join';
-import type { MemberVisit } from '../../../visit';
-import { plus } from '../../../parts/money/amounts';
+import { joinWithCommas } from '../../texts/join';
+import type { MemberVisit } from '../../visit';
+import { plus } from './amounts';
 
 interface Entry {
   readonly at: string;

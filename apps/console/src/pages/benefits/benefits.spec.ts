@@ -1,0 +1,46 @@
+import { resultRow } from '../../parts/results/rows.fixture';
+import { noMore, shown, visitBy } from '../../shown-pages.fixture';
+import { benefits } from '.';
+
+const birr = (amount: string) => ({ amount, currency: 'ETB' });
+const round = resultRow('Glue', 'ORDER_ROUND', { costAlone: 380, costTogether: 400, membersSaved: -20, billed: 460 });
+const press = resultRow('Press', 'SHARED_ASSET', { invested: 1500 });
+const enterprise = {
+  id: 'mill',
+  name: 'Mill',
+  results: resultRow('', '', { saved: -20, dividends: 30, dues: 50 }),
+  stakes: [{ action: press.action, paidIn: birr('1500.00'), value: birr('1200.00') }],
+};
+const visit = visitBy([], () => ({
+  enterprise,
+  results: { byAction: [round, press] },
+  accountItems: { nodes: [], pageInfo: noMore },
+}));
+const textOf = async (part?: string) =>
+  (await shown(visit, 'benefits', 'mill', part)).replaceAll(/(<[^>]*>|\s)+/g, ' ');
+
+describe('The page "Was it worth it?"', () => {
+  it('adds up losses, dividends, dues and the change in value', async () => {
+    expect(await textOf()).toMatch(/340.00 ETB worse off .* -20.00 .* 30.00 .* -50.00 .* -300.00/);
+  });
+
+  it('shows a machine that the member funded and never used', async () => {
+    expect(await textOf()).toContain('Press No use billed so far 1,500.00 1,200.00');
+  });
+
+  it('shows the billed amount beside the compared cost, and says why they differ', async () => {
+    expect(await textOf()).toContain('Billed 460.00 380.00 400.00 -20.00');
+    expect(await textOf('Glue')).toContain(
+      'Billed 460.00 ETB Not compared 60.00 ETB The saving leaves out tax, deposits',
+    );
+  });
+
+  it('does not exist for somebody who may not see the member’s figures', async () => {
+    expect(
+      await benefits(
+        visitBy([], () => ({ enterprise: { results: null } })),
+        'mill',
+      ),
+    ).toBeUndefined();
+  });
+});

@@ -1,0 +1,160 @@
+// "Was it worth it?": what a member saved and gained, what membership cost it, and what it owns.
+import { Card, Facts, LinkButton, Table } from '../../components';
+import type { Page } from '../../page';
+import { add, isAboveZero, isZero, negate, subtract, unlessZero, withoutSign } from '../../parts/money/amounts';
+import { realisedGain } from '../../parts/money/gain';
+import { withHeader } from '../../parts/page-content';
+import { isCompared, Unproven } from '../../parts/results/calculation';
+import { joinWithDots } from '../../texts/join';
+import { isStaff, useMemberVisit, type Visit } from '../../visit';
+import { actionPage, duesPage } from './sources';
+import { loadBenefits, type ActionRow, type Benefits } from './query';
+
+/** `/benefits/<member>`. The bills are at `/benefits/<member>/<joint action>` and `/benefits/<member>/dues`. */
+export const benefits: Page = async (visit, id = visit.firm?.id, part) => {
+  const { t, format, linkTo } = visit;
+  const found = id && (await loadBenefits(visit, id));
+  if (!found) return undefined;
+  if (part) return part === 'dues' ? duesPage(visit, found) : actionPage(visit, found, part);
+  const name = format.name(found.enterprise);
+  return withHeader(
+    {
+      back: isStaff(visit) ? [linkTo('members', id), name] : [linkTo(), t('navigation.to.home')],
+      title: t('benefits.title'),
+      note: joinWithDots(name, t('results.periods.all')),
+      actions: (
+        <LinkButton href={linkTo('print', 'statement', id)} icon="paper">
+          {t('print.statementTitle')}
+        </LinkButton>
+      ),
+      isNarrow: true,
+    },
+    <>
+      <Balance {...found} />
+      <Savings {...found} />
+      <Dividends {...found} />
+      <Stakes {...found} />
+    </>,
+  );
+};
+
+function Balance({ enterprise, total, stakes }: Benefits) {
+  const { t, format, linkTo } = useMemberVisit();
+  const { saved, gained, account } = total;
+  if (!account) return null;
+  const withoutStakes = add(saved, account.dividends, negate(account.dues));
+  const balance = add(withoutStakes, ...stakes.map(({ value, paidIn }) => subtract(value, paidIn)));
+  const verdict = isZero(balance) ? 'even' : isAboveZero(balance) ? 'ahead' : 'behind';
+  return (
+    <Card title={t(`benefits.verdicts.${verdict}`, { amount: format.money(withoutSign(balance)) })}>
+      <Facts
+        of={[
+          [t('benefits.saved'), subtract(saved, gained)],
+          [t('results.sale.saved'), unlessZero(gained)],
+          [t('benefits.dividends'), unlessZero(account.dividends)],
+          [<a href={linkTo('benefits', enterprise.id, 'dues')}>{t('benefits.dues')}</a>, negate(account.dues)],
+          stakes.length > 0 && [t('benefits.changeInValue'), subtract(balance, withoutStakes)],
+        ]}
+      />
+      <Unproven of={total} />
+    </Card>
+  );
+}
+
+/** The joint action of a row, which leads to the member's bills for it. */
+function useActionColumn({ id }: Benefits['enterprise']) {
+  const { t, linkTo } = useMemberVisit();
+  type Row = Pick<Benefits['stakes'][number], 'action'>;
+  return {
+    label: t('results.action'),
+    value: ({ action }: Row) => action?.title,
+    href: ({ action }: Row) => action && linkTo('benefits', id, action.id),
+  };
+}
+
+const wasUsed = (row: ActionRow): boolean =>
+  isCompared(row) || [row.softSaved, row.account?.billed, row.account?.earned].some(unlessZero);
+
+/** What the account says, where that differs from the compared amount. */
+function describeAccount({ t, format }: Visit, { account, costTogether, incomeTogether, subsidy }: ActionRow) {
+  if (!account) return undefined;
+  const { billed, earned } = account;
+  return joinWithDots(
+    billed.amount !== costTogether.amount && `${t('benefits.billed')} ${format.exact(billed)}`,
+    earned.amount !== incomeTogether.amount && `${t('benefits.earned')} ${format.exact(earned)}`,
+    !isZero(subsidy) && `${t('results.subsidy')} ${format.exact(subsidy)}`,
+  );
+}
+
+function Savings({ enterprise, byAction }: Benefits) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const rows = byAction.filter(wasUsed);
+  const note = (row: ActionRow) =>
+    joinWithDots(
+      row.kind && t(`results.kinds.${row.kind}`),
+      describeAccount(visit, row),
+      !isCompared(row) && t('benefits.notCompared'),
+    );
+  return (
+    <Table
+      id="savings"
+      title={t('audit.savings.saving')}
+      note={t('benefits.savingsHelp')}
+      rows={rows}
+      columns={{
+        action: { ...useActionColumn(enterprise), note },
+        alone: { label: t('results.alone'), value: (row) => realisedGain(row)?.baselineCost, place: 'brief' },
+        together: { label: t('results.together'), value: (row) => realisedGain(row)?.jointCost, place: 'brief' },
+        saving: {
+          label: t('results.saving'),
+          value: 'membersSaved',
+          total: rows.length > 1 || undefined,
+          place: 'key',
+        },
+      }}
+      empty={false}
+    />
+  );
+}
+
+function Dividends({ enterprise, byAction }: Benefits) {
+  const { t } = useMemberVisit();
+  return (
+    <Table
+      id="dividends"
+      title={t('benefits.dividends')}
+      rows={byAction.filter(({ account }) => unlessZero(account?.dividends))}
+      columns={{
+        action: useActionColumn(enterprise),
+        amount: { label: t('common.amount'), value: ({ account }) => account?.dividends, place: 'key' },
+      }}
+      empty={false}
+    />
+  );
+}
+
+function Stakes({ enterprise, stakes, byAction }: Benefits) {
+  const { t } = useMemberVisit();
+  const unused = new Set(
+    byAction.filter((row) => row.kind === 'SHARED_ASSET' && !wasUsed(row)).map(({ action }) => action?.id),
+  );
+  const total = stakes.length > 1 || undefined;
+  return (
+    <Table
+      id="stakes"
+      title={t('benefits.stakes')}
+      note={t('benefits.stakesHelp')}
+      rows={stakes}
+      columns={{
+        action: {
+          ...useActionColumn(enterprise),
+          note: ({ action }) => unused.has(action?.id) && t('benefits.unused'),
+        },
+        paidIn: { label: t('benefits.paidIn'), value: 'paidIn', total, place: 'brief' },
+        value: { label: t('benefits.value'), value: 'value', total, place: 'key' },
+      }}
+      empty={false}
+    />
+  );
+}

@@ -1,0 +1,142 @@
+// What is behind the three figures: the compared amounts, who stayed away and why, and each kind of commitment.
+import { graphql, type ResultField } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import { Card, Columns, Facts, Stack, Table } from '../../components';
+import { memberColumn } from '../../parts/members/member-column';
+import { Calculation, savingFields } from '../../parts/results/calculation';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { AssociationRecord, loadAssociationRecord } from './association-record';
+import type { Selection } from './query';
+
+const document = graphql(
+  `
+    query ResultDetails($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {
+      results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
+        total {
+          ...SavingFields
+          kept {
+            k
+            n
+          }
+        }
+        hardShare
+        byMember {
+          enterprise {
+            id
+            name
+          }
+          actions
+        }
+        inactive {
+          enterprise {
+            id
+          }
+          invited
+          responded
+        }
+        declined {
+          reason
+          count
+        }
+        keptByKind {
+          kind
+          kept {
+            k
+            n
+          }
+        }
+      }
+    }
+  `,
+  [savingFields],
+);
+
+interface Props {
+  readonly of: ResultField<typeof document, 'results'>;
+}
+
+/** Undefined if the viewer's role is limited to another cluster. */
+export async function loadDetails(visit: MemberVisit, selection: Selection) {
+  const data = await visit.query(document, selection);
+  const details = unlessWithheld(() => data.results);
+  if (!details) return undefined;
+  const record = await loadAssociationRecord(visit);
+  return (
+    <>
+      <Columns>
+        <Stack>
+          <Savings of={details} />
+          <Trust of={details} />
+        </Stack>
+        <Stack>
+          <Idle of={details} />
+          <Declined of={details} />
+        </Stack>
+      </Columns>
+      {record?.quarters[0] && <AssociationRecord of={record} />}
+    </>
+  );
+}
+
+function Savings({ of: { total, hardShare } }: Props) {
+  const { t, format } = useVisit();
+  return (
+    <Card
+      title={t('results.calculation')}
+      note={hardShare && t('results.hardShare', { share: format.wholePercent(hardShare, 'floor') })}
+    >
+      <Calculation of={total} label={t('saving.membersSaved')} />
+    </Card>
+  );
+}
+
+function Trust({ of: { total, keptByKind } }: Props) {
+  const { t, linkAs } = useMemberVisit();
+  if (total.kept.n === 0) return null;
+  const weakestFirst = <a href={`${linkAs(undefined, 'members')}?sort=record`}>{t('results.trust.records')}</a>;
+  return (
+    <Card title={t('results.trust.title', total.kept)} note={t('results.trust.help')} footer={weakestFirst}>
+      <Facts of={keptByKind.map(({ kind, kept }) => [t(`memberRecord.kinds.${kind}`), t('results.share', kept)])} />
+    </Card>
+  );
+}
+
+function Idle({ of: { byMember, inactive } }: Props) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const rows = byMember.filter(({ actions }) => actions === 0);
+  const answers = new Map(
+    inactive.map(({ enterprise, responded: k, invited: n }) => [
+      enterprise?.id,
+      n > 0 ? t('results.answeredOf', { k, n }) : t('results.notInvited'),
+    ]),
+  );
+  return (
+    <Table
+      id="inactive"
+      title={t('results.inactive', { count: rows.length })}
+      rows={rows}
+      sort="name"
+      columns={{
+        name: memberColumn(visit),
+        answered: {
+          label: t('results.answered'),
+          value: ({ enterprise }) => answers.get(enterprise?.id),
+          place: 'key',
+        },
+      }}
+      empty={false}
+    />
+  );
+}
+
+function Declined({ of: { declined } }: Props) {
+  const { t, format } = useVisit();
+  if (declined.length === 0) return null;
+  const reasonText = (reason: string) => t.optional(`purchase.declineReasons.${reason}`) ?? t('results.noReason');
+  return (
+    <Card title={t('results.declined')} note={t('results.declinedHelp')}>
+      <Facts of={declined.map(({ reason, count }) => [reasonText(reason), format.number(count)])} />
+    </Card>
+  );
+}

@@ -1,0 +1,122 @@
+// The files that name what savings were compared with, which the page does not show.
+import { gatePrice } from '@jointly/kernel';
+import { graphql, type ResultField } from '../../api/graphql';
+import { Download, Table } from '../../components';
+import type { Sheet } from '../../download';
+import { listHeadings } from '../../download-columns';
+import { nameColumn } from '../../parts/members/member-column';
+import { isZero, negate, priced } from '../../parts/money/amounts';
+import { hasIncome, savingFields, toComparison } from '../../parts/results/calculation';
+import { savingColumns } from '../../parts/results/saving-columns';
+import type { Money } from '../../texts/formatter';
+import { joinWithCommas } from '../../texts/join';
+import { isDownload, useVisit, type MemberVisit, type Visit } from '../../visit';
+import type { Selection } from './query';
+
+const document = graphql(
+  `
+    query ResultFiles($start: DateTime!, $end: DateTime!, $clusterId: ID, $kind: JointActionKind) {
+      results(periodStartsAt: $start, periodEndsAt: $end, clusterId: $clusterId, kind: $kind) {
+        byAction {
+          action {
+            id
+            title
+          }
+          ...SavingFields
+          borneByAssociation {
+            amount
+            currency
+          }
+          account {
+            unpaid {
+              amount
+              currency
+            }
+          }
+        }
+        savings {
+          basis
+          class
+          byAction {
+            action {
+              id
+            }
+          }
+          byMember {
+            enterprise {
+              name
+            }
+            rate
+            baselineCost {
+              amount
+              currency
+            }
+            jointCost {
+              amount
+              currency
+            }
+            saving {
+              amount
+              currency
+            }
+          }
+        }
+      }
+    }
+  `,
+  [savingFields],
+);
+
+type Files = ResultField<typeof document, 'results'>;
+
+/** Sends the file that the address asks for. Programs get members' savings on one basis with `members<place>.download`. */
+export async function loadDownloads(visit: MemberVisit, selection: Selection) {
+  const place = /[?&]members(\d+)\.download=/.exec(visit.address.search)?.[1];
+  const found = place || isDownload(visit) ? (await visit.query(document, selection)).results : null;
+  if (!found) return null;
+  const savings = found.savings.filter((group) => group.class === 'HARD');
+  const asked = savings[Number(place)];
+  if (asked) return <MembersOnBasis id={`members${place}`} of={asked} />;
+  return <Download sheet={() => buildSheet(visit, { ...found, savings })} />;
+}
+
+/** What the association bore of a joint action has a row of its own, so that the savings add up to the page's total. */
+function buildSheet({ t }: Visit, { byAction, savings }: Files): Sheet {
+  const rows = byAction.flatMap(({ action, account, borneByAssociation: borne, ...row }) => {
+    const { baselineCost, jointCost, saving } = toComparison(row);
+    const zero = priced({ ...saving, amount: '0' });
+    const bases = savings
+      .filter((group) => group.byAction.some((part) => part.action?.id === action?.id))
+      .map(({ basis }) => t.optional(`results.bases.${basis}`));
+    const toCells = (amounts: readonly Money[], note: string) => [
+      action?.title,
+      ...amounts.map(({ amount }) => ({ amount })),
+      saving.currency,
+      note,
+    ];
+    const ofMembers = toCells([baselineCost, jointCost, saving, account?.unpaid ?? zero], joinWithCommas(...bases));
+    return isZero(borne) ? [ofMembers] : [ofMembers, toCells([zero, borne, negate(borne), zero], t('results.borne'))];
+  });
+  const download = byAction.some(hasIncome) ? 'results.sales' : 'results';
+  return { name: t('results.title'), head: listHeadings(t, download), rows };
+}
+
+function MembersOnBasis({ id, of }: { readonly id: string; readonly of: Files['savings'][number] }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const isSale = of.basis === gatePrice;
+  const labels = t.labels(isSale ? 'results.sale' : 'results', ['alone', 'together', 'saving']);
+  const percent = { style: 'percent', minimumFractionDigits: 1, maximumFractionDigits: 1 } as const;
+  return (
+    <Table
+      id={id}
+      title={t('results.byMember', { what: labels.saving })}
+      rows={of.byMember}
+      sort="-saving"
+      hasSearch
+      download={isSale ? 'savings.sales' : 'savings'}
+      fileCells={{ rate: ({ rate }) => (rate === null ? '–' : format.number(rate, percent)) }}
+      columns={{ member: nameColumn(visit), ...savingColumns(labels) }}
+    />
+  );
+}

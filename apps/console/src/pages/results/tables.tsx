@@ -1,0 +1,103 @@
+// One row for each joint action, and one for each member.
+import { EmptyState, Table, type TableColumns } from '../../components';
+import { folders } from '../../parts/joint-actions/folders';
+import { memberColumn } from '../../parts/members/member-column';
+import { isZero, negate, unlessZero } from '../../parts/money/amounts';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
+import type { Results } from './query';
+
+interface Props {
+  readonly of: Results;
+}
+
+/** Most associations print all their rows at once. */
+const pageSize = 300;
+
+const mostWithoutSearch = 20;
+
+const keptColumn = ({ t }: Visit) => ({
+  label: t('results.trust.kept'),
+  value: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? kept.k / kept.n : null),
+  cell: ({ kept }: Pick<Results['total'], 'kept'>) => (kept.n ? t('results.share', kept) : '–'),
+  place: 'brief' as const,
+});
+
+function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColumns<Results['byAction'][number]> {
+  const { t, linkTo } = visit;
+  const hasBurden = rows.some(({ borneByAssociation }) => !isZero(borneByAssociation));
+  const hasUnpaid = rows.some(({ account }) => unlessZero(account?.unpaid));
+  const amount = { total: true, place: 'brief' } as const;
+  return {
+    action: {
+      label: t('results.action'),
+      value: ({ action }) => action?.title,
+      href: ({ action }) => action && linkTo(folders[action.__typename], action.id),
+      note: ({ kind }) => kind && t(`results.kinds.${kind}`),
+    },
+    members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
+    kept: keptColumn(visit),
+    open: hasUnpaid && { ...amount, label: t('results.unpaid'), value: (row) => unlessZero(row.account?.unpaid) },
+    membersSaved: hasBurden && {
+      ...amount,
+      label: t('saving.membersSaved'),
+      value: 'membersSaved',
+      place: 'wide-only',
+    },
+    borne: hasBurden && {
+      ...amount,
+      label: t('results.borne'),
+      value: (row) => unlessZero(negate(row.borneByAssociation)),
+    },
+    saving: { ...amount, label: t('results.saving'), value: 'saved', place: 'key' },
+  };
+}
+
+export function ByAction({ of: { byAction } }: Props) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const columns = actionColumns(visit, byAction);
+  return (
+    <Table
+      id="actions"
+      title={t('common.jointActions')}
+      rows={byAction}
+      sort="-saving"
+      sortable={Object.keys(columns)}
+      hasSearch={byAction.length > mostWithoutSearch}
+      pageSize={pageSize}
+      columns={columns}
+      empty={
+        <EmptyState icon="chart" title={t('results.empty')}>
+          {t('results.emptyHelp')}
+        </EmptyState>
+      }
+    />
+  );
+}
+
+export function ByMember({ of: { byMember } }: Props) {
+  const visit = useMemberVisit();
+  const { t, linkTo, address } = visit;
+  // A role that is limited to a cluster does not see all that a member got out of the association.
+  const page = address.searchParams.get('cluster') ? 'members' : 'benefits';
+  return (
+    <Table
+      id="members"
+      title={t('common.members')}
+      rows={byMember}
+      sort="-saving"
+      sortable={['member', 'actions', 'kept', 'saving']}
+      hasSearch={byMember.length > mostWithoutSearch}
+      pageSize={pageSize}
+      download="memberResults"
+      fileCells={{ kept: ({ kept }) => kept.k, due: ({ kept }) => kept.n }}
+      columns={{
+        member: { ...memberColumn(visit), href: ({ enterprise }) => enterprise && linkTo(page, enterprise.id) },
+        actions: { label: t('common.jointActions'), value: 'actions', place: 'brief' },
+        kept: keptColumn(visit),
+        saving: { label: t('results.saving'), value: 'saved', total: true, place: 'key' },
+      }}
+      empty={false}
+    />
+  );
+}

@@ -1,0 +1,76 @@
+// How a saving follows from the amounts alone and together.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Facts } from '../../components';
+import { useVisit } from '../../visit';
+import { add, isZero, negate, unlessZero } from '../money/amounts';
+
+export const savingFields = graphql(`
+  fragment SavingFields on ResultRow {
+    membersSaved {
+      amount
+      currency
+    }
+    costAlone {
+      amount
+      currency
+    }
+    costTogether {
+      amount
+      currency
+    }
+    subsidy {
+      amount
+      currency
+    }
+    incomeAlone {
+      amount
+      currency
+    }
+    incomeTogether {
+      amount
+      currency
+    }
+    softSaved {
+      amount
+      currency
+    }
+  }
+`);
+
+export type Saving = ResultOf<typeof savingFields>;
+
+const hasCosts = (row: Saving): boolean => !isZero(row.costAlone) || !isZero(row.costTogether);
+export const hasIncome = (row: Saving): boolean => !isZero(row.incomeAlone) || !isZero(row.incomeTogether);
+
+/** Whether anything was compared with a proven price. */
+export const isCompared = (row: Saving): boolean => hasCosts(row) || hasIncome(row);
+
+/** The costs of one joint action, or the income of a sale. Grants are in the joint cost, so the saving is the difference. */
+export const toComparison = (row: Saving) => ({
+  baselineCost: add(row.costAlone, row.incomeAlone),
+  jointCost: add(row.costTogether, row.subsidy, row.incomeTogether),
+  saving: row.membersSaved,
+});
+
+/** Signed amounts that add up to what members saved. */
+export function Calculation({ of: row, label }: { readonly of: Saving; readonly label: string }) {
+  const { t } = useVisit();
+  return (
+    <Facts
+      of={[
+        hasCosts(row) && [t('results.costAlone'), row.costAlone],
+        hasCosts(row) && [t('results.costTogether'), negate(row.costTogether)],
+        [t('results.subsidy'), unlessZero(negate(row.subsidy))],
+        hasIncome(row) && [t('results.sale.together'), row.incomeTogether],
+        hasIncome(row) && [t('results.sale.alone'), negate(row.incomeAlone)],
+      ]}
+      total={[label, row.membersSaved]}
+    />
+  );
+}
+
+export function Unproven({ of: { softSaved } }: { readonly of: Pick<Saving, 'softSaved'> }) {
+  const { t, format } = useVisit();
+  return isZero(softSaved) ? null : <small>{t('results.unproven', { amount: format.money(softSaved) })}</small>;
+}

@@ -1,0 +1,128 @@
+// Savings, participation and trust, as the officers' home and the results open with them.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { BarChart, Facts, LineChart, Stat, Stats } from '../../components';
+import { useVisit } from '../../visit';
+import { isZero, negate } from '../money/amounts';
+
+export const figureFields = graphql(`
+  fragment ThreeFigures on ResultRow {
+    saved {
+      amount
+      currency
+    }
+    participants {
+      k
+      n
+    }
+    kept {
+      k
+      n
+    }
+  }
+`);
+
+export const headlineFields = graphql(
+  `
+    fragment HeadlineFields on PeriodResults {
+      total {
+        ...ThreeFigures
+        membersSaved {
+          amount
+          currency
+        }
+        borneByAssociation {
+          amount
+          currency
+        }
+      }
+      byMonth {
+        endsAt
+        ...ThreeFigures
+      }
+    }
+  `,
+  [figureFields],
+);
+
+interface Props {
+  readonly of: ResultOf<typeof headlineFields>;
+  readonly savedLabel: string;
+  /** The figures of the period before. */
+  readonly before?: ResultOf<typeof figureFields> | undefined;
+  /** The last month is not over. */
+  readonly isUnfinished: boolean;
+  /** The page to which the figures lead. */
+  readonly href?: string;
+}
+
+export const Headline = (props: Props) => (
+  <Stats isLarge>
+    <Saved {...props} />
+    <Participants {...props} />
+    <Kept {...props} />
+  </Stats>
+);
+
+const listMonths = ({ byMonth }: Props['of']) => byMonth.flatMap(({ endsAt }) => (endsAt ? { endsAt } : []));
+
+function Saved({ of, savedLabel, before, isUnfinished, href }: Props) {
+  const { t, format } = useVisit();
+  const { saved, membersSaved, borneByAssociation } = of.total;
+  const label = `${t('results.saving')} (${saved.currency})`;
+  const values = of.byMonth.map((month) => Number(month.saved.amount));
+  const note = before && t('results.before', { figure: format.money(before.saved) });
+  return (
+    <Stat label={savedLabel} href={href} value={saved} note={note} isSaved>
+      {values.length > 1 && <BarChart {...{ label, values, isUnfinished }} months={listMonths(of)} isSmall />}
+      {isZero(borneByAssociation) ? (
+        <small>{t('results.nothingBorne')}</small>
+      ) : (
+        <Facts
+          of={[
+            [t('saving.membersSaved'), format.exact(membersSaved)],
+            [t('results.borne'), format.exact(negate(borneByAssociation))],
+          ]}
+        />
+      )}
+    </Stat>
+  );
+}
+
+function Participants({ of, before, href }: Props) {
+  const { t } = useVisit();
+  const { k, n } = of.total.participants;
+  const values = of.byMonth.map(({ participants }) => participants.k);
+  const note = before && t('results.before', { figure: t('results.share', before.participants) });
+  return (
+    <Stat label={t('home.participation')} href={href} value={k} unit={t('home.tookPart', { all: n })} note={note}>
+      {values.length > 1 && (
+        <LineChart label={t('results.takenPart')} values={values} months={listMonths(of)} isSmall />
+      )}
+      <small>{t('results.tookPartHelp')}</small>
+    </Stat>
+  );
+}
+
+function Kept({ of, before, href }: Props) {
+  const { t } = useVisit();
+  const { k, n } = of.total.kept;
+  const label = t('results.trust.kept');
+  const values = of.byMonth.map(({ kept }) => (kept.n ? kept.k / kept.n : null));
+  const texts = of.byMonth.map(({ kept }) => (kept.n ? t('results.share', kept) : '–'));
+  const note = before && t('results.before', { figure: before.kept.n ? t('results.share', before.kept) : '–' });
+  return (
+    <Stat
+      label={label}
+      href={href}
+      value={n ? k : '–'}
+      unit={n > 0 && t('home.commitmentsKept', { all: n })}
+      note={note}
+    >
+      {n > 0 && values.length > 1 && (
+        <LineChart {...{ label, values, texts }} months={listMonths(of)} isShare isSmall />
+      )}
+      <small>{t('results.trust.help')}</small>
+    </Stat>
+  );
+}

@@ -1,0 +1,79 @@
+// What a member got out of the association, and what it put in.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Card, Facts, Figure } from '../../components';
+import { useMemberVisit } from '../../visit';
+import { add, isZero, unlessZero } from '../money/amounts';
+import { Unproven } from './calculation';
+
+export const worthFields = graphql(`
+  fragment WorthFields on Enterprise {
+    results {
+      actions
+      saved {
+        amount
+        currency
+      }
+      gained {
+        amount
+        currency
+      }
+      softSaved {
+        amount
+        currency
+      }
+      account {
+        dividends {
+          amount
+          currency
+        }
+        dues {
+          amount
+          currency
+        }
+      }
+    }
+    stakes {
+      action {
+        id
+        title
+      }
+      paidIn {
+        amount
+        currency
+      }
+      value {
+        amount
+        currency
+      }
+    }
+  }
+`);
+
+interface Props {
+  readonly of: ResultOf<typeof worthFields>;
+  readonly title: string;
+  /** The page "Was it worth it?" */
+  readonly href: string;
+}
+
+export function WorthInBrief({ of: { results, stakes }, title, href }: Props) {
+  const { t } = useMemberVisit();
+  if (!results) return null;
+  const { saved, actions, account } = results;
+  const sumOfStakes = (name: 'paidIn' | 'value') =>
+    stakes?.[0] && stakes.map((stake) => stake[name]).reduce((sum, amount) => add(sum, amount));
+  const facts = [
+    [t('benefits.dividends'), unlessZero(account?.dividends)],
+    [t('benefits.dues'), unlessZero(account?.dues)],
+    [t('benefits.paidForStakes'), sumOfStakes('paidIn')],
+    [t('benefits.valueOfStakes'), sumOfStakes('value')],
+  ] as const;
+  return (
+    <Card title={title} footer={<a href={href}>{t('benefits.title')}</a>}>
+      {actions === 0 && isZero(saved) ? <small>{t('home.noSavingsYet')}</small> : <Figure value={saved} />}
+      <Unproven of={results} />
+      {facts.some(([, amount]) => amount) && <Facts of={facts} />}
+    </Card>
+  );
+}
