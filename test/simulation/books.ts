@@ -1,4 +1,5 @@
 // Reads the accounts and the members' invoices of a play. It knows nothing of the indicators.
+import { sumBy } from 'es-toolkit';
 import { findMemberInvoice, type AccountEvent } from '@jointly/domain';
 import type { PlainAccount, World } from '@jointly/domain/testing';
 import type { RecordedEvent } from '@jointly/kernel';
@@ -28,5 +29,12 @@ export const listInvoices = ({ log }: World, actionId: string) =>
   log.flatMap((event) => {
     const invoice = findMemberInvoice(event);
     const action = event.data['action'] as { id: string } | undefined;
-    return invoice && (action?.id === actionId || event.stream.endsWith(`.${actionId}`)) ? [invoice] : [];
+    return invoice && (action ? action.id === actionId : event.stream.endsWith(`.${actionId}`)) ? [invoice] : [];
   });
+
+export const charged = (items: readonly AccountItem[]): number =>
+  sumBy(items, ({ minor, left }) => Math.sign(minor) * left);
+
+/** What leaves the parties' pockets in the end. */
+export const payable = (items: readonly AccountItem[]): number =>
+  charged(items) - sumBy(items, ({ minor, lost }) => Math.sign(minor) * lost);

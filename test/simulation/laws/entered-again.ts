@@ -6,6 +6,7 @@ import { members } from '../founding';
 import { listActions } from '../moves/course';
 import { billMembers, enterAgain } from '../moves/entering-again';
 import { purchaseOf } from '../moves/purchase-settling';
+import { roundOf } from '../moves/round-settling';
 import type { Play } from '../play';
 import { requireSameFigures, savingsAndDeeds } from './beside-the-point';
 import type { Law } from './law';
@@ -30,9 +31,10 @@ function catchUp(play: Play, actionId: string): void {
   play.wait(play.dice.pick([130, 40, 1]));
 }
 
-/** Exception: a delivery that was corrected after the bills reaches them only with the next invoice. */
-function hasOutdatedBills({ world }: Play, actionId: string): boolean {
-  const types = world.log.filter(({ stream }) => stream.endsWith(actionId)).map(({ type }) => type);
+/** Exception: if the delivery has changed since the bills, they are provisional until the next invoice. */
+function hasOutdatedBills(play: Play, actionId: string): boolean {
+  if (play.progress.get(actionId)?.kind === 'orderRound') return roundOf(play, actionId).hasLateGoods === true;
+  const types = play.world.log.filter(({ stream }) => stream.endsWith(actionId)).map(({ type }) => type);
   const billedAt = types.lastIndexOf('CostsAllocated');
   return billedAt >= 0 && types.slice(billedAt).some((type) => /^(Delivery|Inspection)/.test(type));
 }

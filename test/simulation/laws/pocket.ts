@@ -1,18 +1,20 @@
 // Law 1. What a member is told that it paid or received is what its account and its invoices say.
-import { sumBy, uniqBy } from 'es-toolkit';
+import { partition, sumBy, uniq, uniqBy } from 'es-toolkit';
 import { isJointAction } from '@jointly/domain';
 import type { ResultLine } from '@jointly/indicators';
 import { sumMinor, type ActionRef } from '@jointly/kernel';
-import { listInvoices, listItems, listPostings, type AccountItem } from '../books';
+import { charged, listInvoices, listItems, payable, type AccountItem } from '../books';
 import { rowOf } from '../figures';
 import { members } from '../founding';
 import { purchaseOf } from '../moves/purchase-settling';
 import type { Play } from '../play';
+import { checkAssociation } from './association-pocket';
 import { requireSame, requireThat, type Law } from './law';
 
 /** One member in one joint action: what it is told, and what the books have. */
 interface Pocket {
   readonly name: string;
+  readonly member: string;
   readonly action: ActionRef;
   readonly lines: readonly ResultLine[];
   readonly items: readonly AccountItem[];
@@ -31,10 +33,11 @@ export const pocket: Law = {
       const lines = allLines.filter((line) => line.action.id === action.id);
       const items = debts.filter((item) => item.action?.id === action.id);
       const invoices = listInvoices(play.world, action.id);
-      checkAssociation(play, { action, lines, items });
+      checkAssociation(play, action, lines, items);
       for (const member of members)
         checkMember(play, {
           name: `${member} in ${action.id}`,
+          member,
           action,
           lines: lines.filter(({ enterprise }) => enterprise === member),
           items: items.filter((item) => item.whose.party.id === member && !isLoan(item)),
@@ -49,12 +52,6 @@ export const pocket: Law = {
 const isLoan = ({ action, against }: AccountItem): boolean =>
   /^(guarantee|funding)_/.test(action?.part ?? '') && against !== 'capital';
 
-const charged = (items: readonly AccountItem[]): number => sumBy(items, ({ minor, left }) => Math.sign(minor) * left);
-
-/** What leaves the parties' pockets in the end. */
-const payable = (items: readonly AccountItem[]): number =>
-  charged(items) - sumBy(items, ({ minor, lost }) => Math.sign(minor) * lost);
-
 function checkMember(play: Play, own: Pocket): void {
   const { membersSaved, gained, costAlone, incomeTogether } = rowOf(own.lines);
   const saved = membersSaved.minor - gained.minor;
@@ -62,7 +59,8 @@ function checkMember(play: Play, own: Pocket): void {
   requireThat(gained.minor <= incomeTogether.minor, `${own.name} gained more than its proceeds.`);
   checkAccount(own);
   if (own.action.kind === 'jointSale') checkProceeds(own);
-  else for (const bill of own.action.kind === 'sharedAsset' ? billsOfMachine(own) : [own]) checkCost(play, bill);
+  else if (own.action.kind === 'sharedAsset') checkUses(play, own);
+  else checkCost(play, own);
 }
 
 function checkAccount({ name, action, lines, items, invoices, prepaid }: Pocket): void {
@@ -91,12 +89,24 @@ function checkProceeds({ name, lines, items }: Pocket): void {
     requireSame(`The proceeds of ${name}`, { received: incomeTogether.minor }, { received: -payable(items) });
 }
 
-/** Each use that has a bill of its own. */
-function billsOfMachine(own: Pocket): Pocket[] {
-  return own.lines.flatMap((line) => {
-    const items = own.items.filter(({ action, against }) => action?.part === line.action.part && against !== 'income');
-    return line.comparison && items.length > 0 ? [{ ...own, lines: [line], items, invoices: [] }] : [];
-  });
+/** A use has a bill of its own, or is on a monthly invoice. Those are compared once all of them are invoiced. */
+function checkUses(play: Play, own: Pocket): void {
+  const uses = own.lines.filter(({ comparison }) => comparison);
+  const billsFor = (parts: readonly unknown[]) =>
+    own.items.filter(({ action, against }) => parts.includes(action?.part) && against !== 'income');
+  const events = play.world.log.filter(
+    ({ data }) => data['assetId'] === own.action.id && data['enterpriseId'] === own.member,
+  );
+  const monthly = events
+    .filter(({ type, data }) => type === 'UsageBilled' && 'invoiceAt' in data)
+    .map(({ data }) => data);
+  const bookings = uniq(monthly.map((data) => data['bookingId']));
+  const [onInvoices, single] = partition(uses, ({ action }) => bookings.includes(action.part));
+  for (const use of single) checkCost(play, { ...own, lines: [use], items: billsFor([use.action.part]), invoices: [] });
+  if (onInvoices.length < bookings.length || monthly.some((data) => (data['invoiceAt'] as string) > play.now)) return;
+  const told = sumBy(onInvoices, ({ comparison }) => comparison?.together ?? 0);
+  const paid = payable(billsFor([...bookings, ...own.invoices.map(({ billingId }) => billingId)]));
+  requireThat(Math.abs(told - paid) <= bookings.length, `${own.name} is told ${told} for monthly invoices of ${paid}.`);
 }
 
 /** The cost is all that the member pays, unless the bill has tax, deposits or things without a price alone. */
@@ -118,19 +128,4 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
   const rounding = tax === 0 ? 0 : invoices.length;
   const fits = costTogether.minor >= least - rounding && costTogether.minor <= most + rounding;
   requireThat(fits, `${name} is told a cost of ${costTogether.minor}, but pays ${paid} with a tax of ${tax}.`);
-}
-
-/** The association bears what it pays for a purchase, a round, a sale or a campaign, and gets back from nobody. */
-function checkAssociation(play: Play, { action, lines, items }: Pick<Pocket, 'action' | 'lines' | 'items'>): void {
-  if (action.kind === 'consortium') return;
-  const entries = listPostings(play.world).flatMap((posting) =>
-    posting.action?.id === action.id && posting.kind !== 'PAYMENT' ? posting.lines : [],
-  );
-  // These accounts hold tax that comes back, and costs that nobody was billed for yet.
-  const held = sumMinor(entries.filter(({ account }) => /^(tax|action:)/.test(account)));
-  const isInvestment = ({ against = '' }: AccountItem) =>
-    action.kind === 'sharedAsset' && ['asset', 'capital', 'grant', 'surplus'].includes(against);
-  const outOfPocket = charged(items.filter(isInvestment)) - payable(items) - held;
-  const borne = rowOf(lines).borneByAssociation.minor;
-  requireSame(`The association in ${action.id}`, { borne }, { borne: Math.max(0, outOfPocket) });
 }
