@@ -1,8 +1,8 @@
 // Turns a play into the data directory of a stopped server.
 import { join } from 'node:path';
 import { allProcesses, associationStream, identityStream, personStream } from '@jointly/domain';
-import { roleGranted, testAssociation } from '@jointly/domain/testing';
-import { openSqliteEventStore, openSqliteFeed, type Outcome } from '@jointly/event-store';
+import { roleGranted, testAssociation, type World } from '@jointly/domain/testing';
+import { openSqliteEventStore, openSqliteFeed, type EventStore, type Outcome } from '@jointly/event-store';
 import { registry } from '@jointly/installation';
 import type { PersonId } from '@jointly/kernel';
 import { createSealer, localIssuerName, openKeys } from '@jointly/privacy';
@@ -25,12 +25,7 @@ export async function writeDataDirectory({ world }: Play, directory: string): Pr
   world.tell(associationStream(testAssociation), roleGranted(personId, 'TREASURER'));
   const sealer = createSealer(keys.store, keys.secrets);
   const store = await openSqliteEventStore({ directory: join(directory, 'log'), clock: 'controlled' });
-  const appends = world.log.map((event) => {
-    const definition = registry.definition(event.type);
-    const stored = { ...event, schemaVersion: definition.version, data: sealer.seal(definition, event.data, event) };
-    return { stream: event.stream, expected: event.revision - 1, events: [stored] };
-  });
-  for (const append of appends) await store.append(append);
+  await appendLog(world, store, sealer);
   for (const opened of [store, keys.store]) await opened.close();
   await skipConsequences(directory);
 }
@@ -46,4 +41,16 @@ async function skipConsequences(directory: string): Promise<void> {
   await running.settled();
   await running.stop();
   for (const opened of [database, feed]) await opened.close();
+}
+
+export async function appendLog(
+  { log }: World,
+  store: EventStore,
+  sealer: ReturnType<typeof createSealer>,
+): Promise<void> {
+  for (const event of log) {
+    const definition = registry.definition(event.type);
+    const stored = { ...event, schemaVersion: definition.version, data: sealer.seal(definition, event.data, event) };
+    await store.append({ stream: event.stream, expected: event.revision - 1, events: [stored] });
+  }
 }

@@ -85,8 +85,14 @@ function checkAccount({ name, action, lines, items, invoices, prepaid }: Pocket)
 
 function checkProceeds({ name, lines, items }: Pocket): void {
   const { incomeAlone, incomeTogether } = rowOf(lines);
+  // Exception: an overpayment that the member keeps only by a write-off is no income from the sale.
+  const forgiven = sumBy(items, ({ minor, lost }) => (minor > 0 ? lost : 0));
   if (incomeAlone.minor !== 0 || incomeTogether.minor !== 0)
-    requireSame(`The proceeds of ${name}`, { received: incomeTogether.minor }, { received: -payable(items) });
+    requireSame(
+      `The proceeds of ${name}`,
+      { received: incomeTogether.minor },
+      { received: -payable(items) - forgiven },
+    );
 }
 
 /** A use has a bill of its own, or is on a monthly invoice. Those are compared once all of them are invoiced. */

@@ -1,6 +1,6 @@
 import { attempt, type Play } from '../play';
 
-export type Move = (play: Play) => unknown;
+type Move = (play: Play) => unknown;
 export type Moves = Readonly<Record<string, Move>>;
 
 type ActionMove = (play: Play, actionId: string) => unknown;

@@ -62,13 +62,18 @@ const billing =
 export const invoiceAndBill = billing((play, roundId) => invoice(play, roundId, play.dice.pick(['8', '12', '7.5'])));
 
 /** One member takes less, and another may take the rest. Mostly nobody signs for that. */
-function handOut(play: Play, roundId: string): void {
-  const takes = (quantities: readonly string[]) => {
+export function handOut(play: Play, roundId: string): void {
+  const buyers = domain.basketsIn(roundOf(play, roundId)).map(({ enterpriseId }) => enterpriseId);
+  const takes = (among: typeof members, quantities: readonly string[]) => {
     const lines = [{ article: 'FLOUR', quantity: play.dice.pick(quantities) }];
-    return { roundId, members: [{ enterpriseId: play.dice.pick(members), lines }] };
+    return { roundId, members: [{ enterpriseId: play.dice.pick(among), lines }] };
   };
-  play.officer(domain.RecordRoundHandOut, takes(['2', '0']));
-  play.officer(domain.RecordRoundHandOut, { ...takes(['5']), isAdded: true, ...play.dice.maybe({ evidence: paper }) });
+  play.officer(domain.RecordRoundHandOut, takes(buyers, ['2', '0']));
+  play.officer(domain.RecordRoundHandOut, {
+    ...takes([...buyers.toReversed(), ...members], ['5']),
+    isAdded: true,
+    ...play.dice.maybe({ evidence: paper }),
+  });
 }
 
 export const afterReceipt: Detours = {

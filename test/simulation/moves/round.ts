@@ -4,9 +4,9 @@ import { article, basketLines, etb, oilCluster, paper, price, supplierId } from 
 import { members } from '../founding';
 import { created, type Deed, type Play } from '../play';
 import { leave } from './association';
-import { ending, reason, type Course, type Detours } from './course';
+import { advance, ending, reason, type Course, type Detours } from './course';
 import { payIn } from './payments';
-import { afterBilling, afterReceipt, invoiceAndBill, receive, roundOf } from './round-settling';
+import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const agreementId = domain.agreementIdOf(supplierId);
 
@@ -82,8 +82,24 @@ const whileOpen: Detours = {
   },
 };
 
+/** Members pay only what they signed for, and then the bills of the next round. They name no bill. */
+function leaveUnsignedUnpaid(play: Play, roundId: string): void {
+  const paySigned = (id: string) => {
+    for (const [member, { sums, unsigned = 0 }] of roundOf(play, id).bills)
+      payIn(play, member, (sums.total - unsigned) / 100);
+  };
+  handOut(play, roundId);
+  paySigned(advance(play, round, roundId));
+  paySigned(advance(play, round, open(play)));
+}
+
 export const round: Course = {
   kind: 'orderRound',
   open,
-  stages: [[fillBaskets, whileOpen], [order], [receive, afterReceipt], [invoiceAndBill, afterBilling]],
+  stages: [
+    [fillBaskets, whileOpen],
+    [order],
+    [receive, { 'an unsigned excess stays unpaid': leaveUnsignedUnpaid, ...afterReceipt }],
+    [invoiceAndBill, afterBilling],
+  ],
 };
