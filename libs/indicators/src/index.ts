@@ -13,14 +13,7 @@ export * from './reliability/obligations-over-time';
 export * from './participation/participation';
 export * from './participation/participation-rate';
 export * from './period-results';
-export {
-  addUpSavings,
-  hardShare,
-  periodSavings,
-  savedByMember,
-  savingChanges,
-  type SavingChange,
-} from './savings/period-savings';
+export { addUpSavings, hardShare, periodSavings, savingChanges, type SavingChange } from './savings/period-savings';
 export * from './reliability/record';
 export * from './reliability/reliability';
 export { monthNumber, monthsLookedBack, secondLargest } from './reliability/reliability-months';

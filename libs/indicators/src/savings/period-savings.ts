@@ -138,9 +138,3 @@ export function hardShare(changes: readonly SavingChange[], currency: Currency):
   }
   return quotient(new Decimal(hard), new Decimal(all));
 }
-
-/** What each member saved or gained against hard baselines, in minor units of this currency. */
-export function savedByMember(changes: readonly SavingChange[], currency: Currency): Map<string, number> {
-  const hard = changes.filter((line) => line.class === 'HARD' && line.jointCost.currency === currency);
-  return new Map([...groupBy(hard, ({ enterprise }) => enterprise)].map(([id, lines]) => [id, addUpSavings(lines)]));
-}

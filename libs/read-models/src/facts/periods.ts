@@ -6,7 +6,6 @@ import {
   hardShare,
   periodParticipation,
   periodSavings,
-  savedByMember,
   savingsByBaseline,
 } from '@jointly/indicators';
 import type { ActionResults, IndicatorStates, Period, PeriodResults, SavingChange } from '@jointly/indicators';
@@ -59,13 +58,6 @@ export class PeriodQueries {
       const savings = await this.savings(scope, period, asked);
       return { ...periodParticipation(results, asked.monthEnds, asked.members), ...savings };
     });
-  }
-
-  /** What each member has saved or gained against hard baselines, in minor units. */
-  savedByMember(currency: Currency): Promise<Map<string, number>> {
-    return this.untilSavingsChange(['savedByMember', currency], async () =>
-      savedByMember(await this.savingChanges(), currency),
-    );
   }
 
   /** The realised savings that were recorded or corrected in a period, in the order of their recording. */

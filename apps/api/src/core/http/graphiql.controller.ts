@@ -8,13 +8,12 @@ import { graphqlPath } from '../graphql/execution/options';
 const firstQuery = `# Give your token as a header below, {"Authorization": "Bearer ..."},
 # or open this page as /graphiql#token=...
 {
-  bulkPurchases(first: 10) {
-    nodes {
-      title
-      phase
-      item { name unit }
-      threshold { quantity { value unit } members }
-      progress
+  # A member adds its own id: results(enterpriseId: "...")
+  results {
+    total {
+      saved { amount currency }
+      participants { k n }
+      kept { k n }
     }
   }
 }

@@ -6,6 +6,7 @@ import { earliest, idsOf, later, type ActionRef, type EnterpriseId, type Instant
 import { wholeList, type EnterpriseDocument, type Scope } from '@jointly/read-models';
 import { notFound } from '../../core/http/fault';
 import { listMonthEnds } from '../../core/lists/period';
+import { listMembersBefore } from '../../core/queries/members-before';
 import { loadConsortium, requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
 import { actionStream } from '../../core/rights/permit';
@@ -63,13 +64,6 @@ export async function listEnterprises(args: ResultsArgs, models: ReadModels): Pr
   if (enterpriseId && found.length === 0) throw notFound('enterprise');
   return consortium ? found.filter(({ id }) => consortium.shares.has(id)) : found;
 }
-
-export const wasMemberBefore = ({ memberships }: EnterpriseDocument, end: Instant): boolean =>
-  memberships.some((span) => span.start < end && (span.end === null || span.end >= end));
-
-/** A consortium itself is not counted as a member, since its members are. */
-export const listMembersBefore = (enterprises: readonly EnterpriseDocument[], end: Instant): EnterpriseId[] =>
-  idsOf(enterprises.filter((enterprise) => enterprise.kind !== 'CONSORTIUM' && wasMemberBefore(enterprise, end)));
 
 /** What was asked for, as far as the viewer may see it. @throws Fault */
 export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: ReadModels) {

@@ -21,11 +21,12 @@ import { defineDocument, enterpriseShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { describeProperty } from '../../core/graphql/types/output';
+import { listMembersBefore, wasMemberBefore } from '../../core/queries/members-before';
 import { requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
 import { participation, SavingsArgs } from './indicators.fields';
 import { permittedMoment, requireScope } from './permitted-scope';
-import { listEnterprises, listMembersBefore, permitQuestion, readSheet, wasMemberBefore } from './result-sheet';
+import { listEnterprises, permitQuestion, readSheet } from './result-sheet';
 import { ResultsArgs } from './results.args';
 import type { Viewer } from '../../core/rights/viewer';
 

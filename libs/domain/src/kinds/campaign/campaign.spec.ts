@@ -98,8 +98,7 @@ describe('A campaign', () => {
     story.ends(undefined, [first, second]);
     const had = { baselineCost: etb(900), jointCost: etb(550), subsidy: etb(250) };
     expect(story.facts('saving')).toMatchObject([
-      { enterprise: first, ...had },
-      { enterprise: second, ...had },
+      ...[first, second].map((enterprise) => ({ enterprise, ...had })),
       { enterprise: memberId(3), baselineCost: etb(0), jointCost: etb(300), subsidy: etb(0) },
     ]);
     story.does(EndCampaign, {});

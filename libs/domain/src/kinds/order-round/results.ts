@@ -5,7 +5,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import { baselineClass } from '../../parts/baseline';
 import type { RoundEvent } from './events';
 import { takenBy } from './rules/quantities';
-import { takersIn, type Basket, type Round, type RoundState } from './state';
+import { takersIn, type Basket, type MemberBill, type Round, type RoundState } from './state';
 
 export const roundResults: ResultTable<RoundState, RoundEvent> = {
   RoundReceiptRecorded: (_before, _event, round) => receiptFacts(round),
@@ -18,10 +18,18 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
     // Returned empties pay a part of the bill. They don't make its goods cheaper.
     const bill = sums.total - sumMinor(lines.filter(({ kind }) => kind === 'EMPTIES'));
     const baselines = sums.covered > 0 ? [{ basis, class: baselineClass[basis], minor: sums.alone }] : [];
-    const compared = sums.alone - sums.saving;
+    // A relief also takes off the fee and the tax on shared lines, which the bill's own `saving` leaves out.
+    const compared = sums.alone - sums.saving - furtherRelief(lines, sums);
     return [{ fact: 'compared', action: actionOf(round), enterprise, bill, compared, baselines, at }];
   },
 };
+
+/** The compared goods' share of the relief that exceeds the shared lines. */
+function furtherRelief(lines: MemberBill['lines'], { covered, goods }: MemberBill['sums']): number {
+  const sumOf = (wanted: string) => sumMinor(lines.filter(({ kind }) => kind === wanted));
+  const beyondShared = -sumOf('RELIEF') - Math.max(0, sumOf('OTHER'));
+  return beyondShared > 0 && covered > 0 ? Math.round(beyondShared * (covered / goods)) : 0;
+}
 
 const actionOf = ({ roundId: id }: Round) => ({ kind: 'orderRound', id });
 
