@@ -73,7 +73,9 @@ function selected(
 /** @param all also those that can be left out, where there is a value */
 export function argumentsOf({ name, args }: GraphQLField<unknown, unknown>, given: Given, all = false): string {
   // A bank's list comes as `text` or as a file, so neither is required.
-  const isNeeded = (one: GraphQLArgument) => isRequiredArgument(one) || ['first', 'text'].includes(one.name);
+  // A cluster's months need one of two pairs of times.
+  const needed = ['first', 'text', ...(name === 'months' ? ['start', 'end'] : [])];
+  const isNeeded = (one: GraphQLArgument) => isRequiredArgument(one) || needed.includes(one.name);
   const asked = args.filter((one) => isNeeded(one) || (all && one.name in given));
   const unknown = asked.find((one) => !(one.name in given));
   if (unknown) throw new Error(`Say in the test which ${unknown.name} ${name} is asked with.`);

@@ -103,8 +103,8 @@ export async function failuresIn(
     id: of('BulkPurchase'),
   };
   const queries = Object.values(schema.getQueryType()!.getFields()).flatMap((field) => {
-    // The items of an earlier time take no further filters.
-    const values = field.name === 'accountItems' ? omit(given, ['asOf']) : given;
+    // The items of an earlier time take no further filters, and `end` takes the place of `asOf` in results.
+    const values = ['accountItems', 'results'].includes(field.name) ? omit(given, ['asOf']) : given;
     const asked = new Set([false, true].map((all) => `${field.name}${argumentsOf(field, values, all)}`));
     // It takes one of its two arguments, whichever.
     asked.delete('calendarFeed');

@@ -28,7 +28,8 @@ const input = objectSchema({ actionId: described(idSchema, whatIsFunded), target
 type Lookups = AssociationLookups & ActionsLookups;
 type Rule = Policy<Static<typeof input>, FundingState, Lookups>;
 
-const isToBeFunded: Rule = (_command, _state, known) => (canBeFunded(known) ? undefined : refusal('NOTHING_TO_FUND'));
+const isToBeFunded: Rule = ({ actor }, _state, known) =>
+  actor === systemActor || canBeFunded(known) ? undefined : refusal('NOTHING_TO_FUND');
 
 /**
  * The members or officers of a consortium decide on its funding by a motion. The system then opens it, so nobody else
@@ -72,6 +73,8 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Loo
   input,
   policies: [mayOpen, isNotClusterAgent, isToBeFunded, isNotUnderWay, endsInTheFuture, targetIsAnAmount],
   decide: ({ id: commandId, data: { actionId, ...terms } }, _state, known) => {
+    // The meeting that called for capital may also have dissolved the consortium.
+    if (!canBeFunded(known)) return accept();
     const { paymentDueDays } = getRules(known.association);
     const ids = { action: actionOf(known, actionId), fundingId: newFundingId(commandId) };
     return accept({ type: 'FundingOpened', data: { ...ids, ...terms, paymentDueDays } });

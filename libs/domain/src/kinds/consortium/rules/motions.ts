@@ -85,7 +85,8 @@ const isAboveZero: Check = (_consortium, { amount }) =>
 
 const hasValidAmount = [isAboveZero, isInItsCurrency];
 
-const canBeCalled: Check = ({ calledUntil }, { closesAt }, now) => {
+const canBeCalled: Check = ({ status, calledUntil }, { closesAt }, now) => {
+  if (status === 'DISSOLVING') return refusal('CONSORTIUM_OVER');
   if (closesAt! <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
   return calledUntil && calledUntil > now
     ? refusal('CAPITAL_CALL_OPEN', { until: calledUntil.slice(0, 10) })

@@ -1,0 +1,32 @@
+import type { History } from './history';
+import { quickLaws } from './laws';
+import { findBreach } from './search';
+
+const histories: Record<string, History> = {
+  'a consortium that is being dissolved calls for capital': {
+    seed: 0,
+    steps: [
+      ['consortium', 'a member sells shares', 0, 'plainly'],
+      ['consortium', 'it is dissolved', 796802, 'plainly'],
+      ['consortium', 'it calls for capital', 0, 'plainly'],
+    ],
+  },
+  'mediators take more off a prepayment than the bill asks': {
+    seed: 0,
+    steps: [
+      ['purchase', 'runs its course', 117188, 'plainly'],
+      ['disputes', 'mediators lower a bill', 825330, 'plainly'],
+    ],
+  },
+  'a round’s relief exceeds its shared lines': {
+    seed: 730225,
+    steps: [
+      ['consortium', 'a member leaves the association', 435586, 'plainly'],
+      ['round', 'the receipt is corrected', 710567, 'plainly'],
+    ],
+  },
+};
+
+it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {
+  expect((await findBreach(history, quickLaws))?.report).toBeUndefined();
+});
