@@ -4,7 +4,7 @@ import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
 import type { JointSaleEvent, SaleData } from './events';
 import { isComplete } from './phase';
-import { latestShares, type JointSaleState, type Sale } from './state';
+import { creditedTo, latestShares, type JointSaleState, type Sale } from './state';
 
 export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SaleDelivered: (before, event, sale) => {
@@ -19,31 +19,28 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
     return times.length > 0 ? [{ fact: 'happened', action: actionOf(sale), at: times.reduce(latest) }] : [];
   },
 
-  MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(data, isSettled(sale), occurredAt)],
+  MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(sale, data, occurredAt)],
   SaleLotSent: changedGains,
   SaleLotJudged: changedGains,
-  SaleCostRecorded: changedGains,
   SaleSettlementRecorded: changedGains,
 };
 
-const actionOf = ({ saleId: id }: Pick<Sale, 'saleId'>) => ({ kind: 'jointSale', id });
-
-/** Gains count while the buyer's payment stands, and nothing has changed since the final sharing. */
-const isSettled = (sale: Sale): boolean => sale.shared?.isFinal === true && isComplete(sale);
+const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
 
 function changedGains(before: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
-  const counts = isSettled(sale);
-  if (counts === isSettled(requireExisting(before))) return [];
-  return latestShares(sale).map((share) => compareShare(share, counts, occurredAt));
+  if (isComplete(sale) === isComplete(requireExisting(before))) return [];
+  return latestShares(sale).map((share) => compareShare(sale, share, occurredAt));
 }
 
-function compareShare(share: SaleData<'MemberProceedsShared'>, counts: boolean, at: Instant): ResultFact {
-  const { enterpriseId: enterprise, quantity, alone, due } = share;
+/** A final share counts while the buyer's payment stands. A late cost changes it once the proceeds are shared again. */
+function compareShare(sale: Sale, share: SaleData<'MemberProceedsShared'>, at: Instant): ResultFact {
+  const { enterpriseId: enterprise, quantity, alone, due, isFinal } = share;
+  const counts = isFinal && isComplete(sale) && creditedTo(sale, enterprise).inAll.minor === due.minor;
   const hasGatePrice = alone.minor > 0 || quantity.value === '0';
   const baselines = counts && hasGatePrice ? [{ basis: gatePrice, class: 'HARD' as const, minor: alone.minor }] : [];
   return {
     fact: 'compared',
-    action: actionOf(share),
+    action: actionOf(sale),
     enterprise,
     bill: -due.minor,
     compared: -due.minor,
