@@ -2,6 +2,7 @@ import {
   DeclareHireBaseline,
   ExcuseBooking,
   RecordAssetCost,
+  RecordSaleCost,
   VerifyHireBaseline,
   VoidAssetCost,
 } from '@jointly/domain';
@@ -16,6 +17,8 @@ import {
   memberId,
   paper,
   price,
+  SaleStory,
+  supplierId,
   treasurer,
   verifier,
   type AssetSetting,
@@ -25,7 +28,7 @@ import { lookAt } from '../testing/look-at';
 
 const first = memberId(1);
 
-const resultsOf = (story: AssetStory | CampaignStory, scope = {}, times = {}) =>
+const resultsOf = (story: AssetStory | CampaignStory | SaleStory, scope = {}, times = {}) =>
   lookAt(story, async ({ results }) => addUpResults(await results.lines(scope, times), 'ETB', story.members));
 
 /** An hour costs members 200, and would cost 300 elsewhere. */
@@ -121,6 +124,16 @@ it('A member that funds a machine takes part without using it', async () => {
     saved: etb(0),
     account: { invested: etb(1_500) },
   });
+});
+
+it('A sale keeps its gain after a late cost, until the proceeds are shared again', async () => {
+  const story = new SaleStory().contracts(100);
+  story.judges(story.sends(story.delivers(1, 100)), 100);
+  story.buyerPays().ends().shares();
+  story.does(RecordSaleCost, { what: 'Transport', amount: etb(10), borneBy: 'ALL', supplierId }, treasurer);
+  expect(await resultsOf(story)).toMatchObject({ gained: etb(100) });
+  story.shares();
+  expect(await resultsOf(story)).toMatchObject({ gained: etb(90) });
 });
 
 it('A campaign keeps a member’s money, grants and the association’s loss apart', async () => {
