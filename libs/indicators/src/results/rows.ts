@@ -1,5 +1,5 @@
 // Adds lines up: in all, and by month, kind, joint action or member.
-import { camelCase, orderBy } from 'es-toolkit';
+import { camelCase, orderBy, uniq } from 'es-toolkit';
 import {
   addTo,
   groupBy,
@@ -106,7 +106,7 @@ export function rowsByAction(sheet: ResultSheet): ResultRow[] {
 
 export function rowsByMember(sheet: ResultSheet): ResultRow[] {
   const byMember = groupBy(sheet.lines, ({ enterprise }) => enterprise ?? '');
-  const members = [...new Set([...sheet.membersBefore(sheet.period.until), ...byMember.keys()])].filter(Boolean);
+  const members = uniq([...sheet.membersBefore(sheet.period.until), ...byMember.keys()]).filter(Boolean);
   return largestFirst(
     members.map((enterpriseId) => ({
       ...addUpResults(byMember.get(enterpriseId) ?? [], sheet.currency, [enterpriseId]),

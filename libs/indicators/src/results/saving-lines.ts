@@ -1,5 +1,5 @@
 // The one rule for savings: the lowest hard baseline, less what the member's own bill asks for the compared things.
-import { clamp, maxBy, minBy, sumBy } from 'es-toolkit';
+import { clamp, maxBy, minBy, sumBy, uniq } from 'es-toolkit';
 import { campaignSales, Decimal, gatePrice, groupBy, sumMinor } from '@jointly/kernel';
 import type { ActionRef, AmountAlone, EnterpriseId, Instant } from '@jointly/kernel';
 import type { ResultLine } from './line';
@@ -66,7 +66,7 @@ function pooledParts(facts: StandingFacts): Part[] {
     facts.named('item').filter(({ isContribution }) => isContribution),
     ({ enterprise }) => enterprise,
   );
-  return [...new Set([...users, ...contributions.keys()] as EnterpriseId[])].map((enterprise) => {
+  return uniq([...users, ...contributions.keys()] as EnterpriseId[]).map((enterprise) => {
     const items = contributions.get(enterprise) ?? [];
     const isUser = users.includes(enterprise);
     return {
