@@ -124,6 +124,7 @@ describe('The query results', () => {
     };
     const auditor = await giveRole(server, village, 'auditor', permit);
     expect(await saved('', auditor)).toBe('300.00');
+    expect(await saved(`enterpriseId: "${village.members[0]?.enterpriseId}"`, auditor)).toBe('100.00');
     expect(await saved('periodEndsAt: "2026-06-01T00:00:00Z"', auditor)).toBe('300.00');
     expect(await saved(`actionId: "${otherFair}"`, auditor)).toBe('FORBIDDEN');
   });

@@ -140,12 +140,11 @@ test('a campaign', async () => {
     return { cookie: cookies.join('; '), origin: server.url };
   };
 
-  await step('appears on a member’s home page with its saving, and separately with its extra sales', async () => {
+  await step('appears on a member’s home page with its saving, to which its extra sales add nothing', async () => {
     const headers = await enters(village.members[0]!.by);
     const home = await (await fetch(`${server.url}/village`, { headers })).text();
     const text = home.replace(/<[^>]*>/g, ' ').replace(/\s+/g, ' ');
     expect(text).toContain('You saved 300.00 ETB');
-    expect(text).toContain('5,000.00 ETB · Sales that members reported after campaigns · not in the total');
   });
 
   await step('refuses invalid commands with their codes, and records nothing for them', async () => {

@@ -1,6 +1,6 @@
 // Turns facts into dated lines.
 import { sortBy, sumBy } from 'es-toolkit';
-import { earliest, groupBy, type Instant, type ResultFact } from '@jointly/kernel';
+import { earliest, groupBy, latest, type Instant, type ResultFact } from '@jointly/kernel';
 import type { ReliabilityState } from '../reliability/reliability';
 import { countedResults } from '../reliability/results';
 import { withoutUnearned } from '../reliability/unearned';
@@ -52,13 +52,25 @@ function accountLines(facts: StandingFacts): ResultLine[] {
   });
 }
 
+/** The fee for a use counts on the day of that use, as the member's cost does. A monthly invoice takes its last use. */
+function lastUseByBill(facts: StandingFacts): Map<string | undefined, Instant> {
+  const lastUses = new Map<string | undefined, Instant>();
+  for (const use of facts.named('compared')) {
+    const bill = facts.about(use, 'invoiced')[0]?.invoice ?? use.action.part;
+    const at = facts.dateOf(use);
+    if (bill) lastUses.set(bill, latest(at, lastUses.get(bill) ?? at));
+  }
+  return lastUses;
+}
+
 /**
  * The association bears what a joint action has cost it so far beyond its fees. Each line is a change of that amount, so
  * a machine's later fees make up for an earlier repair.
  */
 function burdenLines(facts: StandingFacts): ResultLine[] {
+  const lastUses = lastUseByBill(facts);
   const entries = sortBy(
-    facts.named('borne').map((entry) => ({ ...entry, at: facts.dateOf(entry) })),
+    facts.named('borne').map((entry) => ({ ...entry, at: lastUses.get(entry.action.part) ?? facts.dateOf(entry) })),
     ['at'],
   );
   const lines: ResultLine[] = [];

@@ -48,6 +48,9 @@ describe.each([
 ])('The use of a machine with %s', (_title, isInvoicedMonthly) => {
   function billed() {
     const story = press({ rules: { isInvoicedMonthly } });
+    story
+      .at(january(7, '06:00'))
+      .does(RecordAssetCost, { category: 'ENERGY', variable: true, amount: etb(80) }, treasurer);
     story.uses(1, ...twoHoursOn(7));
     story.wait(24 * 70);
     return { story, billId: Object.keys(story.openOn(first))[0] ?? '' };

@@ -55,7 +55,8 @@ async function requireAction(id: string, { association, load }: ReadModels): Pro
 
 /** The enterprises that participation is measured against. Those of a consortium hold its shares now. @throws Fault */
 export async function listEnterprises(args: ResultsArgs, models: ReadModels): Promise<readonly EnterpriseDocument[]> {
-  const { clusterId, book, enterpriseId } = args;
+  const { clusterId, actionId, enterpriseId } = args;
+  const book = args.book ?? (actionId && bookOf(actionId));
   const consortium = book && book !== associationBook ? await loadConsortium(book, models) : undefined;
   if (consortium?.status === 'ABSENT') throw notFound('consortium');
   const found = enterpriseId
@@ -68,8 +69,9 @@ export async function listEnterprises(args: ResultsArgs, models: ReadModels): Pr
 /** What was asked for, as far as the viewer may see it. @throws Fault */
 export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: ReadModels) {
   const { timeZone, currency } = await requireAssociation(models);
+  const isOwn = args.enterpriseId && (await viewer.actsFor(args.enterpriseId));
+  const permitEnd = viewer.isCoordinatorOrTreasurer || isOwn ? undefined : viewer.permit?.scope.end;
   // An auditor's last 12 months are those of the permit.
-  const permitEnd = viewer.isCoordinatorOrTreasurer || args.enterpriseId ? undefined : viewer.permit?.scope.end;
   const now = permitEnd ? earliest(later(permitEnd, -1), models.clock.now()) : models.clock.now();
   const times = await permitTimes(viewer, args, chooseTimes(args, timeZone, now));
   checkPeriod(times, args);
@@ -81,15 +83,27 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
     asOf: args.end ? later(until, -1) : times.asOf,
     monthEnds: [...listMonthEnds(from, until, timeZone)],
     currency,
+    permitEnd,
   };
 }
 export type ResultsQuestion = Awaited<ReturnType<typeof permitQuestion>>;
 
+/** A permit opens its joint actions from beginning to end, but dues only as they stood at its own end. */
+async function readLines({ scope, period, asOf, permitEnd }: ResultsQuestion, { results }: ReadModels) {
+  const lines = await results.lines(scope, { period, asOf });
+  if (!permitEnd) return lines;
+  const atEnd = await results.lines(scope, { period, asOf: earliest(asOf ?? permitEnd, permitEnd) });
+  return [
+    ...lines.filter(({ action }) => kindOfAction(action)),
+    ...atEnd.filter(({ action }) => !kindOfAction(action)),
+  ];
+}
+
 export async function readSheet(question: ResultsQuestion, models: ReadModels): Promise<ResultSheet> {
-  const { scope, enterprises, period, asOf } = question;
+  const { enterprises, asOf } = question;
   return {
     ...question,
-    lines: await models.results.lines(scope, { period, asOf }),
+    lines: await readLines(question, models),
     membersBefore: memoize((end: Instant) =>
       listMembersBefore(enterprises, asOf ? earliest(end, later(asOf, 1)) : end),
     ),

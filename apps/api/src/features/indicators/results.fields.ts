@@ -24,6 +24,7 @@ import { describeProperty } from '../../core/graphql/types/output';
 import { listMembersBefore, wasMemberBefore } from '../../core/queries/members-before';
 import { requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
+import { smallestGroup } from '../programme/training.fields';
 import { participation, SavingsArgs } from './indicators.fields';
 import { permittedMoment, requireScope } from './permitted-scope';
 import { listEnterprises, permitQuestion, readSheet } from './result-sheet';
@@ -115,7 +116,7 @@ async function readRow(viewer: Viewer, subject: Pick<ResultsArgs, 'actionId' | '
   const lines = (await models.results.lines(scope)).filter(({ at }) => (!start || at >= start) && (!end || at < end));
   const members = subject.enterpriseId
     ? [subject.enterpriseId]
-    : listMembersBefore(await listEnterprises({}, models), end ?? later(models.clock.now(), 1));
+    : listMembersBefore(await listEnterprises(subject, models), end ?? later(models.clock.now(), 1));
   return addUpResults(lines, currency, members);
 }
 
@@ -136,7 +137,9 @@ export const resultsInAction = defineField(JointAction, 'results', {
   async answer(viewer, { id: actionId, ...asked }, models): Promise<ResultRow | null> {
     if (!asked.enterpriseId && viewer.seesTotals) {
       const row = await readRow(viewer, { actionId }, models);
-      return viewer.seesMembers ? row : { ...row, account: null };
+      if (viewer.seesMembers) return row;
+      // The total of a small group would show whose bill was reduced or written off.
+      return row.participants.k < smallestGroup ? null : { ...row, account: null };
     }
     const enterpriseId = asked.enterpriseId ?? (await viewer.ownEnterprises())[0];
     if (!enterpriseId || !(await viewer.sees(enterpriseId))) return null;
