@@ -66,7 +66,7 @@ export const quarterTotals = defineField('Query', 'quarterTotals', {
     const { k: takingPart, n: members } = (await models.indicators.participationRate(period)).figure;
     const membersAtEnd = listMembersBefore((await models.directory.enterprises(wholeList)).entries, end);
     const { participants, saved } = addUpResults(await models.results.lines({}, { period }), currency, membersAtEnd);
-    if (Math.max(takingPart, viewer.seesTotals ? participants.k : 0) < smallestGroup) return null;
+    if (Math.max(takingPart, participants.k) < smallestGroup) return null;
     const savings = {
       achieved: viewer.seesTotals ? saved : null,
       saved: await recordedSaving(period, currency, models),
