@@ -169,7 +169,13 @@ describe('The audit commands of docs/auditing.md', () => {
 
   it('detect figures shown by the server that do not follow from the log', async () => {
     const figures = run(`sed -n 's/.*jointly.shown","id":"\\([a-z]*\\).*/\\1/p' reop.ndjson`);
-    expect(figures.trim().split('\n').sort()).toEqual(['balances', 'participation', 'reliability', 'savings']);
+    expect(figures.trim().split('\n').sort()).toEqual([
+      'balances',
+      'participation',
+      'reliability',
+      'results',
+      'savings',
+    ]);
     const wrong = `sed '/"id":"savings/s/"data":"..../"data":"AAAA/' reop.ndjson > wrong.ndjson`;
     run(wrong);
     expect((await audit('verify wrong.ndjson')).out).toMatch(
