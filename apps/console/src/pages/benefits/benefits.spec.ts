@@ -35,6 +35,13 @@ describe('The page "Was it worth it?"', () => {
     );
   });
 
+  it('has no empty columns if nothing was compared', async () => {
+    const byAction = [resultRow('Glue', 'ORDER_ROUND', { billed: 460 })];
+    const uncompared = visitBy([], () => ({ enterprise, results: { byAction } }));
+    expect(await textOf()).toMatch(/Alone.*Together/);
+    expect(await shown(uncompared, 'benefits', 'mill')).not.toMatch(/Alone|Together/);
+  });
+
   it('does not exist for somebody who may not see the member’s figures', async () => {
     expect(
       await benefits(

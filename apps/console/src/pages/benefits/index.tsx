@@ -90,6 +90,7 @@ function Savings({ enterprise, byAction }: Benefits) {
   const visit = useMemberVisit();
   const { t } = visit;
   const rows = byAction.filter(wasUsed);
+  const hasComparison = rows.some(isCompared);
   const note = (row: ActionRow) =>
     joinWithDots(
       row.kind && t(`results.kinds.${row.kind}`),
@@ -97,15 +98,23 @@ function Savings({ enterprise, byAction }: Benefits) {
       !isCompared(row) && t('benefits.notCompared'),
     );
   return (
-    <Table
+    <Table<ActionRow>
       id="savings"
       title={t('audit.savings.saving')}
       note={t('benefits.savingsHelp')}
       rows={rows}
       columns={{
         action: { ...useActionColumn(enterprise), note },
-        alone: { label: t('results.alone'), value: (row) => realisedGain(row)?.baselineCost, place: 'brief' },
-        together: { label: t('results.together'), value: (row) => realisedGain(row)?.jointCost, place: 'brief' },
+        alone: hasComparison && {
+          label: t('results.alone'),
+          value: (row) => realisedGain(row)?.baselineCost,
+          place: 'brief',
+        },
+        together: hasComparison && {
+          label: t('results.together'),
+          value: (row) => realisedGain(row)?.jointCost,
+          place: 'brief',
+        },
         saving: {
           label: t('results.saving'),
           value: 'membersSaved',

@@ -46,8 +46,11 @@ export const results: Page = async (visit, part) => {
   );
 };
 
-const describeDays = ({ t, format }: Visit, { start, end }: Period): string =>
-  t('print.period', { from: format.dayAndYear(start), until: format.dayAndYear(lastMomentBefore(end)) });
+function describeDays({ t, format }: Visit, { start, end }: Period): string {
+  const from = format.dayAndYear(start);
+  const until = format.dayAndYear(lastMomentBefore(end));
+  return from === until ? from : t('print.period', { from, until });
+}
 
 function Actions() {
   const { t, linkAs, address } = useMemberVisit();

@@ -89,6 +89,19 @@ describe('The results page', () => {
     );
   });
 
+  it('names a period of one day once', async () => {
+    expect(await textOf(visitAt('?from=2025-05-01&until=2025-05-01'))).not.toContain('2025 to');
+  });
+
+  it('shows no participation while there are no members', async () => {
+    const empty = { ...results, total: { ...total, participants: { k: 0, n: 0 } } };
+    const visit = visitBy(['TREASURER'], () => ({
+      results: empty,
+      association: { foundedAt: '2024-06-10T09:00:00Z' },
+    }));
+    expect(await textOf(visit)).toContain('Participation – Previous period: –');
+  });
+
   it('asks for other dates if the last day is before the first', async () => {
     expect(await textOf(visitAt('?from=2025-05-01&until=2025-04-01'))).toContain('Choose other dates.');
   });

@@ -93,9 +93,16 @@ function Participants({ of, before, href }: Props) {
   const { t } = useVisit();
   const { k, n } = of.total.participants;
   const values = of.byMonth.map(({ participants }) => participants.k);
-  const note = before && t('results.before', { figure: t('results.share', before.participants) });
+  const note =
+    before && t('results.before', { figure: before.participants.n ? t('results.share', before.participants) : '–' });
   return (
-    <Stat label={t('home.participation')} href={href} value={k} unit={t('home.tookPart', { all: n })} note={note}>
+    <Stat
+      label={t('home.participation')}
+      href={href}
+      value={n ? k : '–'}
+      unit={n > 0 && t('home.tookPart', { all: n })}
+      note={note}
+    >
       {values.length > 1 && (
         <LineChart label={t('results.takenPart')} values={values} months={listMonths(of)} isSmall />
       )}
