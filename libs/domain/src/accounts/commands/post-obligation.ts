@@ -12,6 +12,7 @@ import {
   reductionsToTakeBack,
 } from '../rules/corrections';
 import { canBeRepeated, findCurrentBill, type RepeatedReduction } from '../rules/dispute-reductions';
+import { raisedSinceReduction, reductionsOfPrepayment } from '../rules/disputed-documents';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings, buildReversal } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
@@ -53,6 +54,7 @@ export const PostObligation = systemCommand({
       for (const item of itemsOfDebt(postings.account, obligation, debt, now))
         postings.post(item, ownCharges(postings.account.items, debt.itemId));
       postReductions(postings, reductionsForNewBill(postings.account.items, obligation, debt));
+      postReductions(postings, reductionsOfPrepayment(postings.account.items, obligation, debt.itemId));
     }
     const reductions = reductionsInForceAgain(postings.account.items, obligation, amount.minor);
     redateReplacement(postings, obligation, reductions, now);
@@ -77,7 +79,9 @@ function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: n
     // A dispute may have reduced the item already. That reduction is taken back and posted again as a part of this one.
     const reductionIds = rest < 0 ? reductionsToTakeBack(postings.account.items, obligation, id) : [];
     for (const reductionId of reductionIds) {
-      const takenBack = nextReversal(reductionId, -rest);
+      const limit = -rest - raisedSinceReduction(postings.account.items, obligation, reductionId);
+      if (limit <= 0) continue;
+      const takenBack = nextReversal(reductionId, limit);
       postings.post(takenBack);
       const postedAgain = nextReversal(id, takenBack.amount.minor);
       postings.post(postedAgain);

@@ -11,7 +11,7 @@ import { billsForSameThing, reductionsForNewBill } from './corrections';
 import type { RepeatedReduction } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
-import { continuableAmount } from './taken-back';
+import { continuableAmount, lastTakenBack } from './taken-back';
 import { isPrepayment } from './waiver';
 
 /** A part of a new bill, in minor units. */
@@ -25,19 +25,28 @@ interface Part {
   readonly dueAt?: Instant;
 }
 
-/** Shares an amount among the earlier bills. Prepayments come first, as they did on the first bill. */
+/**
+ * Shares an amount among the earlier bills. Each first gets what the latest correction took off it. Prepayments come
+ * first, as they did on the first bill.
+ */
 function divide(account: OpenAccount, bills: readonly Item[], debt: NewItem, now: Instant): Part[] {
   const { items } = account;
-  const parts: Part[] = [];
   let rest = debt.amount.minor;
   const debtNumber = (bill: Item): number => firstBill(items, bill).nth;
   const latestOfEachDebt = uniqBy(bills.toReversed(), debtNumber);
-  for (const bill of sortBy(latestOfEachDebt, [debtNumber])) {
-    const minor = Math.min(rest, continuableAmount(account, bill, now));
-    if (minor <= 0) continue;
-    parts.push({ minor, earlier: bill, dueAt: currentDueDate(items, bill) ?? now });
-    rest -= minor;
-  }
+  const shares = sortBy(latestOfEachDebt, [debtNumber]).map((earlier) => ({
+    minor: 0,
+    earlier,
+    dueAt: currentDueDate(items, earlier) ?? now,
+  }));
+  for (const limitOf of [lastTakenBack(account, latestOfEachDebt), () => Infinity])
+    for (const share of shares) {
+      const room = continuableAmount(account, share.earlier, now) - share.minor;
+      const minor = Math.max(0, Math.min(rest, room, limitOf(share.earlier)));
+      share.minor += minor;
+      rest -= minor;
+    }
+  const parts = shares.filter(({ minor }) => minor > 0);
   return rest > 0 ? withIncrease(parts, rest, debt.dueAt ?? now, now) : parts;
 }
 

@@ -55,8 +55,13 @@ export function itemsToReduce(items: Items, obligation: Obligation): string[] {
   const increases = newestFirst.filter(
     (bill) => !document && !bill.document && bill.observed && !isPrepayment(bill.itemId),
   );
+  // A credit note lowers the bills before it lowers an undisputed prepayment.
+  const isCreditNote = document !== undefined && undoes === undefined;
+  const comesLast = ({ itemId }: Item) =>
+    isCreditNote && isPrepayment(itemId) && reductionsOfBill(items, itemId).length === 0;
+  const others = sortBy(bills, [(bill) => Number(comesLast(bill))]);
   const toId = ({ itemId }: Item): string => itemId;
-  return uniq([...revisions, ...[...increases, ...namedParts].map(toId), ...named, ...credits, ...bills.map(toId)]);
+  return uniq([...revisions, ...[...increases, ...namedParts].map(toId), ...named, ...credits, ...others.map(toId)]);
 }
 
 /** The reductions by disputes that are taken back before a bill is lowered, so that nobody gets the same one twice. */

@@ -1,5 +1,5 @@
 // What was taken back of a bill, and what became of the payments and write-offs that had settled it.
-import { clamp, partition, sumBy } from 'es-toolkit';
+import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { currentDueDate, type Item, type Match, type OpenAccount } from '../state/account';
@@ -19,6 +19,14 @@ function correctionsOf({ items }: OpenAccount, bill: Item): Item[] {
 }
 
 const isRedating = ({ itemId, undoes = '' }: Item): boolean => itemId === redatingId(undoes);
+
+/** What the latest voided invoice or credit note took off each of these bills' debts, unless it was billed again. */
+export function lastTakenBack(account: OpenAccount, bills: readonly Item[]): (bill: Item) => number {
+  const correctionsSince = (bill: Item) =>
+    correctionsOf(account, bill).filter(({ nth, left }) => nth > bill.nth && left > 0);
+  const latest = maxBy(bills.flatMap(correctionsSince), ({ nth }) => nth)?.document;
+  return (bill) => sumBy(correctionsSince(bill), ({ document, left }) => (latest && document === latest ? left : 0));
+}
 
 /** The matches that a correction undid, the oldest first. */
 const undoneMatches = ({ changed, undoes }: Item): Match[] =>

@@ -1,0 +1,35 @@
+import type { History } from './history';
+import { quickLaws } from './laws';
+import { findBreach } from './search';
+
+const stories: Record<string, History['steps']> = {
+  'mediators lowered a prepayment': [
+    ['purchase', 'members pay all ahead', 0, 'plainly'],
+    ['disputes', 'mediators lower a bill', 0, 'plainly'],
+  ],
+  'a member with a credit note has an older debt': [
+    ['purchase', 'the supplier sends a credit note', 541697, 'plainly'],
+    ['association', 'the books get an opening list', 501439, 'plainly'],
+  ],
+  'mediators lowered a bill after a credit note': [
+    ['purchase', 'the supplier sends a credit note', 0, 'plainly'],
+    ['disputes', 'mediators lower a bill', 0, 'plainly'],
+  ],
+  'a second invoice followed a credit note': [
+    ['campaign', 'a member reports its sales', 0, 'plainly'],
+    ['consortium', 'everybody pays', 903803, 'plainly'],
+    ['purchase', 'the supplier sends a credit note', 891269, 'plainly'],
+    ['purchase', 'the goods are invoiced again', 675540, 'plainly'],
+    ['association', 'the year is closed', 25825, 'plainly'],
+    ['association', 'months pass', 937367, 'plainly'],
+  ],
+  'a hand-out changed prepaid bills': [
+    ['purchase', 'the terms now ask for a prepayment', 0, 'plainly'],
+    ['purchase', 'freight is invoiced first', 0, 'plainly'],
+    ['purchase', 'members took other quantities', 0, 'plainly'],
+  ],
+};
+
+it.each(Object.entries(stories))('An invoice that is entered again moves no figure if %s', async (_title, steps) => {
+  expect((await findBreach({ seed: 0, steps }, quickLaws))?.report).toBeUndefined();
+});
