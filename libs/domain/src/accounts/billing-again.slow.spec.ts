@@ -1,5 +1,5 @@
 import { daysAfter } from '@jointly/kernel';
-import { Disputes, morning, PurchaseStory, type Story } from '../testing';
+import { Disputes, etb, morning, PurchaseStory, type Story } from '../testing';
 import { bills } from '../testing/good-record';
 import { goods, mistakes, voids } from './billing-again.fixture';
 import { currentDueDate } from './state/account';
@@ -72,6 +72,18 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     const story = voidedOn(2).wait(50);
     story.invoice(goods(), 'A');
     expect(debts(story)).toEqual([[9_000_00, onDay(82)]]);
+  });
+
+  it('is due anew for its unpaid part if mediators had lowered it', () => {
+    const story = new PurchaseStory().order().deliver('600');
+    const invoiceId = story.invoice(goods(), 'A');
+    const disputes = new Disputes(story);
+    for (const { itemId: lineId, action } of openItems(story.account(member)))
+      if (action) disputes.decides(disputes.opens({ enterpriseId: member, lineId, action }), { amount: etb(7000) });
+    story.pay(member, 500_00);
+    voids(story.wait(2), invoiceId);
+    story.wait(50).invoice(goods(), 'A');
+    expect(debts(story)).toEqual([[6_500_00, onDay(82)]]);
   });
 
   it('is due anew if the member had paid it and got the money back', () => {

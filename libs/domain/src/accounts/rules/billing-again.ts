@@ -77,10 +77,18 @@ function toItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]):
   });
 }
 
-/** What a dispute decided is taken off the first item. If that is too small for it, the bill stays in one piece. */
+/** What a dispute decided is taken off the first item. If that is too small, it gets as much from what is due anew. */
 function withRoomFor(reductions: readonly RepeatedReduction[], items: NewItem[], { amount }: NewItem): NewItem[] {
   const [first] = items;
-  return first && first.amount.minor < sumBy(reductions, ({ limit }) => limit) ? [{ ...first, amount }] : items;
+  const reduced = sumBy(reductions, ({ limit }) => limit);
+  if (!first || first.amount.minor >= reduced) return items;
+  const dueAnew = items.find((item) => !item.continues && item.amount.minor > reduced);
+  if (!dueAnew) return [{ ...first, amount }];
+  const changedBy = (item: NewItem, minor: number) => ({
+    ...item,
+    amount: money(item.amount.minor + minor, amount.currency),
+  });
+  return items.with(0, changedBy(first, reduced)).with(items.indexOf(dueAnew), changedBy(dueAnew, -reduced));
 }
 
 /** An invoice for something else, such as freight, corrects no earlier bill. */

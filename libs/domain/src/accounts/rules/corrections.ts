@@ -40,6 +40,13 @@ const replacesBill = (obligation: Obligation, earlier: Item): boolean =>
 /** The item, and those that are cancelled together with it. A decision on a dispute can have several reductions. */
 const cancelledTogether = (items: Items, id: string): string[] => uniq([id, ...reductionsOfDecision(items, id)]);
 
+/** A credit note lowers the bills, then an undisputed prepayment, and last a bill that replaces the credited one. */
+const inOrderOfCredit = (items: Items, bills: readonly Item[], { replacedBy = [] }: Obligation): Item[] =>
+  sortBy(bills, [
+    ({ document = '' }) => Number(replacedBy.includes(document)),
+    ({ itemId }) => Number(isPrepayment(itemId) && reductionsOfBill(items, itemId).length === 0),
+  ]);
+
 /** The earlier items that the obligation reduces: the named one first, then what the party owes for the same thing. */
 export function itemsToReduce(items: Items, obligation: Obligation): string[] {
   const { undoes, corrects, revises, amount, document } = obligation;
@@ -55,11 +62,8 @@ export function itemsToReduce(items: Items, obligation: Obligation): string[] {
   const increases = newestFirst.filter(
     (bill) => !document && !bill.document && bill.observed && !isPrepayment(bill.itemId),
   );
-  // A credit note lowers the bills before it lowers an undisputed prepayment.
   const isCreditNote = document !== undefined && undoes === undefined;
-  const comesLast = ({ itemId }: Item) =>
-    isCreditNote && isPrepayment(itemId) && reductionsOfBill(items, itemId).length === 0;
-  const others = sortBy(bills, [(bill) => Number(comesLast(bill))]);
+  const others = isCreditNote ? inOrderOfCredit(items, bills, obligation) : bills;
   const toId = ({ itemId }: Item): string => itemId;
   return uniq([...revisions, ...[...increases, ...namedParts].map(toId), ...named, ...credits, ...others.map(toId)]);
 }
