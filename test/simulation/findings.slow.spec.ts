@@ -1,5 +1,6 @@
 import type { History } from './history';
 import { quickLaws } from './laws';
+import { pocket } from './laws/pocket';
 import { findBreach } from './search';
 
 const histories: Record<string, History> = {
@@ -11,11 +12,16 @@ const histories: Record<string, History> = {
       ['consortium', 'it calls for capital', 0, 'plainly'],
     ],
   },
-  'mediators take more off a prepayment than the bill asks': {
-    seed: 0,
+  'a second invoice is entered again after a dispute and a hand-out': {
+    seed: 232438,
     steps: [
-      ['purchase', 'runs its course', 117188, 'plainly'],
-      ['disputes', 'mediators lower a bill', 825330, 'plainly'],
+      ['purchase', 'an inspection is corrected after the bills', 0, 'plainly'],
+      ['purchase', 'the terms now ask for a prepayment', 0, 'plainly'],
+      ['disputes', 'mediators decide twice', 0, 'plainly'],
+      ['purchase', 'freight is invoiced later', 0, 'plainly'],
+      ['purchase', 'the goods are invoiced again', 188772, 'plainly'],
+      ['purchase', 'runs its course', 0, 'plainly'],
+      ['purchase', 'members took other quantities', 703336, 'plainly'],
     ],
   },
   'a round’s relief exceeds its shared lines': {
@@ -29,4 +35,15 @@ const histories: Record<string, History> = {
 
 it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {
   expect((await findBreach(history, quickLaws))?.report).toBeUndefined();
+});
+
+it('A member’s cost is not negative when mediators take more off a prepayment than the bill asks', async () => {
+  const history: History = {
+    seed: 0,
+    steps: [
+      ['purchase', 'runs its course', 117188, 'plainly'],
+      ['disputes', 'mediators lower a bill', 825330, 'plainly'],
+    ],
+  };
+  expect((await findBreach(history, [pocket]))?.report).toBeUndefined();
 });

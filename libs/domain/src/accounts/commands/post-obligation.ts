@@ -12,7 +12,7 @@ import {
   reductionsToTakeBack,
 } from '../rules/corrections';
 import { canBeRepeated, findCurrentBill, type RepeatedReduction } from '../rules/dispute-reductions';
-import { raisedSinceReduction, reductionsOfPrepayment } from '../rules/disputed-documents';
+import { raisedSinceReduction, reductionsTakenWithInvoice } from '../rules/disputed-documents';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings, buildReversal } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
@@ -54,7 +54,7 @@ export const PostObligation = systemCommand({
       for (const item of itemsOfDebt(postings.account, obligation, debt, now))
         postings.post(item, ownCharges(postings.account.items, debt.itemId));
       postReductions(postings, reductionsForNewBill(postings.account.items, obligation, debt));
-      postReductions(postings, reductionsOfPrepayment(postings.account.items, obligation, debt.itemId));
+      postReductions(postings, reductionsTakenWithInvoice(postings.account.items, obligation, debt.itemId));
     }
     const reductions = reductionsInForceAgain(postings.account.items, obligation, amount.minor);
     redateReplacement(postings, obligation, reductions, now);

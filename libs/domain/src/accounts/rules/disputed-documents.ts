@@ -1,4 +1,4 @@
-// A decision on a dispute holds when a credit note or a prepaid invoice is voided and entered again.
+// A decision on a dispute holds when a credit note or an invoice is voided and entered again.
 import { sortBy, sumBy } from 'es-toolkit';
 import { sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
@@ -7,7 +7,6 @@ import { findDecisionId, isPostedByDecision, numberedId } from '../state/item-id
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { canBeRepeated, reductionsOfDecision, type RepeatedReduction } from './dispute-reductions';
 import type { Obligation } from './obligation';
-import { isPrepayment } from './waiver';
 
 const sumLeft = (items: readonly Item[]): number => sumBy(items, ({ left }) => left);
 
@@ -22,9 +21,11 @@ export function raisedSinceReduction(items: Items, obligation: Obligation, reduc
   return Math.max(0, sumMinor(changes));
 }
 
+const replacedDocuments = ({ document, formerDocuments = [] }: Obligation) => [document, ...formerDocuments];
+
 /** How much of a decision's reduction went with the invoice that a new bill replaces, less what that bill is lower. */
 function amountToRepeat(items: Items, obligation: Obligation, decision: Item, billed: number): number {
-  const documents = [obligation.document, ...(obligation.formerDocuments ?? [])];
+  const documents = replacedDocuments(obligation);
   const replaced = itemsOfAction(items, obligation.action).filter(
     ({ document }) => document && documents.includes(document),
   );
@@ -36,17 +37,21 @@ function amountToRepeat(items: Items, obligation: Obligation, decision: Item, bi
   return Math.min(takenBack.minor, -decision.minor - sumLeft(inForce), billed - decidedAmount);
 }
 
-/** What disputes took off a prepayment, to repeat on a new bill. The part that continues the prepayment comes first. */
-export function reductionsOfPrepayment(items: Items, obligation: Obligation, billId: string): RepeatedReduction[] {
+/**
+ * A voided invoice can use up what a dispute took off a prepayment or another invoice's bill. That is repeated on the new
+ * bill, first on the part that continues the disputed item.
+ */
+export function reductionsTakenWithInvoice(items: Items, obligation: Obligation, billId: string): RepeatedReduction[] {
   if (!obligation.document || obligation.undoes !== undefined || getOrThrow(items, billId).minor < 0) return [];
   const parts = partsOfBill(items, billId).map((id) => getOrThrow(items, id));
+  const isReplaced = (id: string) => replacedDocuments(obligation).includes(items.get(id)?.document);
   const decisions = itemsOfAction(items, obligation.action).filter(
-    ({ itemId, undoes = '' }) => isPrepayment(undoes) && canBeRepeated(items, itemId),
+    ({ itemId, undoes = '' }) => !isReplaced(undoes) && canBeRepeated(items, itemId),
   );
   return decisions.flatMap((decision) => {
     let rest = amountToRepeat(items, obligation, decision, sumLeft(parts));
-    const prepaidFirst = sortBy(parts, [(part) => Number(firstBill(items, part).itemId !== decision.undoes)]);
-    return prepaidFirst.flatMap(({ itemId, left }, index) => {
+    const continuingFirst = sortBy(parts, [(part) => Number(firstBill(items, part).itemId !== decision.undoes)]);
+    return continuingFirst.flatMap(({ itemId, left }, index) => {
       const limit = Math.min(rest, left);
       rest -= limit;
       return limit > 0 ? { itemId: numberedId(decision.itemId, items.size + index), billId: itemId, limit } : [];
