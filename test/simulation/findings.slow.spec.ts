@@ -1,6 +1,5 @@
 import type { History } from './history';
 import { quickLaws } from './laws';
-import { pocket } from './laws/pocket';
 import { findBreach } from './search';
 
 const histories: Record<string, History> = {
@@ -24,6 +23,13 @@ const histories: Record<string, History> = {
       ['purchase', 'members took other quantities', 703336, 'plainly'],
     ],
   },
+  'mediators take more off a prepayment than the bill asks': {
+    seed: 0,
+    steps: [
+      ['purchase', 'runs its course', 117188, 'plainly'],
+      ['disputes', 'mediators lower a bill', 825330, 'plainly'],
+    ],
+  },
   'a round’s relief exceeds its shared lines': {
     seed: 730225,
     steps: [
@@ -35,15 +41,4 @@ const histories: Record<string, History> = {
 
 it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {
   expect((await findBreach(history, quickLaws))?.report).toBeUndefined();
-});
-
-it('A member’s cost is not negative when mediators take more off a prepayment than the bill asks', async () => {
-  const history: History = {
-    seed: 0,
-    steps: [
-      ['purchase', 'runs its course', 117188, 'plainly'],
-      ['disputes', 'mediators lower a bill', 825330, 'plainly'],
-    ],
-  };
-  expect((await findBreach(history, [pocket]))?.report).toBeUndefined();
 });

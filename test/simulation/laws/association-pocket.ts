@@ -1,8 +1,10 @@
 // Law 1 for the association's own line.
+import { clamp, sumBy } from 'es-toolkit';
 import type { ResultLine } from '@jointly/indicators';
-import { sumMinor, type ActionRef } from '@jointly/kernel';
+import { sumAmounts, sumMinor, type ActionRef } from '@jointly/kernel';
 import { charged, listPostings, payable, type AccountItem } from '../books';
 import { rowOf } from '../figures';
+import { purchaseOf } from '../moves/purchase-settling';
 import type { Play } from '../play';
 import { requireSame } from './law';
 
@@ -22,7 +24,16 @@ export function checkAssociation(
   const held = sumMinor(entries.filter(({ account }) => /^(tax|action:)/.test(account)));
   const isInvestment = ({ against = '' }: AccountItem) =>
     action.kind === 'sharedAsset' && ['asset', 'capital', 'grant', 'surplus'].includes(against);
-  const outOfPocket = charged(items.filter(isInvestment)) - payable(items) - held;
+  const outOfPocket = charged(items.filter(isInvestment)) - payable(items) - held - forgivenPrepayments(play, action);
   const borne = rowOf(lines).borneByAssociation.minor;
   requireSame(`The association in ${action.id}`, { borne }, { borne: Math.max(0, outOfPocket) });
+}
+
+/** The rest of a prepayment is held for its member, except for what mediators have already given back. */
+function forgivenPrepayments(play: Play, { kind, id }: ActionRef): number {
+  if (kind !== 'bulkPurchase') return 0;
+  const decided = listPostings(play.world).filter(({ action, byDispute }) => action?.id === id && byDispute);
+  return sumBy([...purchaseOf(play, id).prepayments], ([member, rest]) =>
+    clamp(-sumAmounts(decided.filter(({ party }) => party.id === member)), 0, rest),
+  );
 }

@@ -48,7 +48,9 @@ const isForgiven = ({ world }: Play, actionId: string): boolean =>
 /** Exception: the invoice's id decides who pays an odd cent, so that cent can move to another member. */
 function movesCent(changed: Play, plain: Play, actionId: string): boolean {
   const invoicedTo = (member: string, { world }: Play): number =>
-    sumBy(listInvoices(world, actionId), ({ enterpriseId, total }) => (enterpriseId === member ? total.minor : 0));
+    sumBy(listInvoices(world, actionId), ({ enterpriseId, lines, total }) =>
+      enterpriseId === member && !lines.some(({ kind }) => kind === 'DECISION') ? total.minor : 0,
+    );
   const largestChange = Math.max(...members.map((id) => Math.abs(invoicedTo(id, changed) - invoicedTo(id, plain))));
   return largestChange === 1 || largestChange === 2;
 }

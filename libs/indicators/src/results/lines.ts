@@ -74,7 +74,7 @@ function burdenLines(facts: StandingFacts): ResultLine[] {
     ['at'],
   );
   const lines: ResultLine[] = [];
-  let balance = 0;
+  let balance = -sumBy(facts.named('prepaid'), (prepaid) => facts.unbilledReduction(prepaid));
   let borne = 0;
   for (const [index, { action, at, minor }] of entries.entries()) {
     balance += minor;

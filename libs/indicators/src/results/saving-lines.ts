@@ -39,9 +39,8 @@ function billedParts(facts: StandingFacts): Part[] {
     const billed = sumBy(parts, ({ bill }) => bill);
     return parts.map((part) => {
       const place = billOf(part);
-      const reduced = billed + sumMinor(facts.about(place, 'disputed'));
-      // A dispute about a prepayment can take off more than the bill asks.
-      const bill = { total: billed > 0 ? Math.max(0, reduced) : reduced, items: facts.about(place, 'item') };
+      const total = billed + sumMinor(facts.about(place, 'disputed')) + facts.unbilledReduction(place);
+      const bill = { total, items: facts.about(place, 'item') };
       const isUnproven = facts.about(part, 'tookPart')[0]?.isUnconfirmed && !isPaid(bill);
       const baselines = isUnproven ? part.baselines.map(asSoft) : part.baselines;
       const compared = scale(part.compared, bill.total, billed);

@@ -1,4 +1,5 @@
-import { groupBy, latest, type Instant, type ResultFact } from '@jointly/kernel';
+import { clamp } from 'es-toolkit';
+import { groupBy, latest, sumMinor, type Instant, type ResultFact } from '@jointly/kernel';
 
 type Name = ResultFact['fact'];
 export type FactNamed<Wanted extends Name> = Extract<ResultFact, { readonly fact: Wanted }>;
@@ -31,6 +32,11 @@ export class StandingFacts {
 
   about<Wanted extends Name>(place: Place, name: Wanted): readonly FactNamed<Wanted>[] {
     return (this.bySlot.get(`${name}/${placeKey(place)}`) ?? []) as readonly FactNamed<Wanted>[];
+  }
+
+  /** What disputes took off a prepayment beyond the bill. The member would get it back anyway, so it changes no result. */
+  unbilledReduction(place: Place): number {
+    return clamp(-sumMinor(this.about(place, 'disputed')), 0, sumMinor(this.about(place, 'prepaid')));
   }
 
   /** When a fact counts: at the member's last delivery or use, or when the joint action happened, or else at its own time. */

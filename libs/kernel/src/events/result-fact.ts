@@ -31,6 +31,8 @@ interface MemberFacts {
     at: Instant;
     isContribution: boolean;
   };
+  /** What it was asked to pay ahead, and no bill has used yet. */
+  prepaid: { minor: number };
   /** A decision on a dispute changed its bill. */
   disputed: { id: string; minor: number };
 }

@@ -36,10 +36,20 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
 
   MemberCostAllocated: (_before, { data, occurredAt }, purchase) => [
     compareBill(purchase, data.enterpriseId, data.acceptedQuantity, occurredAt),
+    ...(data.prepaid ? [prepaidFact(purchase, data.enterpriseId)] : []),
   ],
+
+  PrepaymentChanged: (_before, { data }, purchase) => [prepaidFact(purchase, data.enterpriseId)],
 };
 
 const actionOf = ({ purchaseId: id }: Purchase) => ({ kind: 'bulkPurchase', id });
+
+const prepaidFact = (purchase: Purchase, enterprise: EnterpriseId): ResultFact => ({
+  fact: 'prepaid',
+  action: actionOf(purchase),
+  enterprise,
+  minor: purchase.prepayments.get(enterprise, 0),
+});
 
 /** When goods arrived of which some were accepted. */
 const listArrivals = ({ deliveries }: Purchase): Instant[] =>
