@@ -30,6 +30,15 @@ const histories: Record<string, History> = {
       ['disputes', 'mediators lower a bill', 825330, 'plainly'],
     ],
   },
+  'an invoice is entered again whose reduction has paid another bill': {
+    seed: 904251,
+    steps: [
+      ['association', 'dues are charged', 0, 'without approval'],
+      ['purchase', 'members with a good record need not pay ahead', 505962, 'plainly'],
+      ['disputes', 'mediators decide twice', 0, 'plainly'],
+      ['machine', 'the grant is withdrawn', 0, 'plainly'],
+    ],
+  },
   'a round’s relief exceeds its shared lines': {
     seed: 730225,
     steps: [

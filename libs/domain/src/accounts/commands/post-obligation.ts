@@ -84,7 +84,7 @@ function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: n
       const takenBack = nextReversal(reductionId, limit);
       postings.post(takenBack);
       const postedAgain = nextReversal(id, takenBack.amount.minor);
-      postings.post(postedAgain);
+      postings.repeatReduction(postedAgain);
       rest -= postedAgain.amount.minor;
     }
     const reversal = nextReversal(id, Math.abs(rest));
@@ -98,7 +98,7 @@ function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: n
 
 function postReductions(postings: Postings, reductions: readonly RepeatedReduction[]): void {
   for (const { itemId, billId, limit } of reductions)
-    postings.post(buildReversal(postings.account, itemId, billId, limit));
+    postings.repeatReduction(buildReversal(postings.account, itemId, billId, limit));
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   findItem,
   isMembersPayment,
   originalIdOf,
+  type Match,
   type OpenAccount,
 } from '../state/account';
 import { getAccountingDate } from '../state/dates';
@@ -19,17 +20,19 @@ import { Draft } from './draft';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
-import { settleAsBefore } from './taken-back';
+import { settleAsBefore, spareAmount } from './taken-back';
 
 /**
  * Computes everything that a new item changes on its account. A reversal first undoes matches. Then the item is matched
  * with the items `settlesFirst`. Last, free credit is matched with what is owed.
+ * @param reopened matches that are made again first, as far as their credit is free
  */
 export function computePosting(
   before: OpenAccount,
   item: NewItem,
   now: Instant,
   settlesFirst: readonly string[] = [],
+  reopened: readonly Match[] = [],
 ): Posting {
   const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
@@ -38,6 +41,8 @@ export function computePosting(
   else if (undoes !== undefined) undoMatches(draft, undoes);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
+  for (const { debit, credit, minor } of reopened)
+    draft.match(debit, credit, Math.min(minor, spareAmount(draft.account, credit)));
   matchOpenItems(draft);
   // Nobody reverses an obligation by hand, so no person has named its date.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';

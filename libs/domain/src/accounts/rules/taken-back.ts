@@ -46,7 +46,7 @@ function matchesSince(account: OpenAccount, creditId: string, correction: Item, 
 }
 
 /** The open part of a credit, unless a refund has reserved it. */
-function spareAmount(account: OpenAccount, creditId: string): number {
+export function spareAmount(account: OpenAccount, creditId: string): number {
   const { kind, bound, payer, open } = getOrThrow(account.items, creditId);
   return kind === 'WRITE_OFF' || bound ? open : clamp(freeCredit(account, payer), 0, open);
 }
