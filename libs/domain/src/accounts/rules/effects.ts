@@ -19,7 +19,7 @@ import { changedTakings } from '../state/takings';
 import { Draft } from './draft';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
-import { matchUnnamedPayment, releaseLaterPayments } from './members-payments';
+import { matchUnnamedPayment, releaseLaterPayments, releaseLaterSetOffs } from './members-payments';
 import { settleAsBefore, spareAmount } from './taken-back';
 
 /**
@@ -58,7 +58,10 @@ export function computePosting(
 function matchAsMeant(before: OpenAccount, draft: Draft, item: NewItem, namedIds: readonly string[]): void {
   const entry = isMembersPayment(before, item) ? before.entered.get(item.itemId) : undefined;
   const laterIds = entry?.hasEvidence ? releaseLaterPayments(draft, entry) : [];
-  for (const id of namedIds) matchWith(draft, item, id);
+  for (const id of namedIds) {
+    if (entry?.hasEvidence) releaseLaterSetOffs(draft, id, item.itemId);
+    matchWith(draft, item, id);
+  }
   if (entry && namedIds.length === 0) matchUnnamedPayment(draft, item.itemId);
   for (const id of laterIds) matchUnnamedPayment(draft, id);
 }

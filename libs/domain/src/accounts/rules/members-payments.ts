@@ -3,7 +3,7 @@ import { sortBy } from 'es-toolkit';
 import { days } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
-import { firstBill, isExcused } from '../state/continued-bills';
+import { firstBill, isExcused, ownCharges } from '../state/continued-bills';
 import { differenceId } from '../state/item-ids';
 import type { Draft } from './draft';
 
@@ -60,6 +60,18 @@ export function releaseLaterPayments(draft: Draft, { paidAt = '' }: { readonly p
   if (matches.length > mostReleased) return [];
   for (const match of matches) draft.reduce(match, match.minor);
   return ids;
+}
+
+/** Makes room on a bill for a payment that was made before a credit, such as rent or proceeds, was set off against it. */
+export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: string): void {
+  const { paidAt = '', open } = draft.item(paymentId);
+  for (const match of draft.getMatches(billId).slice(-mostReleased).toReversed()) {
+    const { kind, datedAt = '', guaranteed } = draft.item(match.credit);
+    const isLaterSetOff = match.debit === billId && kind === 'OBLIGATION' && datedAt > paidAt && !guaranteed;
+    // What an owner earns by its own use stays with that use.
+    if (isLaterSetOff && ownCharges(draft.account.items, match.credit).length === 0)
+      draft.reduce(match, open - draft.item(billId).open);
+  }
 }
 
 /** Leaves room in the event to make all these matches again. */
