@@ -159,7 +159,11 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     await voids(invoiceId);
     await records('A-2', 525, { freight: birr(0) });
     await bill();
-    expect(await books()).toMatchObject({ owed: [-12.37, 150, 0, 110], unshared: 0, saved: 80, lastNumber: '000017' });
+    expect(await books()).toMatchObject({ owed: [-12.37, 150, 0, 110], unshared: 0, saved: 80, lastNumber: '000016' });
+    // The member's documents add up to what it owes, and none of them is for zero.
+    const { memberInvoices } = await bekele.by.ask('{ memberInvoices(first: 50) { nodes { total { amount } } } }');
+    const totals: number[] = memberInvoices.nodes.map(({ total }: { total: { amount: string } }) => minor(total));
+    expect([sum(totals), totals.includes(0)]).toEqual([150_00, false]);
     const seen = await ama.by.ask('{ memberInvoices(first: 50) { nodes { enterprise { id } } } openItems { id } }');
     const own = { enterprise: { id: ama.enterpriseId } };
     expect(seen).toEqual({ memberInvoices: { nodes: [own, own, own, own] }, openItems: null });
@@ -173,7 +177,7 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     await pays(dawit, 110, '2026-12-06');
     await by.coordinator.does('eraseEntry', { id: dawit.enterpriseId, reason: 'NO_LONGER_NEEDED' });
     await by.coordinator.does('eraseEntry', { id: dawit.personId, reason: 'NO_LONGER_NEEDED' });
-    expect(await books()).toMatchObject({ owed: [-12.37, 50, 0, 0], lastNumber: '000017' });
+    expect(await books()).toMatchObject({ owed: [-12.37, 50, 0, 0], lastNumber: '000016' });
     expect((await bekele.by.ask('{ myObligations { open { amount } } }')).myObligations).toEqual([
       { open: { amount: '50.00' } },
     ]);
@@ -217,7 +221,7 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
       const handOut = await inspector.does('recordHandOut', { purchaseId, members, evidence }, proposals);
       await treasurer.does('decide', verdict(handOut));
     }
-    expect(await books()).toMatchObject({ owed: [34.63, 103, 0, 0], unshared: 0, saved: 100, lastNumber: '000023' });
+    expect(await books()).toMatchObject({ owed: [34.63, 103, 0, 0], unshared: 0, saved: 100, lastNumber: '000022' });
   });
 
   await auditedStep('counts a payment of 31 December, entered on 3 January, in the old year', async () => {
@@ -245,7 +249,7 @@ test('a group orders in December, corrects what went wrong, and goes on in Janua
     await jointly(server.directory, ['store', 'backup', join(backups, 'sunday')]);
     await bill();
     const before = await books();
-    expect(before).toMatchObject({ owed: [470, 0, 0, 0], lastNumber: '000024' });
+    expect(before).toMatchObject({ owed: [470, 0, 0, 0], lastNumber: '000023' });
     await server.stop();
     await jointly(server.directory, ['store', 'restore', join(backups, 'sunday'), '--replace']);
     await jointly(server.directory, ['projections', 'rebuild']);
