@@ -1,7 +1,7 @@
 // Rules that several commands on shared assets have in common.
 import type { AssociationId, Command, EnterpriseId, PersonId, Refusal, StreamState } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
-import { hasRoleOrOffice, placeOf, type AssociationLookups } from '../../../authority';
+import { hasRoleOrOffice, placeOf, type AssociationLookups, type OnBehalf } from '../../../authority';
 import type { ActionRule } from '../../../joint-action/commands-on';
 import { notInOwnMatter } from '../../../parts/another-person';
 import { getOrThrow } from '../../../framework/get-or-throw';
@@ -73,9 +73,11 @@ export const bookingIsKnown: AssetRule<OfBooking> = ({ bookings }, { data, now }
  * The booking must belong to the enterprise that the command names. The refusal is the same as for a booking that does
  * not exist, so it reveals nothing about others.
  */
-export const isOwnBooking: AssetRule<OfBooking & ByEnterprise> = ({ bookings }, { data, now }) => {
+export const isOwnBooking: AssetRule<OfBooking & ByEnterprise & OnBehalf> = ({ bookings }, { data, now }) => {
   const booking = bookings.get(data.bookingId);
-  return isKept(booking, now) && booking.enterpriseId === data.enterpriseId ? undefined : noSuchBooking;
+  // What was recorded in time can be confirmed later.
+  const isInTime = data.confirmed !== undefined || isKept(booking, now);
+  return isInTime && booking?.enterpriseId === data.enterpriseId ? undefined : noSuchBooking;
 };
 
 /** Custodians decide about bookings, unless they act for the enterprise of the booking. */

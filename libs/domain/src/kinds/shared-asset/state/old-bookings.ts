@@ -1,9 +1,10 @@
 // Keeps the state of an asset small.
 import type { List } from 'immutable';
-import { daysBefore, earliest, latest, type RecordedEvent, type Instant } from '@jointly/kernel';
+import { daysBefore, earliest, latest, type RecordedEvent, type Instant, type JsonObject } from '@jointly/kernel';
+import type { HasChanges } from '../../../framework/proposed-changes';
 import { countsToQuota, firstHandOver, withoutBooking } from './bookings';
 import { dayOf } from './calendar';
-import type { Asset, Booking } from './asset';
+import type { Asset, Booking, Run } from './asset';
 
 /** Longer than any quota period, so that the use in the current one is known. */
 const keptDays = 32;
@@ -18,30 +19,47 @@ const cleanUpEveryDays = 7;
  * ahead and about one past month, whatever the asset's age. This is done once a week and not with every event, since it
  * looks at everything that is kept. `asset.day` is the day on which it was last done.
  */
-export function withoutOldBookings(asset: Asset, { recordedAt }: Pick<RecordedEvent, 'recordedAt'>): Asset {
+export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedEvent): Asset {
   const day = dayOf(recordedAt);
   if (day < asset.day + cleanUpEveryDays) return asset;
   const keepFrom = keptSince(recordedAt);
-  return withoutWhatNoBillNeeds(withoutOldBookingsAndRuns({ ...asset, day }, keepFrom), keepFrom);
+  const kept = withoutOldBookingsAndRuns({ ...asset, day }, keepFrom, listUndecided(asset, data));
+  return withoutWhatNoBillNeeds(kept, keepFrom);
 }
 
-function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant): Asset {
-  const old = [...asset.bookings.values()].filter((booking) => isTooOld(booking, keepFrom));
+/**
+ * The ids of bookings and runs that are kept however old they are: those about which something waits for a second person,
+ * and the one that this event is about, since further events of its decision may follow.
+ */
+function listUndecided({ changes = {}, words, readings }: Asset & HasChanges, eventData: JsonObject): unknown[] {
+  const waiting = [...Object.values(changes), ...words.values()].map(({ said }) => said);
+  const approved = (eventData['said'] ?? {}) as JsonObject;
+  return [eventData, approved, ...waiting].flatMap(({ bookingId, runId, readingId }) => [
+    bookingId,
+    runId,
+    readings.find((reading) => reading.readingId === readingId)?.bookingId,
+  ]);
+}
+
+function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant, undecidedIds: readonly unknown[]): Asset {
+  const old = [...asset.bookings.values()].filter(
+    (booking) => isTooOld(booking, keepFrom) && !undecidedIds.includes(booking.bookingId),
+  );
   const kept = old.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
   const firstDay = dayOf(keepFrom);
   return {
     ...kept,
     calendar: { byDay: kept.calendar.byDay.filter((_, day) => day >= firstDay) },
-    runs: kept.runs.filter(({ closedAt }) => closedAt === undefined || closedAt >= daysBefore(keepFrom, runsKeptDays)),
+    runs: kept.runs.filter((run) => isRunNeeded(run, keepFrom) || undecidedIds.includes(run.runId)),
   };
 }
 
+const isRunNeeded = ({ closedAt, stated }: Run, keepFrom: Instant): boolean =>
+  closedAt === undefined || stated !== undefined || closedAt >= daysBefore(keepFrom, runsKeptDays);
+
 const keptSince = (now: Instant): Instant => daysBefore(now, keptDays);
 
-/**
- * Whether a decision about the booking is still possible. This depends on the time and not on what was removed already.
- * Otherwise the first event of a decision could remove what the second needs.
- */
+/** Whether something new can be decided about the booking. This depends on the time, and not on the last clean-up. */
 export const isKept = (booking: Booking | undefined, now: Instant): booking is Booking =>
   booking !== undefined && !isTooOld(booking, keptSince(now));
 

@@ -13,7 +13,6 @@ import { stateAfter } from '../../rules/freeing';
 import type { Asset, Booking } from '../../state/asset';
 import { firstHandOver } from '../../state/bookings';
 import { blocksWithin } from '../../state/calendar';
-import { isKept } from '../../state/old-bookings';
 import { memberAssetCommand } from '../asset-command';
 import { minutesOfUse } from './return';
 
@@ -86,7 +85,7 @@ export function useToCorrect(asset: Asset, wordId: string, now: Instant): Correc
   if (paper?.command !== CorrectUse.type) return undefined;
   const correction = paper.said as unknown as Correction;
   const booking = asset.bookings.get(correction.bookingId);
-  if (!isKept(booking, now)) return undefined;
+  if (!booking) return undefined;
   const { handedOverAt: start, returnedAt: end } = booking.usage!;
   const after = stateAfter(asset, correctionEvents(asset, correction, now), now);
   const { bill } = getOrThrow(after.bookings, booking.bookingId);
