@@ -23,6 +23,11 @@ const stories: Record<string, History['steps']> = {
     ['association', 'the year is closed', 25825, 'plainly'],
     ['association', 'months pass', 937367, 'plainly'],
   ],
+  'a credit note followed freight, and mediators lowered the bill': [
+    ['purchase', 'freight is invoiced first', 0, 'plainly'],
+    ['purchase', 'the supplier sends a credit note', 0, 'plainly'],
+    ['disputes', 'mediators lower a bill', 0, 'plainly'],
+  ],
   'a hand-out changed prepaid bills': [
     ['purchase', 'the terms now ask for a prepayment', 0, 'plainly'],
     ['purchase', 'freight is invoiced first', 0, 'plainly'],

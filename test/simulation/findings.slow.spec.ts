@@ -62,6 +62,53 @@ const histories: Record<string, History> = {
       ['machine', 'the funding is cancelled and begun again', 0, 'plainly'],
     ],
   },
+  'mediators lower a prepayment before the first invoice': {
+    seed: 0,
+    steps: [
+      ['purchase', 'a member that has not paid ahead is left out', 161957, 'plainly'],
+      ['disputes', 'mediators lower a bill', 0, 'plainly'],
+      ['purchase', 'members took other quantities', 0, 'plainly'],
+    ],
+  },
+  'an invoice is entered again after decisions on both the prepayment and the bill': {
+    seed: 850661,
+    steps: [
+      ['purchase', 'members pay all ahead', 747858, 'plainly'],
+      ['purchase', 'runs its course', 0, 'plainly'],
+      ['disputes', 'mediators decide twice', 0, 'plainly'],
+      ['disputes', 'mediators decide twice', 0, 'plainly'],
+    ],
+  },
+  'a credit note is entered again after mediators lowered the prepayment': {
+    seed: 279533,
+    steps: [
+      ['purchase', 'members pay all ahead', 0, 'plainly'],
+      ['purchase', 'the supplier sends a credit note', 0, 'plainly'],
+      ['purchase', 'members took other quantities', 0, 'plainly'],
+      ['disputes', 'mediators lower a bill', 0, 'plainly'],
+    ],
+  },
+  'a credit note is entered again that was billed together with its invoice': {
+    seed: 410484,
+    steps: [
+      ['machine', 'runs its course', 0, 'plainly'],
+      ['round', 'an invoice is voided', 0, 'plainly'],
+      ['machine', 'a member leaves the association', 125346, 'plainly'],
+      ['sale', 'a cost arrives after the sharing', 0, 'plainly'],
+      ['purchase', 'runs its course', 0, 'plainly'],
+      ['purchase', 'a member declines', 0, 'plainly'],
+      ['purchase', 'an inspection is corrected after the bills', 293794, 'plainly'],
+      ['purchase', 'the supplier sends a credit note', 0, 'plainly'],
+    ],
+  },
+  'a credit note follows goods that were rejected, billed and then accepted': {
+    seed: 0,
+    steps: [
+      ['purchase', 'runs its course', 975620, 'plainly'],
+      ['purchase', 'an inspection is corrected after the bills', 0, 'plainly'],
+      ['purchase', 'the supplier sends a credit note', 0, 'plainly'],
+    ],
+  },
   'a round’s relief exceeds its shared lines': {
     seed: 730225,
     steps: [

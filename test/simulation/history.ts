@@ -5,12 +5,14 @@ import { yearEndsAt } from './founding';
 import { associationMoves } from './moves/association';
 import { campaign } from './moves/campaign';
 import { consortium } from './moves/consortium';
-import { movesOf, type Moves } from './moves/course';
+import { movesOf, type Detours, type Moves } from './moves/course';
 import { disputeMoves } from './moves/disputes';
 import { machine } from './moves/machine';
 import { paymentMoves } from './moves/payments';
 import { purchase } from './moves/purchase';
+import { afterInvoice } from './moves/purchase-settling';
 import { round } from './moves/round';
+import { afterBilling } from './moves/round-settling';
 import { sale } from './moves/sale';
 import { Play, type Manner } from './play';
 
@@ -45,22 +47,36 @@ const anyManner = fc.oneof(
 const movesAbout = (subject: string) => Object.keys(subjects[subject] ?? {}).map((name) => [subject, name] as const);
 const wholeCourses = Object.keys(ofKinds).map((kind) => [kind, 'runs its course'] as const);
 
+/** Each group of moves is equally likely. */
+function stepOf(groups: readonly ReturnType<typeof movesAbout>[]): fc.Arbitrary<Step> {
+  const anyMove = fc.oneof(...groups.map((moves) => fc.constantFrom(...moves)));
+  return fc.tuple(anyMove, anySeed, anyManner).map(([move, seed, manner]) => [...move, seed, manner]);
+}
+
 /** A move of these kinds, or one that concerns all kinds. */
 function anyStep(kinds: readonly string[]): fc.Arbitrary<Step> {
   const groups = [...kinds, ...Object.keys(ofAllKinds), 'payments'].map(movesAbout);
-  const courses = wholeCourses.filter(([kind]) => kinds.includes(kind));
-  const anyMove = fc.oneof(...[...groups, courses].map((moves) => fc.constantFrom(...moves)));
-  return fc.tuple(anyMove, anySeed, anyManner).map(([move, seed, manner]) => [...move, seed, manner]);
+  return stepOf([...groups, wholeCourses.filter(([kind]) => kinds.includes(kind))]);
 }
 
 const anySteps = (kinds: readonly string[], maxLength: number) =>
   fc.array(anyStep(kinds), { minLength: maxLength / 2, maxLength, size: 'max' });
 
-/** Half of the histories have all kinds. The others have one, so that many mistakes meet in one bill. */
+/** One joint action, and then only what happens to its bills. So corrections, disputes and payments meet in one bill. */
+function anyCorrections(kind: string, corrections: Detours): fc.Arbitrary<Step[]> {
+  const ofBills = Object.keys(corrections).map((name) => [kind, name] as const);
+  const ofMembers = [...movesAbout('payments'), ['association', 'months pass'] as const];
+  const groups = [ofBills, ofBills, movesAbout('disputes'), ofMembers];
+  const later = fc.array(stepOf(groups), { minLength: 4, maxLength: 12, size: 'max' });
+  return fc.tuple(stepOf([movesAbout(kind)]), later).map(([first, steps]) => [first, ...steps]);
+}
+
+/** A third of the histories have all kinds, a third have one, and a third have one joint action. */
 export const anyHistory: fc.Arbitrary<History> = fc.record({
   steps: fc.oneof(
     anySteps(Object.keys(ofKinds), 80),
     fc.oneof(...Object.keys(ofKinds).map((kind) => anySteps([kind, kind, kind], 50))),
+    fc.oneof(anyCorrections('purchase', afterInvoice), anyCorrections('round', afterBilling)),
   ),
   seed: anySeed,
 });

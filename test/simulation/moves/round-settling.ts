@@ -36,9 +36,15 @@ function invoice(play: Play, roundId: string, flourPrice: string, credited?: dom
   const stated = { lines, freeLines: play.dice.oneIn(5) ? [pallet] : [] };
   const after = domain.restated(round, articles, credited ?? domain.uninvoiced(round, articles), stated);
   const minor = domain.grossAmountOf(round, after) - (credited ? domain.grossAmountOf(round, credited) : 0);
-  // With its quantity and its freight, the same input means the same paper after a later receipt.
-  const quantity = after.lines.find(({ article }) => article === 'FLOUR')?.quantity ?? '0';
-  const spelledOut = { lines: lines.map((line) => ({ ...line, quantity })), freight: money(after.freight, 'ETB') };
+  // With its quantities and its freight, the same input means the same paper after a later receipt or another invoice.
+  const quantityOf = (code: string) => after.lines.find(({ article }) => article === code)?.quantity ?? '0';
+  const otherLines = [...(round.order?.lines.keys() ?? [])].flatMap((article) =>
+    article === 'FLOUR' ? [] : { article },
+  );
+  const spelledOut = {
+    lines: [...lines, ...otherLines].map((line) => ({ ...line, quantity: quantityOf(line.article) })),
+    freight: money(after.freight, 'ETB'),
+  };
   const number = `${round.reference}/${play.ids(roundId, 'invoiceId').length}`;
   const head = { roundId, number, total: money(Math.abs(minor), 'ETB'), evidence: paper };
   play.officer(domain.RecordRoundInvoice, {

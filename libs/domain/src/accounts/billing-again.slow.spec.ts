@@ -106,6 +106,17 @@ describe('a bill of 9,000.00 that is voided and issued again', () => {
     expect(debts(story)).toEqual([[10_000_00, onDay(30)]]);
   });
 
+  it('does not make its member late when a credit note from before the due date is voided after it', () => {
+    const story = new PurchaseStory().order().deliver('600');
+    const noteId = story.invoice(goods(6_000_00), 'N', { credits: story.invoice(goods(), 'A') });
+    paysAll(story);
+    passDays(story, 130);
+    const before = trustIn(story);
+    voids(story, noteId);
+    expect(debts(story)).toEqual([[1_000_00, onDay(160)]]);
+    expect(trustIn(story)).toEqual({ ...before, dueDates: [onDay(30), onDay(160)] });
+  });
+
   it('does not give its date to an invoice for freight', () => {
     const story = voidedOn(130);
     story.invoice([{ kind: 'FREIGHT', minor: 600_00 }], 'F');

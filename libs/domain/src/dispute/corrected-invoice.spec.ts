@@ -175,6 +175,15 @@ describe('The decision on a disputed bill', () => {
     fc.assert(property, { numRuns: 40 });
   });
 
+  it('leaves a member the credit for freight, and still applies after the freight is billed again', () => {
+    const { story } = loweredBill();
+    const freight = [{ kind: 'FREIGHT' as const, minor: 300_00 }];
+    story.invoice(freight, 'N-1', { credits: story.invoice(freight, 'F-1') });
+    expect(story.owes(first)).toBe(4_000_00);
+    story.invoice(freight, 'F-2');
+    expect(story.owes(first)).toBe(4_100_00);
+  });
+
   it('is not replaced by another amount while the invoice is voided', () => {
     const { story, disputes, opened, voidsInvoice } = loweredBill();
     voidsInvoice();

@@ -1,5 +1,6 @@
 // Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's decision.
 import { accept, described, moneySchema, partId, refusals, type Policy } from '@jointly/kernel';
+import { isPrepayment } from '../accounts/rules/waiver';
 import { mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { idSchema } from '../framework/schemas';
@@ -35,7 +36,7 @@ export const ReplaceMemberInvoice = numbersCommand({
   },
 });
 
-/** Does nothing if the item has its document, or if the joint action has issued no invoices. */
+/** Does nothing if the item has its document, or if the joint action was billed without invoices. */
 export const InvoiceDecision = numbersCommand({
   type: 'InvoiceDecision',
   description: 'The system issues a credit note for what a decision on a dispute takes off a bill, or the opposite.',
@@ -43,7 +44,9 @@ export const InvoiceDecision = numbersCommand({
   rules: [systemOnly],
   decide: ({ data: { amount: total, ...data }, now }, numbers, known) => {
     const billingId = partId('billing', data.itemId, data.enterpriseId);
-    if (numbers.billings.has(billingId) || !numbers.actions.has(data.action.id)) return accept();
+    // The invoice for a prepayment follows later, and states the amount without the decision.
+    const hasInvoices = numbers.actions.has(data.action.id) || isPrepayment(data.undoes);
+    if (numbers.billings.has(billingId) || !hasInvoices) return accept();
     const lines = [{ kind: 'DECISION' as const, minor: total.minor }];
     const memberInvoice = { billingId, deliveredAt: now, dueAt: now, lines, taxes: [], total };
     return accept<InvoiceBookEvent>(

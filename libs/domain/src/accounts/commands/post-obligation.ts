@@ -2,23 +2,17 @@
 import { accept, money, ifSet, type Cause } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
-import type { AccountEvent, NewItem } from '../events';
+import type { AccountEvent } from '../events';
 import { itemsOfDebt, redateReplacement } from '../rules/billing-again';
-import {
-  amountToCancel,
-  reductionsForNewBill,
-  reductionsInForceAgain,
-  itemsToReduce,
-  reductionsToTakeBack,
-} from '../rules/corrections';
-import { canBeRepeated, findCurrentBill, type RepeatedReduction } from '../rules/dispute-reductions';
-import { raisedSinceReduction, reductionsTakenWithInvoice } from '../rules/disputed-documents';
+import { adjustReductions, nextItemId, reduceEarlierItems } from '../rules/correcting-postings';
+import { amountToCancel } from '../rules/corrections';
+import { findCurrentBill, isStandingDecision } from '../rules/dispute-reductions';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
-import { Postings, buildReversal } from '../rules/postings';
+import { Postings } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
 import { ownCharges } from '../state/continued-bills';
 import { postingDateField } from '../state/dates';
-import { isChangeByDispute, numberedId } from '../state/item-ids';
+import { isChangeByDispute } from '../state/item-ids';
 import { partyAndBook } from './account-command';
 import { systemCommand } from './system-command';
 
@@ -39,9 +33,14 @@ export const PostObligation = systemCommand({
     if (!amount) return accept(...replacedReductionEvents(state, data));
     if (amount.minor === 0 || findItem(state, data.itemId)) return accept();
 
-    const details = { ...ifSet({ document: data.document, purpose: data.purpose }), ...postingDateField(command) };
+    const { document, formerDocuments, purpose } = data;
+    const voidedAt = data.isVoid && findItem(state, data.undoes)?.datedAt;
+    const details = {
+      ...postingDateField(command),
+      ...ifSet({ document, formerDocuments, purpose, datedAt: voidedAt }),
+    };
     const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details);
-    const rest = reduceEarlierItems(postings, obligation, amount.minor);
+    const rest = reduceEarlierItems(postings, obligation, amount.minor, now);
     if (rest !== 0) {
       const rules = getRules(association);
       const debt = newDebt(
@@ -53,12 +52,9 @@ export const PostObligation = systemCommand({
       // What an owner earns by using its own asset pays for that use, and for no older bill.
       for (const item of itemsOfDebt(postings.account, obligation, debt, now))
         postings.post(item, ownCharges(postings.account.items, debt.itemId));
-      postReductions(postings, reductionsForNewBill(postings.account.items, obligation, debt));
-      postReductions(postings, reductionsTakenWithInvoice(postings.account.items, obligation, debt.itemId));
     }
-    const reductions = reductionsInForceAgain(postings.account.items, obligation, amount.minor);
-    redateReplacement(postings, obligation, reductions, now);
-    postReductions(postings, reductions);
+    redateReplacement(postings, obligation, now);
+    adjustReductions(postings, obligation);
     return accept(...postings.events.map(markChangeByDispute));
   },
 });
@@ -66,47 +62,12 @@ export const PostObligation = systemCommand({
 const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>
   isChangeByDispute(event.data) ? { ...event, data: { ...event.data, byDispute: true } } : event;
 
-/** Correcting several items takes several postings. The first has the obligation's id, and the others are numbered. */
-const nextItemId = ({ events }: Postings, { itemId }: Obligation): string =>
-  events.length === 0 ? itemId : numberedId(itemId, events.length + 1);
-
-/** Takes as much of the amount as possible off earlier items, and returns the rest. Both are in minor units. */
-function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: number): number {
-  const nextReversal = (id: string, limit: number): NewItem =>
-    buildReversal(postings.account, nextItemId(postings, obligation), id, limit);
-  let rest = minor;
-  for (const id of itemsToReduce(postings.account.items, obligation)) {
-    // A dispute may have reduced the item already. That reduction is taken back and posted again as a part of this one.
-    const reductionIds = rest < 0 ? reductionsToTakeBack(postings.account.items, obligation, id) : [];
-    for (const reductionId of reductionIds) {
-      const limit = -rest - raisedSinceReduction(postings.account.items, obligation, reductionId);
-      if (limit <= 0) continue;
-      const takenBack = nextReversal(reductionId, limit);
-      postings.post(takenBack);
-      const postedAgain = nextReversal(id, takenBack.amount.minor);
-      postings.repeatReduction(postedAgain);
-      rest -= postedAgain.amount.minor;
-    }
-    const reversal = nextReversal(id, Math.abs(rest));
-    const hasDirectionOfRest = reversal.amount.minor * rest > 0;
-    if (!hasDirectionOfRest) continue;
-    postings.post(reversal);
-    rest -= reversal.amount.minor;
-  }
-  return rest;
-}
-
-function postReductions(postings: Postings, reductions: readonly RepeatedReduction[]): void {
-  for (const { itemId, billId, limit } of reductions)
-    postings.repeatReduction(buildReversal(postings.account, itemId, billId, limit));
-}
-
 /**
  * A new decision on a dispute finds nothing to cancel if the earlier reduction was taken back with its bill. The account
  * records the replacement, so that a corrected bill does not repeat that reduction.
  */
 const replacedReductionEvents = (state: AccountState, { undoes: itemId = '' }: Obligation): AccountEvent[] =>
-  state.status === 'OPEN' && canBeRepeated(state.items, itemId)
+  state.status === 'OPEN' && isStandingDecision(state.items, itemId)
     ? [{ type: 'ReductionReplaced', data: { ...state.whose, itemId } }]
     : [];
 

@@ -26,6 +26,7 @@ import {
   itemKindSchema,
   ledgerAccountSchema,
   matchChangeSchema,
+  mostFormerDocuments,
   ofAccount,
   partySchema,
   standingSchema,
@@ -137,6 +138,10 @@ export const ItemPosted = defineEvent(
     continues: optional(
       objectSchema({ billId: idSchema, minor: positiveIntegerSchema }),
       'The earlier bill of which so many minor units were taken back and are now billed again. On a reversal, this and `dueAt` hold for the bill that it restores.',
+    ),
+    formerDocuments: optional(
+      listSchema(nameSchema, mostFormerDocuments),
+      'The numbers of earlier documents that `document` credits or replaces. Earlier versions left it out.',
     ),
     byDispute: optionalFlag('Set if a decision on a dispute changes a debt. Earlier versions left it out.'),
     ...effects,

@@ -91,6 +91,9 @@ export const takingSchema = objectSchema({
 });
 export type Taking = Static<typeof takingSchema>;
 
+/** The most earlier documents that one document corrects. */
+export const mostFormerDocuments = 10;
+
 /** The party and the book of the account. */
 export const ofAccount = {
   party: partySchema,

@@ -7,10 +7,10 @@ import { currentDueDate, type Item, type OpenAccount } from '../state/account';
 import { findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
 import { billPartId, cancellationId, redatingId } from '../state/item-ids';
 import { itemsOfAction } from '../state/items';
-import { billsForSameThing, reductionsForNewBill } from './corrections';
-import type { RepeatedReduction } from './dispute-reductions';
+import { isDecidedDebt, listReductionChanges, type ReductionChange } from './decided-amounts';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
+import { billsForSameThing } from './same-thing';
 import { continuableAmount, lastTakenBack } from './taken-back';
 import { isPrepayment } from './waiver';
 
@@ -28,9 +28,18 @@ interface Part {
 /**
  * Shares an amount among the earlier bills. Each first gets what the latest correction took off it. Prepayments come
  * first, as they did on the first bill.
+ * @param reductions what decisions on disputes will take off the new bill
  */
-function divide(account: OpenAccount, bills: readonly Item[], debt: NewItem, now: Instant): Part[] {
+function divide(
+  account: OpenAccount,
+  bills: readonly Item[],
+  debt: NewItem,
+  reductions: readonly ReductionChange[],
+  now: Instant,
+): Part[] {
   const { items } = account;
+  const reductionOf = (bill: Item): number =>
+    sumBy(reductions, ({ decision, missing }) => (missing > 0 && isDecidedDebt(items, decision, bill) ? missing : 0));
   let rest = debt.amount.minor;
   const debtNumber = (bill: Item): number => firstBill(items, bill).nth;
   const latestOfEachDebt = uniqBy(bills.toReversed(), debtNumber);
@@ -41,7 +50,7 @@ function divide(account: OpenAccount, bills: readonly Item[], debt: NewItem, now
   }));
   for (const limitOf of [lastTakenBack(account, latestOfEachDebt), () => Infinity])
     for (const share of shares) {
-      const room = continuableAmount(account, share.earlier, now) - share.minor;
+      const room = continuableAmount(account, share.earlier, reductionOf(share.earlier), now) - share.minor;
       const minor = Math.max(0, Math.min(rest, room, limitOf(share.earlier)));
       share.minor += minor;
       rest -= minor;
@@ -77,20 +86,6 @@ function toItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]):
   });
 }
 
-/** What a dispute decided is taken off the first item. If that is too small, it gets as much from what is due anew. */
-function withRoomFor(reductions: readonly RepeatedReduction[], items: NewItem[], { amount }: NewItem): NewItem[] {
-  const [first] = items;
-  const reduced = sumBy(reductions, ({ limit }) => limit);
-  if (!first || first.amount.minor >= reduced) return items;
-  const dueAnew = items.find((item) => !item.continues && item.amount.minor > reduced);
-  if (!dueAnew) return [{ ...first, amount }];
-  const changedBy = (item: NewItem, minor: number) => ({
-    ...item,
-    amount: money(item.amount.minor + minor, amount.currency),
-  });
-  return items.with(0, changedBy(first, reduced)).with(items.indexOf(dueAnew), changedBy(dueAnew, -reduced));
-}
-
 /** An invoice for something else, such as freight, corrects no earlier bill. */
 const isForSomethingNew = ({ items }: OpenAccount, { action, document, formerDocuments }: Obligation): boolean =>
   document !== undefined &&
@@ -102,8 +97,8 @@ export function itemsOfDebt(account: OpenAccount, obligation: Obligation, debt: 
   // The terms of a purchase say when a prepayment is due.
   if (!debt.observed || !obligation.corrects || isPrepayment(debt.itemId) || isForSomethingNew(account, obligation))
     return [debt];
-  const parts = divide(account, billsForSameThing(account.items, obligation), debt, now);
-  return withRoomFor(reductionsForNewBill(account.items, obligation, debt), toItems(account, debt, parts), debt);
+  const reductions = listReductionChanges(account.items, obligation, debt.amount.minor);
+  return toItems(account, debt, divide(account, billsForSameThing(account.items, obligation), debt, reductions, now));
 }
 
 /** The right bill that was posted before the obligation took the wrong one back, and the bills that it replaces. */
@@ -127,12 +122,7 @@ function findReplacement({ account: { items }, events }: Postings, obligation: O
 }
 
 /** If the right bill came before the wrong one was taken back, it is reversed and posted again with the old due date. */
-export function redateReplacement(
-  postings: Postings,
-  obligation: Obligation,
-  reductions: readonly RepeatedReduction[],
-  now: Instant,
-): void {
+export function redateReplacement(postings: Postings, obligation: Obligation, now: Instant): void {
   const replacement = findReplacement(postings, obligation);
   if (!replacement) return;
   const { account } = postings;
@@ -144,8 +134,8 @@ export function redateReplacement(
     amount: money(minor, account.currency),
     ...ifSet({ action, against, observed, document, dueAt }),
   };
-  const parts = divide(account, replacement.lowered, debt, now);
-  const [first, ...others] = withRoomFor(reductions, toItems(account, debt, parts), debt);
+  const reductions = listReductionChanges(account.items, obligation, 0);
+  const [first, ...others] = toItems(account, debt, divide(account, replacement.lowered, debt, reductions, now));
   if (!first?.continues) return;
   const reversalId = redatingId(itemId);
   postings.post({ ...buildReversal(account, reversalId, itemId), ...ifSet({ document }) });

@@ -10,7 +10,6 @@ import {
   findItem,
   isMembersPayment,
   originalIdOf,
-  type Match,
   type OpenAccount,
 } from '../state/account';
 import { getAccountingDate } from '../state/dates';
@@ -20,19 +19,17 @@ import { Draft } from './draft';
 import { doubleEntryLines } from './lines';
 import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './matching';
 import { matchUnnamedPayment, releaseLaterPayments, releaseLaterSetOffs } from './members-payments';
-import { settleAsBefore, spareAmount } from './taken-back';
+import { settleAsBefore } from './taken-back';
 
 /**
  * Computes everything that a new item changes on its account. A reversal first undoes matches. Then the item is matched
  * with the items `settlesFirst`. Last, free credit is matched with what is owed.
- * @param reopened matches that are made again first, as far as their credit is free
  */
 export function computePosting(
   before: OpenAccount,
   item: NewItem,
   now: Instant,
   settlesFirst: readonly string[] = [],
-  reopened: readonly Match[] = [],
 ): Posting {
   const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
@@ -41,16 +38,23 @@ export function computePosting(
   else if (undoes !== undefined) undoMatches(draft, undoes);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
-  for (const { debit, credit, minor } of reopened)
-    draft.match(debit, credit, Math.min(minor, spareAmount(draft.account, credit)));
   matchOpenItems(draft);
+  return toPosting(before, draft, item, now, undoes ?? (kind === 'WRITE_OFF' ? settlesFirst[0] : undefined));
+}
+
+/** For two reversals that cancel each other out. Neither moves a payment from one bill to another. */
+export const computeUnmatchedPosting = (before: OpenAccount, item: NewItem, now: Instant): Posting =>
+  toPosting(before, new Draft(withPostedItem(before, item), item.itemId), item, now, item.undoes);
+
+function toPosting(before: OpenAccount, draft: Draft, item: NewItem, now: Instant, correctedId?: string): Posting {
+  const { itemId, kind, undoes, continues } = item;
   // Nobody reverses an obligation by hand, so no person has named its date.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
-  const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
+  const changedIds = undoes === undefined ? [itemId] : [itemId, originalIdOf(before.items, undoes)];
   // Other bills keep their dates if a continued one takes its payments back from them.
   const dueAt = continues ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
-  const dated = dateOfCorrection(before, item, now, undoes ?? (kind === 'WRITE_OFF' ? settlesFirst[0] : undefined));
+  const dated = dateOfCorrection(before, item, now, correctedId);
   return { ...item, ...dated, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
 }
 

@@ -12,11 +12,8 @@ import {
 import type { AssociationRules } from '../../parties/association/rules';
 import { isJointAction } from '../chart';
 import type { NewItem } from '../events';
-import { ledgerAccountSchema, type Party, type Action } from '../events/schemas';
+import { ledgerAccountSchema, mostFormerDocuments, type Party, type Action } from '../events/schemas';
 import { dateField } from '../state/dates';
-
-/** The most earlier documents that one document corrects. */
-export const mostFormerDocuments = 10;
 
 export const obligationFields = {
   itemId: idSchema,
@@ -42,6 +39,8 @@ export const obligationFields = {
   formerDocuments: optional(listSchema(nameSchema, mostFormerDocuments)),
   /** An earlier obligation, or a correction of one, that is cancelled first. */
   undoes: optional(idSchema),
+  /** Set if the cancelled item was a mistake. The cancellation then gets the accounting date of that item. */
+  isVoid: optionalFlag(),
   /** The part of the cancelled item that is still owed. */
   leaves: optional(amountSchema),
   /**

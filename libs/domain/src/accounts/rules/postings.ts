@@ -1,9 +1,10 @@
 // Builds and posts the items of one command.
+import { omit } from 'es-toolkit';
 import { ifSet, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { AccountEvent, NewItem } from '../events';
-import { withPosting, reversibleAmount, type Match, type OpenAccount } from '../state/account';
-import { computePosting } from './effects';
+import type { AccountEvent, NewItem, Posting } from '../events';
+import { withPosting, reversibleAmount, type OpenAccount } from '../state/account';
+import { computePosting, computeUnmatchedPosting } from './effects';
 
 /** Posts items one after the other. Each finds the account as the earlier ones left it. */
 export class Postings {
@@ -17,29 +18,23 @@ export class Postings {
   ) {}
 
   /** @param settlesFirst the ids of the items that it is matched with before all others */
-  post(item: NewItem, settlesFirst: readonly string[] = [], reopened: readonly Match[] = []): void {
-    const posting = computePosting(
-      this.account,
-      { ...item, ...this.details, ...ifSet({ document: item.document }) },
-      this.now,
-      settlesFirst,
-      reopened,
-    );
-    this.account = withPosting(this.account, posting);
-    this.events.push({ type: 'ItemPosted', data: posting });
+  post(item: NewItem, settlesFirst: readonly string[] = []): void {
+    this.add(computePosting(this.account, this.withDetails(item), this.now, settlesFirst));
   }
 
-  /** Posts a dispute's reduction again. What it frees goes back to the debts from which this command has taken it, the last first. */
-  repeatReduction(reduction: NewItem): void {
-    const undone = this.events.flatMap(({ data }) => data.matches).filter(({ minor }) => minor < 0);
-    const ofOtherActions = undone.filter(
-      ({ debit }) => this.account.items.get(debit)?.action?.id !== reduction.action?.id,
-    );
-    this.post(
-      reduction,
-      [],
-      ofOtherActions.toReversed().map((match) => ({ ...match, minor: -match.minor })),
-    );
+  /** Posts one of two reversals that cancel each other out. */
+  postUnmatched(item: NewItem): void {
+    this.add(computeUnmatchedPosting(this.account, this.withDetails(item), this.now));
+  }
+
+  private withDetails(item: NewItem): NewItem {
+    const details = item.document === undefined ? this.details : omit(this.details, ['document', 'formerDocuments']);
+    return { ...item, ...details };
+  }
+
+  private add(posting: Posting): void {
+    this.account = withPosting(this.account, posting);
+    this.events.push({ type: 'ItemPosted', data: posting });
   }
 }
 

@@ -2,11 +2,12 @@
 import { clamp, maxBy, partition, sumBy } from 'es-toolkit';
 import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { currentDueDate, type Item, type Match, type OpenAccount } from '../state/account';
+import { currentDueDate, originalIdOf, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
 import { billsOfSameDebt } from '../state/continued-bills';
-import { isPostedByDecision, redatingId } from '../state/item-ids';
-import { itemsOfAction } from '../state/items';
+import { isPostedByDecision, obligationIdOf, redatingId } from '../state/item-ids';
+import { itemsOfAction, itemsOfDecisions } from '../state/items';
+import { isStandingDecision, replacesReduction } from './dispute-reductions';
 import type { Draft } from './draft';
 import { isPrepayment } from './waiver';
 
@@ -28,11 +29,21 @@ export function lastTakenBack(account: OpenAccount, bills: readonly Item[]): (bi
   return (bill) => sumBy(correctionsSince(bill), ({ document, left }) => (latest && document === latest ? left : 0));
 }
 
-/** The matches that a correction undid, the oldest first. */
-const undoneMatches = ({ changed, undoes }: Item): Match[] =>
-  changed
-    .flatMap((match) => (match.debit === undoes && match.minor < 0 ? { ...match, minor: -match.minor } : []))
+/**
+ * What had settled a bill until a correction undid that, the oldest first. A match that the same obligation had made
+ * just before never really stood, and neither did one for the amount of a dispute's reduction.
+ */
+function undoneMatches({ items }: OpenAccount, correction: Item): Match[] {
+  if (replacesReduction(items, correction)) return [];
+  const billId = originalIdOf(items, correction.itemId);
+  return correction.changed
+    .filter(
+      ({ debit, minor, by }) =>
+        debit === billId && minor < 0 && obligationIdOf(by) !== obligationIdOf(correction.itemId),
+    )
+    .map((match) => ({ ...match, minor: -match.minor }))
     .reverse();
+}
 
 /** The bills that a credit has paid since a correction. One that fell due meanwhile keeps it, since it was shown as paid. */
 function matchesSince(account: OpenAccount, creditId: string, correction: Item, now: Instant): Match[] {
@@ -46,7 +57,7 @@ function matchesSince(account: OpenAccount, creditId: string, correction: Item, 
 }
 
 /** The open part of a credit, unless a refund has reserved it. */
-export function spareAmount(account: OpenAccount, creditId: string): number {
+function spareAmount(account: OpenAccount, creditId: string): number {
   const { kind, bound, payer, open } = getOrThrow(account.items, creditId);
   return kind === 'WRITE_OFF' || bound ? open : clamp(freeCredit(account, payer), 0, open);
 }
@@ -54,22 +65,38 @@ export function spareAmount(account: OpenAccount, creditId: string): number {
 /**
  * How much of a bill's debt can be billed again with its due date. After that date, it is only what was overdue already or is
  * settled again at once. So a correction never makes a member late.
+ * @param reduction what a decision on a dispute will take off the debt again
  */
-export function continuableAmount(account: OpenAccount, bill: Item, now: Instant): number {
+export function continuableAmount(account: OpenAccount, bill: Item, reduction: number, now: Instant): number {
   const dueAt = currentDueDate(account.items, bill) ?? now;
   const corrections = correctionsOf(account, bill).filter((correction) => !isRedating(correction));
   const continued = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
   const takenBack = sumBy(corrections, ({ left }) => left) - continued;
   if (dueAt >= now) return takenBack;
   const overdueOrSettled = sumBy(corrections, (correction) => {
-    const undone = undoneMatches(correction);
+    if (replacesReduction(account.items, correction)) return 0;
+    const undone = undoneMatches(account, correction);
     const overdue = (correction.datedAt ?? now) > dueAt ? -correction.minor - sumMinor(undone) : 0;
     const settled = sumBy(undone, ({ credit, minor }) =>
       Math.min(minor, spareAmount(account, credit) + sumMinor(matchesSince(account, credit, correction, now))),
     );
     return Math.min(correction.left, overdue + settled);
   });
-  return Math.min(takenBack, overdueOrSettled);
+  return Math.min(takenBack, overdueOrSettled + reduction);
+}
+
+/** The same for a credit that is taken back: how much of it can return to the bill that it lowered. */
+export function restorableAmount(account: OpenAccount, creditId: string, now: Instant): number {
+  const { items } = account;
+  const credit = getOrThrow(items, creditId);
+  const bill = getOrThrow(items, originalIdOf(items, creditId));
+  const dueAt = currentDueDate(items, bill) ?? now;
+  const canMakeLate = bill.observed !== undefined && dueAt < now && (credit.datedAt ?? now) <= dueAt;
+  const isDecidedSince = itemsOfDecisions(items).some(
+    ({ itemId, undoes, nth }) => undoes === bill.itemId && nth > credit.nth && isStandingDecision(items, itemId),
+  );
+  const isReducedAgain = isDecidedSince || replacesReduction(items, credit);
+  return canMakeLate && !isReducedAgain ? sumMinor(undoneMatches(account, credit)) : Infinity;
 }
 
 /** Settles a bill with what had settled the earlier ones, even if that has paid other bills since. */
@@ -77,7 +104,7 @@ export function settleAsBefore(draft: Draft, billId: string, now: Instant): void
   const sameDebt = billsOfSameDebt(draft.account.items, draft.item(billId)).map(({ itemId }) => itemId);
   const [redatings, corrections] = partition(correctionsOf(draft.account, draft.item(billId)), isRedating);
   for (const correction of [...corrections.reverse(), ...redatings])
-    for (const { credit, minor } of undoneMatches(correction)) {
+    for (const { credit, minor } of undoneMatches(draft.account, correction)) {
       const needed = Math.min(minor, draft.item(billId).open);
       const elsewhere = matchesSince(draft.account, credit, correction, now).filter(
         ({ debit }) => !sameDebt.includes(debit),

@@ -47,7 +47,9 @@ export const postCredit = (party: Party, { amount, ...item }: Owed): Reaction[] 
 /** Cancels the item with the id `undoes`. If the amount `leaves` is given, so much of it is still owed. */
 export const postCancellation = (
   party: Party,
-  item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes' | 'datedAt' | 'purpose'> & { readonly leaves?: Money },
+  item: Pick<Owed, 'itemId' | 'action' | 'book' | 'undoes' | 'datedAt' | 'purpose' | 'isVoid'> & {
+    readonly leaves?: Money;
+  },
 ): Reaction[] => [commandOnAccount('PostObligation', party, item)];
 
 /** Makes the account agree with the joint action on what the member need not pay ahead. */

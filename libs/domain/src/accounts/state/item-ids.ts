@@ -36,6 +36,9 @@ export const loanSettlementId = (loanId: string): string => `${loanId}_loan`;
 /** The id of an item that follows from another, such as an instalment of a loan. */
 export const numberedId = (firstId: string, number: number): string => `${firstId}_${number}`;
 
+/** The id of the obligation that posted an item, which may have posted several. */
+export const obligationIdOf = (itemId: string): string => wholeBillId(itemId).replace(/_\d{1,3}$/, '');
+
 /** Whether an item's id is made from another one by one of the functions above. */
 export const followsFrom = (itemId: string, firstId: string): boolean => itemId.startsWith(`${firstId}_`);
 

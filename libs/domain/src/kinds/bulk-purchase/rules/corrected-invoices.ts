@@ -1,14 +1,23 @@
 // Finds the invoices that a new one corrects, so that what disputes decided about them still counts.
 import { uniq } from 'es-toolkit';
-import { mostFormerDocuments } from '../../../accounts/rules/obligation';
+import { mostFormerDocuments } from '../../../accounts/events';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { Invoice, Purchase } from '../state/purchase';
 
 /**
  * The other numbers under which the supplier billed the same kind of cost, in invoices that were voided or credited
- * since. Suppliers often give a corrected invoice a new number.
+ * since. Suppliers often give a corrected invoice a new number. A credit note names the invoice that it credits, and the
+ * voided credit notes of that.
  */
 export function findFormerNumbers({ invoices }: Purchase, invoice: Invoice): string[] {
-  if (invoice.voided || invoice.credits !== undefined) return [];
+  const { credits: creditedId } = invoice;
+  if (creditedId !== undefined) {
+    const isVoidedNote = (other: Invoice) =>
+      other.voided && other.credits === creditedId && other.number !== invoice.number;
+    const voidedNotes = listNumbers(invoices.filter(isVoidedNote)).slice(1 - mostFormerDocuments);
+    return uniq([getOrThrow(invoices, creditedId).number, ...voidedNotes]);
+  }
+  if (invoice.voided) return [];
   const isTakenBack = (id: string, { voided }: Invoice): boolean => voided ?? findCreditNotes(invoices, id).length > 0;
   return listNumbers(invoices.filter((other, id) => isAlike(invoice, other) && isTakenBack(id, other)));
 }
