@@ -14,6 +14,7 @@ export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('ca
       itemId: `${undoes}_void`,
       action: campaignAction(campaignId),
       undoes,
+      isVoid: true,
     }),
   CampaignEnded: ({ data: { campaignId: actionId, fundingIds, spent } }) =>
     fundingIds.map((fundingId) => ({ type: 'ReturnUnspent', data: { actionId, fundingId, spent } })),

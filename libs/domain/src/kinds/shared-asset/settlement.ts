@@ -61,6 +61,7 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
       itemId: `${undoes}_void`,
       action: actionOf(assetId),
       undoes,
+      isVoid: true,
     }),
 });
 
@@ -122,7 +123,12 @@ function postPrice(bill: RecordedSharedAssetEvent<'AssetAcquired'>['data']): Rea
   const { assetId, supplierId, acquiredAt: incurredAt, replaces } = bill;
   const action = actionOf(assetId);
   const cost = { ...bill, costId: priceItemOf(bill), amount: priceOf(bill), incurredAt };
-  const cancellation = replaces && { itemId: cancellationId(replaces.itemId), action, undoes: replaces.itemId };
+  const cancellation = replaces && {
+    itemId: cancellationId(replaces.itemId),
+    action,
+    undoes: replaces.itemId,
+    isVoid: true as const,
+  };
   const data = { party: creditor(action, supplierId), action };
   return [
     ...(cancellation ? postCancellation(creditor(action, replaces.supplierId), cancellation) : []),
@@ -145,5 +151,6 @@ const postCost = (
     action: actionOf(assetId),
     amount,
     dueAt,
+    datedAt: incurredAt,
     against,
   });
