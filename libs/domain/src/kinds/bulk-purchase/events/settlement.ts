@@ -84,6 +84,7 @@ export const DeliveryCompleted = defineEvent(
     accepted: quantitySchema,
     /** The accepted quantity above all commitments, which is taken by the surplus rule. */
     surplus: quantitySchema,
+    sharesAgain: optionalFlag('Invoices that were shared by other quantities are shared again by these.'),
     members: positiveIntegerSchema,
     parts: partsSchema,
   },

@@ -57,10 +57,21 @@ export const unallocatedInvoices = ({ invoices }: Purchase): string[] => [
     .keys(),
 ];
 
-/** Invoices that were shared by quantities which a hand-out has changed since. */
+/** Invoices that were shared by quantities which have changed since. */
 export const invoicesToShareAgain = ({ invoices }: Purchase): string[] => [
   ...invoices.filter(({ voided, sharedBefore, sharedBy }) => !voided && sharedBefore && !sharedBy).keys(),
 ];
+
+/**
+ * The association bears invoices while no member gets goods. So they have to be shared again if members get goods after
+ * all, or none any more. Any other change of the accepted quantity leaves the members' proportions as they are.
+ */
+export function changesWhoPays({ invoices }: Purchase, accepted: Decimal): boolean {
+  const hadTakers = ({ accepted: taken }: Accepted): boolean => taken?.some(({ value }) => value !== '0') === true;
+  return invoices.some(
+    ({ voided, sharedBy }) => !voided && sharedBy !== undefined && hadTakers(sharedBy) === accepted.isZero(),
+  );
+}
 
 /** Whether an allocation of this invoice takes back the parts by the old quantities, and charges the new ones. */
 export const isSharedAgain = ({ voided, sharedBefore }: Invoice): boolean => !voided && sharedBefore !== undefined;

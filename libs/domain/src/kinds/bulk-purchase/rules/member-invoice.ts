@@ -1,10 +1,11 @@
 // The content of the numbered invoice for a member's part of an allocation.
 import type { Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import { currencyDigits, Decimal, type Instant, latest } from '@jointly/kernel';
+import { currencyDigits, Decimal, money, type EnterpriseId, type Money, type Instant, latest } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { invoiceTotal, type BilledLine, type MemberInvoice } from '../../../invoices/content';
 import { costKindSchema } from '../events/schemas';
+import { memberCostOf } from '../state/evolve/settlement';
 import type { CostAllocation, Purchase } from '../state/purchase';
 import type { MemberAllocation } from './allocation';
 
@@ -33,8 +34,25 @@ export function memberInvoiceMaker(
     const total = invoiceTotal(lines, taxes, currency);
     const corrects =
       correctedBilling(purchase, invoiceIds, billings) ?? (total.minor < 0 ? billings.at(-1) : undefined);
-    return { billingId, ...(corrects && { corrects }), deliveredAt, dueAt, lines, taxes, total };
+    return {
+      billingId,
+      ...(corrects && { corrects }),
+      deliveredAt,
+      dueAt,
+      lines,
+      taxes,
+      total,
+      ...prepaidPart(purchase, member.enterpriseId, total),
+    };
   };
+}
+
+/** What was asked ahead and is on no other invoice. The credit note for a voided invoice has cancelled its part too. */
+function prepaidPart(purchase: Purchase, member: EnterpriseId, total: Money): { prepaid?: Money } {
+  const { charged, tax, prepaid = 0 } = memberCostOf(purchase, member);
+  const cancelled = Math.max(0, prepaid - charged.minor - tax.minor);
+  const minor = Math.min(total.minor, cancelled + purchase.prepayments.get(member, 0));
+  return minor > 0 ? { prepaid: money(minor, total.currency) } : {};
 }
 
 /** The member's billing with the supplier's invoice that is now credited, voided or shared again. */

@@ -154,7 +154,7 @@ export const allocationEvents = (
       ...member,
       ...prepaid,
       dueAt,
-      ...(makeInvoice && { memberInvoice: { ...makeInvoice(member), ...prepaid, ...lastOfField } }),
+      ...(makeInvoice && { memberInvoice: { ...makeInvoice(member), ...lastOfField } }),
     };
     return { type: 'MemberCostAllocated', data };
   });

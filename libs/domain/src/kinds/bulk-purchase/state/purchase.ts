@@ -151,6 +151,8 @@ export interface MemberCost {
   readonly charged: Money;
   /** Tax that is added to it. */
   readonly tax: Money;
+  /** The part of its prepayment that its bills have used, in minor units. Absent for none. */
+  readonly prepaid?: number;
   /** Whether it includes goods, and not only freight or fees. */
   readonly includesGoods: boolean;
   /** The allocations for which it got a numbered invoice, and the quantity that these invoices state together. */

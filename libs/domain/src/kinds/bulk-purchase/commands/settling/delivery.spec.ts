@@ -91,6 +91,32 @@ describe('a delivery for a bulk purchase', () => {
     expect(shares(story)).toEqual(['100', '200', '300']);
   });
 
+  it.each([
+    ['0', '600', 9_000_00],
+    ['600', '0', 0],
+  ])('is billed again if %s kg were accepted by mistake, and %s kg are right', (wrong, right, owed) => {
+    const story = new PurchaseStory().order();
+    const deliveryId = recorded(story, '600');
+    const accepts = (value: string) =>
+      story.does(
+        commands.InspectDelivery,
+        {
+          deliveryId,
+          accepted: story.kg(value),
+          rejected: story.kg(String(600 - Number(value))),
+          ...(value === '0' && { rejectionReason: 'QUALITY' }),
+        },
+        inspector,
+      );
+    accepts(wrong);
+    story.invoice([{ kind: 'GOODS', minor: 54_000_00 }]);
+    if (wrong === '0') story.bear();
+    story.does(commands.WithdrawInspection, { deliveryId, reason: 'It was another delivery.' }, inspector);
+    accepts(right);
+    expect([story.owes(memberId(1)), story.balance(/^(loss|reserve)$/)]).toEqual([owed, 54_000_00 - 6 * owed]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
   it('is not complete while a part of it waits for inspection', () => {
     const story = new PurchaseStory().order();
     const [small, large] = [recorded(story, '10'), recorded(story, '600')];

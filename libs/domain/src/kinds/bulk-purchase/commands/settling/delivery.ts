@@ -21,6 +21,7 @@ import { isNotBefore } from '../../../../parts/in-order';
 import { quantityRefusal } from '../../../../parts/item';
 import { inspectionFields, type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
+import { changesWhoPays } from '../../rules/allocation';
 import { closingEvents } from '../../rules/closing';
 import { sumQuantities } from '../../rules/pricing';
 import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule } from '../../rules/purchase';
@@ -177,6 +178,7 @@ function deliveryCompletedEvents(purchase: Purchase, by: 'LAST_INSPECTION' | 'CO
   const accepted = totalAccepted(purchase);
   const members = deliveryEvents(purchase, accepted);
   const quantities = { accepted: quantityOf(accepted, item.unit), surplus: surplusGoods(purchase, accepted) };
-  const data = { purchaseId, by, ...quantities, members: members.length, parts: appendCount(members) };
+  const again = changesWhoPays(purchase, accepted) && { sharesAgain: true as const };
+  const data = { purchaseId, by, ...quantities, ...again, members: members.length, parts: appendCount(members) };
   return [{ type: 'DeliveryCompleted', data }, ...members.slice(0, maxMembersPerAppend())];
 }

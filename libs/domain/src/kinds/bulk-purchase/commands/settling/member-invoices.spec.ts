@@ -1,5 +1,6 @@
+import { daysAfter } from '@jointly/kernel';
 import { findMemberInvoice } from '../../../../invoices/content';
-import { memberId, PurchaseStory, treasurer, World } from '../../../../testing';
+import { memberId, morning, PurchaseStory, treasurer, World } from '../../../../testing';
 import { VoidInvoice } from '..';
 
 const billsOf = (story: PurchaseStory) =>
@@ -38,6 +39,19 @@ describe('A member’s invoice for a bulk purchase', () => {
       ['FREIGHT', 100_00],
       ['RELIEF', -100_00],
     ]);
+  });
+
+  it('states the prepayment, also when it is issued again', () => {
+    const prepayment = { share: '0.5', dueAt: daysAfter(morning, 65) };
+    const story = new PurchaseStory({ wants: ['100', '200'], terms: { prepayment } }).commit();
+    const prepaid = story.owes(memberId(1));
+    for (const id of story.members.slice(0, 2)) story.pay(id, story.owes(id));
+    const invoiceId = story.order().deliver('300').invoice(goods(27_000_00), 'A-1');
+    story.does(VoidInvoice, { invoiceId, reason: 'The total was wrong.' }, treasurer);
+    story.invoice(goods(28_500_00), 'A-2');
+    story.invoice([{ kind: 'FREIGHT', minor: 300_00 }], 'F-1');
+    expect(billsOf(story).map((bill) => bill.prepaid?.minor)).toEqual([prepaid, undefined, prepaid, undefined]);
+    expect(story.owes(memberId(1))).toBe(9_600_00 - prepaid);
   });
 
   it('states the quantity once, and each credit note names the invoice that it corrects', () => {

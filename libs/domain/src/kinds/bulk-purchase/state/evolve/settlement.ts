@@ -8,7 +8,7 @@ import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent } from '../../events';
 import type { BulkPurchaseState, Invoice, MemberCost, Purchase } from '../purchase';
 import type * as settlementEvents from '../../events/settlement';
-import { withoutOutdatedHandOut } from './hand-out';
+import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 
 export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
@@ -26,8 +26,10 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
     const { inspection: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
     return { ...withoutAcceptedGoods(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
   },
-  DeliveryCompleted: (purchase, { data: { accepted, surplus, members } }) =>
-    withPendingEvents({ ...withoutOutdatedHandOut(purchase, accepted), accepted: Map(), surplus }, 'DELIVERY', members),
+  DeliveryCompleted: (before, { data: { accepted, surplus, sharesAgain, members } }) => {
+    const purchase = withoutOutdatedHandOut(sharesAgain ? withCostsToShareAgain(before) : before, accepted);
+    return withPendingEvents({ ...purchase, accepted: Map(), surplus }, 'DELIVERY', members);
+  },
   MemberDeliveryShared: (purchase, { data: { enterpriseId, quantity } }) =>
     withoutOnePending({ ...purchase, accepted: (purchase.accepted ?? Map()).set(enterpriseId, quantity) }),
   InvoiceRecorded: (purchase, { data, metadata }) => {
@@ -118,14 +120,24 @@ export const withSettlement = (
  */
 export function memberCostWith(
   purchase: Purchase,
-  { enterpriseId, amount, tax, relief, lines, memberInvoice }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
+  {
+    enterpriseId,
+    amount,
+    tax,
+    relief,
+    lines,
+    prepaid,
+    memberInvoice,
+  }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): MemberCost {
   const before = memberCostOf(purchase, enterpriseId);
+  const usedPrepayment = (before.prepaid ?? 0) + (prepaid?.minor ?? 0);
   const quantities = memberInvoice?.lines.flatMap(({ quantity }) => quantity ?? []) ?? [];
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
     charged: addMoney(before.charged, amount),
     tax: tax ? addMoney(before.tax, tax) : before.tax,
+    ...(usedPrepayment > 0 && { prepaid: usedPrepayment }),
     includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
     billings: memberInvoice ? [...before.billings, memberInvoice.billingId] : before.billings,
     invoicedQuantity: Decimal.sum(before.invoicedQuantity, ...quantities).toFixed(),
