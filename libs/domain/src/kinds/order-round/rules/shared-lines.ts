@@ -1,9 +1,10 @@
 // Shares the free lines of an invoice among the members, by the value of their goods on that invoice.
+import { xor } from 'es-toolkit';
 import { allocate, Decimal, sumMinor } from '@jointly/kernel';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
 import type { FreeLine } from '../events/billing';
-import type { Round } from '../state';
+import type { Round, SupplierInvoice } from '../state';
 import { standingPapers, type Invoiced } from './invoice';
 
 type InvoiceWeights = NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>;
@@ -11,10 +12,20 @@ type InvoiceWeights = NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>;
 export const sharedLinesOf = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): FreeLine[] =>
   freeLines.filter(({ borneBy }) => borneBy === 'MEMBERS');
 
+const articlesOn = ({ lines }: Invoiced): string[] => lines.map(({ article }) => article);
+
 /** Makes the function that gives the value of a member's goods on an invoice. An invoice without goods is about all. */
-function valueOn({ lines }: Invoiced): (goods: readonly BilledLine[]) => number {
-  const codes = new Set(lines.map(({ article }) => article));
+function valueOn(invoice: Invoiced): (goods: readonly BilledLine[]) => number {
+  const codes = new Set(articlesOn(invoice));
   return (goods) => sumMinor(goods.filter(({ code }) => codes.size === 0 || codes.has(code!)));
+}
+
+/** The weights that an earlier billing gave this invoice, or a voided one of the same supplier for the same articles. */
+function findEarlierWeights({ billing, voidedSharings = [] }: Round, invoiceId: string, invoice: SupplierInvoice) {
+  const isReplaced = ({ paper }: (typeof voidedSharings)[number]): boolean =>
+    paper.owed.supplierId === invoice.owed.supplierId && xor(articlesOn(paper), articlesOn(invoice)).length === 0;
+  const sharing = billing?.invoiceWeights?.find((billed) => billed.invoiceId === invoiceId);
+  return (sharing ?? voidedSharings.findLast(isReplaced))?.weights.slice();
 }
 
 /**
@@ -25,7 +36,7 @@ export function invoiceWeightsIn(round: Round, goods: ReadonlyMap<number, readon
   return [...standingPapers(round)].flatMap(([invoiceId, paper]) => {
     if (sharedLinesOf(paper).length === 0) return [];
     const valueOf = valueOn(paper);
-    const kept = round.billing?.invoiceWeights?.find((one) => one.invoiceId === invoiceId)?.weights;
+    const kept = findEarlierWeights(round, invoiceId, paper);
     const weights = kept ?? Array.from({ length: round.numbered }, (_, at) => valueOf(goods.get(at + 1) ?? []));
     return weights.some((weight) => weight > 0) ? { invoiceId, weights } : [];
   });
