@@ -109,6 +109,24 @@ const histories: Record<string, History> = {
       ['purchase', 'the supplier sends a credit note', 0, 'plainly'],
     ],
   },
+  'an invoice in three parts is entered again after a hand-out': {
+    seed: 0,
+    steps: [
+      ['purchase', 'members pay all ahead', 647056, 'plainly'],
+      ['association', 'dues are charged', 0, 'plainly'],
+      ['purchase', 'an invoice is voided', 0, 'plainly'],
+      ['disputes', 'mediators uphold a bill', 0, 'plainly'],
+      ['purchase', 'the goods are invoiced again', 498549, 'plainly'],
+      ['purchase', 'members took other quantities', 0, 'plainly'],
+    ],
+  },
+  'a round’s invoice with a shared line is entered again after a hand-out': {
+    seed: 0,
+    steps: [
+      ['round', 'everybody pays', 535896, 'plainly'],
+      ['round', 'a hand-out is corrected', 0, 'plainly'],
+    ],
+  },
   'a round’s relief exceeds its shared lines': {
     seed: 730225,
     steps: [

@@ -66,3 +66,24 @@ it('After a disputed use of an asset is corrected down and back, a member owes t
   });
   expect(owed).toEqual([14_000, 14_000, 5_000, 14_000]);
 });
+
+it('A decision still applies after an increase that was not disputed is taken back', () => {
+  const story = new RoundStory().agreed([article('SALT', '10')]).opened();
+  story
+    .closedWith({ SALT: [10, 20] }, { SALT: 10 })
+    .ordered()
+    .received()
+    .billed();
+  const takes = (SALT: number) =>
+    story
+      .handedOut(ama, { SALT })
+      .handedOut(memberId(2), { SALT: 20 - SALT })
+      .billed()
+      .owes(ama) / 100;
+  const [lineId = ''] = Object.keys(story.openOn(ama));
+  const disputes = new Disputes(story);
+  const action = { kind: 'orderRound', id: story.round.roundId };
+  takes(14);
+  disputes.decides(disputes.opens({ enterpriseId: ama, lineId, action }), { amount: etb(60) });
+  expect([story.owes(ama) / 100, takes(10)]).toEqual([100, 60]);
+});

@@ -1,7 +1,8 @@
 // The system posts what a joint action costs or earns to the accounts of its parties.
-import { accept, money, ifSet, type Cause } from '@jointly/kernel';
+import { accept, money, ifSet, type Cause, type Instant, type Money } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
+import type { AssociationRules } from '../../parties/association/rules';
 import type { AccountEvent } from '../events';
 import { itemsOfDebt, redateReplacement } from '../rules/billing-again';
 import { adjustReductions, nextItemId, reduceEarlierItems } from '../rules/correcting-postings';
@@ -40,24 +41,29 @@ export const PostObligation = systemCommand({
       ...ifSet({ document, formerDocuments, purpose, datedAt: voidedAt }),
     };
     const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details);
-    const rest = reduceEarlierItems(postings, obligation, amount.minor, now);
-    if (rest !== 0) {
-      const rules = getRules(association);
-      const debt = newDebt(
-        { ...obligation, itemId: nextItemId(postings, obligation) },
-        money(rest, amount.currency),
-        now,
-        rules,
-      );
-      // What an owner earns by using its own asset pays for that use, and for no older bill.
-      for (const item of itemsOfDebt(postings.account, obligation, debt, now))
-        postings.post(item, ownCharges(postings.account.items, debt.itemId));
-    }
-    redateReplacement(postings, obligation, now);
-    adjustReductions(postings, obligation);
+    postings.inOneStep(() => postChanges(postings, obligation, amount, now, getRules(association)));
     return accept(...postings.events.map(markChangeByDispute));
   },
 });
+
+function postChanges(
+  postings: Postings,
+  obligation: Obligation,
+  amount: Money,
+  now: Instant,
+  rules: AssociationRules,
+): void {
+  const rest = reduceEarlierItems(postings, obligation, amount.minor, now);
+  if (rest !== 0) {
+    const itemId = nextItemId(postings, obligation);
+    const debt = newDebt({ ...obligation, itemId }, money(rest, amount.currency), now, rules);
+    // What an owner earns by using its own asset pays for that use, and for no older bill.
+    for (const item of itemsOfDebt(postings.account, obligation, debt, now))
+      postings.post(item, ownCharges(postings.account.items, itemId));
+  }
+  redateReplacement(postings, obligation, now);
+  adjustReductions(postings, obligation);
+}
 
 const markChangeByDispute = (event: Postings['events'][number]): AccountEvent =>
   isChangeByDispute(event.data) ? { ...event, data: { ...event.data, byDispute: true } } : event;

@@ -1,16 +1,15 @@
 // What a member is billed again keeps its due date, and only an increase is due anew. So a correction changes no figure
 // of trust.
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
-import { daysAfter, ifSet, money, type Instant } from '@jointly/kernel';
+import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
 import { currentDueDate, type Item, type OpenAccount } from '../state/account';
-import { findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
-import { billPartId, cancellationId, redatingId } from '../state/item-ids';
-import { itemsOfAction } from '../state/items';
-import { isDecidedDebt, listReductionChanges, type ReductionChange } from './decided-amounts';
+import { debtIdOf, findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
+import { billPartId, cancellationId, isChangeByDispute, obligationIdOf, redatingId } from '../state/item-ids';
+import { decisionsOnBill, missingReduction } from './decided-amounts';
 import type { Obligation } from './obligation';
 import { buildReversal, type Postings } from './postings';
-import { billsForSameThing } from './same-thing';
+import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
 import { continuableAmount, lastTakenBack } from './taken-back';
 import { isPrepayment } from './waiver';
 
@@ -28,18 +27,16 @@ interface Part {
 /**
  * Shares an amount among the earlier bills. Each first gets what the latest correction took off it. Prepayments come
  * first, as they did on the first bill.
- * @param reductions what decisions on disputes will take off the new bill
+ * @param reductionOf what decisions on disputes will take off the part that continues a bill, if so much is left for it
  */
 function divide(
   account: OpenAccount,
   bills: readonly Item[],
   debt: NewItem,
-  reductions: readonly ReductionChange[],
+  reductionOf: (bill: Item, available: number) => number,
   now: Instant,
 ): Part[] {
   const { items } = account;
-  const reductionOf = (bill: Item): number =>
-    sumBy(reductions, ({ decision, missing }) => (missing > 0 && isDecidedDebt(items, decision, bill) ? missing : 0));
   let rest = debt.amount.minor;
   const debtNumber = (bill: Item): number => firstBill(items, bill).nth;
   const latestOfEachDebt = uniqBy(bills.toReversed(), debtNumber);
@@ -50,7 +47,8 @@ function divide(
   }));
   for (const limitOf of [lastTakenBack(account, latestOfEachDebt), () => Infinity])
     for (const share of shares) {
-      const room = continuableAmount(account, share.earlier, reductionOf(share.earlier), now) - share.minor;
+      const reduction = reductionOf(share.earlier, rest + share.minor);
+      const room = continuableAmount(account, share.earlier, reduction, now) - share.minor;
       const minor = Math.max(0, Math.min(rest, room, limitOf(share.earlier)));
       share.minor += minor;
       rest -= minor;
@@ -86,19 +84,36 @@ function toItems({ items }: OpenAccount, debt: NewItem, parts: readonly Part[]):
   });
 }
 
-/** An invoice for something else, such as freight, corrects no earlier bill. */
-const isForSomethingNew = ({ items }: OpenAccount, { action, document, formerDocuments }: Obligation): boolean =>
-  document !== undefined &&
-  !formerDocuments &&
-  !itemsOfAction(items, action).some((item) => item.document === document);
+/** What decisions will take off a new part of this bill's debt. What the obligation has restored of it comes first. */
+function comingReduction({ items }: OpenAccount, obligation: Obligation, bill: Item, unposted: number): number {
+  const decisions = decisionsOnBill(items, obligation, bill.itemId);
+  if (decisions.length === 0) return 0;
+  const restored = itemsForSameThing(items, obligation).filter(
+    (item) =>
+      obligationIdOf(item.itemId) === obligation.itemId &&
+      item.minor > 0 &&
+      !isChangeByDispute(item) &&
+      debtIdOf(items, item) === debtIdOf(items, bill),
+  );
+  const missing = sumBy(decisions, (decision) => missingReduction(items, obligation, decision, unposted));
+  return Math.max(0, missing - sumMinor(restored));
+}
+
+/** The earlier bills that an obligation can continue. An invoice for something else, such as freight, continues none. */
+function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[] {
+  const bills = billsForSameThing(items, obligation);
+  if (obligation.document === undefined) return bills;
+  const replaced = itemsForSameThing(items, obligation).filter((item) => sharesDocument(item, obligation));
+  const debtIds = replaced.map((item) => debtIdOf(items, item));
+  return bills.filter((bill) => debtIds.includes(debtIdOf(items, bill)));
+}
 
 /** The items to post for a new debt: one for each earlier bill that it continues, and one for the rest. */
 export function itemsOfDebt(account: OpenAccount, obligation: Obligation, debt: NewItem, now: Instant): NewItem[] {
   // The terms of a purchase say when a prepayment is due.
-  if (!debt.observed || !obligation.corrects || isPrepayment(debt.itemId) || isForSomethingNew(account, obligation))
-    return [debt];
-  const reductions = listReductionChanges(account.items, obligation, debt.amount.minor);
-  return toItems(account, debt, divide(account, billsForSameThing(account.items, obligation), debt, reductions, now));
+  if (!debt.observed || !obligation.corrects || isPrepayment(debt.itemId)) return [debt];
+  const reductionOf = (bill: Item, available: number) => comingReduction(account, obligation, bill, available);
+  return toItems(account, debt, divide(account, continuableBills(account, obligation), debt, reductionOf, now));
 }
 
 /** The right bill that was posted before the obligation took the wrong one back, and the bills that it replaces. */
@@ -134,8 +149,8 @@ export function redateReplacement(postings: Postings, obligation: Obligation, no
     amount: money(minor, account.currency),
     ...ifSet({ action, against, observed, document, dueAt }),
   };
-  const reductions = listReductionChanges(account.items, obligation, 0);
-  const [first, ...others] = toItems(account, debt, divide(account, replacement.lowered, debt, reductions, now));
+  const reductionOf = (bill: Item) => comingReduction(account, obligation, bill, 0);
+  const [first, ...others] = toItems(account, debt, divide(account, replacement.lowered, debt, reductionOf, now));
   if (!first?.continues) return;
   const reversalId = redatingId(itemId);
   postings.post({ ...buildReversal(account, reversalId, itemId), ...ifSet({ document }) });

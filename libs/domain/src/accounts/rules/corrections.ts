@@ -2,14 +2,14 @@
 import { sortBy, uniq, sumBy } from 'es-toolkit';
 import { money, sumAmounts, type Money } from '@jointly/kernel';
 import type { OpenAccount } from '../state/account';
-import { firstBill } from '../state/continued-bills';
+import { debtIdOf, firstBill } from '../state/continued-bills';
 import { isChangeByDispute, obligationIdOf, wholeBillId } from '../state/item-ids';
 import type { Item, Items } from '../state/items';
 import { listDecisions } from './decided-amounts';
 import { findCurrentBill, reductionsOfBill, reductionsOfDecision } from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { buildReversal } from './postings';
-import { billsForSameThing, itemsForSameThing } from './same-thing';
+import { billsForSameThing, itemsForSameThing, sharesDocument } from './same-thing';
 import { isPrepayment } from './waiver';
 
 const toId = ({ itemId }: Item): string => itemId;
@@ -24,15 +24,15 @@ export function itemsToReduce(items: Items, obligation: Obligation, minor: numbe
   const named = undoes !== undefined && items.has(undoes) ? [undoes] : [];
   if (!corrects) return named.flatMap((id) => cancelledTogether(items, id));
   if (minor > 0) return uniq([...named, ...creditsToTakeBack(items, obligation).map(toId)]);
-  if (document !== undefined && undoes === undefined) return inOrderOfCreditNote(items, obligation).map(toId);
   const bills = billsForSameThing(items, obligation);
   const newestFirst = sortBy(bills, [(bill) => -firstBill(items, bill).nth, (bill) => -bill.nth]);
-  const namedParts = newestFirst.filter(({ itemId }) => wholeBillId(itemId) === undoes);
+  const namedIds = [...newestFirst.map(toId).filter((id) => wholeBillId(id) === undoes), ...named];
+  if (document !== undefined) return uniq([...namedIds, ...inOrderOfDocument(items, obligation).map(toId)]);
   // A bill that is computed again loses its latest increase first, so that what is still owed keeps its due date.
-  const increases = newestFirst.filter(
-    (bill) => !document && !bill.document && bill.observed && !isPrepayment(bill.itemId),
-  );
-  return uniq([...[...increases, ...namedParts].map(toId), ...named, ...bills.map(toId)]);
+  const increases = newestFirst.filter((bill) => !bill.document && bill.observed && !isPrepayment(bill.itemId));
+  // A hand-out changes mostly what the goods cost.
+  const others = obligation.revises ? sortBy(bills, [(bill) => -bill.minor]) : bills;
+  return uniq([...increases.map(toId), ...namedIds, ...others.map(toId)]);
 }
 
 /**
@@ -49,18 +49,22 @@ function creditsToTakeBack(items: Items, obligation: Obligation): Item[] {
 }
 
 /**
- * A credit note first takes off what a voided one has added, and then lowers the invoice that it credits. Other bills
- * follow, then what was paid ahead, and last a bill that replaces the credited one.
+ * A credit note or a voided invoice lowers the bills for its own invoice, the latest first, and then what was paid ahead.
+ * Bills for other invoices follow, and last one that replaces this invoice.
  */
-function inOrderOfCreditNote(items: Items, obligation: Obligation): Item[] {
-  const { document, formerDocuments = [], replacedBy = [] } = obligation;
-  const isNamed = (item: Item) => item.document !== undefined && [document, ...formerDocuments].includes(item.document);
+function inOrderOfDocument(items: Items, obligation: Obligation): Item[] {
+  const { replacedBy = [] } = obligation;
+  const isNamed = (item: Item) => sharesDocument(item, obligation);
+  // A credit note that is entered again takes off exactly what the voiding of the first has restored.
+  const isRestored = (item: Item) => obligation.undoes === undefined && isNamed(item) && !isChangeByDispute(item);
   const debts = itemsForSameThing(items, obligation).filter(
-    (item) => item.minor > 0 && !isChangeByDispute(item) && (item.undoes === undefined || isNamed(item)),
+    (item) => item.minor > 0 && (item.undoes === undefined || isRestored(item)),
   );
-  const isPrepaid = (item: Item) => item.document !== document && isPrepayment(firstBill(items, item).itemId);
+  const isPrepaid = (item: Item) => isPrepayment(debtIdOf(items, item));
   return sortBy(debts, [
+    (item) => Number(item.undoes === undefined),
     (item) => Number(replacedBy.includes(item.document ?? '')),
+    (item) => Number(item.document !== undefined && !isNamed(item) && !isPrepaid(item)),
     (item) => Number(isPrepaid(item)),
     (item) => (isNamed(item) ? -item.nth : item.nth),
   ]);

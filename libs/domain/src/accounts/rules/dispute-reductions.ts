@@ -1,5 +1,5 @@
 // Finds the reductions that decisions on disputes have posted. `decided-amounts.ts` says how large they have to be.
-import { findDecisionId, cancellationId } from '../state/item-ids';
+import { findDecisionId, cancellationId, isPostedByDecision } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions, type Item, type Items } from '../state/items';
 
 const reductionsInForce = (items: Items): Item[] =>
@@ -39,9 +39,10 @@ export function isBillTakenBack(items: Items, billId: string): boolean {
   return items.get(currentId)?.left === 0 && reductionsOfBill(items, currentId).length === 0;
 }
 
-/** Whether a correction only took the place of a reduction, which was taken back just before it. */
-export function replacesReduction(items: Items, { action, nth }: Item): boolean {
+/** The decision whose reduction was taken back just before this correction, which only took its place. */
+export function findSwappedDecision(items: Items, { action, nth }: Item): string | undefined {
   const previous = action && itemsOfAction(items, action).find((item) => item.nth === nth - 1);
-  const isTakenBack = previous !== undefined && findDecisionId(previous.itemId) === undefined;
-  return isTakenBack && findDecisionId(previous.undoes ?? '') !== undefined;
+  return previous?.undoes === undefined || isPostedByDecision(previous.itemId)
+    ? undefined
+    : findDecisionId(previous.undoes);
 }

@@ -21,6 +21,13 @@ import { undoMatches, matchWith, cancelInstalments, matchOpenItems } from './mat
 import { matchUnnamedPayment, releaseLaterPayments, releaseLaterSetOffs } from './members-payments';
 import { settleAsBefore } from './taken-back';
 
+export interface PostingOptions {
+  /** Set for one of two reversals that cancel each other out. It undoes no match. */
+  readonly isSwap?: boolean;
+  /** Set if further items of the same correction follow. Free credit waits for the last of them. */
+  readonly isFollowed?: boolean;
+}
+
 /**
  * Computes everything that a new item changes on its account. A reversal first undoes matches. Then the item is matched
  * with the items `settlesFirst`. Last, free credit is matched with what is owed.
@@ -30,31 +37,23 @@ export function computePosting(
   item: NewItem,
   now: Instant,
   settlesFirst: readonly string[] = [],
+  { isSwap = false, isFollowed = false }: PostingOptions = {},
 ): Posting {
   const { itemId, kind, undoes, continues } = item;
   const draft = new Draft(withPostedItem(before, item), itemId);
   const originalId = undoes === undefined ? undefined : originalIdOf(before.items, undoes);
   if (continues) settleAsBefore(draft, originalId ?? itemId, now);
-  else if (undoes !== undefined) undoMatches(draft, undoes);
+  else if (undoes !== undefined && !isSwap) undoMatches(draft, undoes);
   matchAsMeant(before, draft, item, settlesFirst);
   if (originalId !== undefined) cancelInstalments(draft, originalId);
-  matchOpenItems(draft);
-  return toPosting(before, draft, item, now, undoes ?? (kind === 'WRITE_OFF' ? settlesFirst[0] : undefined));
-}
-
-/** For two reversals that cancel each other out. Neither moves a payment from one bill to another. */
-export const computeUnmatchedPosting = (before: OpenAccount, item: NewItem, now: Instant): Posting =>
-  toPosting(before, new Draft(withPostedItem(before, item), item.itemId), item, now, item.undoes);
-
-function toPosting(before: OpenAccount, draft: Draft, item: NewItem, now: Instant, correctedId?: string): Posting {
-  const { itemId, kind, undoes, continues } = item;
+  if (!isFollowed) matchOpenItems(draft);
   // Nobody reverses an obligation by hand, so no person has named its date.
   const isNamedByPerson = undoes !== undefined && kind !== 'OBLIGATION';
-  const changedIds = undoes === undefined ? [itemId] : [itemId, originalIdOf(before.items, undoes)];
+  const changedIds = originalId === undefined ? [itemId] : [itemId, originalId];
   // Other bills keep their dates if a continued one takes its payments back from them.
   const dueAt = continues ? undefined : item.dueAt;
   const effects = collectEffects(before, draft, changedIds, { now, dueAt, isNamedByPerson });
-  const dated = dateOfCorrection(before, item, now, correctedId);
+  const dated = dateOfCorrection(before, item, now, undoes ?? (kind === 'WRITE_OFF' ? settlesFirst[0] : undefined));
   return { ...item, ...dated, ...before.whose, ...effects, lines: doubleEntryLines(draft, item) };
 }
 

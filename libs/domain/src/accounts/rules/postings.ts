@@ -2,13 +2,16 @@
 import { omit } from 'es-toolkit';
 import { ifSet, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { AccountEvent, NewItem, Posting } from '../events';
+import type { AccountEvent, NewItem } from '../events';
 import { withPosting, reversibleAmount, type OpenAccount } from '../state/account';
-import { computePosting, computeUnmatchedPosting } from './effects';
+import { computePosting } from './effects';
 
 /** Posts items one after the other. Each finds the account as the earlier ones left it. */
 export class Postings {
   readonly events: Extract<AccountEvent, { type: 'ItemPosted' }>[] = [];
+  private isInOneStep = false;
+  /** Computes the latest posting, and replaces it if it was computed before. */
+  private postLatest?: (isFollowed: boolean) => void;
 
   constructor(
     public account: OpenAccount,
@@ -18,23 +21,24 @@ export class Postings {
   ) {}
 
   /** @param settlesFirst the ids of the items that it is matched with before all others */
-  post(item: NewItem, settlesFirst: readonly string[] = []): void {
-    this.add(computePosting(this.account, this.withDetails(item), this.now, settlesFirst));
-  }
-
-  /** Posts one of two reversals that cancel each other out. */
-  postUnmatched(item: NewItem): void {
-    this.add(computeUnmatchedPosting(this.account, this.withDetails(item), this.now));
-  }
-
-  private withDetails(item: NewItem): NewItem {
+  post(item: NewItem, settlesFirst: readonly string[] = [], { isSwap = false } = {}): void {
+    const before = this.account;
     const details = item.document === undefined ? this.details : omit(this.details, ['document', 'formerDocuments']);
-    return { ...item, ...details };
+    const place = this.events.length;
+    this.postLatest = (isFollowed) => {
+      const posting = computePosting(before, { ...item, ...details }, this.now, settlesFirst, { isSwap, isFollowed });
+      this.account = withPosting(before, posting);
+      this.events[place] = { type: 'ItemPosted', data: posting };
+    };
+    this.postLatest(this.isInOneStep);
   }
 
-  private add(posting: Posting): void {
-    this.account = withPosting(this.account, posting);
-    this.events.push({ type: 'ItemPosted', data: posting });
+  /** Matches free credit only with the last of these items. Otherwise it would pay bills that the next item changes. */
+  inOneStep(postItems: () => void): void {
+    this.isInOneStep = true;
+    postItems();
+    this.isInOneStep = false;
+    this.postLatest?.(false);
   }
 }
 

@@ -7,7 +7,7 @@ import { freeCredit, getMatches } from '../state/balances';
 import { billsOfSameDebt } from '../state/continued-bills';
 import { isPostedByDecision, obligationIdOf, redatingId } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions } from '../state/items';
-import { isStandingDecision, replacesReduction } from './dispute-reductions';
+import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
 import type { Draft } from './draft';
 import { isPrepayment } from './waiver';
 
@@ -34,7 +34,7 @@ export function lastTakenBack(account: OpenAccount, bills: readonly Item[]): (bi
  * just before never really stood, and neither did one for the amount of a dispute's reduction.
  */
 function undoneMatches({ items }: OpenAccount, correction: Item): Match[] {
-  if (replacesReduction(items, correction)) return [];
+  if (findSwappedDecision(items, correction)) return [];
   const billId = originalIdOf(items, correction.itemId);
   return correction.changed
     .filter(
@@ -74,7 +74,7 @@ export function continuableAmount(account: OpenAccount, bill: Item, reduction: n
   const takenBack = sumBy(corrections, ({ left }) => left) - continued;
   if (dueAt >= now) return takenBack;
   const overdueOrSettled = sumBy(corrections, (correction) => {
-    if (replacesReduction(account.items, correction)) return 0;
+    if (findSwappedDecision(account.items, correction)) return 0;
     const undone = undoneMatches(account, correction);
     const overdue = (correction.datedAt ?? now) > dueAt ? -correction.minor - sumMinor(undone) : 0;
     const settled = sumBy(undone, ({ credit, minor }) =>
@@ -85,7 +85,7 @@ export function continuableAmount(account: OpenAccount, bill: Item, reduction: n
   return Math.min(takenBack, overdueOrSettled + reduction);
 }
 
-/** The same for a credit that is taken back: how much of it can return to the bill that it lowered. */
+/** How much of a credit that is taken back can return to its bill without making the member late. Infinity if all can. */
 export function restorableAmount(account: OpenAccount, creditId: string, now: Instant): number {
   const { items } = account;
   const credit = getOrThrow(items, creditId);
@@ -95,7 +95,7 @@ export function restorableAmount(account: OpenAccount, creditId: string, now: In
   const isDecidedSince = itemsOfDecisions(items).some(
     ({ itemId, undoes, nth }) => undoes === bill.itemId && nth > credit.nth && isStandingDecision(items, itemId),
   );
-  const isReducedAgain = isDecidedSince || replacesReduction(items, credit);
+  const isReducedAgain = isDecidedSince || isStandingDecision(items, findSwappedDecision(items, credit) ?? '');
   return canMakeLate && !isReducedAgain ? sumMinor(undoneMatches(account, credit)) : Infinity;
 }
 

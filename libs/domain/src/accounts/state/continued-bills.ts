@@ -1,5 +1,6 @@
 // A bill that is issued again continues the one that was taken back. These functions follow such links.
 import { getOrThrow } from '../../framework/get-or-throw';
+import { originalIdOf } from './account';
 import { billPartId, chargeOfOwnersPart } from './item-ids';
 import type { Item, Items } from './items';
 
@@ -26,6 +27,10 @@ export function firstBill(items: Items, item: Item): Item {
   const earlier = findContinued(items, item);
   return earlier ? firstBill(items, earlier) : item;
 }
+
+/** Names the debt that an item bills or corrects, by the id of its first bill. */
+export const debtIdOf = (items: Items, { itemId }: Item): string =>
+  firstBill(items, getOrThrow(items, originalIdOf(items, itemId))).itemId;
 
 /** All items that ever stood for the same debt, beginning with the first. */
 export function billsOfSameDebt(items: Items, item: Item): Item[] {

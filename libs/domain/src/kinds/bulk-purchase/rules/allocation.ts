@@ -64,12 +64,13 @@ export const invoicesToShareAgain = ({ invoices }: Purchase): string[] => [
 
 /**
  * The association bears invoices while no member gets goods. So they have to be shared again if members get goods after
- * all, or none any more. Any other change of the accepted quantity leaves the members' proportions as they are.
+ * all, or none any more.
  */
 export function changesWhoPays({ invoices }: Purchase, accepted: Decimal): boolean {
+  const hasTakers = accepted.gt(0);
   const hadTakers = ({ accepted: taken }: Accepted): boolean => taken?.some(({ value }) => value !== '0') === true;
   return invoices.some(
-    ({ voided, sharedBy }) => !voided && sharedBy !== undefined && hadTakers(sharedBy) === accepted.isZero(),
+    ({ voided, sharedBy }) => !voided && sharedBy !== undefined && hadTakers(sharedBy) !== hasTakers,
   );
 }
 

@@ -1,12 +1,12 @@
 // Finds the invoices that a new one corrects, so that what disputes decided about them still counts.
-import { uniq } from 'es-toolkit';
+import { sumBy, uniq } from 'es-toolkit';
 import { mostFormerDocuments } from '../../../accounts/events';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { Invoice, Purchase } from '../state/purchase';
 
 /**
  * The other numbers under which the supplier billed the same kind of cost, in invoices that were voided or credited
- * since. Suppliers often give a corrected invoice a new number. A credit note names the invoice that it credits, and the
+ * in full since. Suppliers often give a corrected invoice a new number. A credit note names the invoice that it credits, and the
  * voided credit notes of that.
  */
 export function findFormerNumbers({ invoices }: Purchase, invoice: Invoice): string[] {
@@ -18,8 +18,7 @@ export function findFormerNumbers({ invoices }: Purchase, invoice: Invoice): str
     return uniq([getOrThrow(invoices, creditedId).number, ...voidedNotes]);
   }
   if (invoice.voided) return [];
-  const isTakenBack = (id: string, { voided }: Invoice): boolean => voided ?? findCreditNotes(invoices, id).length > 0;
-  return listNumbers(invoices.filter((other, id) => isAlike(invoice, other) && isTakenBack(id, other)));
+  return listNumbers(invoices.filter((other, id) => isAlike(invoice, other) && isTakenBack(invoices, id)));
 }
 
 /**
@@ -33,6 +32,12 @@ export function findReplacingNumbers({ invoices }: Purchase, invoice: Invoice): 
   return listNumbers(
     invoices.filter((other) => isAlike(takenBack, other) && !other.voided && other.approval === 'GIVEN'),
   );
+}
+
+/** Whether an invoice was voided, or credited in full. */
+export function isTakenBack(invoices: Purchase['invoices'], id: string): boolean {
+  const { voided, total } = getOrThrow(invoices, id);
+  return voided ?? sumBy(findCreditNotes(invoices, id), (note) => -note.total.minor) >= total.minor;
 }
 
 /** Whether the same supplier billed the same kind of cost under another number. */

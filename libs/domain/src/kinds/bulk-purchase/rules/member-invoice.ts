@@ -8,6 +8,7 @@ import { costKindSchema } from '../events/schemas';
 import { memberCostOf } from '../state/evolve/settlement';
 import type { CostAllocation, Purchase } from '../state/purchase';
 import type { MemberAllocation } from './allocation';
+import { isTakenBack } from './corrected-invoices';
 
 /** A purchase that an earlier version billed without invoices gets none, since no correction could name its invoice. */
 export const issuesInvoices = ({ allocations }: Purchase): boolean =>
@@ -42,15 +43,21 @@ export function memberInvoiceMaker(
       lines,
       taxes,
       total,
-      ...prepaidPart(purchase, member.enterpriseId, total),
+      ...prepaymentToState(purchase, member.enterpriseId, total),
     };
   };
 }
 
-/** What was asked ahead and is on no other invoice. The credit note for a voided invoice has cancelled its part too. */
-function prepaidPart(purchase: Purchase, member: EnterpriseId, total: Money): { prepaid?: Money } {
-  const { charged, tax, prepaid = 0 } = memberCostOf(purchase, member);
-  const cancelled = Math.max(0, prepaid - charged.minor - tax.minor);
+/** An invoice states what is unused of the prepayment, and what only invoices that were taken back have stated. */
+function prepaymentToState(purchase: Purchase, member: EnterpriseId, total: Money): { prepaid?: Money } {
+  const { invoices, allocations } = purchase;
+  const stands = (billingId: string) =>
+    getOrThrow(allocations, billingId).invoiceIds.some((id) => !isTakenBack(invoices, id));
+  const { prepaid = [] } = memberCostOf(purchase, member);
+  const cancelled = Math.max(
+    0,
+    sumBy(prepaid, ({ billingId, used, stated }) => used - (stands(billingId) ? stated : 0)),
+  );
   const minor = Math.min(total.minor, cancelled + purchase.prepayments.get(member, 0));
   return minor > 0 ? { prepaid: money(minor, total.currency) } : {};
 }

@@ -151,8 +151,8 @@ export interface MemberCost {
   readonly charged: Money;
   /** Tax that is added to it. */
   readonly tax: Money;
-  /** The part of its prepayment that its bills have used, in minor units. Absent for none. */
-  readonly prepaid?: number;
+  /** What its billings have used of its prepayment, and what their invoices state of it, in minor units. */
+  readonly prepaid?: readonly { readonly billingId: string; readonly used: number; readonly stated: number }[];
   /** Whether it includes goods, and not only freight or fees. */
   readonly includesGoods: boolean;
   /** The allocations for which it got a numbered invoice, and the quantity that these invoices state together. */

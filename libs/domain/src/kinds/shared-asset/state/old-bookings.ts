@@ -23,7 +23,7 @@ export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedE
   const day = dayOf(recordedAt);
   if (day < asset.day + cleanUpEveryDays) return asset;
   const keepFrom = keptSince(recordedAt);
-  const kept = withoutOldBookingsAndRuns({ ...asset, day }, keepFrom, listUndecided(asset, data));
+  const kept = withoutOldBookingsAndRuns({ ...asset, day }, keepFrom, listIdsInUse(asset, data));
   return withoutWhatNoBillNeeds(kept, keepFrom);
 }
 
@@ -31,7 +31,7 @@ export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedE
  * The ids of bookings and runs that are kept however old they are: those about which something waits for a second person,
  * and the one that this event is about, since further events of its decision may follow.
  */
-function listUndecided({ changes = {}, words, readings }: Asset & HasChanges, eventData: JsonObject): unknown[] {
+function listIdsInUse({ changes = {}, words, readings }: Asset & HasChanges, eventData: JsonObject): unknown[] {
   const waiting = [...Object.values(changes), ...words.values()].map(({ said }) => said);
   const approved = (eventData['said'] ?? {}) as JsonObject;
   return [eventData, approved, ...waiting].flatMap(({ bookingId, runId, readingId }) => [
@@ -41,16 +41,16 @@ function listUndecided({ changes = {}, words, readings }: Asset & HasChanges, ev
   ]);
 }
 
-function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant, undecidedIds: readonly unknown[]): Asset {
+function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant, idsInUse: readonly unknown[]): Asset {
   const old = [...asset.bookings.values()].filter(
-    (booking) => isTooOld(booking, keepFrom) && !undecidedIds.includes(booking.bookingId),
+    (booking) => isTooOld(booking, keepFrom) && !idsInUse.includes(booking.bookingId),
   );
   const kept = old.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
   const firstDay = dayOf(keepFrom);
   return {
     ...kept,
     calendar: { byDay: kept.calendar.byDay.filter((_, day) => day >= firstDay) },
-    runs: kept.runs.filter((run) => isRunNeeded(run, keepFrom) || undecidedIds.includes(run.runId)),
+    runs: kept.runs.filter((run) => isRunNeeded(run, keepFrom) || idsInUse.includes(run.runId)),
   };
 }
 

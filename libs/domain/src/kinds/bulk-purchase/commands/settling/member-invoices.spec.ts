@@ -47,10 +47,10 @@ describe('A member’s invoice for a bulk purchase', () => {
     const prepaid = story.owes(memberId(1));
     for (const id of story.members.slice(0, 2)) story.pay(id, story.owes(id));
     const invoiceId = story.order().deliver('300').invoice(goods(27_000_00), 'A-1');
+    story.invoice([{ kind: 'FREIGHT', minor: 300_00 }], 'F-1');
     story.does(VoidInvoice, { invoiceId, reason: 'The total was wrong.' }, treasurer);
     story.invoice(goods(28_500_00), 'A-2');
-    story.invoice([{ kind: 'FREIGHT', minor: 300_00 }], 'F-1');
-    expect(billsOf(story).map((bill) => bill.prepaid?.minor)).toEqual([prepaid, undefined, prepaid, undefined]);
+    expect(billsOf(story).map((bill) => bill.prepaid?.minor)).toEqual([prepaid, undefined, undefined, prepaid]);
     expect(story.owes(memberId(1))).toBe(9_600_00 - prepaid);
   });
 

@@ -131,13 +131,17 @@ export function memberCostWith(
   }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>['data'],
 ): MemberCost {
   const before = memberCostOf(purchase, enterpriseId);
-  const usedPrepayment = (before.prepaid ?? 0) + (prepaid?.minor ?? 0);
+  const prepaidPart = memberInvoice?.prepaid && {
+    billingId: memberInvoice.billingId,
+    used: prepaid?.minor ?? 0,
+    stated: memberInvoice.prepaid.minor,
+  };
   const quantities = memberInvoice?.lines.flatMap(({ quantity }) => quantity ?? []) ?? [];
   return {
     cost: addMoney(before.cost, addMoney(amount, relief)),
     charged: addMoney(before.charged, amount),
     tax: tax ? addMoney(before.tax, tax) : before.tax,
-    ...(usedPrepayment > 0 && { prepaid: usedPrepayment }),
+    ...ifSet({ prepaid: prepaidPart ? [...(before.prepaid ?? []), prepaidPart] : before.prepaid }),
     includesGoods: before.includesGoods || lines.some(({ kind }) => kind === 'GOODS'),
     billings: memberInvoice ? [...before.billings, memberInvoice.billingId] : before.billings,
     invoicedQuantity: Decimal.sum(before.invoicedQuantity, ...quantities).toFixed(),

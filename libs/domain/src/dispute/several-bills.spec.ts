@@ -1,0 +1,111 @@
+// Decisions in a purchase with several invoices. Amounts are the first member's third, in birr.
+import { sumBy } from 'es-toolkit';
+import { daysAfter } from '@jointly/kernel';
+import { currentDueDate } from '../accounts/state/account';
+import { openItems } from '../accounts/state/balances';
+import { allItems } from '../accounts/state/items';
+import { ApproveHandOut, RecordHandOut, VoidInvoice } from '../kinds/bulk-purchase';
+import { Disputes, etb, memberId, morning, paper, PurchaseStory, treasurer } from '../testing';
+
+const first = memberId(1);
+
+function delivered(prepaidShare?: string) {
+  const terms = prepaidShare ? { prepayment: { share: prepaidShare, dueAt: daysAfter(morning, 65) } } : {};
+  const story = new PurchaseStory({ wants: ['100', '200'], terms }).commit();
+  if (prepaidShare) for (const id of story.members.slice(0, 2)) story.pay(id, story.owes(id));
+  story.order().deliver('300');
+  const disputes = new Disputes(story);
+  const bills = (number: string, birr: number, credits?: string) =>
+    story.invoice(
+      [{ kind: number.startsWith('F') ? 'FREIGHT' : 'GOODS', minor: birr * 300 }],
+      number,
+      credits ? { credits } : {},
+    );
+  const lowers = (number: string, birr: number) => {
+    const lineId = allItems(story.account(first).items).find(({ document }) => document === number)?.itemId ?? '';
+    const dispute = disputes.opens({ enterpriseId: first, lineId, action: { kind: 'bulkPurchase', id: story.id } });
+    disputes.decides(dispute, { amount: etb(birr) });
+    return dispute;
+  };
+  const voids = (invoiceId: string) => story.does(VoidInvoice, { invoiceId, reason: 'It was wrong.' }, treasurer);
+  const overdue = () => {
+    const account = story.account(first);
+    const late = openItems(account).filter((item) => (currentDueDate(account.items, item) ?? '9') < story.world.now);
+    return sumBy(late, ({ open }) => open) / 100;
+  };
+  return { story, disputes, bills, lowers, voids, overdue, owed: () => story.owes(first) / 100 };
+}
+
+describe('A decision concerns only its own bill', () => {
+  it('if two decided invoices are credited, voided and entered again', () => {
+    const { story, bills, lowers, voids, owed } = delivered();
+    const invoices = [bills('A', 4_500), bills('B', 4_500)];
+    lowers('A', 2_000);
+    lowers('B', 2_000);
+    const notes = invoices.map((id, place) => bills(`N-${place}`, 1_000, id));
+    expect(owed()).toBe(4_000);
+    [...notes, ...invoices].forEach(voids);
+    bills('F', 500);
+    expect(owed()).toBe(500);
+    bills('A', 4_500);
+    bills('B', 4_500);
+    expect(owed()).toBe(4_500);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('if decided freight is voided, and decided goods are credited', () => {
+    const { bills, lowers, voids, owed } = delivered();
+    const goods = bills('A', 9_000);
+    const freight = bills('F', 500);
+    lowers('A', 4_000);
+    lowers('F', 200);
+    voids(freight);
+    bills('N', 300, goods);
+    expect(owed()).toBe(4_000);
+  });
+
+  it('if a hand-out lowers the goods, and only the freight was disputed', () => {
+    const { story, bills, lowers, owed } = delivered();
+    bills('F', 500);
+    bills('A', 9_000);
+    lowers('F', 200);
+    const members = [{ enterpriseId: first, quantity: story.kg('90') }];
+    story.does(RecordHandOut, { members, evidence: paper });
+    story.does(ApproveHandOut, { handOutId: story.purchase.recordedHandOut?.handOutId ?? '' }, treasurer);
+    expect(owed()).toBe(9_500 * 0.9 - 300);
+  });
+
+  it('if a further delivery is invoiced after a credit note', () => {
+    const { bills, lowers, owed } = delivered();
+    const goods = bills('A', 4_500);
+    lowers('A', 2_000);
+    bills('N', 300, goods);
+    bills('B', 4_500);
+    expect(owed()).toBe(6_500);
+  });
+
+  it('if prepaid goods are credited, and the freight is decided again', () => {
+    const { disputes, bills, lowers, owed } = delivered('1');
+    const goods = bills('A', 9_500);
+    bills('F', 500);
+    const dispute = lowers('F', 200);
+    bills('N', 300, goods);
+    disputes.decides(dispute, { amount: etb(100) });
+    expect(owed()).toBe(100 - 300);
+  });
+});
+
+it.each([
+  ['stands', 6_000, 1_000],
+  ['was lifted', 2_000, 2_000],
+])('A credit note that is voided late makes nobody late if the decision %s', (decision, credited, rest) => {
+  const { story, disputes, bills, lowers, voids, overdue, owed } = delivered();
+  const goods = bills('A', 9_000);
+  const dispute = lowers('A', 4_000);
+  const note = bills('N', credited, goods);
+  if (decision === 'was lifted') disputes.decides(dispute);
+  story.pay(first, story.owes(first));
+  story.wait(60);
+  voids(note);
+  expect([owed(), overdue()]).toEqual([rest, 0]);
+});
