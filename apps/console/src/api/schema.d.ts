@@ -84,7 +84,8 @@ export type introspection_types = {
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStatus'; ofType: null; }; } };
       'through': { name: 'through'; type: { kind: 'ENUM'; name: 'MoneyAccount'; ofType: null; } };
       'toAccount': { name: 'toAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
-      'undoes': { name: 'undoes'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
+      'undoes': { name: 'undoes'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
+      'writtenOff': { name: 'writtenOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'AccountItemConnection': { kind: 'OBJECT'; name: 'AccountItemConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItemEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; }; }; }; } };
       'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
@@ -1599,6 +1600,7 @@ export type introspection_types = {
       'sector': { name: 'sector'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'size': { name: 'size'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'EnterpriseSize'; ofType: null; }; } };
       'stakes': { name: 'stakes'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Stake'; ofType: null; }; }; } };
+      'unpaidBills': { name: 'unpaidBills'; type: { kind: 'OBJECT'; name: 'UnpaidBills'; ofType: null; } };
       'village': { name: 'village'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'EnterpriseConnection': { kind: 'OBJECT'; name: 'EnterpriseConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'EnterpriseEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; }; }; }; } };
@@ -3539,7 +3541,8 @@ export type introspection_types = {
       'lineId': { name: 'lineId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'result': { name: 'result'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'CommitmentResult'; ofType: null; }; } };
       'unpaid': { name: 'unpaid'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
-      'value': { name: 'value'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } }; }; };
+      'value': { name: 'value'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'writtenOff': { name: 'writtenOff'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } }; }; };
     'RecordGrantInput': { kind: 'INPUT_OBJECT'; name: 'RecordGrantInput'; isOneOf: false; inputFields: [{ name: 'actionId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; }; defaultValue: null }, { name: 'goesBack'; type: { kind: 'ENUM'; name: 'GrantReturn'; ofType: null; }; defaultValue: "FIRST" }, { name: 'grantor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'grantorId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'RecordGrantPayload': { kind: 'OBJECT'; name: 'RecordGrantPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'funding': { name: 'funding'; type: { kind: 'OBJECT'; name: 'Funding'; ofType: null; } };
@@ -4712,6 +4715,9 @@ export type introspection_types = {
     'UnlistedCashBookLine': { kind: 'OBJECT'; name: 'UnlistedCashBookLine'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'day': { name: 'day'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'item': { name: 'item'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } }; }; };
+    'UnpaidBills': { kind: 'OBJECT'; name: 'UnpaidBills'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'overdue': { name: 'overdue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
+      'writtenOff': { name: 'writtenOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'UnreadBankRow': { kind: 'OBJECT'; name: 'UnreadBankRow'; fields: { 'reason': { name: 'reason'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'UnreadBankRowReason'; ofType: null; }; } };
       'row': { name: 'row'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'text': { name: 'text'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };

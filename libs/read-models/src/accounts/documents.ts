@@ -159,6 +159,7 @@ export const itemShape = defineDocument(
     inFavourOf: described(itemSideSchema, 'Who is entitled to the open amount.'),
     amount: described(moneySchema, 'The amount, less what was taken back of it.'),
     open: described(moneySchema, 'The amount that is neither settled nor used.'),
+    writtenOff: described(moneySchema, 'The part of the amount that was written off. It is neither open nor paid.'),
     foreignAmount: optional(moneySchema, 'For a bill or a payment in another currency: its amount in that currency.'),
     foreignOpen: optional(moneySchema, 'For a bill in another currency: what is open in that currency.'),
     differenceId: optional(

@@ -34,6 +34,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     amount: absoluteAmount(amount),
     // `updateOpenAmounts` sets it as soon as the item is posted.
     open: money(0, amount.currency),
+    writtenOff: money(0, amount.currency),
     settledAt: null,
     lapsedAt: null,
     dueAt: undoes === undefined ? (dueAt ?? null) : null,
@@ -117,10 +118,11 @@ export function updateOpenAmounts(
   const { data, occurredAt } = event;
   dateOpenAmounts(event, tables);
   const happenedAt = ('paidAt' in data && data.paidAt) || occurredAt;
-  for (const { itemId, open: unmatched, dueAt } of data.standing) {
+  for (const { itemId, open: unmatched, lost = 0, dueAt } of data.standing) {
     const open = isWriteOff(tables.items.getOrThrow(itemId)) ? 0 : unmatched;
     tables.items.update(itemId, (known) => ({
       open: money(open, known.open.currency),
+      writtenOff: money(lost, known.open.currency),
       dueAt: dueAt ?? null,
       ...changedBy(event),
       settledAt: open > 0 ? null : (known.settledAt ?? happenedAt),

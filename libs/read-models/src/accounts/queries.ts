@@ -101,6 +101,15 @@ export class AccountQueries {
       .execute();
   }
 
+  /** The debts of a party, in all books, that are overdue or of which something was written off. */
+  async unpaidBills(party: string, now: Instant): Promise<ItemDocument[]> {
+    const found = await this.itemsWhere({ party, inFavourOf: 'ASSOCIATION' })
+      .where(sql<boolean>`(${isOverdue(now)} OR ${itemField('$.writtenOff.minor')} > 0)`)
+      .select('document')
+      .execute();
+    return found.map(parseDocument<ItemDocument>);
+  }
+
   /** Who else than members has an item in each of these joint actions, and whether they were charged in it. */
   partiesOfActions(actionIds: readonly string[]) {
     return this.itemsWhere({ status: 'POSTED' })

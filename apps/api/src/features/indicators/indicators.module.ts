@@ -6,6 +6,7 @@ import * as forecastsFields from './forecasts.fields';
 import * as indicatorsFields from './indicators.fields';
 import * as monthsFields from './months.fields';
 import * as resultsFields from './results.fields';
+import * as unpaidBillsFields from './unpaid-bills.fields';
 
 /** Figures about participation, savings and reliability. */
 @Module({
@@ -16,6 +17,7 @@ import * as resultsFields from './results.fields';
     indicatorsFields,
     monthsFields,
     resultsFields,
+    unpaidBillsFields,
   ),
 })
 export class IndicatorsModule {}

@@ -10,12 +10,15 @@ export const recordFields = graphql(`
     id
     reliability {
       expected
-      overdue
       goodRecord
       commitments {
         k
         n
       }
+    }
+    unpaidBills {
+      overdue
+      writtenOff
     }
   }
 `);
@@ -33,10 +36,15 @@ export const listTicks = (latestFirst: readonly Record<'kind' | 'result', string
     .map(({ result }) => result === 'KEPT')
     .reverse();
 
-export function RecordBadge({ of }: { readonly of: { readonly overdue: number; readonly goodRecord: boolean } }) {
+interface BadgeProps {
+  readonly overdueBills: number | undefined;
+  readonly isGood: boolean;
+}
+
+export function RecordBadge({ overdueBills, isGood }: BadgeProps) {
   const { t } = useVisit();
-  if (of.overdue > 0) return <Badge tone="bad">{t('memberRecord.overdue', { count: of.overdue })}</Badge>;
-  return of.goodRecord ? <Badge tone="good">{t('memberRecord.good')}</Badge> : null;
+  if (overdueBills) return <Badge tone="bad">{t('memberRecord.overdue', { count: overdueBills })}</Badge>;
+  return isGood ? <Badge tone="good">{t('memberRecord.good')}</Badge> : null;
 }
 
 /**
@@ -47,12 +55,14 @@ export function RecordInBrief({ of }: { readonly of: Member | null }) {
   const { t, linkTo } = visit;
   const reliability = unlessWithheld(() => of?.reliability);
   if (!of || !reliability) return null;
-  const { commitments, expected } = reliability;
+  const { commitments, expected, goodRecord } = reliability;
+  const { overdue, writtenOff = 0 } = of.unpaidBills ?? {};
   return (
     <p>
       <a href={`${linkTo('members', of.id)}#record`}>{t('memberRecord.title', commitments)}</a>
-      {expected && ` · ${t('memberRecord.reliabilityIs', { figure: reliabilityInWords(visit, expected) })}`}{' '}
-      <RecordBadge of={reliability} />
+      {expected && ` · ${t('memberRecord.reliabilityIs', { figure: reliabilityInWords(visit, expected) })}`}
+      {writtenOff > 0 && ` · ${t('memberRecord.writtenOff', { count: writtenOff })}`}{' '}
+      <RecordBadge overdueBills={overdue} isGood={goodRecord} />
     </p>
   );
 }

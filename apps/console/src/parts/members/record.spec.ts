@@ -15,7 +15,7 @@ describe('A member’s record', () => {
 
   it('names the last day to pay, as the bill does', async () => {
     const record = { kept: { k: 0, n: 0 }, entries: [dues], notKept: [dues], outlook: {} };
-    const visit = visitBy([], () => ({ enterprise: { record, reliability: { overdue: 1 } } }));
+    const visit = visitBy([], () => ({ enterprise: { record, reliability: {} } }));
     const of = (await loadRecord(visit, 'mill'))!;
     expect(renderToString(h(VisitContext.Provider, { value: visit }, h(RecordCard, { of })))).toMatch(
       /Jan\D31|31\DJan/,

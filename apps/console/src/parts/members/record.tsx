@@ -3,9 +3,11 @@ import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Checks, Facts, Stack, Table, Ticks, type WithChildren } from '../../components';
 import { uses } from '../../components/shell/sections';
+import type { Money } from '../../texts/formatter';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
+import { subtract, sum, unlessZero } from '../money/amounts';
 import { RecordBadge, reliabilityInWords, listTicks } from './record-in-brief';
 
 const document = graphql(`
@@ -13,8 +15,10 @@ const document = graphql(`
     enterprise(id: $id) {
       reliability {
         expected
-        overdue
         goodRecord
+      }
+      unpaidBills {
+        overdue
       }
       results {
         actions
@@ -48,6 +52,10 @@ const document = graphql(`
             amount
             currency
           }
+          writtenOff {
+            amount
+            currency
+          }
         }
         outlook {
           overdueAmount {
@@ -67,8 +75,8 @@ export async function loadRecord(visit: MemberVisit, id: string) {
   const data = await visit.query(document, { id });
   const figures = unlessWithheld(() => data.enterprise && { ...data.enterprise });
   if (!figures?.record || !figures.reliability) return undefined;
-  const { record, reliability, results } = figures;
-  return { ...record, reliability, actions: results?.actions ?? 0 };
+  const { record, reliability, unpaidBills, results } = figures;
+  return { ...record, reliability, overdueBills: unpaidBills?.overdue, actions: results?.actions ?? 0 };
 }
 
 type MemberRecord = NonNullable<Awaited<ReturnType<typeof loadRecord>>>;
@@ -84,13 +92,13 @@ interface RecordProps extends WithChildren {
 export function RecordCard({ of, children }: RecordProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { kept, actions, entries, notKept, reliability } = of;
+  const { kept, actions, entries, notKept, reliability, overdueBills } = of;
   return (
     <>
       <Card
         id="record"
         title={t('memberRecord.title', kept)}
-        action={<RecordBadge of={reliability} />}
+        action={<RecordBadge overdueBills={overdueBills} isGood={reliability.goodRecord} />}
         footer={children}
       >
         {kept.n > 0 && <Ticks kept={listTicks(entries)} isLarge />}
@@ -124,17 +132,27 @@ function Explanation({ of }: RecordProps) {
   );
 }
 
+type Unpaid = Readonly<Record<'unpaid' | 'writtenOff', Money | null | undefined>>;
+
+const stillOwed = ({ unpaid, writtenOff }: Unpaid): Money | undefined =>
+  unlessZero(unpaid && writtenOff ? subtract(unpaid, writtenOff) : (unpaid ?? undefined));
+
+const isWrittenOff = (entry: Unpaid): boolean => Boolean(entry.writtenOff) && !stillOwed(entry);
+
 /** Advice on what would raise the member's reliability. */
-function adviceFor(visit: Visit, { outlook, reliability, kept }: MemberRecord): string[] {
+function adviceFor(visit: Visit, { outlook, reliability, kept, notKept }: MemberRecord): string[] {
   const { t, format } = visit;
   const { overdueAmount, afterNextMonth, monthsToGoodRecord: count } = outlook;
+  const writtenOff = sum(notKept.flatMap((entry) => entry.writtenOff ?? []));
+  const toPay = stillOwed({ unpaid: overdueAmount, writtenOff });
   // Reliability is shown in whole percent, rounded down. A smaller rise is not mentioned.
   const rises =
     afterNextMonth &&
     reliability.expected &&
     Math.floor(Number(afterNextMonth) * 100) > Number(reliability.expected) * 100;
   return [
-    overdueAmount && t('memberRecord.advice.pay', { amount: format.money(overdueAmount) }),
+    toPay && t('memberRecord.advice.pay', { amount: format.money(toPay) }),
+    writtenOff && t('memberRecord.advice.writtenOff', { amount: format.money(writtenOff) }),
     rises &&
       t(overdueAmount ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', {
         figure: reliabilityInWords(visit, afterNextMonth),
@@ -144,8 +162,9 @@ function adviceFor(visit: Visit, { outlook, reliability, kept }: MemberRecord): 
 }
 
 function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
-  const { t, linkTo } = useMemberVisit();
-
+  const { t, format, linkTo } = useMemberVisit();
+  const describeWriteOff = (entry: Unpaid) =>
+    entry.writtenOff && stillOwed(entry) && `${t('benefits.writtenOff')} ${format.exact(entry.writtenOff)}`;
   return (
     <Table
       id="notKept"
@@ -163,12 +182,19 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
         due: { label: t('memberRecord.due'), value: ({ dueAt }) => ({ at: lastMomentBefore(dueAt) }) },
         result: {
           label: t('memberRecord.result'),
-          cell: ({ result, daysLate }) => t(`memberRecord.results.${result}`, { days: daysLate ?? 0 }),
-          tone: ({ result }) => (result === 'LATE' ? undefined : 'bad'),
+          cell: (entry) =>
+            isWrittenOff(entry)
+              ? t('benefits.writtenOff')
+              : t(`memberRecord.results.${entry.result}`, { days: entry.daysLate ?? 0 }),
+          tone: (entry) => (entry.result === 'LATE' || isWrittenOff(entry) ? undefined : 'bad'),
           note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
           place: 'key',
         },
-        amount: { label: t('common.amount'), value: ({ unpaid, value }) => unpaid ?? value },
+        amount: {
+          label: t('common.amount'),
+          value: (entry) => stillOwed(entry) ?? entry.writtenOff ?? entry.value,
+          note: describeWriteOff,
+        },
       }}
     />
   );

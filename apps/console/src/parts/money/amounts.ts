@@ -27,6 +27,9 @@ export const add = (money: Money, ...others: readonly Money[]): Money => ({
   amount: others.reduce((sum, { amount }) => plus(sum, amount), money.amount),
 });
 
+/** Undefined if there are no amounts. */
+export const sum = ([first, ...others]: readonly Money[]): Money | undefined => first && add(first, ...others);
+
 export const negate = (money: Money): Money => ({ ...money, amount: less('0', money.amount) });
 
 export const withoutSign = (money: Money): Money => ({ ...money, amount: money.amount.replace('-', '') });

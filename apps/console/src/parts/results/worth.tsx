@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts, Figure } from '../../components';
 import { useMemberVisit } from '../../visit';
-import { add, isZero, unlessZero } from '../money/amounts';
+import { isZero, sum, unlessZero } from '../money/amounts';
 import { Unproven } from './calculation';
 
 export const worthFields = graphql(`
@@ -61,8 +61,7 @@ export function WorthInBrief({ of: { results, stakes }, title, href }: Props) {
   const { t } = useMemberVisit();
   if (!results) return null;
   const { saved, actions, account } = results;
-  const sumOfStakes = (name: 'paidIn' | 'value') =>
-    stakes?.[0] && stakes.map((stake) => stake[name]).reduce((sum, amount) => add(sum, amount));
+  const sumOfStakes = (name: 'paidIn' | 'value') => sum((stakes ?? []).map((stake) => stake[name]));
   const facts = [
     [t('benefits.dividends'), unlessZero(account?.dividends)],
     [t('benefits.dues'), unlessZero(account?.dues)],

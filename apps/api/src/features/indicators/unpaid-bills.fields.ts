@@ -1,0 +1,59 @@
+// A record counts what was written off as unpaid. These fields tell it apart from what a member still has to pay.
+import { Type } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
+import { recordShape, type MemberRecord } from '@jointly/indicators';
+import { described, money, moneySchema } from '@jointly/kernel';
+import { accounts, defineDocument, enterpriseShape, standingAt, type ItemDocument } from '@jointly/read-models';
+import type { Identified } from '../../core/entities/entity-registry';
+import { defineField } from '../../core/fields/define-field';
+import { defineQuery } from '../../core/queries/query';
+
+const unpaidBillsShape = defineDocument('UnpaidBills', 'How many bills a member has left unpaid, in all books.', {
+  overdue: described(Type.Integer(), 'Those that are open after their due date, and not disputed.'),
+  writtenOff: described(Type.Integer(), 'Those of which something was written off.'),
+});
+
+export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
+  description:
+    'Its overdue and its written-off bills. `Reliability.overdue` counts both together, and disputed ones too. Null for a viewer who may not see this enterprise’s figures.',
+  type: unpaidBillsShape,
+  nullable: true,
+  cost: 5,
+  waitsFor: [accounts],
+  async answer(viewer, { id }, models) {
+    if (!(await viewer.sees(id))) return null;
+    const now = models.clock.now();
+    const bills = await models.accounts.unpaidBills(id, now);
+    return {
+      overdue: bills.filter((bill) => standingAt(bill, now) === 'OVERDUE').length,
+      writtenOff: bills.filter(({ writtenOff }) => writtenOff.minor > 0).length,
+    };
+  },
+});
+
+/** A bill that was issued again can have several items. Those with the same due date are one commitment. */
+const isOneCommitment = (bill: ItemDocument, other: ItemDocument): boolean =>
+  other.id === bill.id ||
+  (bill.actionId !== null && (['actionId', 'bookingId', 'dueAt'] as const).every((name) => other[name] === bill[name]));
+
+const writtenOffOfBill = defineQuery({
+  waitsFor: [accounts],
+  // Whoever sees an entry of a record may see its bill.
+  async answer(_viewer, { id }: Identified, models): Promise<number> {
+    const [bill] = await models.accounts.itemsById([id]);
+    if (!bill) return 0;
+    const unpaid = await models.accounts.unpaidBills(bill.partyId, models.clock.now());
+    return sumBy(unpaid, (other) => (isOneCommitment(bill, other) ? other.writtenOff.minor : 0));
+  },
+});
+
+export const writtenOffOfEntry = defineField(recordShape.properties.entries.items, 'writtenOff', {
+  description: 'The part of `unpaid` that was written off, and that the member no longer owes. Null if there is none.',
+  type: moneySchema,
+  nullable: true,
+  async resolve({ lineId, unpaid }: MemberRecord['entries'][number], { ask }) {
+    if (!unpaid) return null;
+    const minor = Math.min(unpaid.minor, await ask(writtenOffOfBill, { id: lineId }));
+    return minor > 0 ? money(minor, unpaid.currency) : null;
+  },
+});
