@@ -2,6 +2,7 @@
 import { moveClock, proposals, verdict } from '../harness/client';
 import type { SpawnedServer } from '../harness/spawned-server';
 import { birr, evidence, kg, opening, type Village } from './village';
+import { paysInFull } from './workshop';
 
 export const shopPrice = { basis: 'STANDALONE', schedule: [{ from: '0', unitPrice: birr(12) }] };
 
@@ -9,17 +10,19 @@ export const shopPrice = { basis: 'STANDALONE', schedule: [{ from: '0', unitPric
  * Each member orders 5 kg at 10.00. Resolves to the id of the purchase.
  * @param quoted what differs in the supplier's offer
  * @param baselines the prices alone; by default, 12.00 in a shop
+ * @param terms what differs in the purchase's terms; members pay a prepayment at once
  */
 export async function cheeseDelivered(
   server: SpawnedServer,
   village: Village,
   quoted: object = {},
   baselines: readonly object[] = [shopPrice],
+  terms: object = {},
 ): Promise<string> {
   const { by, members, supplierId } = village;
   const { coordinator } = by;
   const cheese = {
-    ...opening(village, { minimumQuantity: kg(10) }),
+    ...opening(village, { minimumQuantity: kg(10), ...terms }),
     item: { name: 'Cheese', unit: 'kg', unitDecimals: 3 },
   };
   const { purchaseId } = await coordinator.does('openBulkPurchase', cheese, 'purchaseId');
@@ -48,6 +51,7 @@ export async function cheeseDelivered(
   );
   for (const { by, enterpriseId } of members)
     await by.does('makeCommitment', { ...five, enterpriseId, maximumLandedUnitPrice: birr(11) });
+  if ('prepayment' in terms) for (const member of members) await paysInFull(village, member);
   await moveClock(server, '2026-02-11T08:00:00.000Z');
   await coordinator.does('confirmPurchase', { purchaseId });
   const quantity = kg(5 * members.length);

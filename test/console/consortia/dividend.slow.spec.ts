@@ -117,7 +117,8 @@ test('A consortium, from its founding to a dividend, by its tasks and next steps
     await member.getByRole('link', { name: 'Was it worth it?' }).click();
     expect(await textOf(member)).toMatch(/300.00 ETB better off[^]*surplus\s+300.00[^]*1,000.00\s+1,000.00/);
     await member.getByRole('table', { name: 'Dividends and surplus' }).getByRole('link').click();
-    expect(await textOf(member)).toMatch(/Bills and credits[^]*1,000.00[^]*-300.00\s+Total\s+700.00/);
+    expect(await textOf(member)).toMatch(/Capital contribution[^]*1,000.00[^]*Dividends and surplus[^]*\s300.00/);
+    expect(await textOf(member)).not.toContain('Total');
   });
 
   await step('pays no dividend that a loss after the last vote has used up', async () => {

@@ -69,6 +69,7 @@ export type introspection_types = {
       'lastDispute': { name: 'lastDispute'; type: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; } };
       'memberInvoice': { name: 'memberInvoice'; type: { kind: 'OBJECT'; name: 'MemberInvoice'; ofType: null; } };
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'originalAmount': { name: 'originalAmount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'paidAt': { name: 'paidAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };
       'payTo': { name: 'payTo'; type: { kind: 'OBJECT'; name: 'PaymentAccount'; ofType: null; } };
@@ -78,6 +79,7 @@ export type introspection_types = {
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'recordedAt': { name: 'recordedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'reference': { name: 'reference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'resultHeading': { name: 'resultHeading'; type: { kind: 'ENUM'; name: 'ResultHeading'; ofType: null; } };
       'settledAt': { name: 'settledAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'settles': { name: 'settles'; type: { kind: 'OBJECT'; name: 'AccountItem'; ofType: null; } };
       'standing': { name: 'standing'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemStanding'; ofType: null; }; } };
@@ -566,6 +568,9 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'sharedAsset': { name: 'sharedAsset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'BillChanges': { kind: 'OBJECT'; name: 'BillChanges'; fields: { 'byDisputes': { name: 'byDisputes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
+      'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'writtenOff': { name: 'writtenOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'BillRoundInput': { kind: 'INPUT_OBJECT'; name: 'BillRoundInput'; isOneOf: false; inputFields: [{ name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'isBeforeInvoice'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; defaultValue: null }, { name: 'roundId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
     'BillRoundPayload': { kind: 'OBJECT'; name: 'BillRoundPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'orderRound': { name: 'orderRound'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } };
@@ -666,6 +671,7 @@ export type introspection_types = {
     'BulkPurchase': { kind: 'OBJECT'; name: 'BulkPurchase'; fields: { 'acceptedQuantity': { name: 'acceptedQuantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'award': { name: 'award'; type: { kind: 'OBJECT'; name: 'Award'; ofType: null; } };
       'baselines': { name: 'baselines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Baseline'; ofType: null; }; }; }; } };
+      'billChanges': { name: 'billChanges'; type: { kind: 'OBJECT'; name: 'BillChanges'; ofType: null; } };
       'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
       'collection': { name: 'collection'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -754,7 +760,8 @@ export type introspection_types = {
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'Campaign': { kind: 'OBJECT'; name: 'Campaign'; fields: { 'budget': { name: 'budget'; type: { kind: 'OBJECT'; name: 'CampaignBudget'; ofType: null; } };
+    'Campaign': { kind: 'OBJECT'; name: 'Campaign'; fields: { 'billChanges': { name: 'billChanges'; type: { kind: 'OBJECT'; name: 'BillChanges'; ofType: null; } };
+      'budget': { name: 'budget'; type: { kind: 'OBJECT'; name: 'CampaignBudget'; ofType: null; } };
       'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
       'costs': { name: 'costs'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CampaignCost'; ofType: null; }; }; }; } };
       'currency': { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -1174,6 +1181,7 @@ export type introspection_types = {
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } }; }; };
     'ConsistencyToken': unknown;
     'Consortium': { kind: 'OBJECT'; name: 'Consortium'; fields: { 'accounts': { name: 'accounts'; type: { kind: 'OBJECT'; name: 'ConsortiumAccounts'; ofType: null; } };
+      'billChanges': { name: 'billChanges'; type: { kind: 'OBJECT'; name: 'BillChanges'; ofType: null; } };
       'books': { name: 'books'; type: { kind: 'OBJECT'; name: 'ConsortiumBooks'; ofType: null; } };
       'capTable': { name: 'capTable'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Holding'; ofType: null; }; }; }; } };
       'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
@@ -2020,7 +2028,8 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'sharedAsset': { name: 'sharedAsset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
-    'JointAction': { kind: 'INTERFACE'; name: 'JointAction'; fields: { 'disputes': { name: 'disputes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; }; }; }; } };
+    'JointAction': { kind: 'INTERFACE'; name: 'JointAction'; fields: { 'billChanges': { name: 'billChanges'; type: { kind: 'OBJECT'; name: 'BillChanges'; ofType: null; } };
+      'disputes': { name: 'disputes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; }; }; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'dueSteps': { name: 'dueSteps'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ToDo'; ofType: null; }; }; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
@@ -2063,7 +2072,8 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'JointRunEdge': { kind: 'OBJECT'; name: 'JointRunEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'JointRun'; ofType: null; }; } }; }; };
-    'JointSale': { kind: 'OBJECT'; name: 'JointSale'; fields: { 'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
+    'JointSale': { kind: 'OBJECT'; name: 'JointSale'; fields: { 'billChanges': { name: 'billChanges'; type: { kind: 'OBJECT'; name: 'BillChanges'; ofType: null; } };
+      'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
       'contract': { name: 'contract'; type: { kind: 'OBJECT'; name: 'SaleContract'; ofType: null; } };
       'costs': { name: 'costs'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SaleCost'; ofType: null; }; }; } };
       'currency': { name: 'currency'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -2845,6 +2855,7 @@ export type introspection_types = {
       'basket': { name: 'basket'; type: { kind: 'OBJECT'; name: 'Basket'; ofType: null; } };
       'basketQuote': { name: 'basketQuote'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BasketDraft'; ofType: null; }; } };
       'baskets': { name: 'baskets'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BasketConnection'; ofType: null; }; } };
+      'billChanges': { name: 'billChanges'; type: { kind: 'OBJECT'; name: 'BillChanges'; ofType: null; } };
       'billedAt': { name: 'billedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'billing': { name: 'billing'; type: { kind: 'OBJECT'; name: 'RoundBilling'; ofType: null; } };
       'calledOffAt': { name: 'calledOffAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
@@ -3926,6 +3937,7 @@ export type introspection_types = {
       'invested': { name: 'invested'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'unpaid': { name: 'unpaid'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'writtenOff': { name: 'writtenOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'ResultHeading': { name: 'ResultHeading'; enumValues: 'BILLED' | 'DIVIDENDS' | 'DUES' | 'EARNED' | 'INVESTED'; };
     'ResultLevel': { name: 'ResultLevel'; enumValues: 'ACTIVITY' | 'IMPACT' | 'INPUT' | 'OUTCOME' | 'OUTPUT'; };
     'ResultRow': { kind: 'OBJECT'; name: 'ResultRow'; fields: { 'account': { name: 'account'; type: { kind: 'OBJECT'; name: 'ResultAccount'; ofType: null; } };
       'action': { name: 'action'; type: { kind: 'INTERFACE'; name: 'JointAction'; ofType: null; } };
@@ -4332,6 +4344,7 @@ export type introspection_types = {
       'query': { name: 'query'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Query'; ofType: null; }; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
     'SharedAsset': { kind: 'OBJECT'; name: 'SharedAsset'; fields: { 'acquisition': { name: 'acquisition'; type: { kind: 'OBJECT'; name: 'Acquisition'; ofType: null; } };
+      'billChanges': { name: 'billChanges'; type: { kind: 'OBJECT'; name: 'BillChanges'; ofType: null; } };
       'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'bookings': { name: 'bookings'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BookingConnection'; ofType: null; }; } };
       'calendar': { name: 'calendar'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'CalendarEntry'; ofType: null; }; }; }; } };

@@ -21,7 +21,8 @@ th { font-weight: 400; text-align: start }
 .table tfoot tr { border-color: var(--rim); background: var(--tint) }
 .table tfoot :is(th, td) { font-weight: 600 }
 .card > .table:last-child tfoot tr { background: none }
-.table tbody tr:has(.pick :checked) { background: var(--sunk) }
+.table tbody tr:is(:target, :has(.pick :checked)) { background: var(--sunk) }
+.table tbody tr:target { scroll-margin-block: 6rem }
 .edit > summary { padding-block: .375rem; color: var(--link); text-decoration: underline; white-space: nowrap }
 .end .quiet { margin-inline-end: -.875rem }
 .card > .table:first-child thead, .card > .table:first-child thead tr { border: 0; background: none }

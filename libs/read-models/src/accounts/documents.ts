@@ -158,6 +158,7 @@ export const itemShape = defineDocument(
     bookingId: optional(idSchema, 'The booking that it is for, where it is about the use of an asset.'),
     inFavourOf: described(itemSideSchema, 'Who is entitled to the open amount.'),
     amount: described(moneySchema, 'The amount, less what was taken back of it.'),
+    originalAmount: described(moneySchema, 'The amount as it was entered or posted, before any correction.'),
     open: described(moneySchema, 'The amount that is neither settled nor used.'),
     writtenOff: described(moneySchema, 'The part of the amount that was written off. It is neither open nor paid.'),
     foreignAmount: optional(moneySchema, 'For a bill or a payment in another currency: its amount in that currency.'),

@@ -32,6 +32,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     furtherBillIds: [],
     inFavourOf: amount.minor > 0 ? 'ASSOCIATION' : 'PARTY',
     amount: absoluteAmount(amount),
+    originalAmount: absoluteAmount(amount),
     // `updateOpenAmounts` sets it as soon as the item is posted.
     open: money(0, amount.currency),
     writtenOff: money(0, amount.currency),

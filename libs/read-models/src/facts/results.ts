@@ -50,6 +50,17 @@ export class ResultQueries {
     return found.map(({ actionId: id, kind }) => ({ id, kind }));
   }
 
+  /** The facts behind a member's results: its bills and credits as they stand, by id, and what disputes changed. */
+  account(enterprise: EnterpriseId) {
+    return this.reader.cached(['resultAccount', enterprise], async () => {
+      const recorded = await this.resultFacts({ enterprise }, {});
+      return {
+        items: new Map(recorded.flatMap((fact) => (fact.fact === 'item' ? [[fact.id, fact] as const] : []))),
+        changesByDisputes: recorded.filter((fact) => fact.fact === 'disputed'),
+      };
+    });
+  }
+
   /** Reads no other member's facts. */
   private async linesOfMember(enterprise: EnterpriseId, action: Scope['action'], known: Known): Promise<ResultLine[]> {
     const read = async () => this.read({ enterprise }, known, await this.judgedAt(known));

@@ -1,6 +1,7 @@
 import { Module } from '@nestjs/common';
 import { collectFields } from '../../core/fields/define-field';
 import * as associationRecordFields from './association-record.fields';
+import * as billsFields from './bills.fields';
 import * as enterpriseFiguresFields from './enterprise-figures.fields';
 import * as forecastsFields from './forecasts.fields';
 import * as indicatorsFields from './indicators.fields';
@@ -12,6 +13,7 @@ import * as unpaidBillsFields from './unpaid-bills.fields';
 @Module({
   providers: collectFields(
     associationRecordFields,
+    billsFields,
     enterpriseFiguresFields,
     forecastsFields,
     indicatorsFields,

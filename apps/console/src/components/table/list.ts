@@ -21,6 +21,8 @@ interface TableOptions<Row> extends Pick<CardProps, 'note' | 'action'> {
   /** All rows, or one page of them from `loadPage`. */
   readonly rows: readonly Row[] | Connection<Row>;
   readonly columns: TableColumns<Row>;
+  /** The `id` of a row in the page, so that a link can lead to it. */
+  readonly rowId?: (row: Row) => string | undefined;
   readonly hasSearch?: boolean;
   /** Offers the rows as a file with the columns that `downloadColumns` declares under this name. */
   readonly download?: DownloadName | false;

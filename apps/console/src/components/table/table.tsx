@@ -71,7 +71,7 @@ function InForm<Row>(props: Listed<Row>) {
   );
 }
 
-function Rows<Row>({ select, list }: Listed<Row>) {
+function Rows<Row>({ select, rowId, list }: Listed<Row>) {
   const { t, format } = useVisit();
   const { name, columns, shown, matching } = list;
   const totalOf = ({ total, value }: ShownColumn<Row>) =>
@@ -88,7 +88,7 @@ function Rows<Row>({ select, list }: Listed<Row>) {
       </thead>
       <tbody>
         {shown.map((row) => (
-          <tr>
+          <tr id={rowId?.(row)}>
             {select && (
               <td class="pick">
                 <Checkbox

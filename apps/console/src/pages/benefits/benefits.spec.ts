@@ -11,10 +11,21 @@ const enterprise = {
   results: resultRow('', '', { saved: -20, dividends: 30, dues: 50 }),
   stakes: [{ action: press.action, paidIn: birr('1500.00'), value: birr('1200.00') }],
 };
+const bill = {
+  id: 'charge_1',
+  kind: 'CHARGE',
+  resultHeading: 'BILLED',
+  inFavourOf: 'ASSOCIATION',
+  datedAt: '2026-02-01T08:00:00Z',
+  originalAmount: birr('460.00'),
+  open: birr('10.00'),
+  writtenOff: birr('0.00'),
+};
 const visit = visitBy([], () => ({
   enterprise,
   results: { byAction: [round, press] },
-  accountItems: { nodes: [], pageInfo: noMore },
+  accountItems: { nodes: [bill], pageInfo: noMore },
+  memberInvoices: { nodes: [], pageInfo: noMore },
 }));
 const textOf = async (part?: string) =>
   (await shown(visit, 'benefits', 'mill', part)).replaceAll(/(<[^>]*>|\s)+/g, ' ');
@@ -30,8 +41,8 @@ describe('The page "Was it worth it?"', () => {
 
   it('shows the billed amount beside the compared cost, and says why they differ', async () => {
     expect(await textOf()).toContain('Billed 460.00 380.00 400.00 -20.00');
-    expect(await textOf('Glue')).toContain(
-      'Billed 460.00 ETB Not compared 60.00 ETB The saving leaves out tax, deposits',
+    expect(await textOf('Glue')).toMatch(
+      /60.00 ETB is not compared. The saving leaves out tax.* 10.00 not paid yet .* 460.00/,
     );
   });
 

@@ -1,96 +1,58 @@
-import { loadAll } from '../../api/all';
-import { graphql, type ResultRow } from '../../api/graphql';
+// What a member was billed, what it put in and what it received, each in a table of its own.
 import { Table, type TableColumns } from '../../components';
-import { isZero, negate } from '../../parts/money/amounts';
-import { billFor } from '../../parts/money/bill';
-import { entryName } from '../../parts/money/entry-name';
-import type { MemberVisit } from '../../visit';
+import { isZero, negate, subtract, sum } from '../../parts/money/amounts';
+import type { Money } from '../../texts/formatter';
+import { joinWithDots } from '../../texts/join';
+import { useMemberVisit, type Visit } from '../../visit';
+import { listBillRows, type BillRow } from './bill-rows';
+import type { Bills, Heading } from './bills.query';
+import type { ActionRow } from './query';
 
-const document = graphql(`
-  query BillsOfMember($partyId: ID!, $actionId: ID, $kinds: [AccountItemKind!], $after: String) {
-    accountItems(partyId: $partyId, actionId: $actionId, kinds: $kinds, first: 100, after: $after) {
-      pageInfo {
-        hasNextPage
-        endCursor
-      }
-      nodes {
-        id
-        kind
-        status
-        datedAt
-        inFavourOf
-        isPrepayment
-        purpose
-        incomeCategory
-        invoiceNumber
-        amount {
-          amount
-          currency
-        }
-        undoes {
-          id
-        }
-        book {
-          id
-        }
-        memberInvoice {
-          id
-          kind
-        }
-        booking {
-          start
-          end
-        }
-      }
-    }
-  }
-`);
+interface Props {
+  readonly of: Bills;
+  readonly heading: Heading;
+  /** The member's results in the joint action. */
+  readonly results?: ActionRow;
+}
 
-type Item = ResultRow<typeof document, 'accountItems'>;
+/** Says which part of the total is not in the calculation, and why. */
+function explainTotal({ t, format }: Visit, { heading, results }: Props, total: Money | undefined) {
+  const isCompared = heading === 'BILLED' || heading === 'EARNED';
+  if (!isCompared || !total || !results?.kind || results.kind === 'CONSORTIUM') return undefined;
+  const uncompared = subtract(total, heading === 'BILLED' ? results.costTogether : results.incomeTogether);
+  if (isZero(uncompared)) return undefined;
+  return `${t('benefits.uncomparedPart', { amount: format.money(uncompared) })} ${t(`benefits.leftOut.${results.kind}`)}`;
+}
 
-const kindsInActions: Item['kind'][] = ['CHARGE', 'CREDIT', 'CORRECTION', 'ADVANCE'];
-const kindsOfDues: Item['kind'][] = ['DUES', 'JOINING_FEE', 'INCOME', 'INCOME_REFUND'];
-
-const isDues = ({ kind, incomeCategory }: Item): boolean =>
-  ['DUES', 'JOINING_FEE', 'JOINING_FEES'].includes(incomeCategory ?? kind);
-
-/** What was taken back is already deducted from the amount of its bill. */
-const stands = ({ status, undoes, amount }: Item): boolean => status === 'POSTED' && !undoes && !isZero(amount);
-
-/** The table of a member's bills and credits for a joint action or, without one, for its membership. */
-export async function loadBills(visit: MemberVisit, partyId: string, actionId: string | null) {
-  const { t, query } = visit;
-  const asked = { partyId, actionId, kinds: actionId ? kindsInActions : kindsOfDues };
-  const items = await loadAll(async (after) => (await query(document, { ...asked, after })).accountItems);
-  const rows = items.filter((item) => stands(item) && (actionId !== null || isDues(item)));
+export function BillTable(props: Props) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { of, heading } = props;
+  const isReceived = heading === 'EARNED' || heading === 'DIVIDENDS';
+  const rows = listBillRows(visit, of, heading).map((row) =>
+    isReceived ? { ...row, amount: negate(row.amount) } : row,
+  );
   return (
     <Table
-      title={t('benefits.bills')}
-      note={t('benefits.billsHelp')}
+      id={heading.toLowerCase()}
+      title={t(`benefits.headings.${heading}`)}
+      note={explainTotal(visit, props, sum(rows.map(({ amount }) => amount)))}
       rows={rows}
-      columns={buildColumns(visit, partyId, rows)}
+      columns={buildColumns(visit, rows)}
+      empty={heading === 'DUES' ? undefined : false}
     />
   );
 }
 
-function buildColumns(visit: MemberVisit, partyId: string, rows: readonly Item[]): TableColumns<Item> {
-  const { t, linkTo } = visit;
-  const statement = linkTo('print', 'statement', partyId);
-  const separator = statement.includes('?') ? '&' : '?';
+function buildColumns({ t, format }: Visit, rows: readonly BillRow[]): TableColumns<BillRow> {
   return {
     what: {
       label: t('common.details'),
-      value: (item) => entryName(t, { kind: item.kind, item }),
-      note: (item) => billFor(visit, { ...item, action: null }),
-      href: ({ memberInvoice, book }) =>
-        memberInvoice ? linkTo('invoices', memberInvoice.id) : statement + (book ? `${separator}book=${book.id}` : ''),
+      value: 'name',
+      note: ({ note, unpaid }) => joinWithDots(note, unpaid && t('benefits.unpaid', { amount: format.exact(unpaid) })),
+      href: ({ href }) => href,
     },
     date: { label: t('common.date'), day: 'datedAt', place: 'brief' },
-    amount: {
-      label: t('common.amount'),
-      value: ({ amount, inFavourOf }) => (inFavourOf === 'ASSOCIATION' ? amount : negate(amount)),
-      total: rows.length > 1 || undefined,
-      place: 'key',
-    },
+    amount: { label: t('common.amount'), value: 'amount', total: rows.length > 1 || undefined, place: 'key' },
   };
 }

@@ -39,15 +39,7 @@ const actionsDocument = graphql(
               amount
               currency
             }
-            invested {
-              amount
-              currency
-            }
             dividends {
-              amount
-              currency
-            }
-            unpaid {
               amount
               currency
             }

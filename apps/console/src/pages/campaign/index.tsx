@@ -4,6 +4,7 @@ import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisio
 import { Contribution } from '../../parts/funding/contribution';
 import { Contributors, Raised } from '../../parts/funding/raised';
 import { FundingSteps, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
+import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
@@ -51,6 +52,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
     <>
       {phase !== 'CANCELLED' && <Steps steps={stages} current={current} />}
       <Saved campaign={found} />
+      <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       {!firm && <Figures campaign={found} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <RejectedPapers of={found} />

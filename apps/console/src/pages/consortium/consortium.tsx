@@ -17,6 +17,7 @@ import {
   TaskCard,
 } from '../../components';
 import { isViewer, keepsBooks, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { ownCapital } from '../../parts/money/own-capital';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
@@ -61,6 +62,7 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           {firm && isOpen(found) && <Contribution firm={firm} action={found} />}
           {isOpen(found) && <Raised funding={found.fundings.at(-1)!} />}
           {firm && (await ownCapital(visit, firm, found))}
+          <ChangedBills of={await loadBillChanges(visit, found.id, firm?.id)} />
           <Meetings of={found} />
           <Officers of={found} />
           <Shares of={found} />

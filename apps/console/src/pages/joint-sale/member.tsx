@@ -4,6 +4,7 @@ import { Card, Figure, Meter, MoreActions, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
 import { Waiting } from '../../parts/tasks/due';
 import { MyPromise } from './promise';
@@ -35,6 +36,7 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Waiting of={sale} />
       <Credited sale={sale} />
+      <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       <Gain
         of={sale.part?.share ? realised : contracted}
         title={t(realised ? 'sale.gain' : 'sale.expectedGain')}

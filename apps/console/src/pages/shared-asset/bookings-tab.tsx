@@ -2,6 +2,7 @@ import { Columns, Stack } from '../../components';
 import { isOpen } from '../../parts/funding/steps';
 import { isStaff, isCoordinator, VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
+import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import type { AssetData, Asset } from './asset.query';
@@ -25,10 +26,11 @@ interface Week {
 /** The bookings and free times of an asset. Officers also see its figures, and a member what it saved. */
 export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from, later }: Week) {
   const { t, firm } = visit;
-  const [members, bookings, statement] = await Promise.all([
+  const [members, bookings, statement, changes] = await Promise.all([
     membersToBookFor(visit),
     comingBookings(visit, asset),
     isStaff(visit) ? loadStatement(visit, asset) : undefined,
+    loadBillChanges(visit, asset.id, firm?.id),
   ]);
   const chosen = findChosenMember(visit, members);
   const main = (
@@ -57,6 +59,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
     <>
       {firm && isOpen(asset) && <Contribution firm={firm} action={asset} />}
       {firm && <Gain of={realisedGain(asset.results)} title={t('common.youSaved')} comparison="equipment.comparison" />}
+      <ChangedBills of={changes} />
       <Prices asset={asset} />
       <Downtime asset={asset} />
       <AssetSteps asset={asset} also={['correctUse']} />

@@ -5,6 +5,8 @@ import { QueryFailed, useVisit, useMemberVisit, type Firm, type MemberVisit } fr
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { answeredQuantity, AnswerForm, answerMutation, highestPrice, isAnswered, isDeclined } from './answer';
 import { getDeclineReasons } from '../../../parts/joint-actions/decline-reasons';
+import { isAboveZero } from '../../../parts/money/amounts';
+import { ChangedBills, loadBillChanges } from '../../../parts/money/bill-changes';
 import { Ended } from '../ended';
 import { FinalQuantity, finalQuantity, isBuyer } from './final-quantity';
 import { memberDocument, type MyPurchase, type Parts } from './member.query';
@@ -23,6 +25,8 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
   const { parts, proposals } = loaded;
   const { purchase } = parts;
   const invoices = await loadInvoices(visit, purchase, firm.id);
+  const changes = await loadBillChanges(visit, id, firm.id);
+  const isWrittenOff = isAboveZero(changes?.writtenOff);
   // A payment in advance is for what was ordered, so it is not shown beside the price of another quantity.
   const showsOtherQuantity = parts.quantity && Number(parts.quantity.value) !== Number(knownQuantity(purchase)?.value);
   return withHeader(
@@ -37,11 +41,12 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
       <Ended purchase={purchase} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <MaximumTooLow {...parts} />
-      <Bill {...parts} invoices={invoices} />
+      <Bill {...parts} invoices={invoices} isWrittenOff={isWrittenOff} />
+      <ChangedBills of={changes} />
       {answerMutation(purchase) ? <Quantity {...parts} /> : <FinalQuantity {...parts} />}
       {isAnswered(visit, parts) && <AnswerForm {...parts} />}
       <Price {...parts} />
-      {!showsOtherQuantity && <Prepayment {...parts} />}
+      {!showsOtherQuantity && <Prepayment {...parts} isWrittenOff={isWrittenOff} />}
       {purchase.collection && isBuyer(purchase) && (
         <Card title={visit.t('purchase.collection.title')}>{purchase.collection}</Card>
       )}

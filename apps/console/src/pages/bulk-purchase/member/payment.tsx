@@ -6,16 +6,19 @@ import type { MemberInvoice } from '../outcome.query';
 import { useVisit, useMemberVisit, type Visit } from '../../../visit';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
 
-export function Prepayment({ purchase: { part, terms } }: Parts) {
+interface Props extends Parts {
+  /** Something was written off, so what is settled may not have been paid. */
+  readonly isWrittenOff: boolean;
+}
+
+export function Prepayment({ purchase: { part, terms }, isWrittenOff }: Props) {
   const { t, format } = useVisit();
   if (!part?.prepayment || !terms.prepayment) return null;
   const { settled, amount } = part.prepayment;
   const due = t('purchase.due', { day: format.lastDay(terms.prepayment.dueAt) });
+  const badge = <Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : due}</Badge>;
   return (
-    <Card
-      title={t('purchase.prepayment.title')}
-      action={<Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : due}</Badge>}
-    >
+    <Card title={t('purchase.prepayment.title')} action={!(settled && isWrittenOff) && badge}>
       <Figure value={amount} />
     </Card>
   );
@@ -33,7 +36,12 @@ export function prepaymentTerms({ t, format }: Visit, quoted: NonNullable<Parts[
 }
 
 /** What the member owes after the costs are shared: the exact amount, the due date, and its invoices. */
-export function Bill({ firm, purchase, invoices }: Parts & { readonly invoices: readonly MemberInvoice[] }) {
+export function Bill({
+  firm,
+  purchase,
+  invoices,
+  isWrittenOff,
+}: Props & { readonly invoices: readonly MemberInvoice[] }) {
   const { t, format, linkAs } = useMemberVisit();
   const bills = purchase.part?.allocations ?? [];
   // A bill that was issued again can have parts with different due dates.
@@ -48,6 +56,7 @@ export function Bill({ firm, purchase, invoices }: Parts & { readonly invoices: 
     );
   const latestBill = bills.at(-1);
   if (!latestBill) return null;
+  const settledTitle = isWrittenOff ? 'money.empty.payables' : 'purchase.allPaid';
   const footer = (
     <>
       <a href={linkAs(firm.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>
@@ -55,7 +64,7 @@ export function Bill({ firm, purchase, invoices }: Parts & { readonly invoices: 
     </>
   );
   return (
-    <Card title={t(openBills.length > 0 ? 'purchase.toPay' : 'purchase.allPaid')} footer={footer}>
+    <Card title={t(openBills.length > 0 ? 'purchase.toPay' : settledTitle)} footer={footer}>
       {openBills.map(({ open, dueAt }) => (
         <Row>
           <Figure value={open} />

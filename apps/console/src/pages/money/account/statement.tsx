@@ -57,6 +57,7 @@ export function StatementSheet({ of, issuer, isLater }: { of: Statement; issuer:
       <Table
         name={title}
         rows={of}
+        rowId={({ item }) => item?.id}
         columns={buildColumns(visit)}
         download={isDownload(visit) && 'statement'}
         fileCells={{ purpose: (row) => describePurpose(visit, row), recorded: ({ at }) => at && { at } }}

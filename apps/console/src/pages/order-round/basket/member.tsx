@@ -4,7 +4,8 @@ import { Card, Checks, Facts, Form, LinkButton, Notice, Row, Stat, Stats } from 
 import type { Page } from '../../../page';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
-import { subtract } from '../../../parts/money/amounts';
+import { add, subtract } from '../../../parts/money/amounts';
+import { listBillChanges, loadBillChanges, type BillChanges } from '../../../parts/money/bill-changes';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { describeSums, isPositive } from '../words';
@@ -18,6 +19,7 @@ import { ActionSavings } from '../../../parts/results/action-savings';
 
 interface Props {
   readonly round: MemberRound;
+  readonly changes?: BillChanges | undefined;
 }
 
 const basketForm = (visit: MemberVisit, round: MemberRound, values: object) =>
@@ -97,18 +99,20 @@ function WhatHappensNext({ round }: Props) {
   );
 }
 
-function Bill({ round: { id, basket, results } }: Props) {
+function Bill({ round: { id, basket, results }, changes }: Props) {
   const visit = useMemberVisit();
   const { t, linkTo, firm } = visit;
   const { total, ...parts } = basket!.bill!;
+  const changed = listBillChanges(visit, changes);
+  const toPay = add(total, ...changed.map(([, amount]) => amount));
   return (
     <>
       <Stats>
-        <Stat label={t('round.basket.yourBill')} value={total} />
+        <Stat label={t('round.basket.yourBill')} value={toPay} />
         <ActionSavings of={results} label={t('common.youSaved')} href={firm && linkTo('benefits', firm.id, id)} />
       </Stats>
       <Card>
-        <Facts of={describeSums(visit, parts, ['goods', 'freight', 'other', 'fee', 'tax'])} />
+        <Facts of={[...describeSums(visit, parts, ['goods', 'freight', 'other', 'fee', 'tax']), ...changed]} />
         <Row>
           <LinkButton href={linkTo('invoices', 'for', id)} icon="paper">
             {t('round.basket.viewInvoice')}
@@ -121,10 +125,10 @@ function Bill({ round: { id, basket, results } }: Props) {
 }
 
 /** The top of the page: the member's bill or, before that, the most that its basket can cost. */
-function Standing({ round }: Props) {
+function Standing({ round, changes }: Props) {
   const { t, format, linkTo } = useMemberVisit();
   const { basket, orderedAt } = round;
-  if (basket?.bill) return <Bill round={round} />;
+  if (basket?.bill) return <Bill round={round} changes={changes} />;
   if (basket?.status === 'LEFT_OUT')
     return (
       <Notice tone="bad" title={t('round.basket.leftOut')}>
@@ -157,7 +161,7 @@ function Standing({ round }: Props) {
   );
 }
 
-function Summary({ round }: Props) {
+function Summary({ round, changes }: Props) {
   const { t, linkTo } = useMemberVisit();
   const { id, basket, phase, orderedAt, disclosure } = round;
   const refusal = phase === 'OPEN' && round.viewerActions.find(({ command }) => command === 'setBasket')?.refusal;
@@ -166,7 +170,7 @@ function Summary({ round }: Props) {
   return (
     <>
       {refusal && <Notice>{t.refusal(refusal)}</Notice>}
-      <Standing round={round} />
+      <Standing round={round} changes={changes} />
       {phase !== 'BILLED' && <Progress round={round} />}
       {basket && (isFilled || basket.lines.some(({ taken }) => taken !== null)) && (
         <BasketLines
@@ -221,7 +225,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
           <WhatHappensNext round={round} />
         </>
       ) : (
-        <Summary round={round} />
+        <Summary round={round} changes={basket?.bill ? await loadBillChanges(visit, id, firm.id) : undefined} />
       )}
     </ToFillContext.Provider>,
   );
