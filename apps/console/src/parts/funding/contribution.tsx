@@ -1,7 +1,7 @@
 import { maySend } from '../../api/mutations';
 import { Card, Expected, Figure, Form, Input } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
-import { counts, latestAmount, type Funded, type Pledge } from './query';
+import { counts, isWrittenOff, latestAmount, type Funded, type Pledge } from './query';
 
 /** The member's contribution: the most that it may be until the funding is complete, and the exact amount afterwards. */
 export function Contribution({ firm, action }: { readonly firm: Firm; readonly action: Funded }) {
@@ -48,8 +48,9 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
 }
 
 /** Once the rest of the money went back, the amount is the member's part of the costs, whether it has paid or not. */
-function statusInWords({ t, format }: Visit, { status, dueAt }: Pledge): string {
+function statusInWords({ t, format }: Visit, pledge: Pledge): string {
+  const { status, dueAt } = pledge;
   if (status === 'RETURNED') return t('funding.yourFinalShare');
-  if (status === 'RECEIVED') return t('funding.youPaid');
+  if (status === 'RECEIVED') return t(isWrittenOff(pledge) ? 'funding.yourShareWrittenOff' : 'funding.youPaid');
   return dueAt ? t('funding.yourShareDue', { day: format.lastDay(dueAt) }) : t('common.youPayAtMost');
 }

@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
+import { isAboveZero } from '../money/amounts';
 
 /**
  * Money that members and others give for a joint action. A member pledges an `amount`. Once the target is reached, a part
@@ -10,6 +11,7 @@ export const fundingFields = graphql(`
     id
     closesAt
     outcome
+    members
     target {
       amount
       currency
@@ -31,6 +33,11 @@ export const fundingFields = graphql(`
       amount {
         amount
         currency
+      }
+      charge {
+        writtenOff {
+          amount
+        }
       }
       called {
         amount
@@ -72,6 +79,9 @@ export interface Funded {
  * it.
  */
 export const counts = ({ status }: Pledge): boolean => status !== 'WITHDRAWN' && status !== 'NOT_CALLED';
+
+/** A funding takes a contribution as received once nothing of it is open. */
+export const isWrittenOff = ({ charge }: Pledge): boolean => isAboveZero(charge?.writtenOff);
 
 /** What a member bore in the end; before that, what it was asked to pay, or what it pledged. */
 export const latestAmount = ({ borne, called, amount }: Pledge) => borne ?? called ?? amount;

@@ -3,7 +3,7 @@ import { maySend } from '../../api/mutations';
 import { Badge, Card, EmptyState, Figure, Meter, Table } from '../../components';
 import { countDecimals } from '../../texts/decimals';
 import { useVisit } from '../../visit';
-import { counts, latestAmount, type Funded, type Funding } from './query';
+import { counts, isWrittenOff, latestAmount, type Funded, type Funding } from './query';
 
 /** What pledges and grants come to. Undefined if the viewer may not see the sum of the pledges. */
 export function raisedBy({ target, pledged, granted, outcome }: Funding) {
@@ -44,13 +44,15 @@ const statusTones = {
   RECEIVED: 'good',
   RETURNED: undefined,
   GRANT: undefined,
+  WRITTEN_OFF: undefined,
 } as const;
 
-/** Who gives what, as far as the viewer may see it. Earlier attempts that raised money are included. */
-export function Contributors({ action }: { readonly action: Funded }) {
-  const { t, format } = useVisit();
-  const fundings = action.fundings.filter((one) => one.outcome !== 'FAILED');
-  const rows = fundings.flatMap(({ grants, pledges, outcome }) => [
+/** `members` is null where even their number is hidden. */
+const hidesPledges = ({ members, pledges }: Funding): boolean =>
+  members === null || members > pledges.filter(({ status }) => status !== 'WITHDRAWN').length;
+
+const listContributors = (fundings: readonly Funding[]) =>
+  fundings.flatMap(({ grants, pledges, outcome }) => [
     ...grants.map(({ grantor, amount, borne }) => ({
       name: grantor,
       status: 'GRANT' as const,
@@ -59,15 +61,26 @@ export function Contributors({ action }: { readonly action: Funded }) {
     })),
     ...pledges.filter(counts).map((pledge) => ({
       name: pledge.enterprise?.name,
-      status: pledge.status as keyof typeof statusTones,
+      status: (pledge.status === 'RECEIVED' && isWrittenOff(pledge)
+        ? 'WRITTEN_OFF'
+        : pledge.status) as keyof typeof statusTones,
       pledged: pledge.amount,
       share: pledge.called ? latestAmount(pledge) : undefined,
     })),
   ]);
+
+/** Who gives what, as far as the viewer may see it. Earlier attempts that raised money are included. */
+export function Contributors({ action }: { readonly action: Funded }) {
+  const { t, format } = useVisit();
+  const fundings = action.fundings.filter((one) => one.outcome !== 'FAILED');
+  const rows = listContributors(fundings);
+  const isPartial = fundings.some(hidesPledges);
+  const total = !isPartial || undefined;
   return (
     <Table
       id="contributors"
       title={t('funding.contributors')}
+      note={isPartial && t('funding.othersHidden')}
       rows={rows}
       hasSearch={rows.length > 10}
       download="contributors"
@@ -79,8 +92,8 @@ export function Contributors({ action }: { readonly action: Funded }) {
           value: (one) => t(`funding.statuses.${one.status}`),
           tone: (one) => statusTones[one.status],
         },
-        pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total: true, place: 'key' },
-        share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total: true },
+        pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total, place: 'key' },
+        share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total },
       }}
     />
   );
