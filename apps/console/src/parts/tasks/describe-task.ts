@@ -11,7 +11,7 @@ export interface TaskWords {
   readonly as?: string | null | undefined;
   /** What a member is asked to do, if the title only names the joint action. */
   readonly go?: string | undefined;
-  /** The joint action that a bill is for. Pages show it in place of `go`. */
+  /** The joint action that a member's bill is for, or whose debt an officer pays. Pages show it in place of `go`. */
   readonly about?: string | undefined;
 }
 
@@ -44,7 +44,12 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
   const words = request.go ? request : { title: t.optional(`step.${command}.title`), as: enterprise?.name ?? name };
   // Only a consortium's book has a subject.
   if (command === 'closeYear') return { ...words, path: ['money', ...(name ? [subject!.id] : []), 'close-year'] };
-  if (command === 'enterPayments') return { ...words, ...describePayments(visit, task) };
+  if (command === 'enterPayments')
+    return {
+      ...words,
+      ...describePayments(visit, task),
+      about: task.isPayout ? nameDebtor(visit, task.book) : undefined,
+    };
   if (!subject) return undefined;
   const { id } = subject;
   switch (subject.__typename) {
@@ -75,14 +80,22 @@ function askApproval({ t }: MemberVisit, proposal: Proposal): string {
   return command ? t('approval.ask.change', { command }) : t(`approval.question.${getQuestion(proposal)}`);
 }
 
+/** An officer also sees its tasks on its own firm's home, where a debt could be taken for the firm's. */
+export const nameDebtor = ({ t, who }: MemberVisit, book?: Waiting['book']): string =>
+  t('task.owedBy', { name: book?.title ?? who.association?.name ?? '' });
+
 /** Money that comes in and money that goes out have a list each. */
-export const describePayments = ({ t }: MemberVisit, { isPayout, book }: Pick<Waiting, 'isPayout' | 'book'>) => ({
+export const describePayments = (
+  { t }: MemberVisit,
+  { isPayout, book }: { readonly isPayout: Waiting['isPayout']; readonly book: { readonly id: string } | null },
+) => ({
   title: t(isPayout ? 'task.recordPayouts' : 'step.enterPayments.title'),
   path: ['money', ...(book ? [book.id] : []), isPayout ? 'pay' : 'receive'],
 });
 
 /** Officers enter payments, and take back leavers' charges. Members check their opening balance, and pay their bills. */
-function describeItem({ t, format }: MemberVisit, command: string | null, item: Item): Description {
+function describeItem(visit: MemberVisit, command: string | null, item: Item): Description {
+  const { t, format } = visit;
   if (command === 'openDispute')
     return { title: t('task.checkOpening'), go: t('request.openDispute.action'), path: ['money'] };
   if (command === 'reverseBatch') {
@@ -99,5 +112,5 @@ function describeItem({ t, format }: MemberVisit, command: string | null, item: 
   if (item.paymentNotice) return { title: t('task.checkNotice', { member: party ?? '' }), path };
   // A cost can be recorded without a supplier.
   const title = party ? t('task.paySupplier', { amount, supplier: party }) : t('task.payCost', { amount });
-  return { title, as: item.action?.title, path };
+  return { title, as: item.action?.title, about: nameDebtor(visit, item.book), path };
 }

@@ -60,6 +60,7 @@ export const toDoFields = graphql(
       isPayout
       book {
         id
+        title
       }
       enterprise {
         id
@@ -114,6 +115,7 @@ export const toDoFields = graphql(
           invoiceNumber
           book {
             id
+            title
           }
           batch {
             id

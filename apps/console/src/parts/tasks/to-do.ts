@@ -3,7 +3,7 @@ import { sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { IconName } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { describeTask, type TaskWords } from './describe-task';
+import { describeTask, nameDebtor, type TaskWords } from './describe-task';
 import type { Waiting } from './to-do.query';
 
 /** Something that the viewer has to do, with a link to its page. */
@@ -63,7 +63,8 @@ export function listToDos(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
   const groupEntries = groups.flatMap(({ name, title, path, icon }) => {
     const tasks = all.filter((task) => findGroup(task) === name);
     const count = name === 'codes' ? sumBy(tasks, countCodes) : tasks.length;
-    return count > 0 ? { title: visit.t(title, { count }), href: visit.linkTo(...path), icon } : [];
+    const about = name === 'refunds' ? nameDebtor(visit) : undefined;
+    return count > 0 ? { title: visit.t(title, { count }), about, href: visit.linkTo(...path), icon } : [];
   });
   return [...withoutRepeats(singleEntries), ...groupEntries];
 }
