@@ -22,6 +22,7 @@ import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { costColumns } from '../../parts/funding/cost-columns';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
 import type { AssetProps, Asset } from './asset.query';
+import { DayField } from './day-field';
 import { costsDocument, statementDocument, type Cost, type Statement } from './finances.query';
 import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
@@ -162,6 +163,7 @@ function RecordCost({ asset, suppliers }: AssetProps & { readonly suppliers: Sup
         options={t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER'])}
       />
       <Input name="amount" currency={currency} />
+      <DayField />
       <Input
         name="variable"
         type="radio"

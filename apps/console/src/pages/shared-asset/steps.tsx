@@ -5,6 +5,7 @@ import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { isOpen, offered } from '../../parts/funding/steps';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import type { Asset, AssetProps } from './asset.query';
+import { DayField } from './day-field';
 import { canSayWhen } from './exchanges';
 import { otherRules, RulesFields } from './rules';
 import { HirePriceFields, TariffFields } from './tariff';
@@ -113,6 +114,7 @@ function PurchaseFields({ asset: { currency, fundings }, suppliers }: PurchasePr
       {isAboveZero(granted) && (
         <Input name="granted" label={t('equipment.paidByGrants', { currency })} currency={currency} value={granted} />
       )}
+      <DayField />
       <Input name="lifeYears" label={t('equipment.lifeYears')} inputMode="numeric" />
       <Input name="salvage" label={t('equipment.salvageValue', { currency })} currency={currency} value="0" />
       <CreditorField suppliers={suppliers} />

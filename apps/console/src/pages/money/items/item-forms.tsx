@@ -85,6 +85,9 @@ checkBefore('reverseItem', (form) => {
   return form;
 });
 
+/** Whether the item has settled what a party owes, which is open again after the reversal. */
+const reopensDebts = ({ party, inFavourOf }: Item): boolean => party !== null && inFavourOf === 'PARTY';
+
 export function ReverseForm({ book, item }: ItemProps) {
   const { t, format, address } = useVisit();
   const amount = format.money(item.amount);
@@ -108,6 +111,9 @@ export function ReverseForm({ book, item }: ItemProps) {
           <Field name="cause" type="radio" label={t('money.reversal.cause', values)} options={causes} required />
           <Input name="datedAt" day="start" label={t('money.reversal.day')} hint={t('money.datedAtHelp')} />
         </>
+      )}
+      {reopensDebts(item) && (
+        <Input name="dueAt" day="end" label={t('money.reversal.dueAt')} hint={t('money.reversal.dueAtHelp')} />
       )}
       <Input name="reason" />
     </FoldedForm>
