@@ -493,6 +493,7 @@ export type introspection_types = {
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BasketArticle'; ofType: null; }; }; }; } };
       'number': { name: 'number'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'paperWaits': { name: 'paperWaits'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'provenSavingOnGoods': { name: 'provenSavingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'round': { name: 'round'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } };
       'savingOnGoods': { name: 'savingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BasketStatus'; ofType: null; }; } };
@@ -528,6 +529,7 @@ export type introspection_types = {
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BasketArticle'; ofType: null; }; }; }; } };
       'missingArticleNames': { name: 'missingArticleNames'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } };
       'missingArticles': { name: 'missingArticles'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } };
+      'provenSavingOnGoods': { name: 'provenSavingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'refusal': { name: 'refusal'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } };
       'round': { name: 'round'; type: { kind: 'OBJECT'; name: 'OrderRound'; ofType: null; } };
       'savingOnGoods': { name: 'savingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } }; }; };
@@ -3122,6 +3124,7 @@ export type introspection_types = {
       'changes': { name: 'changes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PriceListChanges'; ofType: null; }; } };
       'editedRows': { name: 'editedRows'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'EditedRowConnection'; ofType: null; }; } };
       'file': { name: 'file'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
+      'hasPricesAlone': { name: 'hasPricesAlone'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'importedAt': { name: 'importedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'isComplete': { name: 'isComplete'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
@@ -4070,6 +4073,7 @@ export type introspection_types = {
       'goods': { name: 'goods'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'OrderedArticle'; ofType: null; }; }; }; } };
+      'provenSavingOnGoods': { name: 'provenSavingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'refusal': { name: 'refusal'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } };
       'savingOnGoods': { name: 'savingOnGoods'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'tax': { name: 'tax'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

@@ -34,12 +34,14 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
       since,
       importedAt,
       articleCount: 0,
+      hasPricesAlone: false,
       ...(file && { file }),
     };
     priceLists.put(id, {
       ...known,
       isComplete,
       articleCount: known.articleCount + articles.length,
+      hasPricesAlone: known.hasPricesAlone || articles.some(({ priceAlone }) => priceAlone),
     });
   },
   SupplyTermsProposed: (event, { agreements }) => {

@@ -43,6 +43,7 @@ export const priceListShape = defineDocument('PriceList', 'A supplier’s price 
   id,
   supplierId: supplierIdSchema,
   articleCount: described(Type.Integer(), 'The number of its articles.'),
+  hasPricesAlone: described(Type.Boolean(), 'Whether any of its articles has a price alone.'),
   isComplete: described(Type.Boolean(), 'Whether its import was finished. Only then can terms name it.'),
   importedAt: described(instantSchema, 'When its import began.'),
   file: optional(evidence, 'The unchanged file that it was imported from. Null if it was not imported from a file.'),

@@ -58,6 +58,10 @@ const contentFields = {
     moneySchema,
     'What the lines cost less than alone, before freight and fee. Null if none has a price alone.',
   ),
+  provenSavingOnGoods: nullable(
+    moneySchema,
+    'The same for the prices alone that have evidence, which count in results. Null if none has.',
+  ),
 };
 
 export const basketStatusSchema = enumSchema('BasketStatus', 'A member’s answer in an order round.', {

@@ -73,6 +73,18 @@ export function savingOn(lines: readonly Valued[], currency: Currency): Money | 
   return compared.length > 0 ? money(saved, currency) : null;
 }
 
+/** The same for the lines whose price alone has evidence. Only these count in results. */
+export function provenSavingOn(
+  lines: readonly Valued[],
+  { basis, unprovenArticles, currency }: LoadedRound['round'],
+): Money | null {
+  if (basis !== 'STANDALONE') return null;
+  return savingOn(
+    lines.filter(({ article }) => !unprovenArticles?.includes(article.code)),
+    currency,
+  );
+}
+
 type Priced = ReturnType<typeof wantedLines | typeof orderedLines>[number];
 
 function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLine[], priced: readonly Priced[]) {
@@ -88,6 +100,7 @@ function contentWith({ round, articles }: LoadedRound, wanted: readonly BasketLi
     ...asMoney({ goods, limit: basketValue(round, articles, wanted).limit }, currency),
     limitWithTax: limitWithTax(round, articles, wanted),
     savingOnGoods: savingOn(charged, currency),
+    provenSavingOnGoods: provenSavingOn(charged, round),
   };
 }
 

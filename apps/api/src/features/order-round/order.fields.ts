@@ -37,7 +37,7 @@ import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { defineField } from '../../core/fields/define-field';
 import { OrderArgs } from './round.args';
-import { asMoney, savingOn } from './basket-view';
+import { asMoney, provenSavingOn, savingOn } from './basket-view';
 import { invoicedFields } from './papers.fields';
 import { loadAgreement, loadRound, seesOrder, type LoadedRound } from './reading';
 
@@ -96,6 +96,10 @@ const orderShape = defineDocument('RoundOrder', 'The order of a round. Until it 
   tax: described(moneySchema, 'The part of the total that is tax, as a sum of money.'),
   total: described(moneySchema, 'The sum of these four.'),
   savingOnGoods: nullable(moneySchema, 'What the goods cost less than alone. Null if none has a price alone.'),
+  provenSavingOnGoods: nullable(
+    moneySchema,
+    'The same for the prices alone that have evidence, which count in results. Null if none has.',
+  ),
   refusal: nullable(userErrorShape, 'Why these figures can’t be ordered. Null if they can, or are.'),
 });
 
@@ -192,6 +196,7 @@ export const order = defineField(orderRoundShape, 'order', {
       basketCount: basketsIn(round).length,
       ...asMoney({ deposits, tax: total.minor - goods.minor - freight.minor - deposits }, round.currency),
       savingOnGoods: savingOn(lines, round.currency),
+      provenSavingOnGoods: provenSavingOn(lines, round),
       refusal: refusal ? userError(refusal) : null,
     };
   },

@@ -60,7 +60,7 @@ export const basketFields = graphql(`
       amount
       currency
     }
-    savingOnGoods {
+    provenSavingOnGoods {
       amount
       currency
     }
@@ -100,6 +100,7 @@ export const roundFields = graphql(`
     reference
     phase
     currency
+    basis
     closesAt
     deliveryAt
     pickUp

@@ -24,6 +24,10 @@ export const memberDocument = graphql(
         demandClosesAt
         commitmentsCloseAt
         collection
+        baselines {
+          status
+          basis
+        }
         progress
         item {
           name

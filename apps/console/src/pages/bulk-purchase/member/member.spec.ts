@@ -10,6 +10,7 @@ function pageOf(phase: string, part: object, command?: string, more: object = {}
     ...{ demandClosesAt: '2026-02-01T00:00:00Z', commitmentsCloseAt: '2026-03-09T00:00:00Z', collection: 'Store 4' },
     ...{ packSize: null, terms: { prepayment: null }, threshold: { members: 2, quantity: kg('500') }, progress: '1' },
     part: { response: 'INTERESTED', demand: { quantity: kg('350') }, allocations: [], ...part },
+    baselines: [{ status: 'VERIFIED', basis: 'STANDALONE' }],
     viewerActions: command ? [{ command, refusal: null }] : [],
     ...more,
   };
@@ -57,6 +58,14 @@ describe('The page of a purchase for a member', () => {
   it('offers the nearest whole numbers of packages if the quantity lies between them', async () => {
     const html = await pageOf('COMMITTING', {}, 'makeCommitment', { packSize: '100' });
     expect(html.match(/(?<=\?quantity=)\d+/g)).toEqual(['300', '400']);
+  });
+
+  it.each([
+    ['STANDALONE', true],
+    ['BUDGET', false],
+  ])('promises a saving against a %s price: %s', async (basis, isPromised) => {
+    const html = await pageOf('COMMITTING', {}, 'makeCommitment', { baselines: [{ status: 'VERIFIED', basis }] });
+    expect(html.includes('Buying alone costs 35,000')).toBe(isPromised);
   });
 
   it('says that a confirmed order is final', async () => {

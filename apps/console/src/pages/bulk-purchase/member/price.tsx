@@ -2,6 +2,7 @@ import Decimal from 'decimal.js';
 import { Card, Figure, SavingBar } from '../../../components';
 import { highestPrice } from './answer';
 import type { Parts } from './member.query';
+import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { useMemberVisit } from '../../../visit';
 
 /**
@@ -19,7 +20,8 @@ export function Price(parts: Parts) {
   const most = new Decimal(highest.amount).times(quantity.value).times(withTax).ceil();
   // After a short delivery, the quote is for more than the member gets. Its cost alone is then not compared.
   const isSameQuantity = Number(quote.quantity.value) === Number(quantity.value);
-  const alone = isSameQuantity && quote.alone ? new Decimal(quote.alone.total.amount).floor() : most;
+  const isProven = purchase.baselines.some(({ status, basis }) => status === 'VERIFIED' && isProvenBasis(basis));
+  const alone = isSameQuantity && isProven && quote.alone ? new Decimal(quote.alone.total.amount).floor() : most;
   const saving = alone.minus(most);
   const write = (sum: Decimal) => format.number(sum.toFixed());
   return (

@@ -9,6 +9,8 @@ const articlesDocument = graphql(
   `
     query BasketArticles($id: ID!, $after: String, $search: String, $section: String, $chosen: [BasketLineInput!]!) {
       orderRound(id: $id) {
+        basis
+        unprovenArticles
         sections {
           name
         }
@@ -43,7 +45,7 @@ const quoteDocument = graphql(`
           amount
           currency
         }
-        savingOnGoods {
+        provenSavingOnGoods {
           amount
           currency
         }
@@ -146,7 +148,7 @@ export async function loadEditing(visit: MemberVisit, id: string, { saved, last 
   const usual = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
   const form = visit.form?.has('searched') ? visit.form : undefined;
   const [typed, place] = [form ? readDraft(form) : start, readPlace(form)];
-  const { articles, sections, chosen } = await loadArticles(visit, id, typed, place);
+  const { articles, sections, chosen, basis, unprovenArticles } = await loadArticles(visit, id, typed, place);
   const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
   const draft = form ? applyStep(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
   const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
@@ -158,6 +160,7 @@ export async function loadEditing(visit: MemberVisit, id: string, { saved, last 
     articles,
     sections,
     elsewhere,
+    proof: { basis, unprovenArticles },
     ...(await quoteDraft(visit, id, draft)),
   };
 }

@@ -14,6 +14,7 @@ import { toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
 import { readDraft } from './draft';
 import type { Editing } from './editor.query';
+import { hasProvenPrice } from '../../../parts/prices-alone/proof';
 import { ToFill } from './to-fill';
 
 type Props = { readonly editing: Editing };
@@ -22,7 +23,7 @@ type Props = { readonly editing: Editing };
 const usualSteps = 20;
 
 function Line({
-  editing: { draft, errors, quote, usual },
+  editing: { draft, errors, quote, usual, proof },
   article,
   row,
 }: Props & { readonly article: Article; readonly row: number }) {
@@ -30,7 +31,8 @@ function Line({
   const { t, format } = visit;
   const { code, name, priceAlone, step, unit } = article;
   const [line, price, at] = [draft.get(code), getListPrice(article), `lines.${row}`];
-  const saving = priceAlone && new Decimal(priceAlone.amount).minus(price.amount).toFixed();
+  const saving =
+    priceAlone && hasProvenPrice(proof, code) && new Decimal(priceAlone.amount).minus(price.amount).toFixed();
   const quoted = quote?.lines.find((one) => one.article.code === code);
   return (
     <Product
@@ -177,7 +179,7 @@ checkBefore('setBasket', (form, { t }) => {
 export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
   const { t, format, linkTo, refused } = useMemberVisit();
   const { place, quote, problem } = editing;
-  const saving = quote?.savingOnGoods;
+  const saving = quote?.provenSavingOnGoods;
   const next = isFromPaper
     ? { then: linkTo('rounds', roundId, 'baskets'), done: t('done.setBaskets') }
     : { then: linkTo('rounds', roundId) };

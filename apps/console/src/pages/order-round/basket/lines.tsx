@@ -3,20 +3,20 @@ import { useVisit } from '../../../visit';
 import type { Basket } from '../fields.query';
 import { ToFill } from './to-fill';
 import { priced } from '../../../parts/money/amounts';
+import { hasProvenPrice, type Proof } from '../../../parts/prices-alone/proof';
 import { isPositive, shownCode } from '../words';
 import { articleColumn, quantityColumn } from '../article-lines';
 
 interface LinesProps {
   readonly lines: Basket['lines'];
   readonly title?: string;
-  /** With them, a member can check its saving. */
-  readonly hasShopPrices?: boolean;
-  readonly unprovenArticles?: readonly string[] | null;
+  /** Shows the shop prices, with which a member can check its saving, and marks those that are not proven. */
+  readonly shopPrices?: Proof | undefined;
   readonly isBare?: boolean;
 }
 
 /** What a member wants and, after the order, what it gets. */
-export function BasketLines({ lines, hasShopPrices = false, unprovenArticles, ...look }: LinesProps) {
+export function BasketLines({ lines, shopPrices, ...look }: LinesProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const isOrdered = lines.some(({ taken }) => taken !== null);
@@ -38,11 +38,12 @@ export function BasketLines({ lines, hasShopPrices = false, unprovenArticles, ..
           note: ({ article }) => shownCode(visit, article),
         },
         price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'brief' },
-        alone: hasShopPrices &&
+        alone: shopPrices &&
           lines.some(({ article }) => article.priceAlone) && {
             label: t('round.shopPrice'),
             value: ({ article }) => article.priceAlone && priced(article.priceAlone),
-            note: ({ article }) => unprovenArticles?.includes(article.code) && t('results.estimatedHelp'),
+            note: ({ article }) =>
+              article.priceAlone && !hasProvenPrice(shopPrices, article.code) && t('results.estimatedHelp'),
             place: 'brief',
           },
         wanted: {

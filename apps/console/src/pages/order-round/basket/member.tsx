@@ -136,7 +136,7 @@ function Standing({ round, changes }: Props) {
       </Notice>
     );
   if (basket?.status !== 'FILLED') return basket?.paperWaits ? null : <Notice>{t('round.basket.none')}</Notice>;
-  const { limitWithTax, savingOnGoods, goods, isPaidAhead, credit, waived } = basket;
+  const { limitWithTax, provenSavingOnGoods: saving, goods, isPaidAhead, credit, waived } = basket;
   const needed = waived ? subtract(limitWithTax, waived) : limitWithTax;
   return (
     <>
@@ -146,8 +146,8 @@ function Standing({ round, changes }: Props) {
         ) : (
           <Stat label={t('round.basket.youPayAtMost')} value={limitWithTax} note={t('round.basket.withCosts')} />
         )}
-        {savingOnGoods && isPositive(savingOnGoods.amount) && (
-          <Stat label={t('round.basket.saving')} value={savingOnGoods} note={t('round.basket.beforeCosts')} isSaved />
+        {saving && isPositive(saving.amount) && (
+          <Stat label={t('round.basket.saving')} value={saving} note={t('round.basket.beforeCosts')} isSaved />
         )}
       </Stats>
       {waived && <Notice tone="good">{t('round.basket.waived', { amount: format.money(waived) })}</Notice>}
@@ -176,8 +176,7 @@ function Summary({ round, changes }: Props) {
         <BasketLines
           lines={basket.lines}
           title={t('round.basket.yours')}
-          hasShopPrices={phase === 'BILLED'}
-          unprovenArticles={round.unprovenArticles}
+          shopPrices={phase === 'BILLED' ? round : undefined}
         />
       )}
       {basket?.lines.some(({ unsigned }) => isPositive(unsigned)) && (

@@ -37,6 +37,7 @@ const agreementFields = graphql(
       }
       versions {
         version
+        basis
         unprovenArticles
         status
         proposedAt
@@ -52,6 +53,7 @@ const agreementFields = graphql(
         }
         priceList {
           id
+          hasPricesAlone
         }
         terms {
           ...SupplyTermsFields

@@ -12,6 +12,7 @@ import { articlePage } from './article';
 import { loadChanges, changesTable, ChangeSummary } from './changes';
 import { editedRowsTable } from './edited-rows';
 import { Interests, type AgreementProps } from './interests';
+import { MissingProof } from './missing-proof';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
 import { TermsFacts } from './terms';
@@ -30,8 +31,9 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
 /** The version that waits, with every price that it changes, or with all articles of a first list. */
 async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposal: Proposal | undefined) {
   const { t, format } = visit;
-  const priceListId = versionWith(agreement, 'PROPOSED')?.priceList?.id;
-  if (!priceListId) return null;
+  const version = versionWith(agreement, 'PROPOSED');
+  if (!version?.priceList) return null;
+  const priceListId = version.priceList.id;
   const changes = await loadChanges(visit, priceListId);
   const title = t('round.agreement.proposed', { supplier: format.name(agreement.supplier) });
   return (
@@ -41,6 +43,7 @@ async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposa
           <ChangeSummary of={changes} />
         </Card>
       )}
+      <MissingProof of={version} />
       {proposal ? (
         <ProposalsToDecide all={[proposal]} />
       ) : (
@@ -56,7 +59,8 @@ async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposa
 
 function CurrentTerms({ agreement }: AgreementProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const { terms, priceList, unprovenArticles } = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
+  const version = versionWith(agreement, 'CURRENT') ?? agreement.versions[0]!;
+  const { terms, priceList } = version;
   const used = unlessWithheld(() => agreement.ceiling);
   return (
     <Card
@@ -65,9 +69,7 @@ function CurrentTerms({ agreement }: AgreementProps) {
       action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}
     >
       <TermsFacts terms={terms} />
-      {unprovenArticles?.[0] && (
-        <Notice>{t('round.agreement.unproven', { codes: format.list(unprovenArticles) })}</Notice>
-      )}
+      {version.status === 'CURRENT' && <MissingProof of={version} />}
       {used && (
         <div>
           <p>

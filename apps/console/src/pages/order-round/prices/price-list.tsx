@@ -20,6 +20,7 @@ const document = graphql(`
       id
       importedAt
       articleCount
+      hasPricesAlone
       file {
         path
       }
@@ -102,10 +103,12 @@ export const priceListPage: Page = async (visit, id = '', part) => {
   const { t, format, linkTo } = visit;
   const { priceList } = await visit.query(document, { id });
   if (!priceList?.supplier) return undefined;
-  const { supplier, articleCount, importedAt, file } = priceList;
+  const { supplier, articleCount, importedAt, file, hasPricesAlone } = priceList;
   const agreement = (await allAgreements(visit)).find((one) => one.supplier?.id === supplier.id);
   if (part)
-    return part === 'propose' ? proposePage(visit, { id, hasFile: file !== null }, supplier, agreement) : undefined;
+    return part === 'propose'
+      ? proposePage(visit, { id, hasFile: file !== null, hasPricesAlone }, supplier, agreement)
+      : undefined;
   const changes = await loadChanges(visit, id);
   const actions = (
     <>

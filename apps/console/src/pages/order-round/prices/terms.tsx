@@ -2,7 +2,7 @@
 import { Decimal } from 'decimal.js';
 import { median } from 'es-toolkit';
 import { graphql } from '../../../api/graphql';
-import { Checkbox, Facts, FieldGroup, Form, Input } from '../../../components';
+import { Checkbox, Facts, FieldGroup, Form, Input, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Terms } from '../fields.query';
@@ -121,9 +121,28 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
 const codeFor = (name: string): string | undefined =>
   /[A-Z][A-Z0-9]{1,11}/.exec(name.normalize('NFKD').replace(/\p{M}/gu, '').toUpperCase())?.[0];
 
+interface ProposedList {
+  readonly id: string;
+  readonly hasFile: boolean;
+  readonly hasPricesAlone: boolean;
+}
+
+function ProofFields() {
+  const { t } = useVisit();
+  return (
+    <>
+      <Notice>{t('round.propose.shopProofHint')}</Notice>
+      <FieldGroup label={t('round.propose.shopPrices')}>
+        <Input name="pricesAlone.evidence" label={t('round.propose.shopProof')} />
+        <Input name="pricesAlone.quotedAt" day="start" label={t('round.propose.shopDay')} />
+      </FieldGroup>
+    </>
+  );
+}
+
 export async function proposePage(
   visit: MemberVisit,
-  { id: priceListId, hasFile }: { readonly id: string; readonly hasFile: boolean },
+  { id: priceListId, hasFile, hasPricesAlone }: ProposedList,
   supplier: { readonly id: string; readonly name: string | null },
   agreement: Agreement | undefined,
 ): Promise<PageContent> {
@@ -161,14 +180,7 @@ export async function proposePage(
         {...(hasFile ? { hint: t('round.propose.offerIsFile') } : { required: true })}
       />
       <Input name="reason" label={t('round.propose.reason')} hint={t('round.propose.reasonHint')} />
-      <FieldGroup label={t('round.propose.shopPrices')}>
-        <Input
-          name="pricesAlone.evidence"
-          label={t('round.propose.shopProof')}
-          hint={t('round.propose.shopProofHint')}
-        />
-        <Input name="pricesAlone.quotedAt" day="start" label={t('round.propose.shopDay')} />
-      </FieldGroup>
+      {hasPricesAlone && <ProofFields />}
     </Form>,
   );
 }

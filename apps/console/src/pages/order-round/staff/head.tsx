@@ -10,6 +10,7 @@ import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { printPage, withHeader, type Header } from '../../../parts/page-content';
 import type { Page } from '../../../page';
+import { isProvenBasis } from '../../../parts/prices-alone/proof';
 import { ActionSavings } from '../../../parts/results/action-savings';
 import { unlessWithheld } from '../../../api/withheld';
 
@@ -17,7 +18,7 @@ function Figures({ round }: StaffProps) {
   const { order, billing, orderedAt, terms, billedAt } = round;
   const { t, format } = useVisit();
   if (!order) return null;
-  const saving = billing ? billing.saving : order.savingOnGoods;
+  const saving = isProvenBasis(round.basis) && (billing ? billing.saving : order.provenSavingOnGoods);
   const unfilled = order.lines.filter(({ toFillCase }) => isPositive(toFillCase)).length;
   const minimum =
     !orderedAt &&

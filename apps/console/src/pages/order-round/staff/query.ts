@@ -85,7 +85,7 @@ const document = graphql(
             amount
             currency
           }
-          savingOnGoods {
+          provenSavingOnGoods {
             amount
             currency
           }
