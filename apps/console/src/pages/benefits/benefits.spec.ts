@@ -46,6 +46,14 @@ describe('The page "Was it worth it?"', () => {
     );
   });
 
+  it('names what was written off beside the billed amount', async () => {
+    const byAction = [
+      resultRow('Glue', 'ORDER_ROUND', { costAlone: 380, costTogether: 300, billed: 400, writtenOff: 100 }),
+    ];
+    const writtenOff = visitBy([], () => ({ enterprise, results: { byAction } }));
+    expect(await shown(writtenOff, 'benefits', 'mill')).toContain('Billed 400.00 · Written off 100.00');
+  });
+
   it('has no empty columns if nothing was compared', async () => {
     const byAction = [resultRow('Glue', 'ORDER_ROUND', { billed: 460 })];
     const uncompared = visitBy([], () => ({ enterprise, results: { byAction } }));

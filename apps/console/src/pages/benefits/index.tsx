@@ -78,10 +78,11 @@ const wasUsed = (row: ActionRow): boolean =>
 /** What the account says, where that differs from the compared amount. */
 function describeAccount({ t, format }: Visit, { account, costTogether, incomeTogether, subsidy }: ActionRow) {
   if (!account) return undefined;
-  const { billed, earned } = account;
+  const { billed, earned, writtenOff } = account;
   return joinWithDots(
     billed.amount !== costTogether.amount && `${t('benefits.billed')} ${format.exact(billed)}`,
     earned.amount !== incomeTogether.amount && `${t('benefits.earned')} ${format.exact(earned)}`,
+    !isZero(writtenOff) && `${t('benefits.writtenOff')} ${format.exact(writtenOff)}`,
     !isZero(subsidy) && `${t('results.subsidy')} ${format.exact(subsidy)}`,
   );
 }
