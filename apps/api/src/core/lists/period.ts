@@ -1,14 +1,23 @@
 // Checks the periods that queries ask for.
 import type { Period } from '@jointly/indicators';
-import { localTime, type Slot } from '@jointly/domain';
+import { localTime } from '@jointly/domain';
 import { days, earliest, instant, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { badInput } from '../http/fault';
 
+interface AskedPeriod {
+  readonly start?: Instant | undefined;
+  readonly end?: Instant | undefined;
+  /** False if the client has named the two times `periodStartsAt` and `periodEndsAt`. */
+  readonly isAsRecorded?: boolean | undefined;
+}
+
 /** The period from `start` until before `end`, with a maximum number of days. @throws Fault BAD_USER_INPUT */
-export function requirePeriod({ start: from, end: until }: Slot, maxDays: number): Period {
-  if (from >= until) throw badInput('end must be after start.', { field: 'end' });
+export function requirePeriod({ start: from, end: until, isAsRecorded = true }: AskedPeriod, maxDays: number): Period {
+  const [first, field] = isAsRecorded ? ['start', 'end'] : ['periodStartsAt', 'periodEndsAt'];
+  if (!from || !until) throw badInput(`Give both ${first} and ${field}.`, { field });
+  if (from >= until) throw badInput(`${field} must be after ${first}.`, { field });
   if (millisecondsBetween(from, until) > days(maxDays))
-    throw badInput(`start and end may be ${maxDays} days apart at most. Ask for less at once.`, { field: 'end' });
+    throw badInput(`${first} and ${field} may be ${maxDays} days apart at most. Ask for less at once.`, { field });
   return { from, until };
 }
 

@@ -4,8 +4,8 @@ import { associationBook, bookOf } from '@jointly/domain';
 import { kindOfAction, type ResultSheet } from '@jointly/indicators';
 import { earliest, idsOf, later, type ActionRef, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { wholeList, type EnterpriseDocument, type Scope } from '@jointly/read-models';
-import { notFound } from '../../core/http/fault';
-import { listMonthEnds } from '../../core/lists/period';
+import { badInput, notFound } from '../../core/http/fault';
+import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { listMembersBefore } from '../../core/queries/members-before';
 import { loadConsortium, requireAssociation } from '../../core/queries/states';
 import type { ReadModels } from '@jointly/installation';
@@ -13,8 +13,8 @@ import { actionStream } from '../../core/rights/permit';
 import type { Viewer } from '../../core/rights/viewer';
 import { withinPermit } from '../accounts/book-rights';
 import { findClusterScope, requireCluster } from '../programme/cluster-actions';
-import { checkPeriod, chooseTimes, type ResultTimes } from './results-period';
-import type { ResultsArgs } from './results.args';
+import { chooseTimes, type ResultTimes } from './results-period';
+import { maxYears, type ResultsArgs } from './results.args';
 
 const onlyOfficers =
   'Only coordinators and treasurers can see the results of a period. For your own figures, give your enterpriseId.';
@@ -74,8 +74,10 @@ export async function permitQuestion(viewer: Viewer, args: ResultsArgs, models: 
   // An auditor's last 12 months are those of the permit.
   const now = permitEnd ? earliest(later(permitEnd, -1), models.clock.now()) : models.clock.now();
   const times = await permitTimes(viewer, args, chooseTimes(args, timeZone, now));
-  checkPeriod(times, args);
-  const { periodStartsAt: from, periodEndsAt: until } = times;
+  const { periodStartsAt: start, periodEndsAt: end } = times;
+  if (viewer.permit && start === end)
+    throw badInput('An auditor must ask within the permit’s period.', { field: args.end ? 'end' : 'periodEndsAt' });
+  const { from, until } = requirePeriod({ start, end, isAsRecorded: Boolean(args.end) }, maxYears * 366);
   return {
     scope: await findScope(viewer, args, models),
     enterprises: await listEnterprises(args, models),

@@ -1,9 +1,8 @@
 // The period that `results` is asked for.
 import { localTime } from '@jointly/domain';
-import { days, instant, later, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { instant, later, type Instant } from '@jointly/kernel';
 import { badInput } from '../../core/http/fault';
-import { requirePeriod } from '../../core/lists/period';
-import { maxYears, type ResultsArgs } from './results.args';
+import type { ResultsArgs } from './results.args';
 
 export interface ResultTimes {
   readonly periodStartsAt: Instant;
@@ -28,15 +27,4 @@ function recordedTimes({ start, end, periodStartsAt, periodEndsAt, asOf }: Resul
   const message =
     'Give start and end together, and no other time. Or use periodStartsAt, periodEndsAt and asOf instead.';
   throw badInput(message, { field: start ? 'end' : 'start' });
-}
-
-/** @throws Fault BAD_USER_INPUT, which names the arguments that the client used */
-export function checkPeriod({ periodStartsAt: start, periodEndsAt: end }: ResultTimes, args: ResultsArgs): void {
-  const maxDays = maxYears * 366;
-  if (args.end) requirePeriod({ start, end }, maxDays);
-  const field = { field: 'periodEndsAt' };
-  if (start >= end)
-    throw badInput('periodEndsAt must be after periodStartsAt. An auditor must ask within the permit’s period.', field);
-  if (millisecondsBetween(start, end) > days(maxDays))
-    throw badInput(`The period may be ${maxYears} years long at most. Ask for less at once.`, field);
 }

@@ -4,12 +4,11 @@ import { Type, type Static } from '@sinclair/typebox';
 import { targetsByObligations, targetsByResults } from '@jointly/indicators';
 import type { ReadModels } from '@jointly/installation';
 import { instantSchema } from '@jointly/domain';
-import { days, millisecondsBetween, nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
+import { nullable, quantityValueSchema, described, type Instant } from '@jointly/kernel';
 import { clusterShape, defineDocument, type ClusterDocument, type Scope } from '@jointly/read-models';
 import { sumBy } from 'es-toolkit';
-import { badInput } from '../../core/http/fault';
 import { defineField } from '../../core/fields/define-field';
-import { listMonthEnds } from '../../core/lists/period';
+import { listMonthEnds, requirePeriod } from '../../core/lists/period';
 import { requireAssociation } from '../../core/queries/states';
 import { targetResults } from './programme.fields';
 import { nullIfHidden, ReportPeriodArgs } from './period.args';
@@ -70,14 +69,6 @@ async function resultsUntil(scope: Scope, period: ReportPeriod, models: ReadMode
   return { participants: TAKING_PART.toNumber(), saved: SAVED.toFixed(), keptOnTime: KEPT?.toFixed() ?? null };
 }
 
-/** @throws Fault BAD_USER_INPUT */
-function requireBothEnds({ start, end, isAsRecorded }: ReportPeriod) {
-  const isValid = start && end && start < end && millisecondsBetween(start, end) <= days(maxDays);
-  if (isValid) return { from: start, until: end };
-  const [first, field] = isAsRecorded ? (['start', 'end'] as const) : (['periodStartsAt', 'periodEndsAt'] as const);
-  throw badInput(`Give both ${first} and a later ${field}, ${maxDays} days apart at most.`, { field });
-}
-
 export const months = defineField(clusterShape, 'months', {
   description: `What it had reached month by month. The period needs both ends, three years apart at most. ${nullIfHidden}`,
   type: [monthShape],
@@ -88,7 +79,7 @@ export const months = defineField(clusterShape, 'months', {
   async answer(viewer, { id, ...asked }, models): Promise<Static<typeof monthShape>[] | null> {
     if (!viewer.seesTotals) return null;
     const period = chooseReportPeriod(asked);
-    const { from, until } = requireBothEnds(period);
+    const { from, until } = requirePeriod(period, maxDays);
     const { timeZone } = await requireAssociation(models);
     const ends = [...listMonthEnds(from, until, timeZone)];
     const { plans, minutes } = await requireCluster(id, models);

@@ -7,6 +7,7 @@ import { Checks, Facts, Notice, PrintSheet, Table } from '../../components';
 import { balanceFields, listFigures } from '../../parts/money/balance';
 import { PeriodForm, readPeriod } from '../../parts/pickers/period';
 import { Seal, sealFields } from '../../parts/print/seal';
+import { actionSavingFields } from '../../parts/results/action-savings';
 import { joinWithDots } from '../../texts/join';
 import { logCheckFields, ServerCheck } from './export';
 import { listFindings } from './findings';
@@ -30,26 +31,18 @@ const document = graphql(
   [sealFields, logCheckFields],
 );
 
-const savingFields = graphql(`
-  fragment AuditedSaving on ResultRow {
-    saved {
-      amount
-      currency
+const savingFields = graphql(
+  `
+    fragment AuditedSaving on ResultRow {
+      ...ActionSavingFields
+      saved {
+        amount
+        currency
+      }
     }
-    membersSaved {
-      amount
-      currency
-    }
-    borneByAssociation {
-      amount
-      currency
-    }
-    softSaved {
-      amount
-      currency
-    }
-  }
-`);
+  `,
+  [actionSavingFields],
+);
 
 const totalsDocument = graphql(
   `
