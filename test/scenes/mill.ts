@@ -28,11 +28,15 @@ export async function agreed(...version: Parameters<typeof proposed>) {
 }
 
 /** Closes a round whose baskets have 100 pieces of salt in all, and bills it. */
-export async function billed({ by: { coordinator, inspector, treasurer } }: Village, roundId: string): Promise<void> {
+export async function billed(
+  { by: { coordinator, inspector, treasurer } }: Village,
+  roundId: string,
+  number = 'A-1',
+): Promise<void> {
   await coordinator.does('changeRoundDeadline', { roundId });
   await coordinator.does('placeRoundOrder', { roundId });
   await inspector.does('recordRoundReceipt', { roundId, lines: [] });
-  await treasurer.does('recordRoundInvoice', { roundId, number: 'A-1', total: birr(530), evidence });
+  await treasurer.does('recordRoundInvoice', { roundId, number, total: birr(530), evidence });
   await treasurer.does('billRound', { roundId });
 }
 
