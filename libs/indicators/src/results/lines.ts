@@ -47,7 +47,12 @@ function accountLines(facts: StandingFacts): ResultLine[] {
   return facts.named('item').map((item) => {
     const { action, enterprise, heading, minor, open, lost } = item;
     const isIncome = heading === 'earned' || heading === 'dividends';
-    const amounts = { [heading]: isIncome ? -minor : minor, unpaid: Math.max(0, open), writtenOff: Math.max(0, lost) };
+    const counted = heading === 'dues' ? minor - lost : minor;
+    const amounts = {
+      [heading]: isIncome ? -counted : counted,
+      unpaid: Math.max(0, open),
+      writtenOff: Math.max(0, lost),
+    };
     return { action, enterprise, at: heading === 'dividends' ? item.at : facts.dateOf(item), amounts };
   });
 }

@@ -24,7 +24,7 @@ const accountShape = named(
     earned: described(moneySchema, 'Proceeds and advances from sales, and rent for a member’s own machine.'),
     invested: described(moneySchema, 'What was called for machines and shares, less what was returned.'),
     dividends: described(moneySchema, 'Dividends, and parts of a surplus.'),
-    dues: described(moneySchema, 'Dues and joining fees. They belong to no joint action.'),
+    dues: described(moneySchema, 'Dues and joining fees, less what was written off. They belong to no joint action.'),
     unpaid: described(moneySchema, 'What members still owe of all these, whether or not it is due.'),
     writtenOff: described(moneySchema, 'What members owed of all these, and will not pay.'),
   }),

@@ -1,6 +1,8 @@
 import {
+  ApproveBatch,
   DeclareHireBaseline,
   ExcuseBooking,
+  ProposeDues,
   RecordAssetCost,
   RecordSaleCost,
   VerifyHireBaseline,
@@ -15,6 +17,7 @@ import {
   idIn,
   january,
   memberId,
+  oilCluster,
   paper,
   price,
   SaleStory,
@@ -118,6 +121,27 @@ it('The association bears a machine’s repair until fees cover it, and no voide
   const period = { from: january(1, '00:00'), until: january(8, '00:00') };
   expect(await resultsOf(story, {}, { period })).toMatchObject({ borneByAssociation: etb(100), saved: etb(100) });
   expect(await resultsOf(story)).toMatchObject({ borneByAssociation: etb(0), saved: etb(400) });
+});
+
+it('Dues that were written off cost a member nothing', async () => {
+  const story = new AssetStory();
+  const period = {
+    periodStartsAt: january(1, '08:00'),
+    periodEndsAt: january(31, '08:00'),
+    dueAt: january(20, '08:00'),
+  };
+  const payer = {
+    id: first,
+    size: 'MICRO',
+    kind: 'FIRM',
+    clusterId: oilCluster,
+    joinedAt: period.periodStartsAt,
+  } as const;
+  const dues = { title: 'January', ...period, rates: [{ amount: etb(60) }], payers: [payer] };
+  story.does(ApproveBatch, { batchId: idIn(story.does(ProposeDues, dues), 'batchId') }, treasurer);
+  story.pay(first, 20_00);
+  story.wait(24 * 70).writeOff(first, Object.keys(story.openOn(first))[0] ?? '');
+  expect((await resultsOf(story)).account).toMatchObject({ dues: etb(20), writtenOff: etb(40) });
 });
 
 it('A member that funds a machine takes part without using it', async () => {
