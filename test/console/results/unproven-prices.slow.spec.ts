@@ -2,7 +2,7 @@ import { proposals, verdict } from '../../harness/client';
 import { step } from '../../harness/story';
 import { millPrices, opened, proposed } from '../../scenes/mill';
 import { birr, evidence } from '../../scenes/village';
-import { signIn, type Page } from '../driver';
+import { paper, signIn, type Page } from '../driver';
 import { begin } from './own-bills';
 
 test('Shop prices in a price list', async () => {
@@ -44,6 +44,19 @@ test('Shop prices in a price list', async () => {
     const roundId = await orderFlour(2);
     expect(await read(`/rounds/${roundId}`)).toContain('You save 80.00');
     expect(await read(`/rounds/${roundId}/basket`)).toMatch(/Save 20.00 .* You save 80.00/);
+  });
+
+  await step('show their proof to whoever approves them', async () => {
+    await coordinator.goto(`${server.url}/village/rounds/${priceListId}/propose`);
+    await coordinator.getByLabel('Shop’s receipt or price list').setInputFiles(paper);
+    await coordinator.getByLabel('Supplier’s offer').setInputFiles(paper);
+    await coordinator.getByLabel('Date of the shop prices').fill('2026-01-04');
+    await coordinator.getByRole('button', { name: 'Send for approval' }).click();
+    const text = await textAt(approver, agreementId);
+    expect(text).toContain('Compare the shop prices with their proof.');
+    expect(text).not.toMatch(/sha256|evidence:/);
+    const link = approver.getByRole('link', { name: 'Shop’s receipt or price list' }).first();
+    expect((await approver.goto(`${server.url}${await link.getAttribute('href')}`))?.status()).toBe(200);
   });
 
   await step('need no warning if the list has none', async () => {

@@ -1,6 +1,6 @@
 // Turns a member's items into rows. Each row has the amount that is on its paper, and the rows add up to the account.
 import { sortBy } from 'es-toolkit';
-import { isZero, negate, sum } from '../../parts/money/amounts';
+import { isAboveZero, isZero, negate, subtract, sum } from '../../parts/money/amounts';
 import { billFor } from '../../parts/money/bill';
 import { entryName, withJoinedSteps } from '../../parts/money/entry-name';
 import type { Money } from '../../texts/formatter';
@@ -66,14 +66,31 @@ function groupsOfItems(visit: MemberVisit, partyId: string, items: readonly Item
   });
 }
 
+/** The invoices that deduct the prepayment. One that is issued again only states it, since it is billed with that invoice. */
+function listDeducting(invoices: readonly Invoice[], items: readonly Item[]): Invoice[] {
+  let rest = sum(items.flatMap((item) => (item.isPrepayment ? withSign(item, item.originalAmount) : [])));
+  const deducting: Invoice[] = [];
+  for (const invoice of invoices) {
+    if (!invoice.prepaid || invoice.replacedByNumber || !rest || !isAboveZero(rest)) continue;
+    rest = subtract(rest, invoice.prepaid);
+    deducting.push(invoice);
+  }
+  return deducting;
+}
+
 /** An invoice states its whole total, although the prepayment has a row of its own. */
-function groupOfInvoice(visit: MemberVisit, invoice: Invoice, items: readonly Item[]): Group {
+function groupOfInvoice(
+  visit: MemberVisit,
+  invoice: Invoice,
+  items: readonly Item[],
+  deductsPrepayment: boolean,
+): Group {
   const { t, linkTo } = visit;
-  const { id, total, issuedAt, prepaid, replacedByNumber } = invoice;
+  const { id, total, issuedAt, prepaid } = invoice;
   const name = billFor(visit, { action: null, invoiceNumber: invoice.number, memberInvoice: invoice });
   const row = { name, href: linkTo('invoices', id), datedAt: issuedAt, amount: total, unpaid: sumUnpaid(items) };
   const deduction = prepaid &&
-    !replacedByNumber && { name: t('benefits.lessPrepaid'), note: name, amount: negate(prepaid) };
+    deductsPrepayment && { name: t('benefits.lessPrepaid'), note: name, amount: negate(prepaid) };
   return { recordedAt: issuedAt, rows: deduction ? [row, deduction] : [row], name, items };
 }
 
@@ -90,13 +107,14 @@ export function listBillRows(visit: MemberVisit, bills: Bills, heading: Heading)
   const invoices = heading === 'BILLED' ? bills.invoices : [];
   const itemsOf = ({ id }: Invoice) => items.filter(({ memberInvoice }) => memberInvoice?.id === id);
   const invoiced = new Set(invoices.flatMap(itemsOf));
+  const deducting = listDeducting(invoices, items);
   const groups = [
     ...groupsOfItems(
       visit,
       bills.partyId,
       items.filter((item) => !invoiced.has(item)),
     ),
-    ...invoices.map((invoice) => groupOfInvoice(visit, invoice, itemsOf(invoice))),
+    ...invoices.map((invoice) => groupOfInvoice(visit, invoice, itemsOf(invoice), deducting.includes(invoice))),
   ];
   const inOrder = sortBy(groups, ['recordedAt']);
   const papers = inOrder.flatMap(({ rows }) => rows);

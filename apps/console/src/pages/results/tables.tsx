@@ -37,12 +37,7 @@ function actionColumns(visit: MemberVisit, rows: Results['byAction']): TableColu
     members: { label: t('common.members'), value: ({ participants }) => participants.k, place: 'brief' },
     kept: keptColumn(visit),
     open: hasUnpaid && { ...amount, label: t('results.unpaid'), value: (row) => unlessZero(row.account?.unpaid) },
-    membersSaved: hasBurden && {
-      ...amount,
-      label: t('saving.membersSaved'),
-      value: 'membersSaved',
-      place: 'wide-only',
-    },
+    membersSaved: hasBurden && { ...amount, label: t('saving.membersSaved'), value: 'membersSaved' },
     borne: hasBurden && {
       ...amount,
       label: t('results.borne'),

@@ -83,7 +83,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
     rateInWords(
       visit,
       asset,
-      { amount: new Decimal(amount).toSignificantDigits(3).toFixed(), currency: asset.currency },
+      { amount: new Decimal(amount).toSignificantDigits(3, Decimal.ROUND_UP).toFixed(), currency: asset.currency },
       per,
     );
   return (

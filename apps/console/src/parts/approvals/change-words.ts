@@ -117,9 +117,15 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
   return [name, ...changes.filter((one) => !parts.includes(one))];
 }
 
+/** The address and the hash of a paper tell a reader nothing. Its page links to the paper. */
+const isPartOfPaper = ({ field }: Change): boolean => /\bevidence\.(sha256|uri)$/.test(field);
+
 /** Combines values that people read as one: the name of an entry, and an article with its code and unit. */
 export const combineChanges = (visit: Visit, changes: readonly Change[]): Change[] =>
-  withEntryName(visit, changes).map((one) => ({
+  withEntryName(
+    visit,
+    changes.filter((change) => !isPartOfPaper(change)),
+  ).map((one) => ({
     ...one,
     before: withArticle(visit, one.before),
     after: withArticle(visit, one.after),

@@ -51,6 +51,9 @@ const agreementFields = graphql(
         evidence {
           path
         }
+        pricesAloneEvidence {
+          path
+        }
         priceList {
           id
           hasPricesAlone

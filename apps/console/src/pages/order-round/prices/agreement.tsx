@@ -12,9 +12,9 @@ import { articlePage } from './article';
 import { loadChanges, changesTable, ChangeSummary } from './changes';
 import { editedRowsTable } from './edited-rows';
 import { Interests, type AgreementProps } from './interests';
-import { MissingProof } from './missing-proof';
 import { openPage } from './open';
 import { articlesTable } from './price-list';
+import { MissingProof, ProofToCheck } from './proof';
 import { TermsFacts } from './terms';
 import { withHeader } from '../../../parts/page-content';
 
@@ -44,6 +44,7 @@ async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposa
         </Card>
       )}
       <MissingProof of={version} />
+      <ProofToCheck of={version} />
       {proposal ? (
         <ProposalsToDecide all={[proposal]} />
       ) : (
@@ -69,7 +70,7 @@ function CurrentTerms({ agreement }: AgreementProps) {
       action={priceList && <a href={linkTo('rounds', priceList.id)}>{t('round.agreement.prices')}</a>}
     >
       <TermsFacts terms={terms} />
-      {version.status === 'CURRENT' && <MissingProof of={version} />}
+      {version.status === 'CURRENT' && !versionWith(agreement, 'PROPOSED') && <MissingProof of={version} />}
       {used && (
         <div>
           <p>
@@ -98,6 +99,12 @@ function Versions({ agreement }: AgreementProps) {
         <a href={linkTo('rounds', priceList!.id)}>{t('round.agreement.version', { version })}</a>
         {` · ${t(`round.version.${status}`)} `}
         {evidence.path && <a href={evidence.path}>{t('round.propose.offer')}</a>}
+        {one.pricesAloneEvidence?.path && (
+          <>
+            {' · '}
+            <a href={one.pricesAloneEvidence.path}>{t('round.propose.shopProof')}</a>
+          </>
+        )}
       </>
     ),
     note: joinWithDots(

@@ -134,7 +134,12 @@ function ProofFields() {
       <Notice>{t('round.propose.shopProofHint')}</Notice>
       <FieldGroup label={t('round.propose.shopPrices')}>
         <Input name="pricesAlone.evidence" label={t('round.propose.shopProof')} />
-        <Input name="pricesAlone.quotedAt" day="start" label={t('round.propose.shopDay')} />
+        <Input
+          name="pricesAlone.quotedAt"
+          day="start"
+          label={t('round.propose.shopDay')}
+          hint={t('round.propose.shopDayHint')}
+        />
       </FieldGroup>
     </>
   );
