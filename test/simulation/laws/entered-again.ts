@@ -1,5 +1,7 @@
 // Law 3 for a supplier's invoice that is voided and entered again.
 import { sumBy } from 'es-toolkit';
+import { BillRound } from '@jointly/domain';
+import { treasurer } from '@jointly/domain/testing';
 import { listInvoices, listItems } from '../books';
 import { Dice } from '../dice';
 import { members } from '../founding';
@@ -31,9 +33,15 @@ function catchUp(play: Play, actionId: string): void {
   play.wait(play.dice.pick([130, 40, 1]));
 }
 
-/** Exception: if the delivery has changed since the bills, they are provisional until the next invoice. */
+/**
+ * Exception: if the delivery has changed since the bills, they are provisional until the next invoice. A round's other
+ * changes can't be billed either while its invoice asks for more than was received.
+ */
 function hasOutdatedBills(play: Play, actionId: string): boolean {
-  if (play.progress.get(actionId)?.kind === 'orderRound') return roundOf(play, actionId).hasLateGoods === true;
+  if (play.progress.get(actionId)?.kind === 'orderRound') {
+    const { refusal } = play.fork().world.ask(BillRound, { roundId: actionId, isBeforeInvoice: true }, treasurer);
+    return roundOf(play, actionId).hasLateGoods === true || refusal?.code === 'INVOICE_ABOVE_RECEIPT';
+  }
   const types = play.world.log.filter(({ stream }) => stream.endsWith(actionId)).map(({ type }) => type);
   const billedAt = types.lastIndexOf('CostsAllocated');
   return billedAt >= 0 && types.slice(billedAt).some((type) => /^(Delivery|Inspection)/.test(type));
