@@ -40,8 +40,9 @@ export const PostObligation = systemCommand({
       ...postingDateField(command),
       ...ifSet({ document, formerDocuments, purpose, datedAt: voidedAt }),
     };
-    const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details);
-    postings.inOneStep(() => postChanges(postings, obligation, amount, now, getRules(association)));
+    const matchesOnce = true;
+    const postings = new Postings(openAccount(state, { ...partyAndBook(data), amount }), now, details, matchesOnce);
+    postChanges(postings, obligation, amount, now, getRules(association));
     return accept(...postings.events.map(markChangeByDispute));
   },
 });

@@ -9,7 +9,6 @@ import { computePosting } from './effects';
 /** Posts items one after the other. Each finds the account as the earlier ones left it. */
 export class Postings {
   readonly events: Extract<AccountEvent, { type: 'ItemPosted' }>[] = [];
-  private isInOneStep = false;
   /** Computes the latest posting, and replaces it if it was computed before. */
   private postLatest?: (isFollowed: boolean) => void;
 
@@ -18,10 +17,13 @@ export class Postings {
     private readonly now: Instant,
     /** Fields that every item gets. An item keeps a document of its own. */
     private readonly details: Partial<NewItem> = {},
+    /** Set if only the last item is matched with free credit, which would otherwise pay bills that the next item changes. */
+    private readonly matchesOnce = false,
   ) {}
 
   /** @param settlesFirst the ids of the items that it is matched with before all others */
   post(item: NewItem, settlesFirst: readonly string[] = [], { isSwap = false } = {}): void {
+    if (this.matchesOnce) this.postLatest?.(true);
     const before = this.account;
     const details = item.document === undefined ? this.details : omit(this.details, ['document', 'formerDocuments']);
     const place = this.events.length;
@@ -30,15 +32,7 @@ export class Postings {
       this.account = withPosting(before, posting);
       this.events[place] = { type: 'ItemPosted', data: posting };
     };
-    this.postLatest(this.isInOneStep);
-  }
-
-  /** Matches free credit only with the last of these items. Otherwise it would pay bills that the next item changes. */
-  inOneStep(postItems: () => void): void {
-    this.isInOneStep = true;
-    postItems();
-    this.isInOneStep = false;
-    this.postLatest?.(false);
+    this.postLatest(false);
   }
 }
 
