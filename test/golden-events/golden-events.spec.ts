@@ -6,6 +6,7 @@ import { EventRegistry, isSealed, leafBody, type RecordedEvent, type JsonObject,
 import { hashLeaf } from '@jointly/merkle';
 import { createSealer, deriveSecrets, fieldKey, openField } from '@jointly/privacy';
 import { MemoryKeyStore } from '@jointly/privacy/testing';
+import { listConsequences } from './consequences';
 
 // What logs out there hold, one file per event type and schema version. A new type or version adds a file and its leaf;
 // those that are here never change again: whoever has to change one has broken every log.
@@ -13,6 +14,7 @@ import { MemoryKeyStore } from '@jointly/privacy/testing';
 const read = (file: string): unknown => JSON.parse(readFileSync(join(__dirname, file), 'utf8'));
 
 const leaves = read('leaves.json') as Readonly<Record<string, string>>;
+const consequences = read('consequences.json') as Readonly<Record<string, JsonObject>>;
 const files = readdirSync(__dirname).filter((file) => /\.v\d+\.json$/.test(file));
 const names = files.map((file) => file.replace(/\.json$/, ''));
 const golden = (name: string): StoredEvent => read(`${name}.json`) as StoredEvent;
@@ -55,6 +57,11 @@ describe('golden events', () => {
     expect(name).toBe(`${event.type}.v${event.schemaVersion}`);
     const today = registry.upcast(event);
     registry.validate({ type: today.type, data: opened(today) });
+  });
+
+  // After a restore, processes send these commands again. Another input is refused, and that parks the process.
+  it.each(versions)('%s leads to the same commands as when it was recorded', (name) => {
+    expect(listConsequences(registry.upcast(golden(name)))).toEqual(consequences[name]);
   });
 
   it.each(versions)('%s names a known command, unless a deadline caused it', (name) => {

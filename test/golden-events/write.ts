@@ -5,9 +5,10 @@ import { EventRegistry, isSealed, leafBody, type StoredEvent } from '@jointly/ke
 import { hashLeaf } from '@jointly/merkle';
 import { createSealer, deriveSecrets } from '@jointly/privacy';
 import { MemoryKeyStore } from '@jointly/privacy/testing';
+import { listConsequences } from './consequences';
 
 // Part of `npm run generated`. A new golden event is written by hand, in plain text, as a story's log has it: this seals
-// what is personal in it, and writes every leaf anew.
+// what is personal in it, writes every leaf anew, and adds the commands that follow from a new event.
 
 const folder = 'test/golden-events';
 const written = (file: string): string => `${folder}/${file}`;
@@ -28,9 +29,13 @@ function sealed(event: StoredEvent): StoredEvent {
 }
 
 const files = readdirSync(folder).filter((file) => /\.v\d+\.json$/.test(file));
+const consequences = JSON.parse(readFileSync(written('consequences.json'), 'utf8')) as Record<string, object>;
 const leaves = files.sort().map((file) => {
   const event = sealed(JSON.parse(readFileSync(written(file), 'utf8')) as StoredEvent);
   writeFileSync(written(file), `${JSON.stringify(event, null, 2)}\n`);
-  return [file.replace(/\.json$/, ''), hashLeaf(leafBody(event)).toString('hex')];
+  const name = file.replace(/\.json$/, '');
+  consequences[name] ??= listConsequences(registry.upcast(event));
+  return [name, hashLeaf(leafBody(event)).toString('hex')];
 });
 writeFileSync(written('leaves.json'), `${JSON.stringify(Object.fromEntries(leaves), null, 2)}\n`);
+writeFileSync(written('consequences.json'), `${JSON.stringify(consequences, null, 2)}\n`);

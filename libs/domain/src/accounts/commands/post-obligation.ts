@@ -25,6 +25,8 @@ export const PostObligation = systemCommand({
   type: 'PostObligation',
   description: 'The system records a debt from a joint action, in either direction, or corrects one.',
   fields: obligationFields,
+  // Earlier releases sent some obligations without these fields, and a process repeats them after a restore.
+  foundByServer: ['datedAt', 'isVoid'],
   lookups: withAssociation,
   decide: (command, state, { association }: AssociationLookups) => {
     const { now, data, cause } = command;
