@@ -68,7 +68,8 @@ describe('The demonstration', () => {
     for (const [role, visitor] of visitors) {
       if (!role.startsWith('coordinator')) continue;
       await expectResultsOnTwoSheets(visitor);
-      await expectBillsToAddUp(visitor);
+      const token = ready.tokens[visitor.home.pathname.slice(1)]?.['coordinator'] ?? '';
+      await expectBillsToAddUp(visitor, (query) => ask(query, token));
     }
   });
 

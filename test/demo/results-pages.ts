@@ -7,6 +7,7 @@ import type { Visitor } from './every-page';
 const readPage = async ({ open }: Visitor, path: string) => (await open(path)).text();
 const findAll = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found);
 const addUp = (amounts: readonly string[]) => sum(amounts.map((amount) => Number(amount.replaceAll(/[,.]/g, ''))));
+const inMinorUnits = ({ amount }: { amount: string }) => addUp([amount]);
 const benefitLinks = (html: string) => uniq(findAll(html, /href="([^"]*\/benefits\/[^"]*)"/g));
 
 export async function expectResultsOnTwoSheets(officer: Visitor): Promise<void> {
@@ -21,19 +22,41 @@ export async function expectResultsOnTwoSheets(officer: Visitor): Promise<void> 
   expect(printed.toString('latin1').match(/\/Type \/Page\b/g)?.length).toBeLessThanOrEqual(2);
 }
 
-/** For the two members that saved most, the listed bills add up to the amounts that the pages calculate with. */
-export async function expectBillsToAddUp(officer: Visitor): Promise<void> {
+const headings = ['billed', 'earned', 'invested', 'dividends', 'dues'] as const;
+type Account = Record<(typeof headings)[number], { amount: string }>;
+interface Results {
+  readonly total: { readonly account: Account };
+  readonly byAction: readonly { readonly action: { readonly id: string }; readonly account: Account }[];
+}
+type Ask = (query: string) => Promise<{ readonly data?: Record<string, Results> }>;
+
+function resultsQuery(enterpriseId: string | undefined): string {
+  const period = 'periodStartsAt: "2015-01-01T00:00:00Z", periodEndsAt: "2035-01-01T00:00:00Z"';
+  const account = `account { ${headings.map((heading) => `${heading} { amount }`).join(' ')} }`;
+  return `{ results(enterpriseId: "${enterpriseId}", ${period}) { total { ${account} } byAction { action { id } ${account} } } }`;
+}
+
+/** The sum of the rows in the table of one heading. */
+function addUpBills(html: string, heading: string): number {
+  const [rows = ''] = findAll(html, new RegExp(`id="${heading}"((?:(?!</section>|<tfoot).)*)`, 'gs'));
+  return addUp(findAll(rows, /data-label="Amount">([-\d,.]+)/g));
+}
+
+/** For the two members that saved most, the listed bills add up to the amounts in their results. */
+export async function expectBillsToAddUp(officer: Visitor, ask: Ask): Promise<void> {
   for (const member of benefitLinks(await readPage(officer, `${officer.home.href}/results`)).slice(0, 2)) {
+    const results = (await ask(resultsQuery(member.split('/').at(-1)))).data?.['results'];
     const overview = await readPage(officer, member);
     for (const path of benefitLinks(overview).filter((link) => link.startsWith(`${member}/`))) {
       const html = await readPage(officer, path);
-      const facts = (labels: string, page = html) =>
-        addUp(findAll(page, new RegExp(`(?:${labels})</dt> <dd>([-\\d,.]+)`, 'g')));
-      const bills = addUp(findAll(html.replace(/<tfoot.*/s, ''), /data-label="Amount">([-\d,.]+)/g));
-      const stated = path.endsWith('/dues')
-        ? Math.abs(facts('joining fees</a>', overview))
-        : facts('Billed|Capital contributions') - facts('Credited|Dividends and surplus');
-      expect([path, bills]).toEqual([path, stated]);
+      const isDues = path.endsWith('/dues');
+      const row = isDues ? results?.total : results?.byAction.find(({ action }) => path.endsWith(action.id));
+      for (const heading of headings.filter((name) => (name === 'dues') === isDues))
+        expect([path, heading, addUpBills(html, heading)]).toEqual([
+          path,
+          heading,
+          row && inMinorUnits(row.account[heading]),
+        ]);
     }
   }
 }
