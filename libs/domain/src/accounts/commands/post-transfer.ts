@@ -21,6 +21,8 @@ export const PostTransfer = systemCommand({
     undoes: optional(idSchema),
     ...dateField,
   },
+  // Earlier releases sent some transfers without a date, and a process repeats them after a restore.
+  foundByServer: ['datedAt'],
   decide: (command, state) => {
     const { now, data } = command;
     const transfer = { ...omit(data, ['party', 'book']), ...postingDateField(command) };

@@ -28,11 +28,16 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   RoundInvoiceRecorded: ({ data }) => [...(data.grounds.length > 0 ? [] : postInvoice(data)), ...countOrder(data)],
   RoundInvoiceApproved: ({ data }) => postInvoice(data),
   RoundInvoiceVoided: ({ data }) => {
-    const { supplierId, invoiceId: undoes, recovered, wasOwed } = data;
+    const { supplierId, invoiceId: undoes, recovered, wasOwed, invoicedAt: datedAt } = data;
     if (!wasOwed) return countOrder(data);
     return [
-      ...postCancellation(supplierParty(supplierId), { itemId: `${undoes}_void`, action: actionOf(data), undoes }),
-      ...postRecoveredTax(data, `${undoes}_tax_void`, -recovered.minor),
+      ...postCancellation(supplierParty(supplierId), {
+        itemId: `${undoes}_void`,
+        action: actionOf(data),
+        undoes,
+        datedAt,
+      }),
+      ...postRecoveredTax(data, `${undoes}_tax_void`, -recovered.minor, datedAt),
       ...countOrder(data),
     ];
   },
