@@ -25,13 +25,13 @@ export const duesPage = async (visit: MemberVisit, benefits: Benefits): Promise<
   );
 
 export async function actionPage(visit: MemberVisit, benefits: Benefits, id: string): Promise<PageContent | undefined> {
-  const { t, firm, linkTo } = visit;
+  const { t, linkTo } = visit;
   const { enterprise, byAction } = benefits;
   const row = byAction.find(({ action }) => action?.id === id);
   if (!row?.action) return undefined;
   const bills = await loadBills(visit, enterprise.id, id);
-  const isExplained = row.kind === 'BULK_PURCHASE' && isCompared(row) && firm?.id === enterprise.id;
-  const href = linkTo(isExplained ? 'why' : folders[row.action.__typename], id);
+  const isExplained = row.kind === 'BULK_PURCHASE' && isCompared(row);
+  const href = isExplained ? linkTo('why', id, enterprise.id) : linkTo(folders[row.action.__typename], id);
   return withHeader(
     headerFor(visit, benefits, row.action.title),
     <>
@@ -45,7 +45,7 @@ export async function actionPage(visit: MemberVisit, benefits: Benefits, id: str
       {(['BILLED', 'EARNED', 'INVESTED', 'DIVIDENDS'] as const).map((heading) => (
         <BillTable of={bills} heading={heading} results={row} />
       ))}
-      <a href={href}>{t(isCompared(row) ? 'benefits.seePrices' : 'benefits.seeAction')}</a>
+      <a href={href}>{t(isExplained ? 'benefits.seePrices' : 'benefits.seeAction')}</a>
     </>,
   );
 }

@@ -10,7 +10,10 @@ it('The page that explains a saving lists only the corrected invoice’s costs, 
     { lines: [line('GOODS', '800.00'), line('FREIGHT', '20.50')] },
   ];
   const results = { costAlone: birr('1000.00'), costTogether: birr('800.50'), membersSaved: birr('199.50') };
-  const answer = () => ({ bulkPurchase: { id: 'purchase_1', baselines: [], part: { allocations }, results } });
+  const answer = () => ({
+    enterprise: { id: 'enterprise_1', name: 'Mill' },
+    bulkPurchase: { id: 'purchase_1', baselines: [], part: { allocations }, results },
+  });
   const html = await shown(visitBy([], answer, { firm: { id: 'enterprise_1', name: 'Mill' } }), 'why', 'purchase_1');
   const [, costs = ''] = html.split('<h2>Your cost');
   expect(costs.match(/(?<=<d[td]>)[^<]+/g)).toEqual([
@@ -23,4 +26,18 @@ it('The page that explains a saving lists only the corrected invoice’s costs, 
     'Total',
     '800.50',
   ]);
+});
+
+it('An officer sees the prices behind a member’s saving, and goes back to that member’s bills', async () => {
+  const results = { costAlone: birr('1000.00'), costTogether: birr('800.00'), membersSaved: birr('200.00') };
+  const schedule = [{ from: '0', unitPrice: birr('10.00') }];
+  const baselines = [{ status: 'VERIFIED', source: 'Town shop', schedule, quotedAt: '2026-02-01T08:00:00Z' }];
+  const part = { acceptedQuantity: { value: '100', unit: 'kg' }, allocations: [] };
+  const answer = () => ({
+    enterprise: { id: 'enterprise_1', name: 'Mill' },
+    bulkPurchase: { id: 'purchase_1', title: 'Salt', baselines, part, results },
+  });
+  const html = await shown(visitBy(['COORDINATOR'], answer), 'why', 'purchase_1', 'enterprise_1');
+  expect(html).toMatch(/benefits\/enterprise_1\/purchase_1.*Mill saved.*Town shop.*10\.00/s);
+  expect(html).not.toContain('Your cost');
 });

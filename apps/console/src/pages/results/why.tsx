@@ -12,6 +12,10 @@ import { withHeader } from '../../parts/page-content';
 const document = graphql(
   `
     query Why($id: ID!, $firm: ID!) {
+      enterprise(id: $firm) {
+        id
+        name
+      }
       bulkPurchase(id: $id) {
         id
         title
@@ -57,36 +61,38 @@ const document = graphql(
   [savingFields],
 );
 
-/** Explains a saving: what the member would have paid alone, minus what it paid. Each amount has its source. */
-export const why: Page = async (visit, id) => {
-  const { t, format, firm, linkAs } = visit;
-  if (!firm || !id) return undefined;
-  const { bulkPurchase: purchase } = await visit.query(document, { id, firm: firm.id });
-  if (!purchase?.results) return undefined;
+/**
+ * Explains a saving: what the member would have paid alone, minus what it paid. Each amount has its source.
+ * Officers name the member: `/why/<purchase>/<member>`.
+ */
+export const why: Page = async (visit, id, memberId = visit.firm?.id) => {
+  const { t, format, firm, linkAs, linkTo } = visit;
+  if (!memberId || !id) return undefined;
+  const { enterprise, bulkPurchase: purchase } = await visit.query(document, { id, firm: memberId });
+  if (!enterprise || !purchase?.results) return undefined;
+  const isOwn = memberId === firm?.id;
+  const costLabel = t(isOwn ? 'saving.costPaid' : 'results.costTogether');
   const { costAlone: baselineCost, costTogether: jointCost, membersSaved: saving } = purchase.results;
   const page = withHeader(
     {
-      back: [linkAs(firm.id, 'purchases', purchase.id), purchase.title],
-      title: t('saving.title', { firm: firm.name }),
+      back: [isOwn ? linkAs(memberId, 'purchases', id) : linkTo('benefits', memberId, id), purchase.title],
+      title: t('saving.title', { firm: format.name(enterprise) }),
       isNarrow: true,
     },
     isCompared(purchase.results) ? (
       <>
         <Card>
           <Figure value={saving} />
-          <SavingBar
-            base={[Number(jointCost.amount), t('saving.costPaid')]}
-            saved={[Number(saving.amount), t('saving.saved')]}
-          />
+          <SavingBar base={[Number(jointCost.amount), costLabel]} saved={[Number(saving.amount), t('saving.saved')]} />
           <Facts
             of={[
               [t('saving.costAlone'), format.exact(baselineCost)],
-              [t('saving.costPaid'), `−${format.exact(jointCost)}`],
+              [costLabel, `−${format.exact(jointCost)}`],
             ]}
             total={[t('saving.saved'), format.exact(saving)]}
           />
         </Card>
-        <Sources purchase={purchase} cost={jointCost} />
+        <Sources purchase={purchase} cost={jointCost} costLabel={costLabel} />
       </>
     ) : (
       <Notice>
@@ -112,10 +118,11 @@ function listCosts({ t, format }: Visit, { part }: Purchase, cost: Money): [labe
 interface SourcesProps {
   readonly purchase: Purchase;
   readonly cost: Money;
+  readonly costLabel: string;
 }
 
 /** Where the price alone comes from, and what the member paid for each kind of cost. */
-function Sources({ purchase, cost }: SourcesProps) {
+function Sources({ purchase, cost, costLabel }: SourcesProps) {
   const visit = useVisit();
   const { t, format } = visit;
   const baselines = purchase.baselines.filter(({ status }) => status === 'VERIFIED');
@@ -130,7 +137,7 @@ function Sources({ purchase, cost }: SourcesProps) {
           {baselines.length > 1 && <small>{t('saving.lowestCounts')}</small>}
         </Card>
       )}
-      <Card title={t('saving.costPaid')}>
+      <Card title={costLabel}>
         <Facts of={listCosts(visit, purchase, cost)} total={[t('table.total'), format.exact(cost)]} />
       </Card>
     </>
