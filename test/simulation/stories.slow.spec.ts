@@ -1,7 +1,7 @@
 // Short histories in which a figure was once wrong.
 import * as domain from '@jointly/domain';
 import { article, CampaignStory, committee, delegateOf, etb, memberId, paper, price } from '@jointly/domain/testing';
-import { PurchaseStory, RoundStory, secondTreasurer, treasurer } from '@jointly/domain/testing';
+import { Disputes, PurchaseStory, RoundStory, secondTreasurer, treasurer } from '@jointly/domain/testing';
 import { coordinator, idIn, verifier, type World } from '@jointly/domain/testing';
 import { days, instant, later } from '@jointly/kernel';
 import { rowOf, withFigures, type Figures } from './figures';
@@ -120,6 +120,27 @@ describe('Commitments', () => {
     story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], 'B-2');
     expect(await resultsOf(story, { enterprise: first })).toMatchObject({ kept: { k: 0, n: 1 } });
     expect(await reliability()).toEqual(before);
+  });
+
+  it.each([
+    ['lift their reduction', {}],
+    ['decide on a higher amount', { amount: etb(300) }],
+  ])('are due anew if mediators later %s, and kept if the member then pays in time', async (_title, outcome) => {
+    const story = receiveFlour(new RoundStory().agreed([flour]), 50).billed();
+    const disputes = new Disputes(story);
+    const [bill] = story.world.log.flatMap(({ type, data }) =>
+      type === 'ItemPosted' && data['observed'] ? (data as domain.Posting) : [],
+    );
+    const dispute = disputes.opens({ enterpriseId: first, lineId: bill.itemId, action: bill.action });
+    disputes.decides(dispute, { amount: etb(100) });
+    story.pay(first, 100_00);
+    wait(story, 100);
+    disputes.decides(dispute, outcome);
+    wait(story, 10);
+    expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 0, n: 0 });
+    story.pay(first, story.owes(first));
+    wait(story, 60);
+    expect((await resultsOf(story, { enterprise: first })).kept).toMatchObject({ k: 1, n: 1 });
   });
 
   it('are kept if the next bill is paid without naming it, while an unsigned excess is unpaid', async () => {

@@ -1,7 +1,7 @@
 import { sortBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { treasurer } from '@jointly/domain/testing';
-import { money, type EnterpriseId } from '@jointly/kernel';
+import { money, type EnterpriseId, type RecordedEvent } from '@jointly/kernel';
 import { isMembersBill, listItems } from '../books';
 import { NothingToDo } from '../dice';
 import { created, type Play } from '../play';
@@ -25,6 +25,17 @@ function lowerBill(play: Play, { left, ...disputed }: ReturnType<typeof dispute>
   play.officer(domain.ProposeDisputeOutcome, { ...disputed, amount, grounds: reason });
 }
 
+/** Mediators decide on a dispute that was opened or decided earlier, whatever happened to its bill meanwhile. */
+function returnToDispute(play: Play): void {
+  const openings = (play.world.log as RecordedEvent<domain.DisputeEvent>[]).flatMap((event) =>
+    event.type === 'DisputeOpened' ? event.data : [],
+  );
+  const { disputeId, enterpriseId, action, amount } = play.dice.pick(openings.toReversed());
+  const disputed = { disputeId, enterpriseId, action };
+  if (amount && play.dice.pick([true, false])) lowerBill(play, { ...disputed, left: Math.abs(amount.minor) });
+  else play.officer(domain.ProposeDisputeOutcome, { ...disputed, grounds: reason });
+}
+
 export const disputeMoves: Moves = {
   'mediators lower a bill': (play) => lowerBill(play, dispute(play)),
   'mediators decide twice': (play) => {
@@ -33,6 +44,7 @@ export const disputeMoves: Moves = {
     lowerBill(play, disputed);
   },
   'a bill is disputed': dispute,
+  'mediators return to a dispute': returnToDispute,
   'a dispute is withdrawn': (play) => {
     const { enterpriseId, disputeId } = dispute(play);
     play.member(domain.AddDisputeStatement, { enterpriseId, disputeId, statement: reason });

@@ -13,7 +13,7 @@ import {
 } from '@jointly/kernel';
 import { isJointAction } from '../accounts/chart';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
-import { isBillTakenBack } from '../accounts/rules/dispute-reductions';
+import { findBillToDecide, reductionsOfDecision } from '../accounts/rules/dispute-reductions';
 import { officeIn, requiresRole, getRules, type AccountLookups, type MemberLookups } from '../authority';
 import { isDelegate, type Delegates } from '../authority/delegates';
 import { bookOfCommand, withEnterprise } from '../framework/lookups';
@@ -116,9 +116,12 @@ const isOwed: DisputeRule<unknown, MatterLookups & AccountLookups> = (
   _command,
   { account: { state } },
 ) =>
-  proposed?.amount && state.status === 'OPEN' && isBillTakenBack(state.items, lineId)
+  proposed?.amount && state.status === 'OPEN' && findBillToDecide(state.items, lineId) === undefined
     ? refusal('BILL_VOIDED')
     : undefined;
+
+const isReductionInForce = ({ state }: AccountLookups['account'], outcomeId: string | undefined): boolean =>
+  outcomeId !== undefined && state.status === 'OPEN' && reductionsOfDecision(state.items, outcomeId).length > 0;
 
 export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
   fields: { ...matterFields, outcomeId: described(idSchema, 'The proposal.') },
@@ -136,10 +139,12 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
       account: accountStream(association, data.enterpriseId, bookOfCommand(data)),
     }),
     rules: [isNotErased, isOwed],
-    decide: ({ now }, { of: disputeIds, proposed, outcomeId: replaces }, { association }) => {
+    decide: ({ now }, { of: disputeIds, proposed, outcomeId: replaces }, { association, account }) => {
       const outcome = omit(proposed!, ['by']);
       const dueAt = daysAfter(now, getRules(association).paymentDueDays);
-      return accept({ type: 'DisputeDecided', data: { ...disputeIds, ...outcome, ...ifSet({ replaces }), dueAt } });
+      const liftsReduction = isReductionInForce(account, replaces) || undefined;
+      const data = { ...disputeIds, ...outcome, ...ifSet({ replaces, liftsReduction }), dueAt };
+      return accept({ type: 'DisputeDecided', data });
     },
   },
   reject: {

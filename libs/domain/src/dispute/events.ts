@@ -18,6 +18,7 @@ import {
   idSchema,
   instantSchema,
   listSchema,
+  optionalFlag,
   personIdSchema,
   reasonSchema,
 } from '../framework/schemas';
@@ -111,7 +112,8 @@ export const DisputeDecided = defineEvent(
     outcomeId: idSchema,
     ...outcomeFields,
     replaces: optional(idSchema, 'The earlier outcome, which this one replaces.'),
-    dueAt: described(instantSchema, 'When the rest of the item is due, if the item was wrong.'),
+    liftsReduction: optionalFlag('The earlier outcome had lowered the item, so the member owes that part again.'),
+    dueAt: described(instantSchema, 'When the rest of the item is due, if its amount was decided or raised again.'),
   },
 );
 

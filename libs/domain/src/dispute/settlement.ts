@@ -16,7 +16,7 @@ export const disputeSettlementProcess = defineProcessManager<DisputeEvent | Acco
   DisputeDecided: ({ data }) => [
     ...cancelEarlierDecision(data),
     ...reduceItem(data),
-    markItem(data, data.amount && { dueAt: data.dueAt }),
+    markItem(data, (data.amount ?? data.liftsReduction) && { dueAt: data.dueAt }),
   ],
   ItemPosted: ({ data }) => bookLossOfSharedCost(data),
 });

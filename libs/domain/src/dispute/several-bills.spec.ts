@@ -21,9 +21,12 @@ function delivered(prepaidShare?: string) {
       number,
       credits ? { credits } : {},
     );
-  const lowers = (number: string, birr: number) => {
+  const opens = (number: string) => {
     const lineId = allItems(story.account(first).items).find(({ document }) => document === number)?.itemId ?? '';
-    const dispute = disputes.opens({ enterpriseId: first, lineId, action: { kind: 'bulkPurchase', id: story.id } });
+    return disputes.opens({ enterpriseId: first, lineId, action: { kind: 'bulkPurchase', id: story.id } });
+  };
+  const lowers = (number: string, birr: number) => {
+    const dispute = opens(number);
     disputes.decides(dispute, { amount: etb(birr) });
     return dispute;
   };
@@ -33,7 +36,7 @@ function delivered(prepaidShare?: string) {
     const late = openItems(account).filter((item) => (currentDueDate(account.items, item) ?? '9') < story.world.now);
     return sumBy(late, ({ open }) => open) / 100;
   };
-  return { story, disputes, bills, lowers, voids, overdue, owed: () => story.owes(first) / 100 };
+  return { story, disputes, bills, opens, lowers, voids, overdue, owed: () => story.owes(first) / 100 };
 }
 
 describe('A decision concerns only its own bill', () => {
@@ -108,4 +111,49 @@ it.each([
   story.wait(60);
   voids(note);
   expect([owed(), overdue()]).toEqual([rest, 0]);
+});
+
+describe.each([
+  ['lifts the reduction', {}, 5_000],
+  ['raises the amount', { amount: etb(6_000) }, 2_000],
+])('A later decision that %s makes nobody late', (_title, outcome, rest) => {
+  it.each([
+    ['the same bill', undefined],
+    ['a bill that was entered again', 'A'],
+    ['a bill with another number', 'B'],
+  ])('on %s', (_bill, number) => {
+    const { story, disputes, bills, lowers, voids, overdue, owed } = delivered();
+    const goods = bills('A', 9_000);
+    const dispute = lowers('A', 4_000);
+    if (number) {
+      voids(goods);
+      bills(number, 9_000);
+    }
+    story.pay(first, story.owes(first));
+    story.wait(80);
+    disputes.decides(dispute, outcome);
+    expect([owed(), overdue()]).toEqual([rest, 0]);
+    story.wait(80);
+    expect(overdue()).toBe(rest);
+  });
+});
+
+it.each([
+  ['the same number', 'A', 9_000, 4_000],
+  ['another number', 'B', 9_000, 4_000],
+  ['a higher amount', 'B', 9_400, 4_400],
+  ['a lower amount', 'B', 7_000, 4_000],
+])('A decision reaches a bill that was entered again during the dispute, with %s', (_title, number, birr, decided) => {
+  const { story, disputes, bills, opens, voids, overdue, owed } = delivered();
+  const goods = bills('A', 9_000);
+  story.wait(80);
+  const dispute = opens('A');
+  voids(goods);
+  bills(number, birr);
+  disputes.decides(dispute, { amount: etb(0) });
+  expect(owed()).toBe(decided - 4_000);
+  disputes.decides(dispute, { amount: etb(4_000) });
+  expect([owed(), overdue()]).toEqual([decided, 0]);
+  disputes.decides(dispute);
+  expect([owed(), overdue(), story.balance('loss'), story.world.startOver()]).toEqual([birr, 0, 0, []]);
 });

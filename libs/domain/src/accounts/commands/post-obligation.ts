@@ -7,7 +7,7 @@ import type { AccountEvent } from '../events';
 import { itemsOfDebt, redateReplacement } from '../rules/billing-again';
 import { adjustReductions, nextItemId, reduceEarlierItems } from '../rules/correcting-postings';
 import { amountToCancel } from '../rules/corrections';
-import { findCurrentBill, isStandingDecision } from '../rules/dispute-reductions';
+import { findBillToDecide, isStandingDecision } from '../rules/dispute-reductions';
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
@@ -87,5 +87,5 @@ const isDecisionPosted = (account: OpenAccount, { undoes }: Obligation, cause?: 
 /** A decision on a dispute also changes a bill that replaced the disputed one. */
 const withCurrentBill = (data: Obligation, state: AccountState): Obligation =>
   state.status === 'OPEN' && data.undoes !== undefined && data.amount === undefined
-    ? { ...data, undoes: findCurrentBill(state.items, data.undoes) }
+    ? { ...data, undoes: findBillToDecide(state.items, data.undoes) ?? data.undoes }
     : data;

@@ -1,4 +1,5 @@
 // Finds the reductions that decisions on disputes have posted. `decided-amounts.ts` says how large they have to be.
+import { listReplacingBills } from '../state/continued-bills';
 import { findDecisionId, cancellationId, isPostedByDecision } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions, type Item, type Items } from '../state/items';
 
@@ -21,7 +22,7 @@ export const reductionsOfBill = (items: Items, billId: string): Item[] =>
 export const reductionsOfDecision = (items: Items, decisionId: string): Item[] =>
   reductionsInForce(items).filter(({ itemId }) => findDecisionId(itemId) === decisionId);
 
-/** The id of the bill that took the place of this one, or its own. A later decision changes that bill. */
+/** The id of the bill on which this one's reduction was last repeated, or its own. */
 export function findCurrentBill(items: Items, billId: string): string {
   const repeated = itemsOfDecisions(items).findLast((item) => {
     const decisionId = findDecisionId(item.itemId);
@@ -37,6 +38,14 @@ export function findCurrentBill(items: Items, billId: string): string {
 export function isBillTakenBack(items: Items, billId: string): boolean {
   const currentId = findCurrentBill(items, billId);
   return items.get(currentId)?.left === 0 && reductionsOfBill(items, currentId).length === 0;
+}
+
+/** The id of the bill that a decision changes: the disputed one, or one that took its place. Undefined while none is owed. */
+export function findBillToDecide(items: Items, disputedId: string): string | undefined {
+  if (!isBillTakenBack(items, disputedId)) return findCurrentBill(items, disputedId);
+  return listReplacingBills(items, disputedId).findLast(
+    ({ itemId, left }) => left > 0 || reductionsOfBill(items, itemId).length > 0,
+  )?.itemId;
 }
 
 /** The decision whose reduction was taken back just before this correction, which only took its place. */

@@ -12,8 +12,9 @@ import {
   originalIdOf,
   type OpenAccount,
 } from '../state/account';
+import { listReplacingBills } from '../state/continued-bills';
 import { getAccountingDate } from '../state/dates';
-import { itemsOfAction, type Item } from '../state/items';
+import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
 import { Draft } from './draft';
 import { doubleEntryLines } from './lines';
@@ -94,21 +95,27 @@ export function effectsOfRejection(before: OpenAccount, itemId: string, now: Ins
 
 /**
  * The changes when an item is disputed, or when the dispute ends. After the dispute, the item is matched like any other
- * again, and may have a later due date.
+ * again. It may have a later due date, and so may a bill that took its place.
  */
 export function effectsOfDispute(
   { items, ...account }: OpenAccount,
   { itemId, disputeId, dueAt }: Disputing,
   now: Instant,
 ): Effects {
-  const disputed = getOrThrow(items, itemId);
-  const { dues, minor } = disputed;
-  const isLater = dueAt && minor > 0 && dueAt > (currentDueDate(items, disputed) ?? '');
-  const item = { disputed: disputeId, dues: isLater ? [...dues, { by: itemId, dueAt }] : dues };
-  const before = { ...account, items: updateOrThrow(items, itemId, item) };
+  const replacing = dueAt ? listReplacingBills(items, itemId).filter(({ left }) => left > 0) : [];
+  const billIds = [itemId, ...replacing.map((bill) => bill.itemId)];
+  let changed = updateOrThrow(items, itemId, { disputed: disputeId });
+  if (dueAt) for (const billId of billIds) changed = withLaterDueDate(changed, billId, dueAt);
+  const before = { ...account, items: changed };
   const draft = new Draft(before, itemId);
   matchOpenItems(draft);
-  return collectEffects(before, draft, [itemId], { now });
+  return collectEffects(before, draft, billIds, { now });
+}
+
+function withLaterDueDate(items: Items, itemId: string, dueAt: Instant): Items {
+  const item = getOrThrow(items, itemId);
+  const isLater = item.minor > 0 && dueAt > (currentDueDate(items, item) ?? '');
+  return isLater ? updateOrThrow(items, itemId, { dues: [...item.dues, { by: itemId, dueAt }] }) : items;
 }
 
 interface Disputing {

@@ -45,4 +45,10 @@ export function findDisputedBill(items: Items, item: Item): Item | undefined {
   return earlier && findDisputedBill(items, earlier);
 }
 
+/** The bills that continue a disputed one, and that have no dispute of their own. */
+export const listReplacingBills = (items: Items, disputedId: string): Item[] =>
+  billsOfSameDebt(items, getOrThrow(items, disputedId)).filter(
+    (bill) => bill.itemId !== disputedId && findDisputedBill(items, bill)?.itemId === disputedId,
+  );
+
 export const isExcused = (items: Items, item: Item): boolean => findDisputedBill(items, item)?.excused === true;
