@@ -134,6 +134,29 @@ const histories: Record<string, History> = {
       ['round', 'the receipt is corrected', 710567, 'plainly'],
     ],
   },
+  'the later of two freight invoices is disputed and entered again': {
+    steps: [
+      ['purchase', 'freight is invoiced first', 725071, 'plainly'],
+      ['purchase', 'everybody pays', 754396, 'plainly'],
+      ['disputes', 'mediators lower a bill', 1160, 'plainly'],
+      ['purchase', 'freight is invoiced later', 404410, 'plainly'],
+      ['purchase', 'freight is invoiced later', 388505, 'plainly'],
+      ['payments', 'a write-off is reversed', 767274, 'plainly'],
+      ['disputes', 'mediators lower a bill', 614906, 'plainly'],
+    ],
+    seed: 3,
+  },
+  'a credit note is entered again twice, and its odd cent moves': {
+    steps: [
+      ['purchase', 'runs its course', 808909, 'plainly'],
+      ['purchase', 'an inspection is corrected after the bills', 13, 'plainly'],
+      ['purchase', 'freight is invoiced later', 999992, 'twice'],
+      ['purchase', 'the supplier sends a credit note', 19, 'plainly'],
+      ['purchase', 'an invoice is voided and entered again', 186964, 'after a rejection'],
+      ['payments', 'most debts are paid', 12, 'on paper'],
+    ],
+    seed: 2,
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {

@@ -61,8 +61,10 @@ function inOrderOfDocument(items: Items, obligation: Obligation): Item[] {
     (item) => item.minor > 0 && (item.undoes === undefined || isRestored(item)),
   );
   const isPrepaid = (item: Item) => isPrepayment(debtIdOf(items, item));
+  // What could not return to its bill without making the member late follows as a bill of its own.
+  const restoredFrom = debts.find(({ undoes }) => undoes !== undefined)?.nth ?? Infinity;
   return sortBy(debts, [
-    (item) => Number(item.undoes === undefined),
+    (item) => Number(!isRestored(item) || item.nth < restoredFrom),
     (item) => Number(replacedBy.includes(item.document ?? '')),
     (item) => Number(item.document !== undefined && !isNamed(item) && !isPrepaid(item)),
     (item) => Number(isPrepaid(item)),

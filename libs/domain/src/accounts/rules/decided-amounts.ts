@@ -37,9 +37,9 @@ export function listDecidedBills(items: Items, obligation: Obligation, decision:
   // The right invoice can be approved before the wrong one is taken back.
   const isReplaced = loweredBy.has(obligation.document) && isBillTakenBack(items, decision.undoes);
   const replacing = isReplaced ? (obligation.replacedBy ?? []) : [];
-  return billsForSameThing(items, obligation).filter(
-    (bill) => debtIds.has(debtIdOf(items, bill)) || replacing.includes(bill.document ?? ''),
-  );
+  const isReplacing = ({ document = '', nth }: Item): boolean =>
+    replacing.includes(document) && nth > getOrThrow(items, decision.undoes).nth;
+  return billsForSameThing(items, obligation).filter((bill) => debtIds.has(debtIdOf(items, bill)) || isReplacing(bill));
 }
 
 /**
