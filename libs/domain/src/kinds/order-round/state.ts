@@ -102,7 +102,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly hasLateGoods?: true | undefined;
   /** Invoices and credit notes in the order of recording, without those that were voided. */
   readonly invoices: readonly SupplierInvoice[];
-  /** Voided invoices whose free lines were billed, with the weights by which members shared those. */
+  /** Voided invoices and credit notes whose free lines were billed, with the weights by which members shared those. */
   readonly voidedSharings?: readonly { readonly paper: SupplierInvoice; readonly weights: readonly number[] }[];
   /** The last billing, and how many of its members have their document. */
   readonly billing?: Readonly<RoundData<'RoundBilled'>> & { readonly done: number };
@@ -157,7 +157,8 @@ export const withPaper = (round: Round, paper: SupplierInvoice): Round => ({
 
 export function withoutPaper(round: Round, invoiceId: string): Round {
   const [[voided], invoices] = partition(round.invoices, ({ owed }) => owed.invoiceId === invoiceId);
-  const weights = round.billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === invoiceId)?.weights;
+  const sharedId = voided?.owed.credits ?? invoiceId;
+  const weights = round.billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === sharedId)?.weights;
   const sharing = voided &&
     weights && { voidedSharings: [...(round.voidedSharings ?? []), { paper: voided, weights }] };
   return { ...round, invoices, ...(voided?.isForLateGoods && { hasLateGoods: true }), ...sharing, isUnbilled: true };
