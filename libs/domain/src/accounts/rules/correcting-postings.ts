@@ -24,7 +24,8 @@ const nextReversal = (postings: Postings, obligation: Obligation, reversedId: st
 export function reduceEarlierItems(postings: Postings, obligation: Obligation, minor: number, now: Instant): number {
   let rest = minor;
   for (const id of itemsToReduce(postings.account.items, obligation, minor)) {
-    if (rest < 0) rest += useUpReductions(postings, obligation, id, -rest);
+    const lowersDebt = rest < 0 && getOrThrow(postings.account.items, id).minor > 0;
+    if (lowersDebt) rest += useUpReductions(postings, obligation, id, -rest);
     const limit = rest > 0 && obligation.corrects ? restorableAmount(postings.account, id, now) : Infinity;
     const reversal = nextReversal(postings, obligation, id, Math.min(Math.abs(rest), limit));
     const hasDirectionOfRest = reversal.amount.minor * rest > 0;
