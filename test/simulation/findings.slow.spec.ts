@@ -157,6 +157,69 @@ const histories: Record<string, History> = {
     ],
     seed: 2,
   },
+  'an overdue bill of two items is entered again, and one of them was paid': {
+    steps: [
+      ['purchase', 'the goods are invoiced again', 393135, 'plainly'],
+      ['purchase', 'an invoice is voided', 691159, 'plainly'],
+      ['payments', 'a wrong amount is paid', 999995, 'plainly'],
+    ],
+    seed: 483488,
+  },
+  'an invoice is entered again beside a later one for the same goods': {
+    steps: [
+      ['purchase', 'an inspection is corrected after the bills', 69070, 'after a rejection'],
+      ['purchase', 'an invoice is voided and entered again', 662939, 'without approval'],
+      ['purchase', 'the goods are invoiced again', 999994, 'plainly'],
+      ['purchase', 'everybody pays', 343557, 'plainly'],
+    ],
+    seed: 125486,
+  },
+  'a bill that continues a prepayment is disputed and entered again': {
+    steps: [
+      ['purchase', 'the terms now ask for a prepayment', 999981, 'plainly'],
+      ['purchase', 'the goods are invoiced again', 962574, 'plainly'],
+      ['purchase', 'an invoice is voided', 826314, 'plainly'],
+      ['disputes', 'mediators lower a bill', 3464, 'plainly'],
+    ],
+    seed: 741872,
+  },
+  'a bill is entered again during its dispute, while the member has credit': {
+    steps: [
+      ['purchase', 'members with a good record need not pay ahead', 415070, 'plainly'],
+      ['disputes', 'a bill is disputed', 6505, 'plainly'],
+      ['disputes', 'mediators lower a bill', 449918, 'plainly'],
+    ],
+    seed: 16,
+  },
+  'freight that was billed together with a voiding is voided after a decision': {
+    steps: [
+      ['purchase', 'freight is invoiced later', 460662, 'plainly'],
+      ['disputes', 'a bill is disputed', 51583, 'plainly'],
+      ['purchase', 'an invoice is voided', 64956, 'plainly'],
+      ['disputes', 'mediators return to a dispute', 51584, 'plainly'],
+    ],
+    seed: 39358,
+  },
+  'an invoice that lowered a decided bill is voided': {
+    steps: [
+      ['purchase', 'an inspection is corrected after the bills', 188490, 'on paper'],
+      ['purchase', 'the goods are invoiced again', 613812, 'plainly'],
+      ['purchase', 'an invoice is voided', 805948, 'without approval'],
+      ['disputes', 'a dispute is withdrawn', 342063, 'plainly'],
+      ['disputes', 'a dispute is withdrawn', 248938, 'plainly'],
+      ['disputes', 'mediators return to a dispute', 52890, 'plainly'],
+      ['purchase', 'an invoice is voided', 679802, 'plainly'],
+    ],
+    seed: 10,
+  },
+  'a round’s credit note with a shared line is entered again after a hand-out': {
+    steps: [
+      ['round', 'runs its course', 11, 'after a rejection'],
+      ['round', 'the supplier sends a credit note', 684650, 'plainly'],
+      ['round', 'a hand-out is corrected', 571907, 'plainly'],
+    ],
+    seed: 999993,
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {

@@ -2,7 +2,7 @@
 import { sumBy } from 'es-toolkit';
 import { BillRound } from '@jointly/domain';
 import { treasurer } from '@jointly/domain/testing';
-import { listInvoices, listItems } from '../books';
+import { listInvoices, listItems, listPostings } from '../books';
 import { Dice } from '../dice';
 import { members } from '../founding';
 import { listActions } from '../moves/course';
@@ -23,7 +23,9 @@ export const enteredAgain: Law = {
     const plain = play.fork().step('officers catch up, and days pass', (fork) => catchUp(fork, actionId), seed);
     const changed = plain.fork().step('the invoice is entered again', (fork) => enterAgain(fork, actionId), seed);
     if (hasOutdatedBills(plain, actionId) || isForgiven(plain, actionId) || movesCent(changed, plain, actionId)) return;
-    await requireSameFigures(changed, plain, holdsPrepayment(plain, actionId) ? savingsAndDeeds : undefined);
+    const movesTrust =
+      holdsPrepayment(plain, actionId) || wasReplaced(changed, plain) || isPartlyDisputed(plain, actionId);
+    await requireSameFigures(changed, plain, movesTrust ? savingsAndDeeds : undefined);
   },
 };
 
@@ -67,3 +69,18 @@ function movesCent(changed: Play, plain: Play, actionId: string): boolean {
 const holdsPrepayment = (play: Play, actionId: string): boolean =>
   play.progress.get(actionId)?.kind === 'bulkPurchase' &&
   purchaseOf(play, actionId).prepayments.some((minor) => minor > 0);
+
+/** Exception: a later invoice for the same cost that was approved beside the voided one takes over its due date. */
+const wasReplaced = (changed: Play, plain: Play): boolean =>
+  listPostings(changed.world)
+    .slice(listPostings(plain.world).length)
+    .some(({ itemId }) => itemId.endsWith('-redated'));
+
+/** Exception: a dispute about one of a debt's items makes that a commitment of its own, and the new bill is one again. */
+function isPartlyDisputed({ world }: Play, actionId: string): boolean {
+  const items = listItems(world).filter(({ action, left }) => action?.id === actionId && left > 0);
+  return items.some(
+    ({ continues, disputed, decidedBy }) =>
+      (disputed ?? decidedBy) !== undefined && items.some(({ itemId }) => itemId === continues?.billId),
+  );
+}

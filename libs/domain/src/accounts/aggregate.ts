@@ -7,6 +7,7 @@ import * as commands from './commands';
 import type { AccountEvent } from './events';
 import { currentDueDate, noAccount, type AccountState } from './state/account';
 import { openItems } from './state/balances';
+import { findDisputedBill } from './state/continued-bills';
 import { evolveAccount } from './state/evolve';
 import { packOldItems } from './state/packing';
 
@@ -24,7 +25,8 @@ export const account: Aggregate<AccountState, AccountEvent> = {
 function deadlines(state: AccountState): readonly Deadline[] {
   if (state.status === 'ABSENT') return [];
   return openItems(state).flatMap((item) => {
-    const isInFirstDispute = item.disputed !== undefined && !item.decidedBy?.length;
+    const { disputed, decidedBy } = findDisputedBill(state.items, item) ?? item;
+    const isInFirstDispute = disputed !== undefined && !decidedBy?.length;
     // Only debts that count for a member's reliability have `observed`.
     if (!item.observed || isInFirstDispute) return [];
     const dueAt = currentDueDate(state.items, item);

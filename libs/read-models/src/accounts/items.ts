@@ -78,7 +78,7 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
 
 /** An item takes effect when it is posted. */
 export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
-  const { itemId, undoes, amount, lines } = event.data;
+  const { itemId, undoes, continues, amount, lines } = event.data;
   const entered = tables.items.get(itemId);
   const date = getAccountingDate(event);
   // A posting without lines changes no year.
@@ -90,6 +90,14 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   const paymentId = paymentOfDifference(itemId);
   if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);
   else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
+  if (continues) inheritDispute(itemId, continues.billId, tables);
+}
+
+/** A bill that is issued again stays disputed. If the item is a reversal, that holds for the bill that it restores. */
+function inheritDispute(id: string, earlierId: string, tables: AccountTables): void {
+  const { undoesId } = tables.items.getOrThrow(id);
+  if (undoesId === null) tables.items.update(id, { disputeId: tables.items.getOrThrow(earlierId).disputeId });
+  else inheritDispute(undoesId, earlierId, tables);
 }
 
 /** Takes back a part of an item. If the item is itself a reversal, what it had taken back is restored. */

@@ -28,9 +28,9 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
   },
   AdvancesFreed: freeAdvances,
   ItemDisputed: (event, tables) => {
-    const { itemId, disputeId = null } = event.data;
+    const { itemId, continuedBy = [], disputeId = null } = event.data;
     updateOpenAmounts(event, tables);
-    tables.items.update(itemId, { disputeId });
+    for (const id of [itemId, ...continuedBy]) tables.items.update(id, { disputeId });
   },
   ReductionReplaced: documentsUnchanged,
   ...evidenceFolds,

@@ -1,3 +1,4 @@
+import { VoidInvoice } from '@jointly/domain';
 import {
   AssetStory,
   delegateOf,
@@ -5,8 +6,10 @@ import {
   etb,
   mediator,
   memberId,
+  PurchaseStory,
   secondMediator,
   tomorrow,
+  treasurer,
 } from '@jointly/domain/testing';
 import { lookAt, sealed } from '../testing/look-at';
 
@@ -51,6 +54,24 @@ describe('The read model of a dispute', () => {
         ],
       });
     });
+  });
+
+  it('keeps a bill that is entered again on hold until the dispute ends', async () => {
+    const story = new PurchaseStory().charge();
+    const disputes = new Disputes(story);
+    const [lineId = ''] = Object.keys(story.openOn(first));
+    const opened = disputes.opens({ enterpriseId: first, lineId, action: { kind: 'bulkPurchase', id: story.id } });
+    const [invoiceId = ''] = story.purchase.invoices.keys();
+    story.does(VoidInvoice, { invoiceId, reason: 'Its number was wrong.' }, treasurer);
+    story.invoice([{ kind: 'GOODS', minor: 54_000_00 }], 'B-2');
+    const ids = [lineId, ...Object.keys(story.openOn(first))];
+    const expectDispute = (disputeId: string | null) =>
+      lookAt(story, async ({ accounts }) => {
+        expect(await accounts.itemsById(ids)).toMatchObject([{ disputeId }, { disputeId }]);
+      });
+    await expectDispute(disputes.at(opened).of.disputeId);
+    disputes.withdraws(opened, delegateOf(first));
+    await expectDispute(null);
   });
 
   it('matches an item by its whole id, not by a prefix', async () => {

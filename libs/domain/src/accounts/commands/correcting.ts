@@ -9,6 +9,7 @@ import { isJointAction } from '../chart';
 import { ItemEntered } from '../events';
 import { buildReversal } from '../rules/postings';
 import { currentDueDate, reversibleAmount, findItem, type AccountState } from '../state/account';
+import { isOnHold } from '../state/continued-bills';
 import { dateField, dateRefusal } from '../state/dates';
 import { paymentOfDifference } from '../state/item-ids';
 import { accountCommand, type AccountRule } from './account-command';
@@ -28,8 +29,9 @@ const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ dat
   const item = findItem(state, data.itemId);
   if (!item || item.undoes !== undefined || item.kind === 'WRITE_OFF') return noSuch('item', 'itemId');
   if (item.open === 0) return refusal('NOTHING_OPEN');
-  if (item.disputed) return refusal('ITEM_DISPUTED');
-  const due = currentDueDate(requireExisting(state).items, item);
+  const { items } = requireExisting(state);
+  if (isOnHold(items, item)) return refusal('ITEM_DISPUTED');
+  const due = currentDueDate(items, item);
   return due === undefined || due <= now || data.beforeDue
     ? undefined
     : refusal('NOT_OVERDUE', { due: due.slice(0, 10) });

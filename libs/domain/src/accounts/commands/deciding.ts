@@ -11,6 +11,7 @@ import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem, type AccountState, type Entered } from '../state/account';
+import { isOnHold } from '../state/continued-bills';
 import { accountApproval, type AccountRule, hasInterest } from './account-command';
 import { reversalRefusal } from './correcting';
 import { coverRefusal } from './cover';
@@ -39,7 +40,8 @@ const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advan
   const { kind, amount, action, undoes, replaces = undoes, meantFor: billId, settledAmount } = entry;
   const isReversed = replaces === undefined ? undefined : reversalRefusal(state, replaces);
   if (isReversed || undoes) return isReversed;
-  if (kind === 'WRITE_OFF' && findItem(state, billId)?.disputed) return refusal('ITEM_DISPUTED');
+  if (kind === 'WRITE_OFF' && isOnHold(requireExisting(state).items, findItem(state, billId)))
+    return refusal('ITEM_DISPUTED');
   const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
   if (!isPaidOut) return undefined;
   if (settledAmount) return aboveBillRefusal(state, billId!, settledAmount.minor);

@@ -12,7 +12,6 @@ import {
   originalIdOf,
   type OpenAccount,
 } from '../state/account';
-import { listReplacingBills } from '../state/continued-bills';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
@@ -99,11 +98,10 @@ export function effectsOfRejection(before: OpenAccount, itemId: string, now: Ins
  */
 export function effectsOfDispute(
   { items, ...account }: OpenAccount,
-  { itemId, disputeId, dueAt }: Disputing,
+  { itemId, continuedBy, disputeId, dueAt }: Disputing,
   now: Instant,
 ): Effects {
-  const replacing = dueAt ? listReplacingBills(items, itemId).filter(({ left }) => left > 0) : [];
-  const billIds = [itemId, ...replacing.map((bill) => bill.itemId)];
+  const billIds = [itemId, ...continuedBy.filter((id) => getOrThrow(items, id).left > 0)];
   let changed = updateOrThrow(items, itemId, { disputed: disputeId });
   if (dueAt) for (const billId of billIds) changed = withLaterDueDate(changed, billId, dueAt);
   const before = { ...account, items: changed };
@@ -120,6 +118,7 @@ function withLaterDueDate(items: Items, itemId: string, dueAt: Instant): Items {
 
 interface Disputing {
   readonly itemId: string;
+  readonly continuedBy: readonly string[];
   readonly disputeId?: string;
   readonly dueAt?: Instant;
 }

@@ -5,6 +5,7 @@ import { associationBook } from '../../framework/streams';
 import type { NewItem } from '../events';
 import { currentDueDate, isOfAction, originalIdOf, type Item, type OpenAccount } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
+import { isOnHold } from '../state/continued-bills';
 import { loanSettlementId, followsFrom } from '../state/item-ids';
 import { allItems } from '../state/items';
 import { Draft } from './draft';
@@ -77,7 +78,7 @@ export function matchOpenItems(draft: Draft): void {
  */
 function matchablePairs({ account, by: postedId }: Draft): { debit: Item; credit: Item }[] {
   const open = openItems(account).filter(
-    ({ kind, minor, disputed }) => kind !== 'WRITE_OFF' && !(disputed && minor > 0),
+    (item) => item.kind !== 'WRITE_OFF' && !(item.minor > 0 && isOnHold(account.items, item)),
   );
   const byDate = Seq(open)
     .sortBy((item) => currentDueDate(account.items, item) ?? item.paidAt!)

@@ -3,16 +3,16 @@ import { sortBy } from 'es-toolkit';
 import { days } from '@jointly/kernel';
 import { currentDueDate, type Item } from '../state/account';
 import { freeCredit, openItems } from '../state/balances';
-import { firstBill, isExcused, ownCharges } from '../state/continued-bills';
+import { firstBill, isExcused, isOnHold, ownCharges } from '../state/continued-bills';
 import { differenceId } from '../state/item-ids';
 import type { Draft } from './draft';
 
 /** The open debts that the member could know of when it paid, by their due dates. A bank gives only the day of a payment. */
 function debtsKnownAt({ account }: Draft, { paidAt = '' }: { readonly paidAt?: string }): Item[] {
   const { items } = account;
-  const debts = openItems(account).filter(
-    ({ kind, minor, disputed, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !disputed && !bound && !payer,
-  );
+  const debts = openItems(account)
+    .filter(({ kind, minor, bound, payer }) => minor > 0 && kind !== 'WRITE_OFF' && !bound && !payer)
+    .filter((debt) => !isOnHold(items, debt));
   const known = debts.filter(
     (debt) => Date.parse(firstBill(items, debt).datedAt ?? paidAt) < Date.parse(paidAt) + days(1),
   );
@@ -54,8 +54,8 @@ export function releaseLaterPayments(draft: Draft, { paidAt = '' }: { readonly p
   const matches = ids
     .flatMap((id) => draft.getMatches(id))
     .filter(({ debit, minor }) => {
-      const { kind, disputed } = draft.item(debit);
-      return minor > 0 && kind === 'OBLIGATION' && !disputed;
+      const debt = draft.item(debit);
+      return minor > 0 && debt.kind === 'OBLIGATION' && !isOnHold(draft.account.items, debt);
     });
   if (matches.length > mostReleased) return [];
   for (const match of matches) draft.reduce(match, match.minor);

@@ -4,6 +4,7 @@ import { getOrThrow } from '../../framework/get-or-throw';
 import type { NewItem } from '../events';
 import { getMatches } from '../state/balances';
 import { expenseAccount, incomeAccount } from '../chart';
+import { isOnHold } from '../state/continued-bills';
 import { differenceId } from '../state/item-ids';
 import type { Item, OpenAccount } from '../state/account';
 
@@ -29,7 +30,7 @@ export function findSmallDifference(account: OpenAccount, paymentId: string, lim
   const bills = matchedItems(account, paymentId).filter(({ kind }) => kind === 'OBLIGATION');
   const bill = bills.find(({ open }) => open > 0) ?? bills.at(-1);
   // Deposits and a guarantor's money are kept for their purpose.
-  if (!limit || !bill || bill.disputed || payment.bound || payment.payer) return undefined;
+  if (!limit || !bill || isOnHold(account.items, bill) || payment.bound || payment.payer) return undefined;
   const openItem = bill.open > 0 ? bill : payment;
   const isSmall = openItem.open > 0 && openItem.open <= limit.minor && openItem.open * minBillToDifference <= bill.left;
   if (!isSmall || hadDifference(account, bill)) return undefined;

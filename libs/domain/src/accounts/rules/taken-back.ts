@@ -4,7 +4,7 @@ import { sumMinor, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { currentDueDate, originalIdOf, type Item, type Match, type OpenAccount } from '../state/account';
 import { freeCredit, getMatches } from '../state/balances';
-import { billsOfSameDebt } from '../state/continued-bills';
+import { billsOfSameDebt, debtIdOf } from '../state/continued-bills';
 import { isPostedByDecision, obligationIdOf, redatingId } from '../state/item-ids';
 import { itemsOfAction, itemsOfDecisions } from '../state/items';
 import { findSwappedDecision, isStandingDecision } from './dispute-reductions';
@@ -45,11 +45,12 @@ function undoneMatches({ items }: OpenAccount, correction: Item): Match[] {
     .reverse();
 }
 
-/** The bills that a credit has paid since a correction. One that fell due meanwhile keeps it, since it was shown as paid. */
+/** The other debts that a credit has paid since a correction. One that fell due meanwhile keeps it, since it was shown as paid. */
 function matchesSince(account: OpenAccount, creditId: string, correction: Item, now: Instant): Match[] {
   const { items } = account;
   return getMatches(account, creditId).filter(({ debit, by }) => {
     const bill = getOrThrow(items, debit);
+    if (debtIdOf(items, bill) === debtIdOf(items, correction)) return false;
     const dueAt = currentDueDate(items, bill) ?? now;
     const fellDue = (correction.datedAt ?? now) < dueAt && dueAt < now;
     return bill.kind === 'OBLIGATION' && (items.get(by)?.nth ?? -1) >= correction.nth && !fellDue;
@@ -101,14 +102,11 @@ export function restorableAmount(account: OpenAccount, creditId: string, now: In
 
 /** Settles a bill with what had settled the earlier ones, even if that has paid other bills since. */
 export function settleAsBefore(draft: Draft, billId: string, now: Instant): void {
-  const sameDebt = billsOfSameDebt(draft.account.items, draft.item(billId)).map(({ itemId }) => itemId);
   const [redatings, corrections] = partition(correctionsOf(draft.account, draft.item(billId)), isRedating);
   for (const correction of [...corrections.reverse(), ...redatings])
     for (const { credit, minor } of undoneMatches(draft.account, correction)) {
       const needed = Math.min(minor, draft.item(billId).open);
-      const elsewhere = matchesSince(draft.account, credit, correction, now).filter(
-        ({ debit }) => !sameDebt.includes(debit),
-      );
+      const elsewhere = matchesSince(draft.account, credit, correction, now);
       for (const match of elsewhere) draft.reduce(match, needed - spareAmount(draft.account, credit));
       draft.match(billId, credit, Math.min(needed, spareAmount(draft.account, credit)));
     }

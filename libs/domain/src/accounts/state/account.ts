@@ -154,9 +154,16 @@ function withContinuation(
   dueAt: Instant,
 ): Items {
   const billId = originalIdOf(items, postedId);
-  const { continuedBy = [], lapsed } = getOrThrow(items, continues.billId);
+  const { continuedBy = [] } = getOrThrow(items, continues.billId);
+  const lapsed = findLapsedDate(items, continues.billId);
   const linked = updateOrThrow(items, continues.billId, { continuedBy: [...continuedBy, billId] });
   return updateOrThrow(linked, billId, { continues, dues: [{ by: billId, dueAt }], ...ifSet({ lapsed }) });
+}
+
+/** The due date whose grace period has ended, for this bill or for one that it continues. */
+function findLapsedDate(items: Items, billId: string): Instant | undefined {
+  const { lapsed, continues } = getOrThrow(items, billId);
+  return lapsed ?? (continues && findLapsedDate(items, continues.billId));
 }
 
 const withItem = (account: OpenAccount, item: Item): OpenAccount => ({

@@ -52,3 +52,7 @@ export const listReplacingBills = (items: Items, disputedId: string): Item[] =>
   );
 
 export const isExcused = (items: Items, item: Item): boolean => findDisputedBill(items, item)?.excused === true;
+
+/** Whether a dispute about the item, or about a bill that it continues, is open. */
+export const isOnHold = (items: Items, item: Item | undefined): boolean =>
+  item !== undefined && findDisputedBill(items, item)?.disputed !== undefined;
