@@ -12,6 +12,7 @@ import { advance } from '../moves/course';
 import { machine } from '../moves/machine';
 import { pay, payIn } from '../moves/payments';
 import { purchase } from '../moves/purchase';
+import { purchaseOf } from '../moves/purchase-settling';
 import { round } from '../moves/round';
 import { Play } from '../play';
 import { requireSame, type Law } from './law';
@@ -33,9 +34,19 @@ function readFigures(play: Play, compared: RegExp): Promise<object> {
 
 export const savingsAndDeeds = /(Alone|Together|subsidy|Saved|Association|deeds)$/;
 
+const allButAccounts = /(?<!billed|unpaid)$/;
+
 export async function requireSameFigures(changed: Play, plain: Play, compared = /./): Promise<void> {
   requireSame('It moved figures', await readFigures(changed, compared), await readFigures(plain, compared), changed);
 }
+
+/**
+ * Exception: the rest of a prepayment is used up by a new bill, and returned 14 days after the last payment is entered.
+ * That changes the account and no saving.
+ */
+export const holdsPrepayment = (play: Play, actionId = ''): boolean =>
+  play.progress.get(actionId)?.kind === 'bulkPurchase' &&
+  purchaseOf(play, actionId).prepayments.some((minor) => minor > 0);
 
 const asides: Law = {
   title: 'Law 3, an equal baseline, a new title or a change to an unordered article',
@@ -57,7 +68,8 @@ const enteredLater: Law = {
     const enter = (fork: Play) => pay(fork, bill, { paidAt: play.now, evidence: paper });
     const wait = (fork: Play) => fork.wait(dayCount);
     const atOnce = play.fork().step('the payment is entered', enter).step('days pass', wait);
-    await requireSameFigures(play.fork().step('days pass', wait).step('the payment is entered', enter), atOnce);
+    const late = play.fork().step('days pass', wait).step('the payment is entered', enter);
+    await requireSameFigures(late, atOnce, holdsPrepayment(late, bill.action?.id) ? allButAccounts : undefined);
   },
 };
 

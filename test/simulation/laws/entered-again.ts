@@ -7,10 +7,9 @@ import { Dice } from '../dice';
 import { members } from '../founding';
 import { listActions } from '../moves/course';
 import { billMembers, enterAgain } from '../moves/entering-again';
-import { purchaseOf } from '../moves/purchase-settling';
 import { roundOf } from '../moves/round-settling';
 import type { Play } from '../play';
-import { requireSameFigures, savingsAndDeeds } from './beside-the-point';
+import { holdsPrepayment, requireSameFigures, savingsAndDeeds } from './beside-the-point';
 import type { Law } from './law';
 
 export const enteredAgain: Law = {
@@ -64,11 +63,6 @@ function movesCent(changed: Play, plain: Play, actionId: string): boolean {
   const largestChange = Math.max(...members.map((id) => Math.abs(invoicedTo(id, changed) - invoicedTo(id, plain))));
   return largestChange === 1 || largestChange === 2;
 }
-
-/** Exception: the new bill uses up what was left of a prepayment, which changes the account and no saving. */
-const holdsPrepayment = (play: Play, actionId: string): boolean =>
-  play.progress.get(actionId)?.kind === 'bulkPurchase' &&
-  purchaseOf(play, actionId).prepayments.some((minor) => minor > 0);
 
 /** Exception: a later invoice for the same cost that was approved beside the voided one takes over its due date. */
 const wasReplaced = (changed: Play, plain: Play): boolean =>
