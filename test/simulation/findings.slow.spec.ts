@@ -220,6 +220,38 @@ const histories: Record<string, History> = {
     ],
     seed: 999993,
   },
+  'the later of a debt’s two items is decided, and its invoice is entered again': {
+    steps: [
+      ['round', 'the supplier sends a credit note', 618434, 'on paper'],
+      ['round', 'another invoice arrives', 4, 'plainly'],
+      ['disputes', 'mediators lower a bill', 19, 'plainly'],
+      ['disputes', 'mediators return to a dispute', 151858, 'plainly'],
+    ],
+    seed: 8,
+  },
+  'an increase follows a lifted reduction, and its invoice is entered again': {
+    steps: [
+      ['round', 'runs its course', 78476, 'after a rejection'],
+      ['payments', 'a payment is entered late', 500913, 'plainly'],
+      ['round', 'the supplier sends a credit note', 994905, 'plainly'],
+      ['disputes', 'mediators lower a bill', 152228, 'plainly'],
+      ['round', 'a hand-out is corrected', 47212, 'twice'],
+      ['round', 'another invoice arrives', 521320, 'without approval'],
+      ['disputes', 'mediators return to a dispute', 152229, 'plainly'],
+    ],
+    seed: 12,
+  },
+  'a reduction is lifted after a hand-out took back a later bill': {
+    steps: [
+      ['round', 'a member returns empties', 520005, 'plainly'],
+      ['round', 'the supplier sends a credit note', 732617, 'plainly'],
+      ['disputes', 'mediators lower a bill', 152246, 'plainly'],
+      ['round', 'another invoice arrives', 387716, 'plainly'],
+      ['round', 'a hand-out is corrected', 207431, 'twice'],
+      ['disputes', 'mediators return to a dispute', 152247, 'plainly'],
+    ],
+    seed: 776331,
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {

@@ -72,9 +72,10 @@ const wasReplaced = (changed: Play, plain: Play): boolean =>
 
 /** Exception: a dispute about one of a debt's items makes that a commitment of its own, and the new bill is one again. */
 function isPartlyDisputed({ world }: Play, actionId: string): boolean {
-  const items = listItems(world).filter(({ action, left }) => action?.id === actionId && left > 0);
+  const items = listItems(world).filter(({ action }) => action?.id === actionId);
   return items.some(
     ({ continues, disputed, decidedBy }) =>
-      (disputed ?? decidedBy) !== undefined && items.some(({ itemId }) => itemId === continues?.billId),
+      (disputed ?? decidedBy) !== undefined &&
+      items.some(({ itemId, left }) => itemId === continues?.billId && left > 0),
   );
 }

@@ -97,9 +97,10 @@ export function adjustReductions(postings: Postings, obligation: Obligation): vo
   }
 }
 
-/** The disputed debt comes before what is due anew, and of its bills first the one that the obligation has posted. */
+/** The disputed debt comes before what is due anew. Of its bills, the new one comes first, and then the decided one. */
 const billsToReduce = (items: Items, obligation: Obligation, decision: Decision): Item[] =>
   sortBy(listDecidedBills(items, obligation, decision), [
     (bill) => Number(debtIdOf(items, bill) !== debtIdOf(items, decision)),
     (bill) => Number(obligationIdOf(bill.itemId) !== obligation.itemId),
+    (bill) => Number(bill.itemId !== decision.undoes),
   ]);

@@ -101,7 +101,7 @@ export function effectsOfDispute(
   { itemId, continuedBy, disputeId, dueAt }: Disputing,
   now: Instant,
 ): Effects {
-  const billIds = [itemId, ...continuedBy.filter((id) => getOrThrow(items, id).left > 0)];
+  const billIds = [itemId, ...continuedBy];
   let changed = updateOrThrow(items, itemId, { disputed: disputeId });
   if (dueAt) for (const billId of billIds) changed = withLaterDueDate(changed, billId, dueAt);
   const before = { ...account, items: changed };

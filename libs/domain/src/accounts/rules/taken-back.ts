@@ -63,6 +63,21 @@ function spareAmount(account: OpenAccount, creditId: string): number {
   return kind === 'WRITE_OFF' || bound ? open : clamp(freeCredit(account, payer), 0, open);
 }
 
+/** What each correction took off a debt and no later bill has charged again, by its id. A bill undoes the latest first. */
+function amountsNotRebilled({ items }: OpenAccount, bill: Item, corrections: readonly Item[]): Map<string, number> {
+  const amounts = new Map(corrections.map(({ itemId, left }) => [itemId, left]));
+  for (const { itemId, nth, continues } of billsOfSameDebt(items, bill)) {
+    const billedAt = items.get(redatingId(itemId))?.nth ?? nth;
+    let rest = continues?.minor ?? 0;
+    for (const correction of corrections.filter((earlier) => earlier.nth < billedAt).reverse()) {
+      const amount = amounts.get(correction.itemId) ?? 0;
+      amounts.set(correction.itemId, Math.max(0, amount - rest));
+      rest = Math.max(0, rest - amount);
+    }
+  }
+  return amounts;
+}
+
 /**
  * How much of a bill's debt can be billed again with its due date. After that date, it is only what was overdue already or is
  * settled again at once. So a correction never makes a member late.
@@ -74,6 +89,7 @@ export function continuableAmount(account: OpenAccount, bill: Item, reduction: n
   const continued = sumBy(billsOfSameDebt(account.items, bill), ({ continues }) => continues?.minor ?? 0);
   const takenBack = sumBy(corrections, ({ left }) => left) - continued;
   if (dueAt >= now) return takenBack;
+  const notRebilled = amountsNotRebilled(account, bill, corrections);
   const overdueOrSettled = sumBy(corrections, (correction) => {
     if (findSwappedDecision(account.items, correction)) return 0;
     const undone = undoneMatches(account, correction);
@@ -81,7 +97,7 @@ export function continuableAmount(account: OpenAccount, bill: Item, reduction: n
     const settled = sumBy(undone, ({ credit, minor }) =>
       Math.min(minor, spareAmount(account, credit) + sumMinor(matchesSince(account, credit, correction, now))),
     );
-    return Math.min(correction.left, overdue + settled);
+    return Math.min(notRebilled.get(correction.itemId) ?? 0, overdue + settled);
   });
   return Math.min(takenBack, overdueOrSettled + reduction);
 }
