@@ -252,6 +252,18 @@ const histories: Record<string, History> = {
     ],
     seed: 776331,
   },
+  'a hand-out follows a voided credit note whose excess waits for a decision': {
+    steps: [
+      ['purchase', 'the supplier sends a credit note', 26800, 'plainly'],
+      ['purchase', 'the goods are invoiced again', 364897, 'plainly'],
+      ['purchase', 'freight is invoiced later', 151885, 'plainly'],
+      ['purchase', 'an invoice is voided and entered again', 542717, 'plainly'],
+      ['purchase', 'freight is invoiced later', 418956, 'twice'],
+      ['purchase', 'an invoice is voided', 27837, 'plainly'],
+      ['purchase', 'members took other quantities', 541648, 'plainly'],
+    ],
+    seed: 999985,
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {

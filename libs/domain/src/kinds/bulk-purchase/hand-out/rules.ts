@@ -6,7 +6,7 @@ import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { AssociationRules } from '../../../parties/association/rules';
 import type { BulkPurchaseEvent } from '../events';
-import { allocateInvoices, invoicesToShareAgain } from '../rules/allocation';
+import { allocateInvoices, invoicesToShareAgain, unallocatedInvoices } from '../rules/allocation';
 import { costAllocationEvents, mostLines } from '../rules/share-costs';
 import { totalAccepted, countLines, memberQuantities, surplusGoods } from '../rules/sharing';
 import { withCostsToShareAgain, byMember, type Taken } from '../state/evolve/hand-out';
@@ -38,6 +38,13 @@ export function mostToHandOut(purchase: Purchase): Decimal {
 const billedTaxRate = ({ allocations, invoices }: Purchase, invoiceId: string): string | undefined =>
   getOrThrow(allocations, getOrThrow(invoices, invoiceId).allocationId!).taxRate;
 
+/** A voided credit note may still wait for a decision on the excess. Members must not keep it by their old quantities. */
+function invoicesToCorrect(purchase: Purchase): string[] {
+  const sharedAgain = invoicesToShareAgain(purchase);
+  const voided = unallocatedInvoices(purchase).filter((id) => getOrThrow(purchase.invoices, id).voided);
+  return sharedAgain.length > 0 ? [...sharedAgain, ...voided] : [];
+}
+
 /**
  * Shares invoices again by the present quantities. Members pay or get the difference. Whoever approved the hand-out has
  * seen what the association bears of it, so nobody is asked again.
@@ -46,7 +53,7 @@ export function sharingAgainEvents(
   purchase: Purchase,
   given: Pick<AssociationRules, 'paymentDueDays'> & { readonly allocationId: string; readonly now: Instant },
 ): BulkPurchaseEvent[] {
-  const waiting = purchase.accepted ? invoicesToShareAgain(purchase) : [];
+  const waiting = purchase.accepted ? invoicesToCorrect(purchase) : [];
   if (waiting.length === 0) return [];
   // An event has room for 500 lines and 50 invoices. The others follow in the next step.
   const maxLines = Math.min(mostLines(purchase), 100);
@@ -63,7 +70,7 @@ const shownMembers = (purchase: Purchase, members: Taken): EnterpriseId[] =>
 export function handOutEffects({ members }: { readonly members: Taken }, purchase: Purchase): Values {
   if (!purchase.accepted || purchase.sharing) return { members };
   const after = afterHandOut(purchase, byMember(members));
-  const invoiceIds = invoicesToShareAgain(after);
+  const invoiceIds = invoicesToCorrect(after);
   const costs = allocateInvoices(after, invoiceIds);
   const differences = Map(costs.members.map(({ enterpriseId, amount }) => [enterpriseId, amount]));
   const rows = shownMembers(purchase, members).map((enterpriseId) => ({
