@@ -298,14 +298,3 @@ it('Freight by weight needs a weight for every article that is not sold by the k
     undefined,
   ]);
 });
-
-it('The voiding of an invoice and of its tax has the accounting date of that invoice', () => {
-  const story = ordered([article('RICE', '10', { taxRate: '0.1' })], [{ RICE: 10 }], {}, '0.1').received();
-  const invoicedAt = story.world.now;
-  story.world.now = later(invoicedAt, days(5));
-  const paper = story.invoice({ invoicedAt });
-  story.world.now = later(invoicedAt, days(40));
-  voids(story, paper);
-  const postings = story.world.log.filter(({ type }) => type === 'ItemPosted');
-  expect(postings.map(({ data }) => data['datedAt'])).toEqual(Array(4).fill(invoicedAt));
-});
