@@ -232,6 +232,10 @@ export interface ItemDocument extends Omit<
   readonly changedBy: CommandId | null;
   /** For an item in another currency: what `foreignAmount` was worth when it was recorded, in minor units. */
   readonly worth?: number;
+  /** The bills that continue it, after it was taken back. */
+  readonly continuedBy?: readonly string[];
+  /** Set once it was disputed itself. It then shares no dispute of an earlier bill. */
+  readonly hasOwnDispute?: true;
   /** For a payment: the bills whose notices it answers. */
   readonly takesUp?: readonly string[];
   /** The latest accounting date on which its open amount rose. Nothing can settle that amount earlier. */

@@ -8,6 +8,7 @@ import { describeMovement } from './movements';
 import { dateOpenAmounts } from './open-by-date';
 import type { AccountTables, EventOfType } from './tables';
 import { moveToOpenYear } from './years/closings';
+import { continueBill } from './disputes';
 import { classifyItem, describeOwnBusiness } from './item-kind';
 
 /** Marks an item as changed by the event's command, so that the answer to the command lists it. */
@@ -90,14 +91,7 @@ export function postItem(event: EventOfType<'ItemPosted'>, tables: AccountTables
   const paymentId = paymentOfDifference(itemId);
   if (undoes !== undefined) reduceAmount(undoes, Math.abs(amount.minor), tables);
   else if (paymentId) tables.items.update(paymentId, { differenceId: itemId });
-  if (continues) inheritDispute(itemId, continues.billId, tables);
-}
-
-/** A bill that is issued again stays disputed. If the item is a reversal, that holds for the bill that it restores. */
-function inheritDispute(id: string, earlierId: string, tables: AccountTables): void {
-  const { undoesId } = tables.items.getOrThrow(id);
-  if (undoesId === null) tables.items.update(id, { disputeId: tables.items.getOrThrow(earlierId).disputeId });
-  else inheritDispute(undoesId, earlierId, tables);
+  if (continues) continueBill(itemId, continues.billId, tables);
 }
 
 /** Takes back a part of an item. If the item is itself a reversal, what it had taken back is restored. */

@@ -3,6 +3,7 @@ import type { AccountEvent, AssociationEvent, YearEvent } from '@jointly/domain'
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { applyFold, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
+import { setDispute } from './disputes';
 import { enterIntoBooks } from './books';
 import { noteTimeZone } from './days';
 import { updateAnsweredNotices, noticeFolds } from './notices';
@@ -28,9 +29,10 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
   },
   AdvancesFreed: freeAdvances,
   ItemDisputed: (event, tables) => {
-    const { itemId, continuedBy = [], disputeId = null } = event.data;
+    const { itemId, disputeId = null } = event.data;
     updateOpenAmounts(event, tables);
-    for (const id of [itemId, ...continuedBy]) tables.items.update(id, { disputeId });
+    tables.items.update(itemId, { hasOwnDispute: true });
+    setDispute(itemId, disputeId, tables);
   },
   ReductionReplaced: documentsUnchanged,
   ...evidenceFolds,
@@ -43,7 +45,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 22,
+  foldVersion: 23,
   categories: ['account', 'association', 'financialYears'],
   tables,
   fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent>, tables) {

@@ -112,7 +112,7 @@ export const disputeOfItem = defineField(itemShape, 'lastDispute', {
   waitsFor: [accounts, ...involvementModels],
   async answer(viewer, { id }, models) {
     const [item] = await models.accounts.itemsById([id]);
-    const ids = item?.actionId ? [disputeIdOf(item.partyId, id, item.actionId)] : [];
+    const ids = item?.actionId ? [item.disputeId ?? disputeIdOf(item.partyId, id, item.actionId)] : [];
     return (await disputesShownTo(viewer, ids, models))[0] ?? null;
   },
 });

@@ -5,7 +5,6 @@ import { idSchema } from '../../framework/schemas';
 import { disputeStream, disputeIdOf } from '../../framework/streams';
 import { effectsOfDispute } from '../rules/effects';
 import { findItem } from '../state/account';
-import { listReplacingBills } from '../state/continued-bills';
 import { systemCommand } from './system-command';
 
 type DisputeLookups = { readonly dispute: StreamState<{ readonly status: string; readonly excused?: true }> };
@@ -28,11 +27,6 @@ export const DisputeItem = systemCommand({
     if (!item || !isStillTrue || changesNothing) return accept();
     const account = requireExisting(state);
     const about = { ...account.whose, itemId, ...ifSet({ disputeId, excused }) };
-    const continuedBy = listReplacingBills(account.items, itemId).map((bill) => bill.itemId);
-    const effects = effectsOfDispute(account, { ...data, continuedBy }, now);
-    return accept({
-      type: 'ItemDisputed',
-      data: { ...about, ...(continuedBy.length > 0 && { continuedBy }), ...effects },
-    });
+    return accept({ type: 'ItemDisputed', data: { ...about, ...effectsOfDispute(account, data, now) } });
   },
 });

@@ -186,7 +186,6 @@ export const ItemDisputed = defineEvent(
     itemId: idSchema,
     disputeId: optional(idSchema),
     excused: optionalFlag('The dispute ended with an excuse. The item is still owed.'),
-    continuedBy: optional(listSchema(idSchema, 1_000), 'The bills that continue the item. The same holds for them.'),
     ...effects,
   },
 );

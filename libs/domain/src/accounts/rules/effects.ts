@@ -12,6 +12,7 @@ import {
   originalIdOf,
   type OpenAccount,
 } from '../state/account';
+import { withSuccessors } from '../state/continued-bills';
 import { getAccountingDate } from '../state/dates';
 import { itemsOfAction, type Item, type Items } from '../state/items';
 import { changedTakings } from '../state/takings';
@@ -98,10 +99,10 @@ export function effectsOfRejection(before: OpenAccount, itemId: string, now: Ins
  */
 export function effectsOfDispute(
   { items, ...account }: OpenAccount,
-  { itemId, continuedBy, disputeId, dueAt }: Disputing,
+  { itemId, disputeId, dueAt }: Disputing,
   now: Instant,
 ): Effects {
-  const billIds = [itemId, ...continuedBy];
+  const billIds = dueAt ? withSuccessors(items, getOrThrow(items, itemId)).map((bill) => bill.itemId) : [itemId];
   let changed = updateOrThrow(items, itemId, { disputed: disputeId });
   if (dueAt) for (const billId of billIds) changed = withLaterDueDate(changed, billId, dueAt);
   const before = { ...account, items: changed };
@@ -118,7 +119,6 @@ function withLaterDueDate(items: Items, itemId: string, dueAt: Instant): Items {
 
 interface Disputing {
   readonly itemId: string;
-  readonly continuedBy: readonly string[];
   readonly disputeId?: string;
   readonly dueAt?: Instant;
 }

@@ -19,8 +19,11 @@ export function ownCharges(items: Items, itemId: string): string[] {
 
 const findContinued = (items: Items, { continues }: Item): Item | undefined => continues && items.get(continues.billId);
 
-const successorsOf = (items: Items, { continuedBy = [] }: Item): Item[] =>
-  continuedBy.map((id) => getOrThrow(items, id));
+/** The bill, and all that continue it, directly or not. */
+export const withSuccessors = (items: Items, bill: Item): Item[] => [
+  bill,
+  ...(bill.continuedBy ?? []).flatMap((id) => withSuccessors(items, getOrThrow(items, id))),
+];
 
 /** The bill with which a debt began. */
 export function firstBill(items: Items, item: Item): Item {
@@ -33,10 +36,7 @@ export const debtIdOf = (items: Items, { itemId }: Item): string =>
   firstBill(items, getOrThrow(items, originalIdOf(items, itemId))).itemId;
 
 /** All items that ever stood for the same debt, beginning with the first. */
-export function billsOfSameDebt(items: Items, item: Item): Item[] {
-  const withSuccessors = (bill: Item): Item[] => [bill, ...successorsOf(items, bill).flatMap(withSuccessors)];
-  return withSuccessors(firstBill(items, item));
-}
+export const billsOfSameDebt = (items: Items, item: Item): Item[] => withSuccessors(items, firstBill(items, item));
 
 /** The item whose dispute holds for this one: itself, or the nearest one that it continues. */
 export function findDisputedBill(items: Items, item: Item): Item | undefined {
@@ -47,7 +47,7 @@ export function findDisputedBill(items: Items, item: Item): Item | undefined {
 
 /** The bills that continue a disputed one, and that have no dispute of their own. */
 export const listReplacingBills = (items: Items, disputedId: string): Item[] =>
-  billsOfSameDebt(items, getOrThrow(items, disputedId)).filter(
+  withSuccessors(items, getOrThrow(items, disputedId)).filter(
     (bill) => bill.itemId !== disputedId && findDisputedBill(items, bill)?.itemId === disputedId,
   );
 
