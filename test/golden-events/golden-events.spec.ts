@@ -60,7 +60,7 @@ describe('golden events', () => {
   });
 
   // After a restore, processes send these commands again. Another input is refused, and that parks the process.
-  it.each(versions)('%s leads to the same commands as when it was recorded', (name) => {
+  it.each(versions)('%s still leads to its pinned commands', (name) => {
     expect(listConsequences(registry.upcast(golden(name)))).toEqual(consequences[name]);
   });
 

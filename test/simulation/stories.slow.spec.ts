@@ -128,10 +128,9 @@ describe('Commitments', () => {
   ])('are due anew if mediators later %s, and kept if the member then pays in time', async (_title, outcome) => {
     const story = receiveFlour(new RoundStory().agreed([flour]), 50).billed();
     const disputes = new Disputes(story);
-    const [bill] = story.world.log.flatMap(({ type, data }) =>
-      type === 'ItemPosted' && data['observed'] ? (data as domain.Posting) : [],
-    );
-    const dispute = disputes.opens({ enterpriseId: first, lineId: bill.itemId, action: bill.action });
+    const [lineId = ''] = Object.keys(story.openOn(first));
+    const action = { kind: 'orderRound', id: story.named.roundId };
+    const dispute = disputes.opens({ enterpriseId: first, lineId, action });
     disputes.decides(dispute, { amount: etb(100) });
     story.pay(first, 100_00);
     wait(story, 100);

@@ -177,7 +177,7 @@ test('A whole purchase from the console alone', async () => {
     await send(cashier, 'Approve');
     await member.reload();
     await member.getByText('This dispute is decided.').waitFor();
-    await member.getByText('Nothing changes').waitFor();
+    await member.getByText('The original entry stands').waitFor();
   });
 
   await step('is paid by members, from the bank’s list, and to the supplier: each takes two people', async () => {

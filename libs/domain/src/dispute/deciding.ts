@@ -13,6 +13,7 @@ import {
 } from '@jointly/kernel';
 import { isJointAction } from '../accounts/chart';
 import { batchStream } from '../accounts/dues-and-opening-lists/state';
+import { canDecideAmount } from '../accounts/rules/decided-amounts';
 import { findBillToDecide, reductionsOfDecision } from '../accounts/rules/dispute-reductions';
 import { officeIn, requiresRole, getRules, type AccountLookups, type MemberLookups } from '../authority';
 import { isDelegate, type Delegates } from '../authority/delegates';
@@ -25,6 +26,7 @@ import { moneyRefusal } from '../parts/amounts';
 import { DisputeOpened, outcomeFields } from './events';
 import { isSameDispute, memberField, disputeCommand, disputeApproval, type DisputeRule } from './opening';
 import { refusal } from './refusals';
+import type { Dispute } from './state';
 
 /** The matter, and what the person who decides had to do with it. The API finds out the latter from the log. */
 const matterFields = {
@@ -87,6 +89,29 @@ const isPossibleAmount: DisputeRule<FieldValues<typeof outcomeFields>, MatterLoo
   );
 };
 
+const withAccount = (command: Pick<Command<Matter>, 'association' | 'data'>) => ({
+  ...withMatter(command),
+  account: accountStream(command.association, command.data.enterpriseId, bookOfCommand(command.data)),
+});
+
+/** An amount that is decided while its bill is voided, or has become other bills, would have a wrong effect. */
+function changedBillRefusal({ of, amount, outcomeId: decisionId }: Dispute, { account: { state } }: AccountLookups) {
+  if (!amount || state.status !== 'OPEN') return undefined;
+  const disputed = { lineId: of.lineId, minor: Math.abs(amount.minor), decisionId };
+  return canDecideAmount(state, disputed) ? undefined : refusal('BILL_VOIDED');
+}
+
+/** A proposal can wait for a voided bill to be entered again. */
+const fitsNewBill: DisputeRule<FieldValues<typeof outcomeFields>, MatterLookups & AccountLookups> = (
+  dispute,
+  { data },
+  known,
+) => {
+  const { state } = known.account;
+  const hasBill = state.status === 'OPEN' && findBillToDecide(state.items, dispute.of.lineId) !== undefined;
+  return data.amount && hasBill ? changedBillRefusal(dispute, known) : undefined;
+};
+
 export const ProposeDisputeOutcome = disputeCommand({
   type: 'ProposeDisputeOutcome',
   foundByServer: ['memberId', 'recorded'],
@@ -97,10 +122,10 @@ export const ProposeDisputeOutcome = disputeCommand({
     ...outcomeFields,
     grounds: described(reasonSchema, 'The reasons, which both sides can read.'),
   },
-  lookups: withMatter,
+  lookups: withAccount,
   allowed: [requiresRole('MEDIATOR')],
   allowedWhenClosed: true,
-  rules: [isSameDispute, hasNoPart, isNotErased, noOutcomeWaits, isPossibleAmount],
+  rules: [isSameDispute, hasNoPart, isNotErased, noOutcomeWaits, isPossibleAmount, fitsNewBill],
   decide: ({ id, data: { grounds, amount, excused } }, { of: disputeIds }) => {
     const outcome = { ...ifSet({ amount }), ...(excused && { excused }) };
     return accept({
@@ -110,15 +135,8 @@ export const ProposeDisputeOutcome = disputeCommand({
   },
 });
 
-/** An amount that is decided while nothing is owed would have no effect on the corrected bill. */
-const isOwed: DisputeRule<unknown, MatterLookups & AccountLookups> = (
-  { of: { lineId }, proposed },
-  _command,
-  { account: { state } },
-) =>
-  proposed?.amount && state.status === 'OPEN' && findBillToDecide(state.items, lineId) === undefined
-    ? refusal('BILL_VOIDED')
-    : undefined;
+const isOwed: DisputeRule<unknown, MatterLookups & AccountLookups> = (dispute, _command, known) =>
+  dispute.proposed?.amount && changedBillRefusal(dispute, known);
 
 const isReductionInForce = ({ state }: AccountLookups['account'], outcomeId: string | undefined): boolean =>
   outcomeId !== undefined && state.status === 'OPEN' && reductionsOfDecision(state.items, outcomeId).length > 0;
@@ -134,10 +152,7 @@ export const [ApproveDisputeOutcome, TurnDownDisputeOutcome] = disputeApproval({
   approve: {
     type: 'ApproveDisputeOutcome',
     description: 'Another person who has no part in the matter agrees with the mediator. This decides the dispute.',
-    lookups: ({ association, data }) => ({
-      ...withMatter({ association, data }),
-      account: accountStream(association, data.enterpriseId, bookOfCommand(data)),
-    }),
+    lookups: withAccount,
     rules: [isNotErased, isOwed],
     decide: ({ now }, { of: disputeIds, proposed, outcomeId: replaces }, { association, account }) => {
       const outcome = omit(proposed!, ['by']);

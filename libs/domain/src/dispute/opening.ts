@@ -13,6 +13,7 @@ import {
   type Policy,
 } from '@jointly/kernel';
 import { findItem } from '../accounts/state/account';
+import { isOnHold } from '../accounts/state/continued-bills';
 import { signedAmountLeft } from '../accounts/state/items';
 import { requiresMandate, requiresRole, type MemberLookups, type OnBehalf, type AccountLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
@@ -108,8 +109,9 @@ const isRecent: Rule = ({ data: { line }, now }) => {
   return now <= until ? undefined : refusal('DISPUTE_TOO_LATE', { until: until.slice(0, 10) });
 };
 
-const isNotDisputed: Rule = (_command, { status }) => {
-  if (status === 'OPEN') return refusal('DISPUTED_ALREADY');
+const isNotDisputed: Rule = ({ data }, { status }, { account: { state } }) => {
+  const isHeld = state.status === 'OPEN' && isOnHold(state.items, findItem(state, data.lineId));
+  if (status === 'OPEN' || (isHeld && status === 'ABSENT')) return refusal('DISPUTED_ALREADY');
   return status === 'DECIDED' ? refusal('DISPUTED_ONCE') : undefined;
 };
 

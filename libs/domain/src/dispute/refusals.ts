@@ -27,7 +27,7 @@ export const disputeRefusals = {
     'WAIT',
   ],
   BILL_VOIDED: [
-    'The invoice behind this was voided, so nothing is owed for it now. Wait until the corrected invoice is recorded. If it has another number, the member can dispute the new bill.',
+    'The invoice behind this was voided. Wait until the corrected invoice is recorded. If that changes the bill’s amount or due date, end this dispute without an amount. The member can then dispute the new bill.',
     'WAIT',
   ],
   ABOVE_DISPUTED: ['A dispute can’t make anybody owe more. Enter {most} at most.', 'amount'],

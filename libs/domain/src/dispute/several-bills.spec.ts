@@ -5,7 +5,7 @@ import { currentDueDate } from '../accounts/state/account';
 import { openItems } from '../accounts/state/balances';
 import { allItems } from '../accounts/state/items';
 import { ApproveHandOut, RecordHandOut, VoidInvoice } from '../kinds/bulk-purchase';
-import { Disputes, etb, memberId, morning, paper, PurchaseStory, treasurer } from '../testing';
+import { delegateOf, Disputes, etb, memberId, morning, paper, PurchaseStory, treasurer } from '../testing';
 
 const first = memberId(1);
 
@@ -138,22 +138,60 @@ describe.each([
   });
 });
 
-it.each([
-  ['the same number', 'A', 9_000, 4_000],
-  ['another number', 'B', 9_000, 4_000],
-  ['a higher amount', 'B', 9_400, 4_400],
-  ['a lower amount', 'B', 7_000, 4_000],
-])('A decision reaches a bill that was entered again during the dispute, with %s', (_title, number, birr, decided) => {
+it.each(['A', 'B'])('A decision reaches a bill that was entered again as %s during the dispute', (number) => {
   const { story, disputes, bills, opens, voids, overdue, owed } = delivered();
   const goods = bills('A', 9_000);
   story.wait(80);
   const dispute = opens('A');
   voids(goods);
-  bills(number, birr);
+  bills(number, 9_000);
+  expect(opens(number).refusal?.code).toBe('DISPUTED_ALREADY');
   disputes.decides(dispute, { amount: etb(0) });
-  expect(owed()).toBe(decided - 4_000);
+  expect(owed()).toBe(0);
   disputes.decides(dispute, { amount: etb(4_000) });
-  expect([owed(), overdue()]).toEqual([decided, 0]);
+  expect([owed(), overdue()]).toEqual([4_000, 0]);
   disputes.decides(dispute);
-  expect([owed(), overdue(), story.balance('loss'), story.world.startOver()]).toEqual([birr, 0, 0, []]);
+  expect([owed(), overdue(), story.balance('loss'), story.world.startOver()]).toEqual([9_000, 0, 0, []]);
+});
+
+describe.each([
+  ['is open', undefined],
+  ['was decided', 4_000],
+])('If a dispute %s, an amount is refused for a new bill that', (_state, decided) => {
+  it.each([
+    ['is higher', [9_400], 0],
+    ['has two invoices', [4_500, 4_500], 0],
+    ['is partly due anew', [9_000], 40],
+  ])('%s, and the member can dispute that bill', (_title, amounts, daysUntilEntry) => {
+    const { story, disputes, bills, opens, voids, owed } = delivered();
+    const goods = bills('A', 9_000);
+    const dispute = opens('A');
+    if (decided) disputes.decides(dispute, { amount: etb(decided) });
+    voids(goods);
+    story.wait(daysUntilEntry);
+    for (const [index, birr] of amounts.entries()) bills(`B${index}`, birr);
+    const before = owed();
+    const proposed = disputes.proposes(dispute, { amount: etb(3_000) });
+    expect([(proposed.refusal ?? disputes.approves(proposed).refusal)?.code, owed()]).toEqual(['BILL_VOIDED', before]);
+    if (!proposed.refusal) disputes.turnsDown(proposed);
+    disputes.decides(dispute);
+    const billed = owed();
+    expect(disputes.decides(opens('B0'), { amount: etb(0) }).refusal).toBeUndefined();
+    expect(owed()).toBeLessThan(billed);
+  });
+});
+
+it('A lifted reduction is due anew, although the new bill had a dispute of its own', () => {
+  const { story, disputes, bills, opens, lowers, voids, overdue, owed } = delivered();
+  const goods = bills('A', 9_000);
+  const dispute = lowers('A', 4_000);
+  voids(goods);
+  bills('B', 9_000);
+  disputes.withdraws(opens('B'), delegateOf(first));
+  story.pay(first, 4_000_00);
+  story.wait(80);
+  disputes.decides(dispute);
+  expect([owed(), overdue()]).toEqual([5_000, 0]);
+  const invoiced = story.world.log.findLast(({ type }) => type === 'DecisionInvoiced');
+  expect(invoiced?.data['memberInvoice']).toMatchObject({ total: etb(5_000), dueAt: daysAfter(story.world.now, 30) });
 });

@@ -1,7 +1,7 @@
 // Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's decision.
-import { accept, described, moneySchema, partId, refusals, type Policy } from '@jointly/kernel';
+import { accept, daysAfter, described, moneySchema, partId, refusals, type Policy } from '@jointly/kernel';
 import { isPrepayment } from '../accounts/rules/waiver';
-import { mayKeepBooks, type AssociationLookups } from '../authority';
+import { getRules, mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { idSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
@@ -41,14 +41,16 @@ export const InvoiceDecision = numbersCommand({
   type: 'InvoiceDecision',
   description: 'The system issues a credit note for what a decision on a dispute takes off a bill, or the opposite.',
   fields: { ...ofMember, itemId: idSchema, undoes: idSchema, amount: moneySchema },
+  lookups: (command) => ({ ...withAssociation(command), ...withLog(command) }),
   rules: [systemOnly],
-  decide: ({ data: { amount: total, ...data }, now }, numbers, known) => {
+  decide: ({ data: { amount: total, ...data }, now }, numbers, known: AssociationLookups & LogLookups) => {
     const billingId = partId('billing', data.itemId, data.enterpriseId);
     // The invoice for a prepayment follows later, and states the amount without the decision.
     const hasInvoices = numbers.actions.has(data.action.id) || isPrepayment(data.undoes);
     if (numbers.billings.has(billingId) || !hasInvoices) return accept();
     const lines = [{ kind: 'DECISION' as const, minor: total.minor }];
-    const memberInvoice = { billingId, deliveredAt: now, dueAt: now, lines, taxes: [], total };
+    const dueAt = total.minor > 0 ? daysAfter(now, getRules(known.association).paymentDueDays) : now;
+    const memberInvoice = { billingId, deliveredAt: now, dueAt, lines, taxes: [], total };
     return accept<InvoiceBookEvent>(
       { type: 'DecisionInvoiced', data: { ...data, memberInvoice } },
       numbering({ action: data.action, billingId, count: 1 }, numbers, known),

@@ -61,7 +61,7 @@ function inOrderOfDocument(items: Items, obligation: Obligation): Item[] {
     (item) => item.minor > 0 && (item.undoes === undefined || isRestored(item)),
   );
   const isPrepaid = (item: Item) => isPrepayment(debtIdOf(items, item));
-  // What could not return to its bill without making the member late follows as a bill of its own.
+  // A voided credit note restores a bill, and can also post a new one. Both come first, the newest before the others.
   const restoredFrom = debts.find(({ undoes }) => undoes !== undefined)?.nth ?? Infinity;
   return sortBy(debts, [
     (item) => Number(!isRestored(item) || item.nth < restoredFrom),

@@ -2,13 +2,19 @@
 // the bill is higher than the disputed one. So the decision's reduction shrinks by what the bill is lower, and grows
 // back when the bill does.
 import { sumBy } from 'es-toolkit';
-import { sumMinor } from '@jointly/kernel';
+import { ifSet, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { originalIdOf } from '../state/account';
+import { originalIdOf, type OpenAccount } from '../state/account';
 import { debtIdOf } from '../state/continued-bills';
 import { findDecisionId, isChangeByDispute, redatingId } from '../state/item-ids';
 import { itemsOfDecisions, type Item, type Items } from '../state/items';
-import { isBillTakenBack, isStandingDecision, reductionsOfDecision } from './dispute-reductions';
+import {
+  findBillToDecide,
+  isBillTakenBack,
+  isStandingDecision,
+  reductionsOfBill,
+  reductionsOfDecision,
+} from './dispute-reductions';
 import type { Obligation } from './obligation';
 import { billsForSameThing, documentsOf, isForSameThing, itemsForSameThing } from './same-thing';
 
@@ -74,3 +80,27 @@ export const decisionsOnBill = (items: Items, obligation: Obligation, billId: st
   listDecisions(items, obligation).filter((decision) =>
     listDecidedBills(items, obligation, decision).some(({ itemId }) => itemId === billId),
   );
+
+interface Disputed {
+  readonly lineId: string;
+  readonly minor: number;
+  /** The decision that stands so far, if there is one. */
+  readonly decisionId: string | undefined;
+}
+
+/**
+ * A decision changes one item. So a bill that was issued again must be one item with the disputed amount. After an
+ * earlier decision it can also be lower.
+ */
+export function canDecideAmount(account: OpenAccount, { lineId, minor, decisionId }: Disputed): boolean {
+  const { items, whose } = account;
+  const billId = findBillToDecide(items, lineId);
+  if (billId === undefined || billId === lineId) return billId === lineId;
+  const sizeOf = ({ itemId, left }: Item): number => left + sumBy(reductionsOfBill(items, itemId), (item) => item.left);
+  const { action, against, ...bill } = getOrThrow(items, billId);
+  const size = sizeOf(bill);
+  if (size >= minor || !action) return size === minor;
+  const obligation = { party: whose.party, itemId: billId, action, ...ifSet({ against }), corrects: true as const };
+  const decision = listDecisions(items, obligation).find(({ itemId }) => itemId === decisionId);
+  return decision !== undefined && sumBy(listDecidedBills(items, obligation, decision), sizeOf) === size;
+}
