@@ -264,6 +264,24 @@ const histories: Record<string, History> = {
     ],
     seed: 999985,
   },
+  'a billing between two entries of an invoice gives credit': {
+    seed: 947178,
+    steps: [
+      ['round', 'a member leaves the association', 377266, 'plainly'],
+      ['round', 'a member returns empties', 27080, 'without approval'],
+      ['machine', 'the funding is cancelled and begun again', 0, 'plainly'],
+    ],
+  },
+  'a prepayment is returned before a payment is entered late': {
+    seed: 0,
+    steps: [
+      ['campaign', 'the grant is withdrawn', 0, 'plainly'],
+      ['purchase', 'runs its course', 437303, 'plainly'],
+      ['sale', 'the buyer corrects its result', 74647, 'plainly'],
+      ['payments', 'a payment is entered late', 0, 'plainly'],
+      ['payments', 'most debts are paid', 232862, 'plainly'],
+    ],
+  },
 };
 
 it.each(Object.entries(histories))('The laws hold when %s', async (_title, history) => {

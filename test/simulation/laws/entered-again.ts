@@ -23,7 +23,10 @@ export const enteredAgain: Law = {
     const changed = plain.fork().step('the invoice is entered again', (fork) => enterAgain(fork, actionId), seed);
     if (hasOutdatedBills(plain, actionId) || isForgiven(plain, actionId) || movesCent(changed, plain, actionId)) return;
     const movesTrust =
-      holdsPrepayment(plain, actionId) || wasReplaced(changed, plain) || isPartlyDisputed(plain, actionId);
+      holdsPrepayment(plain, actionId) ||
+      wasReplaced(changed, plain) ||
+      wasSetOff(changed, plain) ||
+      isPartlyDisputed(plain, actionId);
     await requireSameFigures(changed, plain, movesTrust ? savingsAndDeeds : undefined);
   },
 };
@@ -64,11 +67,19 @@ function movesCent(changed: Play, plain: Play, actionId: string): boolean {
   return largestChange === 1 || largestChange === 2;
 }
 
+const listNewPostings = (changed: Play, plain: Play) =>
+  listPostings(changed.world).slice(listPostings(plain.world).length);
+
 /** Exception: a later invoice for the same cost that was approved beside the voided one takes over its due date. */
 const wasReplaced = (changed: Play, plain: Play): boolean =>
-  listPostings(changed.world)
-    .slice(listPostings(plain.world).length)
-    .some(({ itemId }) => itemId.endsWith('-redated'));
+  listNewPostings(changed, plain).some(({ itemId }) => itemId.endsWith('-redated'));
+
+/** Exception: a billing in between can give a member credit. What that was set off against stays settled. */
+const wasSetOff = (changed: Play, plain: Play): boolean =>
+  listNewPostings(changed, plain).some(
+    ({ party, amount, undoes, matches }) =>
+      party.kind === 'MEMBER' && amount.minor < 0 && !undoes && matches.length > 0,
+  );
 
 /** Exception: a dispute about one of a debt's items makes that a commitment of its own, and the new bill is one again. */
 function isPartlyDisputed({ world }: Play, actionId: string): boolean {

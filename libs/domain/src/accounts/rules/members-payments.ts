@@ -66,8 +66,13 @@ export function releaseLaterPayments(draft: Draft, { paidAt = '' }: { readonly p
 export function releaseLaterSetOffs(draft: Draft, billId: string, paymentId: string): void {
   const { paidAt = '', open } = draft.item(paymentId);
   for (const match of draft.getMatches(billId).slice(-mostReleased).toReversed()) {
-    const { kind, datedAt = '', guaranteed } = draft.item(match.credit);
-    const isLaterSetOff = match.debit === billId && kind === 'OBLIGATION' && datedAt > paidAt && !guaranteed;
+    const credit = draft.item(match.credit);
+    // An earlier payment is set off when a later credit frees it, as the return of a prepayment does.
+    const cause = draft.account.items.get(match.by);
+    const isLater = [credit, cause].some(
+      (item) => item?.kind === 'OBLIGATION' && item.minor < 0 && (item.datedAt ?? '') > paidAt,
+    );
+    const isLaterSetOff = match.debit === billId && isLater && !credit.guaranteed;
     // What an owner earns by its own use stays with that use.
     if (isLaterSetOff && ownCharges(draft.account.items, match.credit).length === 0)
       draft.reduce(match, open - draft.item(billId).open);
