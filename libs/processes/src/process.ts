@@ -23,7 +23,10 @@ export type Reaction = Pick<CommandRequest, 'type' | 'association' | 'data'>;
 /** Makes events of one stream lead to commands on others. */
 export interface ProcessManager {
   readonly name: string;
-  /** Must be pure: the same event gives the same reactions in the same order, in every build. */
+  /**
+   * Must be pure: the same event gives the same reactions in the same order, in every build. A later build may only add
+   * fields that the command lists in `foundByServer`.
+   */
   react(event: RecordedEvent): readonly Reaction[];
 }
 

@@ -119,7 +119,7 @@ export interface CommandDefinition<
   readonly mayBeRecordedLater?: true | undefined;
   /**
    * Fields that the server looks up, such as the present members. The mutation's input leaves them out, and a repeat
-   * may have other values in them.
+   * may have other values in them. A process's command also lists the fields that earlier releases did not send.
    */
   readonly foundByServer?: readonly string[] | undefined;
   /** Set if people send it only as a step of something else, such as deciding on a proposal. It has no mutation. */

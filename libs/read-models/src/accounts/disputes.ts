@@ -1,4 +1,4 @@
-// A dispute about a bill also puts the bills on hold that continue it.
+// A dispute about a bill also applies to the bills that continue it.
 import type { AccountTables } from './tables';
 
 /** Puts a bill and its successors on hold. Null releases them. */
