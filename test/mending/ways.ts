@@ -1,0 +1,26 @@
+// The ways in which a person mends a command that was sent by mistake.
+
+export interface Mending {
+  /** The commands that edit, correct or withdraw it. `RecordSaleDelivery.corrects` also names the field that does so. */
+  readonly commands?: readonly string[];
+  readonly isSentAgain?: true;
+  /** Why nobody may change it afterwards, or why there is nothing to change. */
+  readonly finalBecause?: string;
+  /** What can't be mended yet, for no good reason. The spec fails for it. */
+  readonly gap?: string;
+}
+
+/** Each command of an area, by its type. */
+export type Area = Readonly<Record<string, Mending>>;
+
+export const by = (...commands: [string, ...string[]]): Mending => ({ commands });
+
+/** The same command with the right values replaces the wrong one. Further commands may mend it too. */
+export const sentAgain = (...commands: string[]): Mending => ({ commands, isSentAgain: true });
+
+export const final = (finalBecause: string): Mending => ({ finalBecause });
+
+export const gap = (missing: string): Mending => ({ gap: missing });
+
+/** For a command that ends a joint action. */
+export const calledOff = final('Members are released and told. Only their new consent binds them again.');
