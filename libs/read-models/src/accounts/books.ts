@@ -9,9 +9,15 @@ import { moveToOpenYear } from './years/closings';
 export function enterIntoBooks(event: EventOfType<'ItemPosted'>, tables: AccountTables): void {
   const { occurredAt: at, data } = event;
   // `book` is null for the association's own book.
-  const { book = null, itemId, action, lines, amount } = data;
+  const { book = null, itemId, action, undoes, lines, amount } = data;
   const { datedAt, belongsAt } = moveToOpenYear(getAccountingDate(event), event, tables);
   const day = localDay(datedAt, tables);
   const entry = { book, at, datedAt, belongsAt, day, kind: classifyItem(data), itemId, actionId: action?.id ?? null };
-  for (const line of lines) tables.entries.append({ ...entry, ...line, currency: amount.currency });
+  const originalId = undoes === undefined ? null : findOriginalId(undoes, tables);
+  for (const line of lines) tables.entries.append({ ...entry, ...line, originalId, currency: amount.currency });
+}
+
+function findOriginalId(itemId: string, tables: AccountTables): string {
+  const { undoesId } = tables.items.getOrThrow(itemId);
+  return undoesId === null ? itemId : findOriginalId(undoesId, tables);
 }

@@ -43,24 +43,9 @@ export interface CashBookRequest extends Pick<InBook, 'book' | 'datedFrom' | 'da
   readonly account?: MoneyAccount;
 }
 
-/** The entries of the money accounts. */
-function selectEntries(reader: Reader<typeof accounts>, { book, account }: CashBookRequest) {
+export function selectMoneyEntries(reader: Reader<typeof accounts>, { book, account }: CashBookRequest) {
   const names = account ? [account.toLowerCase()] : ['bank', 'cash', 'mobile'];
-  return reader
-    .from('entries', { book: book ?? null, account: names })
-    .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId', 'account', 'minor', 'currency']);
-}
-
-/** What came in and what went out, in minor units. A transfer between two of the accounts asked for is neither. */
-export function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
-  const lines = selectEntries(reader, request)
-    .where(isWithin(request))
-    .select(sql<number>`sum(minor)`.as('net'))
-    .groupBy('sequence');
-  return reader
-    .fromResult(lines.as('lines'))
-    .select([sql<number>`total(max(net, 0))`.as('received'), sql<number>`total(max(-net, 0))`.as('paid')])
-    .executeTakeFirstOrThrow();
+  return reader.from('entries', { book: book ?? null, account: names });
 }
 
 /** The lines by their accounting days. Those of one day are in the order of posting. */
@@ -69,7 +54,9 @@ export async function readCashBook(
   page: PageRequest,
   request: CashBookRequest,
 ): Promise<Page<CashBookLine>> {
-  const entries = selectEntries(reader, request);
+  const entries = selectMoneyEntries(reader, request)
+    .select(['sequence', 'at', 'datedAt', 'day', 'kind', 'itemId', 'actionId'])
+    .select(['account', 'minor', 'currency']);
   const withBalances = entries.select(
     sql<number>`sum(minor) over (partition by account order by day, sequence)`.as('balance'),
   );

@@ -77,6 +77,8 @@ export interface EntryRow extends DatedRow {
   readonly day: string;
   readonly kind: AccountItemKind;
   readonly itemId: string;
+  /** For a reversal: the item that it takes back or restores. */
+  readonly originalId: string | null;
   readonly actionId: string | null;
   readonly currency: string;
 }

@@ -20,6 +20,7 @@ export const tables = {
       'day',
       'kind',
       'itemId',
+      'originalId',
       'actionId',
       'minor',
       'currency',

@@ -44,8 +44,18 @@ export const cashBook = defineField('Query', 'cashBook', {
 });
 
 const totalsShape = defineDocument('CashBookTotals', 'The sums of a cash book’s lines.', {
-  received: described(moneySchema, 'The money that came in.'),
-  paid: described(moneySchema, 'The money that went out.'),
+  received: described(moneySchema, 'All lines that raised the balances, including opening balances and reversals.'),
+  paid: described(moneySchema, 'All lines that lowered them.'),
+  moneyIn: described(
+    moneySchema,
+    'The money that came in, without opening balances, reversals and what they took back. A closed year keeps its figure.',
+  ),
+  moneyOut: described(moneySchema, 'The money that went out, counted in the same way.'),
+  openingBalances: described(moneySchema, 'The opening balances that are dated in the period.'),
+  corrections: described(
+    moneySchema,
+    'What reversals and reversed entries changed. It is zero if both are in the period. The balances change by `openingBalances` + `moneyIn` − `moneyOut` + `corrections`.',
+  ),
 });
 
 export const cashBookTotals = defineField('Query', 'cashBookTotals', {

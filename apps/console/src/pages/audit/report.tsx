@@ -57,11 +57,11 @@ const totalsDocument = graphql(
         }
       }
       cashBookTotals(periodStartsAt: $start, periodEndsAt: $end) {
-        received {
+        moneyIn {
           amount
           currency
         }
-        paid {
+        moneyOut {
           amount
           currency
         }
@@ -130,8 +130,8 @@ async function loadMoney(visit: AuditVisit, start: string, end: string) {
         of={[
           ...savingLines(visit, results!.total),
           [t('results.trust.kept'), t('results.share', results!.total.kept)],
-          [t('money.cashBook.received'), cashBookTotals!.received],
-          [t('money.cashBook.paid'), cashBookTotals!.paid],
+          [t('money.cashBook.received'), cashBookTotals!.moneyIn],
+          [t('money.cashBook.paid'), cashBookTotals!.moneyOut],
           ...(books ? [...listFigures(visit, books), [t('report.books.reserves'), books.reserves] as const] : []),
         ]}
       />

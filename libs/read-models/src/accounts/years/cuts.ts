@@ -16,7 +16,7 @@ export interface YearCuts {
 }
 
 /** The cut at the boundary of a year, as the book stands now. */
-function cutAt(until: Instant, years: BookYears): Cut {
+export function cutAt(until: Instant, years: BookYears): Cut {
   return { until, sequence: standingClosings(years).find(({ endsAt }) => until <= endsAt)?.sequence ?? null };
 }
 

@@ -36,11 +36,19 @@ const balancesDocument = graphql(`
 const totalsDocument = graphql(`
   query CashBookTotals($book: ID, $account: MoneyAccount, $start: DateTime, $end: DateTime) {
     cashBookTotals(book: $book, account: $account, periodStartsAt: $start, periodEndsAt: $end) {
-      received {
+      moneyIn {
         amount
         currency
       }
-      paid {
+      moneyOut {
+        amount
+        currency
+      }
+      openingBalances {
+        amount
+        currency
+      }
+      corrections {
         amount
         currency
       }

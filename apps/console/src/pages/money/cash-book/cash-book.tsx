@@ -32,12 +32,7 @@ export async function cashBook(visit: MemberVisit, book: Book): Promise<PageCont
       <OnHand balances={data.onHand} />
       {waiting.length > 0 && <WaitingEntries book={book} rows={waiting} />}
       {!data.isEmpty && <PeriodForm usual={data.usual} />}
-      {!data.isEmpty && data.totals && (
-        <Stats>
-          <Stat label={t('money.cashBook.received')} value={data.totals.received} unit="" />
-          <Stat label={t('money.cashBook.paid')} value={data.totals.paid} unit="" />
-        </Stats>
-      )}
+      {!data.isEmpty && data.totals && <Totals totals={data.totals} />}
       <Table
         name={t('money.tabs.cashBook')}
         rows={data.isEmpty ? [] : buildRows(visit, data)}
@@ -77,6 +72,20 @@ function OnHand({ balances }: { readonly balances: Balances }) {
 }
 
 type Loaded = Awaited<ReturnType<typeof loadCashBook>>;
+
+/** Together, these figures lead from the first balance of the period to the last. */
+function Totals({ totals }: { readonly totals: NonNullable<Loaded['totals']> }) {
+  const { t } = useVisit();
+  const { moneyIn, moneyOut, openingBalances, corrections } = totals;
+  return (
+    <Stats>
+      <Stat label={t('money.cashBook.received')} value={moneyIn} unit="" />
+      <Stat label={t('money.cashBook.paid')} value={moneyOut} unit="" />
+      {!isZero(openingBalances) && <Stat label={t('opening.page')} value={openingBalances} unit="" />}
+      {!isZero(corrections) && <Stat label={t('money.cashBook.corrections')} value={corrections} unit="" />}
+    </Stats>
+  );
+}
 
 /** An account without money and without a line gets no column, unless that would leave none. */
 function accountsInUse({ accounts, lines, opening, closing }: Loaded) {

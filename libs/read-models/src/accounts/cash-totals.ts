@@ -1,0 +1,59 @@
+// The totals of a cash book. Every page and report that says how much money came in or went out takes it from here.
+import { sql } from 'kysely';
+import type { Reader } from '../reader';
+import { selectMoneyEntries, type CashBookRequest } from './cash-book';
+import { isWithin } from './conditions';
+import type { accounts } from './projection';
+import { cutAt } from './years/cuts';
+import { YearQueries } from './years/queries';
+
+/** The number of the event that closed the year in which the period ends. Later reversals don't change its totals. */
+async function findClosing(reader: Reader<typeof accounts>, { book, datedUntil }: CashBookRequest) {
+  return datedUntil ? cutAt(datedUntil, await new YearQueries(reader, book ?? null).years()).sequence : null;
+}
+
+/** The items that are reversed and not restored. */
+const selectReversed = (reader: Reader<typeof accounts>, request: CashBookRequest, closedBy: number | null) =>
+  selectMoneyEntries(reader, request)
+    .where('originalId', 'is not', null)
+    .where('sequence', '<', closedBy ?? Number.MAX_SAFE_INTEGER)
+    .select('originalId')
+    .groupBy('originalId')
+    // Reversals alternate: the first takes an item back, and the second restores it.
+    .having(sql<boolean>`count(distinct sequence) % 2 = 1`);
+
+/** Before there were opening lists, an opening balance was a transfer from the reserve or from the losses. */
+const selectOpeningTransfers = (reader: Reader<typeof accounts>, { book }: CashBookRequest) =>
+  reader
+    .from('entries', { book: book ?? null, account: ['reserve', 'loss'], kind: 'TRANSFER' })
+    .where('minor', '<', 0)
+    .select('sequence');
+
+/**
+ * The totals in minor units. `received` and `paid` add up all lines. The other four count each line once, so the balances
+ * change by `openingBalances + moneyIn - moneyOut + corrections`. A transfer between the accounts asked for is in none.
+ */
+export async function sumCashBook(reader: Reader<typeof accounts>, request: CashBookRequest) {
+  const reversed = selectReversed(reader, request, await findClosing(reader, request));
+  const lines = selectMoneyEntries(reader, request)
+    .where(isWithin(request))
+    .select(sql<number>`sum(minor)`.as('net'))
+    .select(
+      sql<string>`CASE
+        WHEN "originalId" IS NOT NULL OR "itemId" IN ${reversed} THEN 'correction'
+        WHEN kind = 'OPENING' OR sequence IN ${selectOpeningTransfers(reader, request)} THEN 'opening'
+        ELSE 'money' END`.as('part'),
+    )
+    .groupBy('sequence');
+  return reader
+    .fromResult(lines.as('lines'))
+    .select([
+      sql<number>`total(max(net, 0))`.as('received'),
+      sql<number>`total(max(-net, 0))`.as('paid'),
+      sql<number>`total(max(net, 0)) FILTER (WHERE part = 'money')`.as('moneyIn'),
+      sql<number>`total(max(-net, 0)) FILTER (WHERE part = 'money')`.as('moneyOut'),
+      sql<number>`total(net) FILTER (WHERE part = 'opening')`.as('openingBalances'),
+      sql<number>`total(net) FILTER (WHERE part = 'correction')`.as('corrections'),
+    ])
+    .executeTakeFirstOrThrow();
+}
