@@ -23,7 +23,7 @@ export const selling: Area = {
   FoundConsortium: final('It carries out what the founders signed. Only their meeting can dissolve the consortium.'),
   RegisterConsortium: gap('A wrong registration number or paper can’t be corrected.'),
   AgreeToShareTransfer: gap('The seller can’t withdraw its agreement before the consortium decides.'),
-  LeaveConsortium: gap('A member can’t withdraw its notice while the notice period runs.'),
+  LeaveConsortium: by('LeaveConsortium.stays', 'SignStatutes'),
   RecordRelation: sentAgain(),
   RecordGuaranteedDebt: sentAgain(),
   CallGuarantee: gap('A creditor’s claim with a wrong amount can’t be corrected.'),
