@@ -8,7 +8,7 @@ import { brokenForm, readText } from './forms/form-text';
 import { renderPage, type PageContent } from './frame';
 import { asset, assets } from './look/assets';
 import { loadMember } from './member';
-import { pages } from './pages';
+import { declaredForms, pages } from './pages';
 import { signIn, enterByLink } from './pages/sign-in/enter';
 import { choiceOfFirm } from './pages/sign-in/choose-firm';
 import { myDay } from './pages/tasks/my-day';
@@ -26,7 +26,7 @@ import { Formatter } from './texts/formatter';
 import { countOfTasks } from './parts/tasks/own';
 import { markingSent, readSentSheets } from './sent-sheets';
 import { sentTo } from './sent-to';
-import { findMutation, sendForm } from './forms/send-form';
+import { findDeclaration, sendForm } from './forms/send-form';
 import { withKeptValues } from './forms/kept-values';
 import { withAllSelected } from './forms/requests';
 import { sectionsFor } from './components/shell/sections';
@@ -122,8 +122,9 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   if (form?.has('sentSheet')) return markingSent(member, form);
   // The field `do` names the mutation, and `then` the next page. A form can also be sent with the button `ask`, which
   // only asks for a price. Then no mutation is sent.
-  const mutation = form && !form.has('ask') ? findMutation(member, form) : undefined;
-  const sent = form && mutation ? await sendForm(server, member, form, mutation) : undefined;
+  const sender = { server, member, forms: declaredForms };
+  const declaration = form && !form.has('ask') ? findDeclaration(sender, form) : undefined;
+  const sent = form && declaration ? await sendForm(sender, form, declaration) : undefined;
   // A secret is shown in this answer, since a redirect would have to keep it somewhere.
   const secret = sent?.secret;
   if (form && sent?.reasons.length === 0 && !secret)

@@ -1,7 +1,7 @@
 import { NestFactory } from '@nestjs/core';
 import { GraphQLSchemaBuilderModule, GraphQLSchemaFactory } from '@nestjs/graphql';
 import type { Type } from '@nestjs/common';
-import { lexicographicSortSchema, printSchema } from 'graphql';
+import { lexicographicSortSchema, printSchema, type GraphQLSchema } from 'graphql';
 import { AppModule } from '../app.module';
 import { completeObjectTypes } from '../core/graphql/types/output';
 import { completeSchema } from '../core/graphql/execution/complete-schema';
@@ -11,13 +11,15 @@ import { listDerivedFields } from '../core/graphql/derived-fields';
 const classesIn = (module: Type, list: 'imports' | 'providers'): Type[] =>
   ((Reflect.getMetadata(list, module) ?? []) as unknown[]).filter((one): one is Type => typeof one === 'function');
 
-/** The schema as text, in an order that does not depend on the order of the code. */
-export async function schemaText(): Promise<string> {
+/** The schema, in an order that does not depend on the order of the code. */
+export async function buildSortedSchema(): Promise<GraphQLSchema> {
   const providers = classesIn(AppModule, 'imports').flatMap((module) => classesIn(module, 'providers'));
   providers.push(...listDerivedFields());
   const builder = await NestFactory.createApplicationContext(GraphQLSchemaBuilderModule, { logger: ['error'] });
   completeObjectTypes();
   const schema = await builder.get(GraphQLSchemaFactory).create([...providers]);
   await builder.close();
-  return `${printSchema(lexicographicSortSchema(completeSchema(schema)))}\n`;
+  return lexicographicSortSchema(completeSchema(schema));
 }
+
+export const schemaText = async (): Promise<string> => `${printSchema(await buildSortedSchema())}\n`;

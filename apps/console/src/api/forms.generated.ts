@@ -1,4 +1,4 @@
-// Written by `npm run generated`, from schema.graphql and the forms of the pages. See apps/console/write-forms.mjs.
+// Written by `npm run generated`, from the API's schema and the declared forms. See apps/console/write-forms.mjs.
 import type { InputField } from './input-field';
 
 type Fields = readonly InputField[];
@@ -91,7 +91,7 @@ const AccessRulesInput: Fields = [
   { name: 'horizonDays', type: 'Int', isRequired: true },
   { name: 'isBilledAsBooked', type: 'Boolean' },
   { name: 'isInvoicedMonthly', type: 'Boolean' },
-  { name: 'lateReleaseOutcome', type: 'Decimal', isRequired: true },
+  { name: 'lateReleaseOutcome', type: 'Decimal', isRequired: true, isShare: true },
   { name: 'maximumMinutes', type: 'Int', isRequired: true },
   { name: 'minimumMinutes', type: 'Int', isRequired: true },
   { name: 'noShowMinutes', type: 'Int', isRequired: true },
@@ -285,7 +285,7 @@ const CountedWeight = ['FIRST', 'SECOND'];
 const OverpaidAdvance = ['KEPT', 'OWED'];
 const RejectBearer = ['DELIVERERS', 'GRADE'];
 const SaleTermsInput: Fields = [
-  { name: 'advance', type: 'Decimal' },
+  { name: 'advance', type: 'Decimal', isShare: true },
   { name: 'advancesFrom', type: 'AdvanceSource', defaultValue: 'BUYER', codes: AdvanceSource },
   { name: 'countedWeight', type: 'CountedWeight', defaultValue: 'FIRST', codes: CountedWeight },
   { name: 'grades', type: 'String', isRequired: true, isList: true },
@@ -333,7 +333,7 @@ const ArticleInput: Fields = [
   { name: 'caseSize', type: 'Decimal', isRequired: true },
   { name: 'code', type: 'String', isRequired: true },
   { name: 'deposit', type: 'UnitPriceInput', fields: UnitPriceInput },
-  { name: 'depositTaxRate', type: 'Decimal' },
+  { name: 'depositTaxRate', type: 'Decimal', isShare: true },
   { name: 'name', type: 'String', isRequired: true },
   { name: 'priceAlone', type: 'UnitPriceInput', fields: UnitPriceInput },
   { name: 'section', type: 'String' },
@@ -353,7 +353,7 @@ const PaymentTime = ['BEFORE_LOADING', 'IN_30_DAYS', 'IN_60_DAYS', 'ON_DELIVERY'
 const SupplyTermsInput: Fields = [
   { name: 'ceiling', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'expiresAt', type: 'DateTime', isRequired: true },
-  { name: 'fillFrom', type: 'Decimal', defaultValue: '1' },
+  { name: 'fillFrom', type: 'Decimal', isShare: true, defaultValue: '1' },
   { name: 'freeFrom', type: 'MoneyInput', fields: MoneyInput },
   { name: 'freight', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'freightBy', type: 'FreightBasis', defaultValue: 'VALUE', codes: FreightBasis },
@@ -674,8 +674,8 @@ export const forms = {
     { name: 'disclosure', type: 'Disclosure', codes: Disclosure },
     { name: 'financialYearStartMonth', type: 'Int' },
     { name: 'graceDays', type: 'Int' },
-    { name: 'invoiceTolerance', type: 'Decimal' },
-    { name: 'minimumMembershipShare', type: 'Decimal' },
+    { name: 'invoiceTolerance', type: 'Decimal', isShare: true },
+    { name: 'minimumMembershipShare', type: 'Decimal', isShare: true },
     { name: 'networkNames', type: 'NetworkNames', codes: NetworkNames },
     { name: 'paymentDueDays', type: 'Int' },
     { name: 'paymentReference', type: 'MoneyInput', fields: MoneyInput },
@@ -683,7 +683,7 @@ export const forms = {
     { name: 'reliabilityHalfLifeDays', type: 'Int' },
     { name: 'reliabilityMinimumMonths', type: 'Int' },
     { name: 'reliabilityMinimumObservations', type: 'Int' },
-    { name: 'salesTax', type: 'Decimal' },
+    { name: 'salesTax', type: 'Decimal', isShare: true },
     { name: 'sealedBidsAbove', type: 'MoneyInput', fields: MoneyInput },
     { name: 'smallDifferenceLimit', type: 'MoneyInput', fields: MoneyInput },
   ] as Fields,

@@ -2,10 +2,9 @@ import type { WithActions } from './declared';
 import { forms } from './forms.generated';
 import type { InputField } from './input-field';
 
-/** A mutation that has a form. After writing the first form for one, run `npm run generated`. */
+/** A mutation that has a form. Declare it with `defineForm`, and run `npm run generated`. */
 export type Mutation = keyof typeof forms;
 
-/** Only mutations that have a form are sent, whatever a browser asks for. */
 export const hasForm = (name: string): name is Mutation => Object.hasOwn(forms, name);
 
 /** Whether the viewer may send this mutation now. */

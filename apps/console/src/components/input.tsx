@@ -29,8 +29,6 @@ export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
   readonly unitFrom?: string;
   /** For a moment: people enter only a day, and the form sends its start or its end. */
   readonly day?: 'start' | 'end';
-  /** For a fraction that the schema does not describe as one. People type it as "50" or "50%". */
-  readonly isShare?: boolean | undefined;
 }
 
 /**
@@ -48,7 +46,6 @@ export function Input({
   unit,
   unitFrom,
   day,
-  isShare,
   ...rest
 }: InputProps) {
   const { t, format } = useVisit();
@@ -76,7 +73,7 @@ export function Input({
   );
   const plain = given as string | undefined;
   if (rest.options) return <Field {...field} value={plain} />;
-  if (isShare ?? declared.isShare)
+  if (declared.isShare)
     return <Field type="decimal" {...field} name={`${name}.percent`} value={plain && format.typedPercent(plain)} />;
   switch (declared.type) {
     case 'Decimal':

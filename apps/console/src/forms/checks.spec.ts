@@ -1,4 +1,4 @@
-import '../pages';
+import { declaredForms } from '../pages';
 import { noMore, visitBy } from '../shown-pages.fixture';
 import { runChecks } from './checks';
 import { findOpenQuestions } from './questions';
@@ -6,7 +6,7 @@ import { splitIntoRequests, toForm } from './requests';
 import type { Mutation } from '../api/mutations';
 
 const check = async (mutation: Mutation, fields: Readonly<Record<string, string>>) =>
-  runChecks(mutation, toForm(Object.entries(fields)), visitBy([]));
+  runChecks(declaredForms.get(mutation) as never, toForm(Object.entries(fields)), visitBy([]));
 
 const requestsAfter = async (...form: Parameters<typeof check>) =>
   splitIntoRequests((await check(...form)) as FormData);
@@ -30,7 +30,11 @@ it.each([
 ])('A supplier or buyer is asked about if its name is there already: %s', async (name, codes) => {
   const nodes = [null, 'Cafe Union'].map((known) => ({ id: 'supplier_1', name: known, status: 'ACTIVE' }));
   const visit = visitBy(['TREASURER'], () => ({ suppliers: { nodes, pageInfo: noMore } }));
-  const asked = await findOpenQuestions('registerSupplier', toForm([['name', name]]), visit);
+  const asked = await findOpenQuestions(
+    declaredForms.get('registerSupplier') as never,
+    toForm([['name', name]]),
+    visit,
+  );
   expect(asked.map(({ code }) => code)).toEqual(codes);
 });
 

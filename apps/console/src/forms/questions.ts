@@ -2,8 +2,8 @@
 import { flatMapAsync, uniqBy } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { groupBy } from '@jointly/kernel';
-import type { Mutation } from '../api/mutations';
 import type { MemberVisit } from '../visit';
+import type { FormDeclaration } from './define-form';
 import { questionsAboutFigures } from './far-off';
 
 /** Its text is `formError.<code>`, and that of its tick box `frame.confirm.<code>`. */
@@ -11,13 +11,6 @@ export interface Question extends Refusal {
   /** What a tick agrees to, such as this amount from this member. If it changes, the question comes again. */
   readonly answer: string;
 }
-
-type Ask = (form: FormData, visit: MemberVisit) => Question[] | Promise<Question[]>;
-
-const asked: (readonly [Mutation, Ask])[] = [];
-
-/** As a check does, it runs on every form for this mutation. The form needs no field for the answer. */
-export const askBefore = (mutation: Mutation, ask: Ask): void => void asked.push([mutation, ask]);
 
 /** @param values the values in its text */
 export const question = (code: string, answer: string, values: Record<string, string>, path?: string): Question => ({
@@ -32,8 +25,12 @@ export const question = (code: string, answer: string, values: Record<string, st
  * All questions about a form, one for each field at most. There are none if the person has agreed to each of them. The
  * form's field `asked` gets the value of each tick box: a code and the answers to it.
  */
-export async function findOpenQuestions(mutation: Mutation, form: FormData, visit: MemberVisit): Promise<Question[]> {
-  const own = await flatMapAsync(asked, async ([name, ask]) => (name === mutation ? ask(form, visit) : []));
+export async function findOpenQuestions(
+  declaration: FormDeclaration,
+  form: FormData,
+  visit: MemberVisit,
+): Promise<Question[]> {
+  const own = await flatMapAsync(declaration.questions, async (ask) => ask(form, visit));
   const questions = uniqBy([...own, ...questionsAboutFigures(form, visit.format)], ({ path, code }) => path ?? code);
   const agreed = form.getAll('agreed').flatMap((value) => (value as string).split(' '));
   const toWord = ({ answer }: Question) => encodeURI(answer);

@@ -15,7 +15,7 @@
  *                              It is sent if it is chosen or has a quantity. `each..3.do` is its own mutation
  *   isOneRequest               sends all rows at once, where a second request would do the same thing twice
  *
- * What only one form needs belongs in its check: see `defineCheck`.
+ * What only one form needs belongs in its check: see `defineForm`.
  */
 import { chunk } from 'es-toolkit';
 import { parsedField, readText } from './form-text';

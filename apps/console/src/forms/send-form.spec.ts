@@ -1,6 +1,10 @@
+import { declaredForms } from '../pages';
 import { visitBy } from '../shown-pages.fixture';
 import { toForm } from './requests';
-import { findMutation } from './send-form';
+import { findDeclaration } from './send-form';
+
+const findMutation = (member: typeof coordinator, form: FormData) =>
+  findDeclaration({ member, forms: declaredForms }, form)?.mutation;
 
 const coordinator = visitBy(['COORDINATOR']);
 const withoutRole = visitBy([], undefined, { who: { association: null } });
@@ -11,7 +15,7 @@ it.each([
   ['registerPerson', false],
   ['constructor', false],
   ['', false],
-])('findMutation accepts the form name "%s" only if a page has a form for it: %s', (name, isSent) => {
+])('The mutation "%s" is sent only if its form is declared: %s', (name, isSent) => {
   expect(findMutation(coordinator, toForm([['do', name]]))).toBe(isSent ? name : undefined);
 });
 

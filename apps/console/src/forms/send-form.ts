@@ -1,17 +1,27 @@
 // Sends the forms of an association's pages to the API.
 import type { Refusal, Sent, Server } from '@jointly/console-contract';
-import { hasForm, type Mutation } from '../api/mutations';
 import { takesPart, type MemberVisit } from '../visit';
 import { runChecks } from './checks';
+import type { DeclaredForms, FormDeclaration } from './define-form';
 import { parsedField, readText } from './form-text';
 import { findOpenQuestions } from './questions';
 import { readerFor } from './reader';
 import { splitIntoRequests, toForm } from './requests';
 
-/** The mutation in the field `do`, if browsers may send it. People without a role can only sign out. */
-export function findMutation(member: MemberVisit, form: FormData): Mutation | undefined {
+/** What sending a form needs beside the form. */
+export interface Sender {
+  readonly server: Server;
+  readonly member: MemberVisit;
+  readonly forms: DeclaredForms;
+}
+
+/** The declaration of the mutation in the field `do`, if it has one. People without a role can only sign out. */
+export function findDeclaration(
+  { member, forms }: Omit<Sender, 'server'>,
+  form: FormData,
+): FormDeclaration | undefined {
   const name = readText(form, 'do');
-  return hasForm(name) && (takesPart(member) || name === 'signOutEverywhere') ? name : undefined;
+  return takesPart(member) || name === 'signOutEverywhere' ? forms.get(name) : undefined;
 }
 
 interface Outcome extends Pick<Sent, 'awaitsApproval'> {
@@ -21,21 +31,18 @@ interface Outcome extends Pick<Sent, 'awaitsApproval'> {
 }
 
 /** Runs the form's checks, and sends the form to the API, or the rows that were chosen in it. */
-export async function sendForm(
-  server: Server,
-  member: MemberVisit,
-  form: FormData,
-  mutation: Mutation,
-): Promise<Outcome> {
-  const checked = await runChecks(mutation, form, member);
+export async function sendForm(sender: Sender, form: FormData, declaration: FormDeclaration): Promise<Outcome> {
+  const { server, member } = sender;
+  const checked = await runChecks(declaration, form, member);
   if (!(checked instanceof FormData)) return { reasons: [checked] };
-  const questions = await findOpenQuestions(mutation, form, member);
+  const questions = await findOpenQuestions(declaration, form, member);
   if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
   for (const request of splitIntoRequests(checked)) {
     // A row can have a mutation of its own, which stands before that of the form.
-    const sent = await server.act(findMutation(member, request) ?? mutation, request, readerFor(member.format));
+    const { mutation } = findDeclaration(sender, request) ?? declaration;
+    const sent = await server.act(mutation, request, readerFor(member.format));
     // Of several requests, a certain `true` outweighs `'unknown'`.
     if (sent.awaitsApproval && awaitsApproval !== true) awaitsApproval = sent.awaitsApproval;
     if (sent.secret) return { reasons, awaitsApproval, secret: sent.secret };
@@ -45,16 +52,16 @@ export async function sendForm(
       reasons.push({ ...reason, about: request === checked ? undefined : nameRow(request, reason) });
   }
   if (reasons.length > 0 || awaitsApproval || !form.has('followUp')) return { reasons, awaitsApproval };
-  return sendFollowUp(server, member, form);
+  return sendFollowUp(sender, form);
 }
 
 /** Takes the step of a `FollowUpButton`. The form itself is saved, so nothing is refused any more. */
-async function sendFollowUp(server: Server, member: MemberVisit, form: FormData): Promise<Outcome> {
-  const { t, format } = member;
+async function sendFollowUp(sender: Sender, form: FormData): Promise<Outcome> {
+  const { t, format } = sender.member;
   const next = toForm(Object.entries(parsedField(form.get('followUp'))).map(([name, value]) => [name, String(value)]));
   next.set('idempotencyKey', `${readText(form, 'idempotencyKey')}-next`);
-  const mutation = findMutation(member, next);
-  const sent: Outcome = mutation ? await sendForm(server, member, next, mutation) : { reasons: [] };
+  const declaration = findDeclaration(sender, next);
+  const sent: Outcome = declaration ? await sendForm(sender, next, declaration) : { reasons: [] };
   const why = sent.reasons.map((reason) => format.withMoments(t.refusal(reason))).join(' ');
   if (why) form.set('notice.done', t('frame.followUpRefused', { why }));
   else for (const name of ['do', 'then', 'notice.done']) if (next.has(name)) form.set(name, readText(next, name));

@@ -1,3 +1,4 @@
+import { collectForms } from '../forms/define-form';
 import { route, needsId, type Page } from '../page';
 import { isOnlyAuditor } from '../visit';
 import { actions } from './actions';
@@ -31,7 +32,20 @@ import { people } from './settings';
 import { devices } from './settings/devices';
 import { equipment } from './shared-asset';
 import { tasks } from './tasks';
-import '../parts/prices-alone/questions';
+import { auditForms } from './audit/forms';
+import { bulkPurchaseForms } from './bulk-purchase/forms';
+import { campaignForms } from './campaign/forms';
+import { consortiumForms } from './consortium/forms';
+import { jointSaleForms } from './joint-sale/forms';
+import { memberForms } from './members/forms';
+import { moneyForms } from './money/forms';
+import { orderRoundForms } from './order-round/forms';
+import { programmeForms } from './programme/forms';
+import { qualityMarkForms } from './quality-mark/forms';
+import { settingsForms } from './settings/forms';
+import { sharedAssetForms } from './shared-asset/forms';
+import { approvalForms } from '../parts/approvals/forms';
+import { fundingForms } from '../parts/funding/forms';
 
 /** Pages by the first part of their path within an association. Some addresses lead into two folders. */
 export const pages: Readonly<Record<string, Page>> = {
@@ -66,3 +80,21 @@ export const pages: Readonly<Record<string, Page>> = {
   members,
   audit,
 };
+
+/** The mutations that browsers may send. */
+export const declaredForms = collectForms([
+  ...auditForms,
+  ...bulkPurchaseForms,
+  ...campaignForms,
+  ...consortiumForms,
+  ...jointSaleForms,
+  ...memberForms,
+  ...moneyForms,
+  ...orderRoundForms,
+  ...programmeForms,
+  ...qualityMarkForms,
+  ...settingsForms,
+  ...sharedAssetForms,
+  ...approvalForms,
+  ...fundingForms,
+]);

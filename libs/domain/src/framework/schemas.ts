@@ -122,6 +122,8 @@ export const refusalCodeSchema = Type.String({ title: 'UserErrorCode', pattern: 
 
 export const shareSchema = Type.String({
   title: 'Decimal',
+  // Forms take a decimal with this mark as a percentage.
+  isShare: true,
   pattern: '^(0(\\.\\d{1,6})?|1)$',
   must: 'be a share from 0 to 1 with 6 decimals at most, such as "0.5"',
 });

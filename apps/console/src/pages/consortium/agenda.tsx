@@ -3,7 +3,7 @@ import { Card, Checkbox, CheckboxWithFields, Hidden, Input, showsNextRow, Stack 
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 import { MotionField, listMotions } from './motion-fields';
-import { checkBefore } from '../../forms/checks';
+import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 
 const offices = ['CHAIR', 'MANAGER', 'TREASURER', 'BOARD'] as const;
@@ -12,13 +12,13 @@ const freeItems = 10;
 const rowAt = (place: number): string => `each.agenda.${place}.`;
 
 /** A free item is chosen by writing it. Its field `ifFilled` has the choice. */
-checkBefore('callMeeting', (form) => {
+export const chooseWrittenItems: Check = (form) => {
   for (const [name, choice] of [...form]) {
     const row = /^(.*)ifFilled$/.exec(name)?.[1];
     if (row && readText(form, `${row}text`).trim()) form.set(row, choice);
   }
   return form;
-});
+};
 
 /** Elections come after the other decisions, so that a seat that a dismissal frees can be filled. */
 export function Agenda({ of }: { readonly of: MeetingCallData }) {

@@ -23,7 +23,7 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
         ))}
       </FieldGroup>
       <Input name="terms.target" unitFrom="item.unit" label={t('sale.open.target')} />
-      <Input name="terms.advance" label={t('sale.open.advance')} hint={t('sale.open.advanceHint')} isShare />
+      <Input name="terms.advance" label={t('sale.open.advance')} hint={t('sale.open.advanceHint')} />
       <Input
         name="terms.priceAlone"
         label={t('sale.open.priceAlone')}

@@ -2,7 +2,8 @@
 import { graphql, type ResultRow } from '../../api/graphql';
 import { Badge, Card, EmptyState, FieldGroup, Form, Input, loadPage, Table, type Column } from '../../components';
 import { readText } from '../../forms/form-text';
-import { askBefore, question } from '../../forms/questions';
+import type { Ask } from '../../forms/define-form';
+import { question } from '../../forms/questions';
 import type { PageContent } from '../../frame';
 import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
@@ -37,11 +38,11 @@ type Supplier = ResultRow<typeof document, 'suppliers'>;
 const names = new Intl.Collator('en', { sensitivity: 'base', ignorePunctuation: true });
 
 // Two entries would split one party's bills and payments between two accounts.
-askBefore('registerSupplier', async (form, visit) => {
+export const askAboutSameName: Ask = async (form, visit) => {
   const typed = readText(form, 'name');
   const same = (await loadActiveSuppliers(visit)).find(({ name }) => name && names.compare(name, typed) === 0);
   return same ? [question('REPEATED_NAME', same.id, { name: same.name! }, 'name')] : [];
-});
+};
 
 export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'): Promise<PageContent> {
   const { t, format, linkTo } = visit;

@@ -4,7 +4,7 @@ import { loadAll } from '../../api/all';
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Hidden, LinkButton, PrintSheet, Table, type Column } from '../../components';
-import { checkBefore } from '../../forms/checks';
+import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { unclear } from '../../texts/typed';
 import type { Page } from '../../page';
@@ -124,11 +124,10 @@ function Printed({ round, articles }: SheetProps) {
   );
 }
 
-checkBefore('recordRoundHandOut', (form) =>
+export const requireQuantity: Check = (form) =>
   [...form.keys()].some((name) => name.endsWith('.quantity') && readText(form, name).trim())
     ? form
-    : unclear('NO_QUANTITY', {}),
-);
+    : unclear('NO_QUANTITY', {});
 
 /** About the most fields on one page. */
 const mostFields = 1500;

@@ -152,7 +152,7 @@ function buildRule({ t, format, who }: MemberVisit, name: keyof Rules, all: Rule
       return { label, field, text: format.money({ amount: value, currency }) };
     }
     case 'share':
-      return { label, field: <Input {...props} value={value} isShare />, text: format.percent(value) };
+      return { label, field: <Input {...props} value={value} />, text: format.percent(value) };
     case 'number':
       return { label, field: <Input {...props} text={value} />, text: format.number(value) };
     case 'month': {

@@ -1,15 +1,14 @@
 // The day of a cost or a purchase, which may be recorded later.
 import { Input } from '../../components';
-import { checkBefore } from '../../forms/checks';
+import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { useVisit } from '../../visit';
 
 // Today means now. The start of the day would come before what was recorded earlier today.
-for (const mutation of ['recordAcquisition', 'recordAssetCost'] as const)
-  checkBefore(mutation, (form, { format }) => {
-    if (readText(form, 'occurredAt.start') === format.field(format.now)) form.delete('occurredAt.start');
-    return form;
-  });
+export const readTodayAsNow: Check = (form, { format }) => {
+  if (readText(form, 'occurredAt.start') === format.field(format.now)) form.delete('occurredAt.start');
+  return form;
+};
 
 export function DayField() {
   const { t, format } = useVisit();

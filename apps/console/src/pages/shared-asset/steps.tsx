@@ -12,7 +12,7 @@ import { HirePriceFields, TariffFields } from './tariff';
 import { useAssetVisit } from './asset-visit';
 import { isAboveZero } from '../../parts/money/amounts';
 import { decidesOn } from './missed';
-import { checkBefore } from '../../forms/checks';
+import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { toForm } from '../../forms/requests';
 import { Decimal } from '@jointly/kernel';
@@ -88,7 +88,7 @@ export const stepsBeforeService = (asset: Asset): Step[] =>
   });
 
 /** People type the invoice's total. The API takes the price without what grants paid, which is at most that total. */
-checkBefore('recordAcquisition', (form, { format }) => {
+export const takeGrantsOffTotal: Check = (form, { format }) => {
   const read = (name: string) => format.read(readText(form, name), { currency: readText(form, 'price.currency') });
   const [total, grants] = [read('price.amount'), read('granted.amount')];
   if (!form.has('isTotal') || typeof total !== 'string' || typeof grants !== 'string' || !total || !grants) return form;
@@ -96,7 +96,7 @@ checkBefore('recordAcquisition', (form, { format }) => {
   sent.set('granted.amount', format.typed(granted.toFixed()));
   sent.set('price.amount', format.typed(new Decimal(total).minus(granted).toFixed()));
   return sent;
-});
+};
 
 function PurchaseFields({ asset: { currency, fundings }, suppliers }: PurchaseProps) {
   const { t } = useVisit();

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { groupBy } from '@jointly/kernel';
 import { Card, FoldedForm, Input, Meter, PaperLink, Row, Table } from '../../components';
-import { checkBefore } from '../../forms/checks';
+import type { Check } from '../../forms/define-form';
 import { question } from '../../forms/questions';
 import { useVisit } from '../../visit';
 import { ApprovalCard } from './approval-card';
@@ -13,9 +13,8 @@ export * from './proposal';
 export { termsInWords } from './terms-in-words';
 
 // The API takes an empty list, and the next page would say that the requests are approved.
-checkBefore('decide', (form) =>
-  [...form.keys()].some((name) => name.includes('decisions.')) ? form : question('NOTHING_TICKED', '', {}),
-);
+export const requireTickedRequest: Check = (form) =>
+  [...form.keys()].some((name) => name.includes('decisions.')) ? form : question('NOTHING_TICKED', '', {});
 
 interface RefuseProps {
   /** Absent if the viewer chooses the proposal in a field among the children. */

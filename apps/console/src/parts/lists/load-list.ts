@@ -2,7 +2,6 @@
 import { isEqual, uniqBy } from 'es-toolkit';
 import type { ListChoices, ListKind, Question, Reading } from '@jointly/tables';
 import { graphql } from '../../api/graphql';
-import { checkBefore } from '../../forms/checks';
 import { parsedField, readText } from '../../forms/form-text';
 import { keepLongValues } from '../../forms/kept-values';
 import { unclear } from '../../texts/typed';
@@ -121,16 +120,13 @@ function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: 
 }
 
 /** Only what the preview showed is imported. After a change, the new preview is shown first. */
-async function requireShown(form: FormData, { query }: MemberVisit) {
+export async function requireShown(form: FormData, { query }: MemberVisit) {
   if (form.has('isExpired')) return unclear('LIST_EXPIRED', {});
   if (Object.keys(changesIn(form)).length > 0) return unclear('LIST_CHANGED', {});
   const [choices, idempotencyKey] = [readText(form, 'remember'), `${readText(form, 'idempotencyKey')}-choices`];
   if (choices) await query(rememberDocument, { input: { ...parsedField(choices), idempotencyKey } as never });
   return form;
 }
-
-for (const name of ['registerEnterprises', 'proposeOpeningList', 'importPriceListFile', 'enterPayments'] as const)
-  checkBefore(name, requireShown);
 
 /** The choices as hidden fields, for a mutation that reads the list again. */
 export const choicesAsInput = ({ choices: { leftOut = [], ...lists } }: LoadedList<unknown>): Said => ({

@@ -1,4 +1,5 @@
 import type { Mutation } from '../../api/mutations';
+import { declaredForms } from '../../pages';
 import { findOpenQuestions } from '../../forms/questions';
 import { toForm } from '../../forms/requests';
 import { visitBy } from '../../shown-pages.fixture';
@@ -26,7 +27,11 @@ const ids = { purchaseId: 'id', assetId: 'id', saleId: 'id', campaignId: 'id', p
 
 async function ask(mutation: Mutation, fields: Record<string, string>, node?: object, priceList?: object) {
   const visit = visitBy([], () => ({ node, priceList }));
-  const questions = await findOpenQuestions(mutation, toForm(Object.entries({ ...ids, ...fields })), visit);
+  const questions = await findOpenQuestions(
+    declaredForms.get(mutation) as never,
+    toForm(Object.entries({ ...ids, ...fields })),
+    visit,
+  );
   return questions.map(({ values }) => values?.map(({ text }) => text).join(', '));
 }
 

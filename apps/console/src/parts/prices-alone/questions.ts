@@ -1,7 +1,6 @@
 // Asks about a doubtful price alone wherever it, or the price that it is compared with, is entered or approved.
-import type { Mutation } from '../../api/mutations';
 import { readText } from '../../forms/form-text';
-import { askBefore } from '../../forms/questions';
+import type { Ask } from '../../forms/define-form';
 import type { MemberVisit } from '../../visit';
 import { askAboutGaps, type Price, type Prices } from './gaps';
 import { loadPrices } from './stored';
@@ -31,8 +30,9 @@ interface OneSide {
   readonly per?: string;
 }
 
-const askAboutOneSide = (mutation: Mutation, { side, id, fields, per }: OneSide): void =>
-  askBefore(mutation, async (form, visit) => {
+const askAboutOneSide =
+  ({ side, id, fields, per }: OneSide): Ask =>
+  async (form, visit) => {
     const typed = findFields(form, fields).map((field) => ({
       ...readPrice(form, visit, field),
       ...(per && { per: readText(form, beside(field, per)) }),
@@ -42,31 +42,32 @@ const askAboutOneSide = (mutation: Mutation, { side, id, fields, per }: OneSide)
       visit,
       stored.map((prices) => ({ ...prices, [side]: typed })),
     );
-  });
+  };
 
-askAboutOneSide('declareBaseline', { side: 'alone', id: 'purchaseId', fields: /^schedule\./ });
-askAboutOneSide('recordOffer', { side: 'together', id: 'purchaseId', fields: /^tiers\./ });
-askAboutOneSide('declareHireBaseline', { side: 'alone', id: 'assetId', fields: /^rate$/, per: 'per' });
-askAboutOneSide('setTariff', { side: 'together', id: 'assetId', fields: /^member$/, per: 'basis' });
-askAboutOneSide('noteGatePrices', { side: 'alone', id: 'saleId', fields: /^prices\./, per: 'grade' });
-askAboutOneSide('recordSaleOffer', { side: 'together', id: 'saleId', fields: /^prices\./, per: 'grade' });
+export const askAboutBaseline = askAboutOneSide({ side: 'alone', id: 'purchaseId', fields: /^schedule\./ });
+export const askAboutOffer = askAboutOneSide({ side: 'together', id: 'purchaseId', fields: /^tiers\./ });
+export const askAboutHirePrice = askAboutOneSide({ side: 'alone', id: 'assetId', fields: /^rate$/, per: 'per' });
+export const askAboutTariff = askAboutOneSide({ side: 'together', id: 'assetId', fields: /^member$/, per: 'basis' });
+export const askAboutGatePrices = askAboutOneSide({ side: 'alone', id: 'saleId', fields: /^prices\./, per: 'grade' });
+export const askAboutSaleOffer = askAboutOneSide({ side: 'together', id: 'saleId', fields: /^prices\./, per: 'grade' });
 
 /** For a form whose rows have a name and both prices. */
-const askAboutRows = (mutation: Mutation, fieldsAlone: RegExp, together: string): void =>
-  askBefore(mutation, (form, visit) => {
+const askAboutRows =
+  (fieldsAlone: RegExp, together: string): Ask =>
+  (form, visit) => {
     const readRow = (field: string): Prices => ({
       name: readText(form, beside(field, 'name')),
       alone: [readPrice(form, visit, field)],
       together: [readPrice(form, visit, beside(field, together))],
     });
     return askAboutGaps(visit, findFields(form, fieldsAlone).map(readRow));
-  });
+  };
 
-askAboutRows('proposePriceChange', /^article\.priceAlone$/, 'tiers.0.unitPrice');
-askAboutRows('proposeCampaignBudget', /^lines\.\d+\.alone$/, 'amount');
+export const askAboutArticlePrices = askAboutRows(/^article\.priceAlone$/, 'tiers.0.unitPrice');
+export const askAboutBudgetLines = askAboutRows(/^lines\.\d+\.alone$/, 'amount');
 
 // A budget line is for all members together. Only at the end is it known how many share it.
-askBefore('endCampaign', async (form, visit) => {
+export const askAboutCostPerMember: Ask = async (form, visit) => {
   const members = [...form].filter(([name, value]) => name.startsWith('enterpriseIds') && value).length;
   if (members === 0 || readText(form, 'reason')) return [];
   const lines = await loadPrices(visit, readText(form, 'campaignId'));
@@ -75,10 +76,10 @@ askBefore('endCampaign', async (form, visit) => {
     visit,
     lines.map((line) => ({ ...line, together: line.together.map(perMember) })),
   );
-});
+};
 
 // The card of a proposal names the joint action or the agreement whose prices an approval accepts.
-askBefore('decide', async (form, visit) => {
+export const askAboutApprovedPrices: Ask = async (form, visit) => {
   const id = readText(form, 'pricesOf');
   return id ? askAboutGaps(visit, await loadPrices(visit, id)) : [];
-});
+};

@@ -1,6 +1,6 @@
 // Makes the input types of the API from the schemas of commands.
 import type { Type } from '@nestjs/common';
-import { Field, InputType } from '@nestjs/graphql';
+import { Extensions, Field, InputType } from '@nestjs/graphql';
 import type { TObject, TProperties, TSchema } from '@sinclair/typebox';
 import { unitPrice } from '@jointly/domain';
 import { Decimal, getOrAdd, InvalidMoney, parseMoney, type JsonObject, type JsonValue } from '@jointly/kernel';
@@ -24,6 +24,8 @@ export function inputType(name: string, { properties, required, description = ''
     // `says` is about this field, and `description` about the type of its value.
     const sentence = schema.says ?? schema.description ?? '';
     Field(() => type, { nullable, defaultValue, description: sentence })(Input.prototype, field);
+    // A share is a `Decimal` like others, but forms take it as a percentage.
+    if (schema.isShare) Extensions({ isShare: true })(Input.prototype, field);
   }
   return Object.defineProperty(Input, 'name', { value: name });
 }

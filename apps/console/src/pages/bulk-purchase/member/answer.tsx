@@ -4,7 +4,7 @@ import { maySend } from '../../../api/mutations';
 import { MutationForm, Notice } from '../../../components';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
-import { checkBefore } from '../../../forms/checks';
+import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 
 export const formId = 'answer';
@@ -59,14 +59,14 @@ const isOutdated = ({ part, termsVersion }: Parts['purchase']): boolean =>
   (part?.demand?.termsVersion ?? termsVersion) < termsVersion;
 
 /** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
-checkBefore('makeCommitment', (form, { format }) => {
+export const requireShownQuantity: Check = (form, { format }) => {
   if (!form.has('said.quantity.value')) return form;
   const read = (name: string) => format.read(readText(form, name), { unit: readText(form, 'quantity.unit') });
   const typed = read('quantity.value');
   if (typeof typed === 'object') return typed;
   // The page has its own text for this code.
   return typed === read('said.quantity.value') ? form : { code: 'CHANGED_SINCE', message: '' };
-});
+};
 
 function buildValues({ format }: MemberVisit, { firm, purchase, quantity, quote }: Parts) {
   const { id, termsVersion, item, currency } = purchase;

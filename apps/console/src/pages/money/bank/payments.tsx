@@ -3,7 +3,7 @@ import { countBy, sortBy, uniq } from 'es-toolkit';
 import type { BankSummary } from '@jointly/bank-statements';
 import { editedRows } from '@jointly/tables';
 import { Input } from '../../../components';
-import { checkBefore } from '../../../forms/checks';
+import type { Check } from '../../../forms/define-form';
 import { parsedField, readText } from '../../../forms/form-text';
 import { toForm } from '../../../forms/requests';
 import { ListPreview, takenRows } from '../../../parts/lists/list-preview';
@@ -37,7 +37,7 @@ interface Props {
 const unknownParty = 'party.kind=MEMBER&party.id=unknown';
 
 /** A name that was typed into a row's field `who` is the choice for that row. It is looked up in the field `parties`. */
-checkBefore('enterPayments', (form) => {
+export const resolveTypedParties: Check = (form) => {
   if (!form.has('parties')) return form;
   const parties = parsedField(readText(form, 'parties')) as Props['parties'];
   const choose = (name: string) => name && (parties[name.trim()] ?? unknownParty);
@@ -46,7 +46,7 @@ checkBefore('enterPayments', (form) => {
       name.endsWith('.who') ? [name.replace(/who$/, ''), choose(value as string)] : [name, value],
     ),
   );
-});
+};
 
 export function Payments({ book, balance, list, parties }: Props) {
   const visit = useMemberVisit();

@@ -1,6 +1,6 @@
 // The forms on the page of an item. What they enter counts once a second person approves it.
 import { Card, Field, FoldedForm, Form, Input, type WithChildren } from '../../../components';
-import { checkBefore } from '../../../forms/checks';
+import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import type { Book } from '../book';
 import type { Item } from './items.query';
@@ -76,14 +76,14 @@ export function WriteOffForm({ item, then }: ItemProps) {
 }
 
 /** A mistake never happened, so its reversal has the entry's own date. The field `cause` has that date, or else `LATER`. */
-checkBefore('reverseItem', (form) => {
+export const dateMistakeLikeItsEntry: Check = (form) => {
   const cause = readText(form, 'cause');
   if (cause && cause !== 'LATER') {
     form.delete('datedAt.start');
     form.set('datedAt', cause);
   }
   return form;
-});
+};
 
 /** Whether the item has settled what a party owes, which is open again after the reversal. */
 const reopensDebts = ({ party, inFavourOf }: Item): boolean => party !== null && inFavourOf === 'PARTY';

@@ -4,7 +4,8 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Notice } from '../../../components';
 import { readText } from '../../../forms/form-text';
-import { askBefore, question, type Question } from '../../../forms/questions';
+import type { Ask } from '../../../forms/define-form';
+import { question, type Question } from '../../../forms/questions';
 import { joinWithCommas } from '../../../texts/join';
 import { QueryFailed, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import { tills } from '../till';
@@ -141,10 +142,8 @@ async function askAboutEntry(form: FormData, visit: MemberVisit, at: string, isI
   ];
 }
 
-askBefore('enterPayments', (form, visit) =>
-  askAboutEntry(form, visit, 'payments.0.', form.get('payments.0.direction') === 'IN'),
-);
-askBefore('enterTransfer', (form, visit) => askAboutEntry(form, visit, '', false));
-askBefore('enterIncomeOrExpense', (form, visit) =>
-  askAboutEntry(form, visit, '', readText(form, 'account').startsWith('expense') === form.has('isRefund')),
-);
+export const askAboutPayment: Ask = (form, visit) =>
+  askAboutEntry(form, visit, 'payments.0.', form.get('payments.0.direction') === 'IN');
+export const askAboutTransfer: Ask = (form, visit) => askAboutEntry(form, visit, '', false);
+export const askAboutIncomeOrExpense: Ask = (form, visit) =>
+  askAboutEntry(form, visit, '', readText(form, 'account').startsWith('expense') === form.has('isRefund'));

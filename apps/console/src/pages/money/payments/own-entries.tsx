@@ -1,7 +1,8 @@
 // The one form for the book's own income and expenses: paid, not paid yet, or refunded.
 import { Card, Checkbox, CheckboxWithFields, Form, Input } from '../../../components';
 import { readText } from '../../../forms/form-text';
-import { askBefore, question } from '../../../forms/questions';
+import type { Ask } from '../../../forms/define-form';
+import { question } from '../../../forms/questions';
 import { loadActiveSuppliers } from '../../../parts/pickers/parties';
 import type { MemberVisit } from '../../../visit';
 import type { Book } from '../book';
@@ -10,11 +11,10 @@ import { withHeader } from '../../../parts/page-content';
 import { TillField } from '../till';
 
 // The form proposes the bank, but money is missing or found where it is counted.
-askBefore('enterIncomeOrExpense', (form) =>
+export const askAboutCountInBank: Ask = (form) =>
   /:(shortfall|overage)$/.test(readText(form, 'account')) && form.get('through') === 'BANK'
     ? [question('COUNTED_IN_BANK', 'bank', {}, 'through')]
-    : [],
-);
+    : [];
 
 /** @param prefix the beginning of the accounts of the categories that it offers */
 export const ownEntry =

@@ -4,10 +4,7 @@ import { Hidden, Input } from '../../../components';
 import { useVisit } from '../../../visit';
 import type { Book } from '../book';
 import type { Item } from '../items/items.query';
-import { askAboutDate } from './late-entry';
-import { askAboutAmount } from './owed';
 import { TillField, type tills } from '../till';
-import { askBefore } from '../../../forms/questions';
 
 /**
  * The party in the input of a payment. An item without one is a cost of the book itself or, if the money comes in, it is
@@ -32,9 +29,6 @@ export const toPaymentValues = (
 
 /** Cash has no reference, but the API requires one. */
 export const noReference = '–';
-
-askBefore('enterPayments', askAboutAmount);
-askBefore('enterPayments', askAboutDate);
 
 interface PaymentFieldsProps {
   readonly currency: string;

@@ -3,7 +3,7 @@ import { findKey } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Card, Checkbox, Form, Hidden, Input, Notice, Task, TaskCard } from '../../../components';
-import { checkBefore } from '../../../forms/checks';
+import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
 import type { PageContent } from '../../../frame';
@@ -56,7 +56,7 @@ const waitingDocument = graphql(
 type Figures = ResultOf<typeof document>;
 
 /** A year is closed without a note only if no entry waits, the bank was compared, and the cash agrees with the books. */
-checkBefore('closeYear', (form, { format }) => {
+export const requireNoteOnDoubts: Check = (form, { format }) => {
   const counted = format.read(readText(form, 'cashCounted.amount'), {
     currency: readText(form, 'cashCounted.currency'),
   });
@@ -64,7 +64,7 @@ checkBefore('closeYear', (form, { format }) => {
   const differs = typeof counted === 'string' && Number(counted) !== Number(form.get('cashInBooks'));
   const fault = findKey({ WAITING: form.has('waiting'), BANK: !form.has('isBankCompared'), CASH: differs }, Boolean);
   return fault && !readText(form, 'note').trim() ? question('NOTE_NEEDED', '', { fault }, 'note') : form;
-});
+};
 
 export async function closeYear(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
   const { t } = visit;

@@ -9,7 +9,7 @@ import { describeTiers } from '../prices/changes';
 import { comesInCases, isPositive, getListPrice, describePack } from '../words';
 import { joinWithDots } from '../../../texts/join';
 import { priced } from '../../../parts/money/amounts';
-import { checkBefore } from '../../../forms/checks';
+import type { Check } from '../../../forms/define-form';
 import { toForm } from '../../../forms/requests';
 import { unclear } from '../../../texts/typed';
 import { readDraft } from './draft';
@@ -162,19 +162,18 @@ interface EditorProps extends Props {
 const hasPaper = (form: FormData): boolean => Boolean((form.get('evidence') as File | null)?.size);
 
 /** Somebody who sees their last basket may take "Save basket" for the button that orders it again. */
-checkBefore('setBasket', (form) =>
-  form.has('isNew') && readDraft(form).size === 0 && !hasPaper(form) ? unclear('BASKET_EMPTY', {}) : form,
-);
+export const refuseEmptyBasket: Check = (form) =>
+  form.has('isNew') && readDraft(form).size === 0 && !hasPaper(form) ? unclear('BASKET_EMPTY', {}) : form;
 
 const phoneMutation = 'recordPhoneOrder';
 
 /** The officers' second button sends the same lines as an order by phone, unless a paper is attached. */
-checkBefore('setBasket', (form, { t }) => {
+export const sendAsPhoneOrder: Check = (form, { t }) => {
   if (!form.has('byPhone') || hasPaper(form)) return form;
   form.set('notice.done', t('round.phone.saved'));
   form.set('notice.saysWhoApproves', 'true');
   return toForm([['do', phoneMutation], ...form]);
-});
+};
 
 export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
   const { t, format, linkTo, refused } = useMemberVisit();

@@ -98,7 +98,6 @@ function TermsFields({ terms, slipFrom }: { readonly terms: Terms | undefined; r
         label={t('round.terms.fillFrom')}
         hint={t('round.terms.fillFromHint')}
         value={terms?.fillFrom ?? '1'}
-        isShare
       />
       <Input
         {...money('slipFrom')}

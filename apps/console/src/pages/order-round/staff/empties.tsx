@@ -2,7 +2,7 @@
 import { graphql } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
 import { Card, Checkbox, Form, Hidden, Input, Table } from '../../../components';
-import { checkBefore } from '../../../forms/checks';
+import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { unclear } from '../../../texts/typed';
@@ -34,10 +34,10 @@ const document = graphql(`
 `);
 
 /** Somebody who enters a second return may not know that it replaces the first. The field `recorded` has what is entered. */
-checkBefore('recordRoundEmpties', (form) => {
+export const refuseUnnoticedReplacement: Check = (form) => {
   const entry = `${readText(form, 'enterpriseId')} ${readText(form, 'lines.0.article')}`;
   return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
-});
+};
 
 export const emptiesPage: RoundPage = async (visit, round) => {
   const { t } = visit;

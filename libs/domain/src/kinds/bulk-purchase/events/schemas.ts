@@ -74,6 +74,7 @@ const buyerOfRecordSchema = enumSchema('BuyerOfRecord', 'Who is the buyer in law
 /** A fraction of the ordered quantity. */
 const toleranceSchema = Type.String({
   title: 'Decimal',
+  isShare: true,
   pattern: '^(0|0\\.\\d{0,3}[1-9])$',
   must: 'be a share below 1 with 4 decimals at most, such as "0.05"',
 });
@@ -85,6 +86,7 @@ const prepaymentTermsSchema = named(
     share: described(
       Type.String({
         title: 'Decimal',
+        isShare: true,
         pattern: '^(1|0\\.\\d{0,3}[1-9])$',
         must: 'be a share up to 1 with 4 decimals at most, such as "0.5"',
       }),
@@ -185,6 +187,7 @@ const line = {
   taxRate: optional(
     Type.String({
       title: 'Decimal',
+      isShare: true,
       pattern: '^0(\\.\\d{1,6})?$',
       must: 'be a share below 1 with 6 decimals at most, such as "0.15"',
     }),

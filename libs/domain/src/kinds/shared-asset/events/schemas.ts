@@ -61,6 +61,7 @@ export type Opening = Static<typeof openingSchema>;
 /** A decimal from 0 to 1. */
 const fractionSchema = Type.String({
   title: 'Decimal',
+  isShare: true,
   pattern: '^(0(\\.\\d{0,5}[1-9])?|1)$',
   must: 'be a decimal from 0 to 1, such as "0.5", with 6 decimals at most',
 });

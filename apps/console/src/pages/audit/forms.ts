@@ -1,0 +1,3 @@
+import { defineForm } from '../../forms/define-form';
+
+export const auditForms = [defineForm('answerFinding')];

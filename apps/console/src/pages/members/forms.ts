@@ -1,0 +1,25 @@
+import { defineForm } from '../../forms/define-form';
+import { requireShown } from '../../parts/lists/load-list';
+import { askAboutSameName } from './suppliers';
+
+export const memberForms = [
+  defineForm('admitMember'),
+  defineForm('appointDelegate'),
+  defineForm('correctEntry'),
+  defineForm('deactivateSupplier'),
+  defineForm('dismissLeader'),
+  defineForm('electLeader'),
+  defineForm('endMandate'),
+  defineForm('endMembership'),
+  defineForm('eraseEntry'),
+  defineForm('formNetwork'),
+  defineForm('issuePaymentRecord'),
+  defineForm('joinEntries'),
+  defineForm('joinNetwork'),
+  defineForm('leaveNetwork'),
+  defineForm('locatePlot'),
+  defineForm('registerEnterprises', { checks: [requireShown] }),
+  defineForm('registerSupplier', { questions: [askAboutSameName] }),
+  defineForm('separateEntries'),
+  defineForm('showPaymentRecord'),
+];

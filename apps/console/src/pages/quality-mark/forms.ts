@@ -1,0 +1,9 @@
+import { defineForm } from '../../forms/define-form';
+
+export const qualityMarkForms = [
+  defineForm('answerMarkNotice'),
+  defineForm('applyForMark'),
+  defineForm('changeMarkCriteria'),
+  defineForm('recordMarkAudit'),
+  defineForm('setUpQualityMark'),
+];

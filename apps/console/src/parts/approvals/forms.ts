@@ -1,0 +1,7 @@
+import { defineForm } from '../../forms/define-form';
+import { askAboutApprovedPrices } from '../prices-alone/questions';
+import { requireTickedRequest } from './decisions';
+
+export const approvalForms = [
+  defineForm('decide', { checks: [requireTickedRequest], questions: [askAboutApprovedPrices] }),
+];

@@ -1,0 +1,14 @@
+import { defineForm } from '../../forms/define-form';
+
+export const fundingForms = [
+  defineForm('agreeOnSharing'),
+  defineForm('bridgeGrant'),
+  defineForm('cancelFunding'),
+  defineForm('closeFunding'),
+  defineForm('openFunding'),
+  defineForm('pledge'),
+  defineForm('proposeDistribution'),
+  defineForm('recordGrant'),
+  defineForm('withdrawGrant'),
+  defineForm('withdrawPledge'),
+];
