@@ -26,7 +26,8 @@ import { Formatter } from './texts/formatter';
 import { countOfTasks } from './parts/tasks/own';
 import { markingSent, readSentSheets } from './sent-sheets';
 import { sentTo } from './sent-to';
-import { findDeclaration, sendForm } from './forms/send-form';
+import type { RenderPage } from './forms/changed-meanwhile';
+import { receiveForm, type Received } from './forms/receive-form';
 import { withKeptValues } from './forms/kept-values';
 import { withAllSelected } from './forms/requests';
 import { sectionsFor } from './components/shell/sections';
@@ -36,7 +37,7 @@ import { markPage } from './pages/quality-mark/public-page';
 import { bidReminder, codeMessage, messageOf } from './messages';
 import { adoptLanguage, choosingLanguage } from './chosen-language';
 import { waitingPage } from './waiting';
-import { readCookie } from './cookies';
+import { readCookie, withCookie } from './cookies';
 
 /** @public The API loads this module by its path. */
 export const consoleApp: ConsoleApp = { respond, busyPage, markPage, messageOf, codeMessage, bidReminder };
@@ -120,32 +121,40 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   const member = await loadMember(server, visit, association);
   await adoptLanguage(request, server, member);
   if (form?.has('sentSheet')) return markingSent(member, form);
-  // The field `do` names the mutation, and `then` the next page. A form can also be sent with the button `ask`, which
-  // only asks for a price. Then no mutation is sent.
-  const sender = { server, member, forms: declaredForms };
-  const declaration = form && !form.has('ask') ? findDeclaration(sender, form) : undefined;
-  const sent = form && declaration ? await sendForm(sender, form, declaration) : undefined;
+  const findPath = (address?: string) => (address ? address.replace(/\?.*/, '').split('/').slice(2) : path);
+  const render: RenderPage = (viewer, address) => pageAt(findPath(address), viewer, request).catch(ignoreWithheld);
+  const sent = form && (await receiveForm({ server, member, forms: declaredForms }, request, form, render));
   // A secret is shown in this answer, since a redirect would have to keep it somewhere.
-  const secret = sent?.secret;
-  if (form && sent?.reasons.length === 0 && !secret)
-    return sentTo(readText(form, 'then') || member.linkTo(...path), sayingDone(member, form, sent.awaitsApproval));
-  const refused = sent && !secret ? { form: form!, reasons: sent.reasons } : undefined;
+  if (sent?.reasons.length === 0 && !sent.secret) return leadOn(member, path, sent);
   // Some rows of a refused form may have been done, and one of them may have ended the person's own role.
   const viewer = sent ? await loadMember(server, visit, association).catch(fallBackTo(member)) : member;
-  const shown = {
+  return showPage(findPath(sent?.movedTo), request, {
     ...(await withNavigation(viewer, request, server)),
-    form,
-    refused,
-    secret,
+    form: sent?.form ?? form,
+    refused: sent?.secret ? undefined : sent,
+    secret: sent?.secret,
     done: readDone(request),
     hasStyle: readCookie(request.headers, 'style') === assets.style,
     isAlone: server.isAlone,
-  };
+  });
+}
+
+/** The answer to a form that was carried out. Its field `then` names the next page. */
+function leadOn(member: MemberVisit, path: string[], { form, awaitsApproval, cookie }: Received): Response {
+  const answer = sentTo(readText(form, 'then') || member.linkTo(...path), sayingDone(member, form, awaitsApproval));
+  return cookie ? withCookie(answer, cookie) : answer;
+}
+
+function ignoreWithheld(error: unknown): void {
+  if (!(error instanceof Withheld)) throw error;
+}
+
+async function showPage(path: string[], request: Request, shown: MemberVisit): Promise<Response> {
   try {
     return forgettingDone(shown, await pageAt(path, shown, request));
   } catch (error) {
     if (!(error instanceof Withheld)) return waitingPage(shown, asUnavailable(error));
-    const title = member.t('frame.withheld');
+    const title = shown.t('frame.withheld');
     return forgettingDone(shown, renderPage(shown, { title, body: <h1>{title}</h1>, status: 403 }));
   }
 }
@@ -181,7 +190,10 @@ async function pageAt(path: string[], member: MemberVisit, request: Request): Pr
   // instead.
   const downloads: [Sheet, Format][] = [];
   const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
-  const shown = renderPage({ ...member, onDownload }, { ...content, ...(member.refused && { status: 422 }) });
+  const shown = renderPage(
+    { ...member, forms: declaredForms, onDownload },
+    { ...content, ...(member.refused && { status: 422 }) },
+  );
   const download = downloads.at(-1);
   return download ? downloadResponse(...download, getLocale(request.headers, member.t.language)) : shown;
 }

@@ -7,6 +7,8 @@ import type { ApiError, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
 import type { Section } from './components/shell/section';
 import type { Sheet, Format } from './download';
+import type { DeclaredForms } from './forms/define-form';
+import type { FirstValue } from './forms/first-values';
 import type { Formatter } from './texts/formatter';
 
 /** The API answered with an error instead of data. */
@@ -41,6 +43,9 @@ export interface Visit {
   readonly refused?: Refused | undefined;
   /** What the form that led to this page did. */
   readonly done?: string | undefined;
+  readonly forms?: DeclaredForms;
+  /** Gets the first values of each form that replaces a record. */
+  readonly onForm?: (values: readonly FirstValue[]) => void;
   /** Gets the sheet that the address asks for. */
   readonly onDownload?: (sheet: Sheet, format: Format) => void;
 }

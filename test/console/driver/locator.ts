@@ -107,7 +107,12 @@ export class HttpLocator implements Locator {
   setInputFiles = async (files: Upload | Upload[]) => void chosenFiles.set(this.one, [files].flat());
 
   async selectOption(wanted: string | { label: string } | { index: number }) {
-    const option = [...this.usable.options].find(({ value, textContent }, place) => {
+    // A list with one option is shown as its text, followed by a hidden field with its value.
+    const field = this.usable;
+    const only = field.matches('.only') && [
+      { value: field.nextElementSibling?.getAttribute('value'), textContent: field.value, selected: true },
+    ];
+    const option = (only || [...field.options]).find(({ value, textContent }, place) => {
       if (typeof wanted === 'string') return [value, oneLine(textContent)].includes(wanted);
       return 'index' in wanted ? place === wanted.index : oneLine(textContent) === wanted.label;
     });

@@ -2,7 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
 import { Input } from './input';
-import { Hidden, isRefused, MutationForm } from './form';
+import { isRefused, MutationForm } from './form';
+import { Hidden } from './hidden';
 import { Icon } from './icon';
 import { present, Stack, type Some, type WithChildren } from './layout';
 import { toneIcons, type Tone } from './status';

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useVisit } from '../visit';
 import { listOptions, type Options } from './fields';
+import { useFirstValues } from './first-values';
 
 interface TickProps {
   readonly name: string;
@@ -13,6 +14,8 @@ interface TickProps {
 /** A checkbox with its label. */
 export function Checkbox({ name, value = 'true', checked, children }: TickProps) {
   const { refused } = useVisit();
+  const label = typeof children === 'string' ? children : undefined;
+  useFirstValues()({ name, value: checked ? value : undefined, kind: 'tick', label });
   return (
     <label class="choice">
       <input

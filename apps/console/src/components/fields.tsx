@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import type { Formatter } from '../texts/formatter';
 import { useVisit } from '../visit';
+import { useFirstValues } from './first-values';
 
 /** The id of the box at the top of a page that says why a form was refused. */
 export const reasonsId = 'why';
@@ -57,6 +58,7 @@ export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
   const { refused, t, format } = useVisit();
   const id = useId();
   const typed = refused?.form.get(props.name);
+  useFirstValueOf({ label, ...props });
   // A refusal about `quantity` is also shown beside its field `quantity.value`.
   const reason = refused?.reasons.find(
     (one) => one.path && `${props.name}.`.startsWith(`${one.path}.`) && (shownAt.get(one) ?? props.name) === props.name,
@@ -94,11 +96,36 @@ export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
   );
 }
 
+/** Notes what a browser sends for the field if nobody touches it. */
+function useFirstValueOf({ name, label, type, options, blank, value, required }: FieldProps): void {
+  const { format } = useVisit();
+  const noteFirstValue = useFirstValues();
+  const choices = options && listOptions(format, options);
+  const field = { name, kind: 'typed', label: typeof label === 'string' ? label : undefined } as const;
+  if (type === 'file') return;
+  if (!choices) return noteFirstValue({ ...field, value });
+  const hasPreset = type !== 'radio' && (blank === undefined || isOnlyChoice(choices, { blank, required }));
+  const [chosen] = choices.find(([key]) => key === value) ?? (hasPreset ? choices[0] : undefined) ?? [];
+  noteFirstValue({ ...field, value: chosen, options: Object.fromEntries(choices) });
+}
+
+/** Whether a list leaves nothing to choose. */
+const isOnlyChoice = (choices: readonly unknown[], { blank, required }: Pick<FieldProps, 'blank' | 'required'>) =>
+  choices.length === 1 && (blank === undefined || required === true);
+
 type ControlProps = Omit<FieldProps, 'label'> & { readonly id?: string };
 
 function Control({ name, type, options, blank, value, placeholder, ...attributes }: ControlProps) {
   const { format } = useVisit();
-  if (options)
+  const choices = options && listOptions(format, options);
+  if (choices && isOnlyChoice(choices, { blank, required: attributes.required }))
+    return choices.map(([key, text]) => (
+      <>
+        <input readonly value={text} {...attributes} class="only" />
+        <input type="hidden" name={name} value={key} form={attributes.form} />
+      </>
+    ));
+  if (choices)
     return (
       <select name={name} {...attributes}>
         {blank !== undefined && (
@@ -106,7 +133,7 @@ function Control({ name, type, options, blank, value, placeholder, ...attributes
             {blank}
           </option>
         )}
-        {listOptions(format, options).map(([key, text]) => (
+        {choices.map(([key, text]) => (
           <option value={key} selected={key === value}>
             {text}
           </option>

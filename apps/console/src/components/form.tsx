@@ -4,9 +4,12 @@ import { isUndefined, omitBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import type { Mutation } from '../api/mutations';
 import { leavesOutcomeOpen } from '../api/unavailable';
+import type { FirstValue } from '../forms/first-values';
 import { readText } from '../forms/form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
 import { Checkbox } from './choices';
+import { FirstValuesContext, FirstValuesField } from './first-values';
+import { Hidden } from './hidden';
 import { MutationContext, ReasonField } from './input';
 import { LinkButton, Row } from './layout';
 
@@ -22,6 +25,11 @@ export interface MutationFormProps {
    * "Saved." If a second person has to approve, it says so too.
    */
   readonly done?: string | undefined;
+  /**
+   * For a form that replaces a record and leaves its page once it is saved, as a due step does: the page on which it
+   * stands after that.
+   */
+  readonly correctionPage?: string | undefined;
   readonly id?: string;
   /** `form` puts the fields below each other, and `inline` side by side. */
   readonly class?: string;
@@ -34,20 +42,32 @@ export interface MutationFormProps {
  * A form that sends one mutation, which is in the field `do`. The fields of the mutation's input are named by their
  * paths, so that refusals can be shown beside them.
  */
-export function MutationForm({ mutation, values = {}, then, done, children, buttons, ...props }: MutationFormProps) {
+export function MutationForm({
+  mutation,
+  values = {},
+  then,
+  done,
+  correctionPage,
+  children,
+  buttons,
+  ...props
+}: MutationFormProps) {
   const visit = useVisit();
   // Fields show what was typed if the visit has a refused form. Those of the other forms on the page must not.
   const visitOfThisForm = isRefused(visit, { mutation, values }) ? visit : { ...visit, refused: undefined };
+  const firstValues: FirstValue[] | undefined = visit.forms?.get(mutation)?.replacesRecord ? [] : undefined;
   return (
     <form method="post" encType="multipart/form-data" {...props}>
-      <Hidden
-        values={{ do: mutation, idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, ...values }}
-      />
       <VisitContext.Provider value={visitOfThisForm}>
-        {!buttons && <Answers />}
-        <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
-        {buttons && <Answers />}
-        {buttons}
+        <Hidden values={{ idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, correctionPage }} />
+        <FirstValuesContext.Provider value={firstValues}>
+          <Hidden values={{ do: mutation, ...values }} isFixed />
+          {!buttons && <Answers />}
+          <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
+          {buttons && <Answers />}
+          {buttons}
+        </FirstValuesContext.Provider>
+        {firstValues && <FirstValuesField values={firstValues} />}
       </VisitContext.Provider>
     </form>
   );
@@ -59,9 +79,11 @@ function Answers() {
   return refused?.form.getAll('asked').map((value) => {
     const [code, ...answers] = (value as string).split(' ');
     return (
-      <Checkbox name="agreed" value={value as string}>
-        {t.optional(`frame.confirm.${code}`, { count: answers.length })}
-      </Checkbox>
+      <FirstValuesContext.Provider value={undefined}>
+        <Checkbox name="agreed" value={value as string}>
+          {t.optional(`frame.confirm.${code}`, { count: answers.length })}
+        </Checkbox>
+      </FirstValuesContext.Provider>
     );
   });
 }
@@ -70,9 +92,6 @@ function Answers() {
 const keyFor = ({ refused }: Visit): string =>
   (refused?.reasons.some(({ code }) => leavesOutcomeOpen(code)) && readText(refused.form, 'idempotencyKey')) ||
   randomUUID();
-
-export const Hidden = ({ values = {} }: Pick<MutationFormProps, 'values'>) =>
-  Object.entries(values).map(([name, value]) => value !== undefined && <input type="hidden" {...{ name, value }} />);
 
 /** Whether this form was refused. If a page has several forms for one mutation, their fixed values tell them apart. */
 export function isRefused(

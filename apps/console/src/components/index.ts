@@ -7,6 +7,7 @@ export { Expected, type GivenFigure } from './expected';
 export * from './fields';
 export * from './figures';
 export * from './form';
+export * from './hidden';
 export * from './icon';
 export * from './input';
 export * from './layout';

@@ -3,12 +3,14 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { InputField } from '../api/input-field';
 import { findField, type Mutation } from '../api/mutations';
+import { keepAttached, listAttached } from '../forms/kept-values';
 import { pathInRequest } from '../forms/requests';
 import type { Formatter } from '../texts/formatter';
 import { lastMomentBefore } from '../texts/moments';
 import { useVisit, type Visit } from '../visit';
 import { Expected, toDecimal, type ExpectedFigure, type GivenFigure } from './expected';
 import { Field, type FieldProps } from './fields';
+import { Hidden } from './hidden';
 
 /** The mutation whose fields the `Input`s in it are. Each `MutationForm` provides it. */
 export const MutationContext = createContext<Mutation | undefined>(undefined);
@@ -84,14 +86,14 @@ export function Input({
       return (
         <>
           {figure(`${name}.amount`)}
-          <input type="hidden" name={`${name}.currency`} value={currency} />
+          <Hidden values={{ [`${name}.currency`]: currency }} />
         </>
       );
     case 'QuantityInput':
       return (
         <>
           {figure(`${name}.value`)}
-          <input type="hidden" name={unitFrom ? `same.${name}.unit` : `${name}.unit`} value={unit ?? unitFrom} />
+          <Hidden values={{ [unitFrom ? `same.${name}.unit` : `${name}.unit`]: unit ?? unitFrom }} />
         </>
       );
     case 'DateTime':
@@ -135,18 +137,35 @@ const Moment = ({ name, day, ...field }: FieldProps & { readonly day: InputProps
   );
 
 /** A paper that supports a claim: a PDF, or a photo of each page. The server joins several photos into one PDF. */
-function Evidence({ label, ...field }: FieldProps) {
-  const { t } = useVisit();
+function Evidence({ label, required, ...field }: FieldProps) {
+  const { t, refused } = useVisit();
+  const attached = refused ? listAttached(refused.form, field.name) : [];
+  const isRequired = required && attached.length === 0;
   return (
-    <Field
-      type="file"
-      label={label ?? t('purchase.fields.paper')}
-      // People expect that an attachment can be left out.
-      hint={field.required && t('common.required')}
-      accept="image/*,application/pdf"
-      multiple
-      {...field}
-    />
+    <>
+      <Field
+        type="file"
+        label={label ?? t('purchase.fields.paper')}
+        // People expect that an attachment can be left out.
+        hint={isRequired && t('common.required')}
+        required={isRequired}
+        accept="image/*,application/pdf"
+        multiple
+        {...field}
+      />
+      {refused && attached.length > 0 && (
+        <label class="choice">
+          <input
+            type="checkbox"
+            name={`keptFiles.${field.name}`}
+            value={keepAttached(refused.form, field.name)}
+            form={field.form}
+            checked
+          />{' '}
+          <span>{t('frame.keepAttached', { names: attached.map(({ name }) => name).join(', ') })}</span>
+        </label>
+      )}
+    </>
   );
 }
 

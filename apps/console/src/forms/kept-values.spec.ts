@@ -1,4 +1,4 @@
-import { keepLongValues, withKeptValues } from './kept-values';
+import { keepAttached, keepLongValues, listAttached, withKeptValues } from './kept-values';
 import { toForm } from './requests';
 
 const values = { file: 'x'.repeat(2_000_000), said: '{}' };
@@ -17,4 +17,21 @@ test('a form whose value the server no longer has is marked as expired', () => {
 
 test('with several servers, the page carries everything', () => {
   expect(keepLongValues(false, values)).toEqual(values);
+});
+
+describe('The attachment of a refused form', () => {
+  const attach = (name: string) => toForm([['evidence', new File(['%PDF'], name)]]);
+  const sendAgain = (form: FormData, key = keepAttached(attach('first.pdf'), 'evidence')) => {
+    form.set('keptFiles.evidence', key);
+    return withKeptValues(form);
+  };
+
+  it('is sent again unless the person chooses another file', () => {
+    const names = [new FormData(), attach('second.pdf')].map((form) => listAttached(sendAgain(form), 'evidence'));
+    expect(names.flat().map(({ name }) => name)).toEqual(['first.pdf', 'second.pdf']);
+  });
+
+  it('is reported as lost if the server no longer has it', () => {
+    expect(sendAgain(new FormData(), 'from before a restart').get('lostFiles')).toBe('evidence');
+  });
 });

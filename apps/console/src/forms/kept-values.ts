@@ -1,13 +1,14 @@
-// A preview carries its list, and what it will import, in hidden fields. Long values stay in the server's memory, and
-// the page has only their keys, in fields such as `kept.file`.
-import { createHmac, randomBytes } from 'node:crypto';
+// What is too large for a page stays in the server's memory, and the page has only its key, in a field such as
+// `kept.file`. These are the list of a preview with what it will import, and the attachments of a refused form.
+import { createHmac, randomBytes, randomUUID } from 'node:crypto';
+import { sumBy } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
 import { fieldsAfter } from './requests';
 
 const longestInPage = 20_000;
-const kept = new LRUCache<string, string>({
+const kept = new LRUCache<string, string | readonly File[]>({
   maxSize: 100_000_000,
-  sizeCalculation: ({ length }) => length,
+  sizeCalculation: (value) => (typeof value === 'string' ? value.length : sumBy(value, ({ size }) => size)),
   ttl: 4 * 3_600_000,
   ttlAutopurge: true,
 });
@@ -26,11 +27,36 @@ export const keepLongValues = <Value>(isAlone: boolean | undefined, values: Read
     }),
   );
 
-/** Puts the values back. If one is gone, as after a restart, the form gets the field `isExpired`. */
+/** A browser sends an empty file for a field in which none was chosen. */
+export const listAttached = (form: FormData, name: string): File[] =>
+  form.getAll(name).filter((value): value is File => typeof value !== 'string' && value.size > 0);
+
+/** Keeps the files of a field, and gives the key for the field `keptFiles.<name>`. */
+export function keepAttached(form: FormData, name: string): string {
+  const key = randomUUID();
+  kept.set(key, listAttached(form, name));
+  return key;
+}
+
+/**
+ * Puts the values back. If one is gone, as after a restart, the form gets the field `isExpired`. If files are gone, it
+ * gets `lostFiles` with the name of their field.
+ */
 export function withKeptValues(form: FormData): FormData {
   for (const [name, key] of fieldsAfter('kept.', form)) {
     const value = kept.get(key as string);
-    form.set(value ? name : 'isExpired', value ?? 'true');
+    if (typeof value === 'string') form.set(name, value);
+    else form.set('isExpired', 'true');
   }
+  for (const [name, key] of fieldsAfter('keptFiles.', form)) restoreFiles(form, name, key as string);
   return form;
+}
+
+/** A file that was chosen anew replaces the kept ones. */
+function restoreFiles(form: FormData, name: string, key: string): void {
+  if (listAttached(form, name).length > 0) return;
+  const files = kept.get(key);
+  if (typeof files !== 'object') return form.set('lostFiles', name);
+  form.delete(name);
+  for (const file of files) form.append(name, file);
 }

@@ -29,9 +29,15 @@ export async function findOpenQuestions(
   declaration: FormDeclaration,
   form: FormData,
   visit: MemberVisit,
+  aboutRepeat: readonly Question[] = [],
 ): Promise<Question[]> {
   const own = await flatMapAsync(declaration.questions, async (ask) => ask(form, visit));
-  const questions = uniqBy([...own, ...questionsAboutFigures(form, visit.format)], ({ path, code }) => path ?? code);
+  // A form's own question about a repeat can name the earlier entry.
+  const repeats = own.some(({ code }) => code.startsWith('REPEATED_')) ? [] : aboutRepeat;
+  const questions = uniqBy(
+    [...own, ...repeats, ...questionsAboutFigures(form, visit.format)],
+    ({ path, code }) => path ?? code,
+  );
   const agreed = form.getAll('agreed').flatMap((value) => (value as string).split(' '));
   const toWord = ({ answer }: Question) => encodeURI(answer);
   for (const [code, all] of groupBy(questions, (one) => one.code))

@@ -4,7 +4,7 @@ import { takesPart, type MemberVisit } from '../visit';
 import { runChecks } from './checks';
 import type { DeclaredForms, FormDeclaration } from './define-form';
 import { parsedField, readText } from './form-text';
-import { findOpenQuestions } from './questions';
+import { findOpenQuestions, type Question } from './questions';
 import { readerFor } from './reader';
 import { splitIntoRequests, toForm } from './requests';
 
@@ -13,6 +13,8 @@ export interface Sender {
   readonly server: Server;
   readonly member: MemberVisit;
   readonly forms: DeclaredForms;
+  /** The question whether the form was sent before. */
+  readonly aboutRepeat?: readonly Question[];
 }
 
 /** The declaration of the mutation in the field `do`, if it has one. People without a role can only sign out. */
@@ -24,10 +26,11 @@ export function findDeclaration(
   return takesPart(member) || name === 'signOutEverywhere' ? forms.get(name) : undefined;
 }
 
-interface Outcome extends Pick<Sent, 'awaitsApproval'> {
+export interface Outcome extends Pick<Sent, 'awaitsApproval'> {
   /** Empty if everything was done. */
   readonly reasons: readonly Refusal[];
   readonly secret?: string;
+  readonly hasCreated?: boolean;
 }
 
 /** Runs the form's checks, and sends the form to the API, or the rows that were chosen in it. */
@@ -35,10 +38,11 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
   const { server, member } = sender;
   const checked = await runChecks(declaration, form, member);
   if (!(checked instanceof FormData)) return { reasons: [checked] };
-  const questions = await findOpenQuestions(declaration, form, member);
+  const questions = await findOpenQuestions(declaration, form, member, sender.aboutRepeat);
   if (questions.length > 0) return { reasons: questions };
   const reasons: Refusal[] = [];
   let awaitsApproval: NonNullable<Sent['awaitsApproval']> = false;
+  let hasCreated = false;
   for (const request of splitIntoRequests(checked)) {
     // A row can have a mutation of its own, which stands before that of the form.
     const { mutation } = findDeclaration(sender, request) ?? declaration;
@@ -46,13 +50,14 @@ export async function sendForm(sender: Sender, form: FormData, declaration: Form
     // Of several requests, a certain `true` outweighs `'unknown'`.
     if (sent.awaitsApproval && awaitsApproval !== true) awaitsApproval = sent.awaitsApproval;
     if (sent.secret) return { reasons, awaitsApproval, secret: sent.secret };
+    hasCreated ||= Boolean(sent.createdId);
     completeNextPage(form, sent);
     // A form that was not split is its own request, and its refusals need not name a row.
     for (const reason of sent.refused)
       reasons.push({ ...reason, about: request === checked ? undefined : nameRow(request, reason) });
   }
-  if (reasons.length > 0 || awaitsApproval || !form.has('followUp')) return { reasons, awaitsApproval };
-  return sendFollowUp(sender, form);
+  if (reasons.length > 0 || awaitsApproval || !form.has('followUp')) return { reasons, awaitsApproval, hasCreated };
+  return { ...(await sendFollowUp({ ...sender, aboutRepeat: [] }, form)), hasCreated };
 }
 
 /** Takes the step of a `FollowUpButton`. The form itself is saved, so nothing is refused any more. */

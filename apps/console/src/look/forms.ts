@@ -19,6 +19,7 @@ fieldset { min-inline-size: 0; border: 0 }
 .field > label, legend { font-size: .875rem; font-weight: 600 }
 input, select, textarea { min-block-size: var(--control); min-inline-size: 0; max-inline-size: 100%; padding: .25rem .625rem; border: 1px solid var(--field); border-radius: .5rem; background: var(--card); color: inherit; font: inherit }
 select { appearance: none; padding-inline-end: 1.625rem; background: linear-gradient(45deg, #0000 50%, var(--soft) 0) right 14px center / 4px 4px no-repeat, linear-gradient(135deg, var(--soft) 50%, #0000 0) right 10px center / 4px 4px no-repeat var(--card); text-overflow: ellipsis }
+input.only { padding-inline: 0; border-color: #0000; background: none; text-overflow: ellipsis }
 [dir=rtl] select { background-position: 10px center, 14px center }
 ::placeholder { color: var(--soft) }
 .field > :is([inputmode], [type^=date], [type=time], [type=tel]) { inline-size: 13rem }

@@ -1,6 +1,6 @@
 // The search, filter, order and download above a table, and the pages below it.
 import { useVisit } from '../../visit';
-import { Hidden } from '../form';
+import { Hidden } from '../hidden';
 import { Icon } from '../icon';
 import { LinkButton, Row as SideBySide } from '../layout';
 import type { Listed } from './list';

@@ -1,4 +1,5 @@
 import { defineForm } from '../../forms/define-form';
+import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBaseline, askAboutOffer } from '../../parts/prices-alone/questions';
 import { requireShownQuantity } from './member/answer';
 
@@ -20,7 +21,7 @@ export const bulkPurchaseForms = [
   defineForm('leaveOutUnpaid'),
   defineForm('makeCommitment', { checks: [requireShownQuantity] }),
   defineForm('openBids'),
-  defineForm('openBulkPurchase'),
+  defineForm('openBulkPurchase', { questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain'),
   defineForm('recordDelivery'),
   defineForm('recordHandOut'),

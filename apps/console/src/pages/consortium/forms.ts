@@ -1,4 +1,5 @@
 import { defineForm } from '../../forms/define-form';
+import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { chooseWrittenItems } from './agenda';
 
 export const consortiumForms = [
@@ -12,7 +13,7 @@ export const consortiumForms = [
   defineForm('giveProxy'),
   defineForm('leaveConsortium'),
   defineForm('makeOfficerDecision'),
-  defineForm('proposeConsortium'),
+  defineForm('proposeConsortium', { questions: [askAboutSecondAction('Consortium')] }),
   defineForm('recordGuaranteedDebt'),
   defineForm('recordMinutes'),
   defineForm('recordRelation'),

@@ -1,4 +1,5 @@
 import { defineForm } from '../../forms/define-form';
+import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutGatePrices, askAboutSaleOffer } from '../../parts/prices-alone/questions';
 
 export const jointSaleForms = [
@@ -6,7 +7,7 @@ export const jointSaleForms = [
   defineForm('closeSaleDeliveries'),
   defineForm('excuseSalePromise'),
   defineForm('noteGatePrices', { questions: [askAboutGatePrices] }),
-  defineForm('openJointSale'),
+  defineForm('openJointSale', { questions: [askAboutSecondAction('JointSale')] }),
   defineForm('promiseToSell'),
   defineForm('proposeSaleContract'),
   defineForm('recordSaleCost'),

@@ -21,7 +21,7 @@ export const orderRoundForms = [
   defineForm('recordRoundEmpties', { checks: [refuseUnnoticedReplacement] }),
   defineForm('recordRoundHandOut', { checks: [requireQuantity] }),
   defineForm('recordRoundInvoice'),
-  defineForm('recordRoundReceipt'),
+  defineForm('recordRoundReceipt', { replacesRecord: true }),
   defineForm('setBasket', { checks: [refuseEmptyBasket, sendAsPhoneOrder] }),
   defineForm('setBaskets'),
   defineForm('stateSupplierInterest'),

@@ -1,4 +1,5 @@
 import { defineForm } from '../../forms/define-form';
+import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice, askAboutTariff } from '../../parts/prices-alone/questions';
 import { readTodayAsNow } from './day-field';
 import { takeGrantsOffTotal } from './steps';
@@ -27,7 +28,7 @@ export const sharedAssetForms = [
   defineForm('recordHandOver'),
   defineForm('recordMeterReading'),
   defineForm('recordReturn'),
-  defineForm('registerAsset'),
+  defineForm('registerAsset', { questions: [askAboutSecondAction('SharedAsset')] }),
   defineForm('releaseBooking'),
   defineForm('reportBreakdown'),
   defineForm('reportDamage'),

@@ -46,7 +46,12 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
   );
   return (
     <KeepingTyped>
-      <MutationForm mutation="recordRoundReceipt" values={{ roundId: id }} then={linkTo('rounds', id)}>
+      <MutationForm
+        mutation="recordRoundReceipt"
+        values={{ roundId: id }}
+        then={linkTo('rounds', id)}
+        correctionPage={linkTo('rounds', id, 'receipt')}
+      >
         <Card title={t('step.recordRoundReceipt.title')} note={t('round.receipt.about')} footer={footer} isFlush>
           <LinesTable
             name={t('round.delivery')}

@@ -1,0 +1,30 @@
+// The values with which a form begins. A form that replaces a record carries them in its field `firstValues`.
+import { parsedField } from './form-text';
+
+export const firstValuesField = 'firstValues';
+
+/** One control of a form, as it is before anybody types. Each tick box of a list is one, under the list's name. */
+export interface FirstValue {
+  readonly name: string;
+  /** Absent for a tick box that is not ticked, and for radio buttons without a choice. */
+  readonly value: string | undefined;
+  /** `fixed` values say which record the form is for. `hidden` ones belong to the record. */
+  readonly kind: 'fixed' | 'hidden' | 'typed' | 'tick';
+  readonly label?: string | undefined;
+  /** The words for each value that can be chosen. */
+  readonly options?: Readonly<Record<string, string>> | undefined;
+}
+
+export const writeFirstValues = (values: readonly FirstValue[]): string =>
+  JSON.stringify(values.map(({ name, kind, value }) => [name, kind, value]));
+
+export function readFirstValues(form: FormData): FirstValue[] {
+  return Object.values(parsedField(form.get(firstValuesField) ?? '[]')).map((entry: unknown) => {
+    const [name, kind, value] = Object.values(Object(entry) as object) as unknown[];
+    return {
+      name: String(name),
+      kind: kind as FirstValue['kind'],
+      value: typeof value === 'string' ? value : undefined,
+    };
+  });
+}

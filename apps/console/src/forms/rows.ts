@@ -1,0 +1,47 @@
+// Finds the rows of a form again after somebody else has added or removed some.
+import { groupBy } from '@jointly/kernel';
+import type { FirstValue } from './first-values';
+
+/** The beginning of the names in a row, such as `lines.3.`. Undefined for a field outside of rows. */
+export const findRow = (name: string): string | undefined => /^.*?\.\d+\./.exec(name)?.[0];
+
+/** A currency or a unit is the same in many rows. */
+const tellsRowsApart = ({ kind, name }: FirstValue): boolean => kind === 'hidden' && !/\.(currency|unit)$/.test(name);
+
+export interface Row {
+  /** The same for one row on two pages. */
+  readonly key: string;
+  /** Whether hidden fields, such as an article's code, say what the row is about. Otherwise only its place does. */
+  readonly isNamed: boolean;
+}
+
+/** The rows by the beginning of their names. */
+export function listRows(values: readonly FirstValue[]): Map<string, Row> {
+  const rows = new Map<string, Row>();
+  const counts = new Map<string, number>();
+  for (const [row, fields] of groupBy(values, ({ name }) => findRow(name) ?? '')) {
+    if (!row) continue;
+    const naming = fields.filter(tellsRowsApart).map(({ name, value }) => [name.slice(row.length), value]);
+    const about = JSON.stringify([row.replace(/\d+\.$/, ''), naming]);
+    const place = counts.get(about) ?? 0;
+    counts.set(about, place + 1);
+    rows.set(row, { key: `${about} ${place}`, isNamed: naming.length > 0 });
+  }
+  return rows;
+}
+
+/** Gives a field's present name for its earlier one, or undefined if its row is gone. */
+export function followRows(
+  first: readonly FirstValue[],
+  present: readonly FirstValue[],
+): (name: string) => string | undefined {
+  const firstRows = listRows(first);
+  const presentRows = new Map([...listRows(present)].map(([row, { key }]) => [key, row]));
+  return (name) => {
+    const row = findRow(name) ?? '';
+    const key = firstRows.get(row)?.key;
+    if (key === undefined) return name;
+    const presentRow = presentRows.get(key);
+    return presentRow && `${presentRow}${name.slice(row.length)}`;
+  };
+}

@@ -1,0 +1,45 @@
+// Asks before a form creates the same thing twice, as after going back and sending it again. A cookie remembers the
+// last forms that created something.
+import { hash } from 'node:crypto';
+import { readCookie } from '../cookies';
+import type { MemberVisit } from '../visit';
+import { readText } from './form-text';
+import { question, type Question } from './questions';
+
+const mostRemembered = 8;
+const secondsRemembered = 3_600;
+
+/** These fields differ between two sendings of what is the same entry. */
+const besideTheEntry = /^(idempotencyKey|agreed|asked|expected|firstValues|then|followUp|notice\..*|keptFiles\..*)$/;
+
+const shortHash = (value: unknown): string => hash('sha256', JSON.stringify(value), 'hex').slice(0, 12);
+
+/** What a form enters, and which sending of it this is. */
+export interface Sending {
+  readonly entry: string;
+  readonly key: string;
+}
+
+export function identifySending(form: FormData, { who }: MemberVisit): Sending {
+  const fields = [...form].filter(([name]) => !besideTheEntry.test(name));
+  const values = fields.map(([name, value]) => [name, typeof value === 'string' ? value : value.size]);
+  return { entry: shortHash([who.me?.person?.id, values]), key: shortHash(readText(form, 'idempotencyKey')) };
+}
+
+export function readSentBefore({ headers }: Request): Sending[] {
+  const remembered = readCookie(headers, 'sent')?.match(/\w{12}-\w{12}/g) ?? [];
+  return remembered.map((text) => ({ entry: text.slice(0, 12), key: text.slice(13) }));
+}
+
+/** A form with the same key is a retry, which the API records only once. */
+export function askAboutRepeat({ entry, key }: Sending, sentBefore: readonly Sending[]): Question[] {
+  const same = sentBefore.filter((earlier) => earlier.entry === entry);
+  const isRepeated = same.length > 0 && same.every((earlier) => earlier.key !== key);
+  return isRepeated ? [question('REPEATED_FORM', entry, {})] : [];
+}
+
+export function writeSentCookie({ address }: MemberVisit, sendings: readonly Sending[]): string {
+  const value = sendings.slice(-mostRemembered).map(({ entry, key }) => `${entry}-${key}`);
+  const path = address.pathname.split('/')[1];
+  return `sent=${value.join('.')}; Path=/${path}; Max-Age=${secondsRemembered}; HttpOnly; SameSite=Lax`;
+}

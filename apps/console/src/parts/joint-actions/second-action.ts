@@ -1,0 +1,44 @@
+// Asks before a joint action is opened beside a running one with nearly the same title.
+import { graphql } from '../../api/graphql';
+import type { Ask } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { question } from '../../forms/questions';
+
+const document = graphql(`
+  query RunningActions($type: String!) {
+    jointActions(types: [$type], stages: [PREPARING, GATHERING, RUNNING], first: 20) {
+      nodes {
+        id
+        title
+      }
+    }
+  }
+`);
+
+/** The letters and digits of a title, without case and accents. */
+const simplify = (title: string): string =>
+  title
+    .normalize('NFD')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, '');
+
+/** A typing mistake changes this many letters in a row at most. */
+const mostMistyped = 2;
+
+/** Titles with other numbers, such as "Week 12" and "Week 13", are meant to differ. */
+export function isNearlySame(title: string, otherTitle: string): boolean {
+  const [shorter = '', longer = ''] = [title, otherTitle].map(simplify).sort((a, b) => a.length - b.length);
+  if (shorter === longer) return true;
+  if (shorter.replace(/\D/g, '') !== longer.replace(/\D/g, '') || shorter.length < 6) return false;
+  let sameAtStart = 0;
+  while (shorter[sameAtStart] === longer[sameAtStart]) sameAtStart++;
+  return shorter.endsWith(longer.slice(sameAtStart + mostMistyped));
+}
+
+export const askAboutSecondAction =
+  (type: string): Ask =>
+  async (form, { query }) => {
+    const { jointActions } = await query(document, { type });
+    const same = jointActions?.nodes.find(({ title }) => isNearlySame(title, readText(form, 'title')));
+    return same ? [question('REPEATED_ACTION', same.id, { title: same.title }, 'title')] : [];
+  };

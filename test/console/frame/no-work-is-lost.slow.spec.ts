@@ -1,0 +1,101 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { agreed, millPrices, opened } from '../../scenes/mill';
+import { found, type Village } from '../../scenes/village';
+import { paper, send, signIn, type Page } from '../driver';
+
+let server: SpawnedServer;
+let village: Village;
+let coordinator: Page;
+let inspector: Page;
+let treasurer: Page;
+let agreementId: string;
+
+beforeAll(async () => {
+  server = await SpawnedServer.here();
+  village = await found(server, 'mill', 2);
+  ({ agreementId } = await agreed(village, millPrices));
+  const { by } = village;
+  [coordinator, inspector, treasurer] = await signIn(server, village, [by.coordinator, by.inspector, by.treasurer]);
+}, 120_000);
+afterAll(() => server?.discard());
+
+const flour = 'Received: White flour';
+const salt = 'Received: Salt';
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const readAlert = (page: Page) => page.getByRole('alert').innerText();
+
+/** A round in which 8 bags of flour and 10 pieces of salt are ordered. Two officers have its page open. */
+async function orderedRound(number: number): Promise<string> {
+  const { by, members } = village;
+  const roundId = await opened(village, agreementId, number);
+  const lines = [
+    { article: 'F1', quantity: '8' },
+    { article: 'S1', quantity: '10' },
+  ];
+  await members[0]?.by.does('setBasket', { roundId, enterpriseId: members[0].enterpriseId, lines });
+  await by.coordinator.does('changeRoundDeadline', { roundId });
+  await by.coordinator.does('placeRoundOrder', { roundId });
+  const round = `${server.url}/mill/rounds/${roundId}`;
+  await inspector.goto(round);
+  await coordinator.goto(round);
+  return round;
+}
+
+async function readReceipt(round: string): Promise<string[]> {
+  await inspector.goto(`${round}/receipt`);
+  return Promise.all([flour, salt].map((label) => inspector.getByLabel(label).inputValue()));
+}
+
+describe('Two officers check in one delivery', () => {
+  it('keeps what each of them changed', async () => {
+    const round = await orderedRound(1);
+    await send(inspector, 'Confirm delivery', { [flour]: '6' });
+    await send(coordinator, 'Confirm delivery', { [salt]: '9' });
+    expect(await readReceipt(round)).toEqual(['6', '9']);
+  });
+
+  it('asks once if both changed the same line, and keeps the attachment', async () => {
+    const round = await orderedRound(2);
+    await send(inspector, 'Confirm delivery', { [flour]: '6', [salt]: '9' });
+    await coordinator.getByLabel(flour).fill('7');
+    await coordinator.locator('input[type=file]').setInputFiles(paper);
+    await press(coordinator, 'Confirm delivery');
+    expect(await readAlert(coordinator)).toMatch(/White flour: somebody else changed this to “6”.*you entered “7”/);
+    expect(await coordinator.getByLabel('Keep the attachment: paper.pdf').count()).toBe(1);
+    await send(coordinator, 'Save correction');
+    expect(await readReceipt(round)).toEqual(['7', '9']);
+  });
+});
+
+it('A refused form keeps its attachment, and saves it when it is sent again', async () => {
+  const round = await orderedRound(3);
+  await send(inspector, 'Confirm delivery');
+  await treasurer.goto(round);
+  await treasurer.getByLabel('Invoice number').fill('A-3');
+  await treasurer.getByLabel('Total with tax').fill('nine hundred');
+  await treasurer.locator('input[type=file]').setInputFiles(paper);
+  await press(treasurer, 'Record invoice');
+  expect(await readAlert(treasurer)).toContain('is not one figure');
+  expect(await treasurer.locator('input[type=file][required]').count()).toBe(0);
+  // The API takes no invoice without its paper.
+  await send(treasurer, 'Record invoice', { 'Total with tax': '960' });
+  await treasurer.goto(`${round}/billing`);
+  expect(await treasurer.getByRole('main').innerText()).toContain('A-3');
+});
+
+describe('A form that is sent again after going back', () => {
+  it('asks before it opens a second campaign, also if its title was retyped', async () => {
+    const start = async (title: string) => {
+      await coordinator.goto(`${server.url}/mill/campaigns/new`);
+      await coordinator.getByLabel('Name').fill(title);
+      await coordinator.getByLabel('Goal').fill('Meet buyers');
+      await press(coordinator, 'Continue to budget');
+    };
+    await start('Sprnig fair');
+    await start('Spring fair');
+    expect(await readAlert(coordinator)).toContain('“Sprnig fair” exists already');
+    await coordinator.getByLabel('Yes, this is another one').check();
+    await send(coordinator, 'Continue to budget');
+  });
+});
