@@ -117,7 +117,6 @@ export class Play {
   /** @returns whether somebody could decide so */
   decide(proposal: Proposal, verdict: 'approve' | 'reject'): boolean {
     const type = proposal[verdict];
-    if (!type) return false;
     const { definition, input } = decidingCommand(type, proposal);
     const reason = 'reason' in definition.input.properties && !('said' in input) && { reason: 'I have checked it.' };
     const delegates = proposal.enterpriseId ? [delegateOf(proposal.enterpriseId)] : [];

@@ -147,7 +147,7 @@ const TrainingGuestInput: Fields = [
   { name: 'yearOfBirth', type: 'String' },
 ];
 const KeyScope = ['GOVERNANCE', 'JOINT_ACTIONS', 'MEMBERS', 'MONEY', 'NAMES'];
-const Verdict = ['AGAINST', 'FOR'];
+const Verdict = ['AGAINST', 'FOR', 'WITHDRAW'];
 const DecisionInput: Fields = [
   { name: 'login', type: 'LoginInput', fields: LoginInput },
   { name: 'proposalId', type: 'ID', isRequired: true },

@@ -3218,10 +3218,15 @@ export type introspection_types = {
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'evidence': { name: 'evidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'isWithdrawn': { name: 'isWithdrawn'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ProposalKind'; ofType: null; }; } };
       'mark': { name: 'mark'; type: { kind: 'OBJECT'; name: 'QualityMark'; ofType: null; } };
+      'mayReject': { name: 'mayReject'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'mayWithdraw': { name: 'mayWithdraw'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'mutation': { name: 'mutation'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'network': { name: 'network'; type: { kind: 'OBJECT'; name: 'Network'; ofType: null; } };
       'noApprover': { name: 'noApprover'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'obstacle': { name: 'obstacle'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } };
       'paidAt': { name: 'paidAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'person': { name: 'person'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'proposedAt': { name: 'proposedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -4777,7 +4782,7 @@ export type introspection_types = {
       'usedHours': { name: 'usedHours'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'utilisation': { name: 'utilisation'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'ValueType': { name: 'ValueType'; enumValues: 'CODE' | 'FLAG' | 'MONEY' | 'NUMBER' | 'QUANTITY' | 'REFERENCE' | 'SHARE' | 'TEXT' | 'TIME' | 'UNIT_PRICE'; };
-    'Verdict': { name: 'Verdict'; enumValues: 'AGAINST' | 'FOR'; };
+    'Verdict': { name: 'Verdict'; enumValues: 'AGAINST' | 'FOR' | 'WITHDRAW'; };
     'ViewerAction': { kind: 'OBJECT'; name: 'ViewerAction'; fields: { 'command': { name: 'command'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'dueAt': { name: 'dueAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'refusal': { name: 'refusal'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } }; }; };

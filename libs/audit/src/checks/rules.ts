@@ -46,7 +46,7 @@ export function rules(hasServerFigures: boolean): Check {
     // promotion from the waiting list.
     const cause = causeOf(event);
     const isFirst = cause === undefined || lastCauses.get(place.stream) !== cause;
-    lastCauses.set(place.stream, cause);
+    if (!mayPrecedeEntry(event)) lastCauses.set(place.stream, cause);
     const remarks: Remark[] = [];
     try {
       const happened = history.upcast(event);
@@ -114,6 +114,10 @@ async function authorityRemarks(event: RecordedEvent, history: History): Promise
   ];
 }
 
+/** A member's command first ends the records that it replaces. Only its next event has its signed paper. */
+const mayPrecedeEntry = ({ type, metadata }: Pick<RecordedEvent, 'type' | 'metadata'>): boolean =>
+  type === 'WordTurnedDown' && commands.get(metadata.command ?? '')?.input.properties['evidence'] !== undefined;
+
 /** The command or the deadline that an event follows from. Undefined if there is neither. */
 const causeOf = ({ metadata: { actor, commandId, deadline } }: StoredEvent): string | undefined =>
   commandId ?? (actor === systemActor ? deadline?.replace(/#\d+$/, '') : undefined);
@@ -151,7 +155,8 @@ async function refusalOf(event: RecordedEvent, history: History): Promise<Refusa
 }
 
 /** The input of the command, as far as the event contains it. A signed paper appears in it as consent. */
-function commandInput({ data, metadata }: RecordedEvent): JsonObject {
+function commandInput({ type, data, metadata }: RecordedEvent): JsonObject {
+  if (mayPrecedeEntry({ type, metadata })) return { ...data, evidence: {} };
   // A delegate who stood in for an officer left the whole input.
   if (metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE') return metadata.lookups['input'] as JsonObject;
   const { consent } = data as { readonly consent?: JsonObject };

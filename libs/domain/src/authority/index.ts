@@ -6,3 +6,4 @@ export * from './confirming';
 export * from './unconfirmed-commands';
 export * from './second-person';
 export * from './stand-in';
+export * from './withdrawing';

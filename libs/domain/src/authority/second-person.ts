@@ -1,5 +1,5 @@
 // Makes a command wait for a second person.
-import { isEqual, omit } from 'es-toolkit';
+import { isEqual, omit, pickBy } from 'es-toolkit';
 import {
   accept,
   firstRefusal,
@@ -40,12 +40,27 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
   ...definition,
   steps: stepsOf(definition, mayDecide),
   decide: (command, state, known) =>
-    isNeeded(state, command, known) ? propose(command as Command) : definition.decide(command, state, known),
+    isNeeded(state, command, known)
+      ? propose(command as Command, state as HasChanges)
+      : definition.decide(command, state, known),
 });
 
-function propose({ id, type: command, data: { reason, ...said } }: Command) {
+/**
+ * What a change is about. Prices that begin at different times are different things. So are different numbers of
+ * shares, since shares add up.
+ */
+const matterOf = (said: JsonObject) => pickBy(said, (_value, field) => /Id$|^(role|startsAt|shares)$/.test(`${field}`));
+
+/** A change replaces those about the same thing that its proposer entered before, and that still wait. */
+function propose({ id, actor, type: command, data: { reason, ...said } }: Command, { changes = {} }: HasChanges) {
   const about = ifSet({ subjectId: said['personId'] ?? said['enterpriseId'] ?? said['assetId'], reason });
-  return accept({ type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...about } });
+  const replaced = Object.entries(changes).filter(
+    ([, change]) => change.by === actor && change.command === command && isEqual(matterOf(change.said), matterOf(said)),
+  );
+  return accept<DomainEvent>(
+    ...replaced.map(([changeId, change]) => ({ type: 'ChangeRejected', data: { changeId, said: change.said } })),
+    { type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...about } },
+  );
 }
 
 function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefinition['policies'][number]) {
@@ -77,7 +92,6 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefiniti
       const change = changes?.[changeId];
       return change?.command === type && isEqual(change.said, said) ? change : noSuch('proposal');
     },
-    proposerMayReject: true,
     approve: {
       type: `Approve${type}`,
       description: 'Another person approves a proposed change. It takes effect.',

@@ -42,7 +42,7 @@ type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly stan
 type Deciding = Command<{ readonly memberId?: string; readonly reason?: string }>;
 type State = { readonly custodians?: Set<PersonId> };
 
-const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
+export const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
 
 /** Who the actor stands in as, if no officer can take this step. */
 function findStandIn({ policies }: AnyCommandDefinition, command: Command, state: State, known: Lookups) {

@@ -79,17 +79,21 @@ interface HasUnconfirmedCommands {
   readonly words: UnconfirmedCommands;
 }
 
-/**
- * Rejects what was recorded from the member's signed papers and is not confirmed yet, except the record that is being
- * confirmed now.
- */
+/** The parts of a joint action that a member has one answer for. */
+const partFields = ['runId', 'bookingId', 'itemId', 'meetingId'];
+
+/** Whether the record is an answer to the same question as this command. */
+export const isSameMatter = ({ command, said }: UnconfirmedCommand, type: string, input: JsonObject): boolean =>
+  command === type && partFields.every((field) => said[field] === input[field]);
+
+/** Rejects those of the member's unconfirmed records whose place a later answer takes. */
 export const rejectReplacedPapers = (
   action: unknown,
   enterprise: EnterpriseId,
-  confirmedNow: string | undefined,
+  isReplaced: (paper: UnconfirmedCommand) => boolean = () => true,
 ): PaperEvent[] =>
   [...((action as Partial<HasUnconfirmedCommands>).words?.values() ?? [])]
-    .filter(({ enterpriseId, wordId }) => enterpriseId === enterprise && wordId !== confirmedNow)
+    .filter((paper) => paper.enterpriseId === enterprise && isReplaced(paper))
     .map(turnedDown('Replaced by a later answer.'));
 
 /** Rejects those of a former member's records that can't be confirmed any more. */

@@ -46,9 +46,7 @@ function refusesProposer(one: Case, type: string): boolean {
 }
 
 const commandsOf = (all: readonly Case[], step: 'approve' | 'reject'): string[] =>
-  uniq(all.map(({ proposal }) => proposal[step]!)).sort();
-
-const rejectable = cases.filter(({ proposal }) => proposal.reject);
+  uniq(all.map(({ proposal }) => proposal[step])).sort();
 
 describe('Every command that approves a proposal', () => {
   it('refuses the proposer, except for a member’s own request, where it refuses the member’s delegates', () => {
@@ -64,41 +62,9 @@ describe('Every command that approves a proposal', () => {
   });
 });
 
-/** The rejecting commands that the proposer may send too, by the reason. */
-const openToProposer = {
-  'It takes the proposal back': [
-    'RejectBatch',
-    ...['ChangeAccessRules', 'EndMembership', 'IssueShare', 'SetTariff'].map((change) => `Reject${change}`),
-    'RejectCorrection',
-    'RejectDistribution',
-    'RejectHandOut',
-    'RejectItem',
-    'RejectJoin',
-    'RejectPaymentEvidence',
-    'RejectRules',
-    'RejectYearChange',
-    'TurnDownBulkPurchaseWord',
-    'TurnDownJointSaleWord',
-    'TurnDownOrderRoundWord',
-    'TurnDownSharedAssetWord',
-  ],
-  'It also ends what is in force, where that needs no second person': [
-    'DismissLeader',
-    'EndMandate',
-    'RevokeProgramKey',
-    'RevokeRole',
-    'VoidAssetCost',
-    'VoidCampaignCost',
-    'VoidInvoice',
-    'VoidRoundInvoice',
-    'WithdrawInvitation',
-  ],
-  'It refuses the member’s delegates instead': ['DeclineBooking'],
-};
-
 describe('Every command that rejects a proposal', () => {
   function endsProposal(one: Case, actor: PersonId): boolean {
-    const { events } = decide(...commandOn(one, one.proposal.reject!, actor, one.before));
+    const { events } = decide(...commandOn(one, one.proposal.reject, actor, one.before));
     return events.some((event) =>
       [allProposals.rejected, allProposals.lapsed]
         .flatMap((table) => lookUp(table, { ...one.opening, ...event }))
@@ -108,21 +74,16 @@ describe('Every command that rejects a proposal', () => {
 
   it('records an event that ends the proposal', () => {
     const deciders = ({ approver }: Case) => [approver, ...officers.map(([person]) => person)];
-    const stillOpen = rejectable.filter((one) => !deciders(one).some((actor) => endsProposal(one, actor)));
+    const stillOpen = cases.filter((one) => !deciders(one).some((actor) => endsProposal(one, actor)));
     expect(commandsOf(stillOpen, 'reject')).toEqual([]);
   });
 
   it('is open to every officer who can approve the proposal', () => {
     const refusalOf = (one: Case, step: 'approve' | 'reject', actor: PersonId) =>
-      decide(...commandOn(one, one.proposal[step]!, actor, one.before)).refusal;
-    const oneWay = rejectable.filter((one) =>
+      decide(...commandOn(one, one.proposal[step], actor, one.before)).refusal;
+    const oneWay = cases.filter((one) =>
       officers.some(([person]) => !refusalOf(one, 'approve', person) && refusalOf(one, 'reject', person)),
     );
     expect(commandsOf(oneWay, 'reject')).toEqual([]);
-  });
-
-  it('refuses the proposer, except for the commands listed in openToProposer', () => {
-    const open = rejectable.filter((one) => !refusesProposer(one, one.proposal.reject!));
-    expect(commandsOf(open, 'reject')).toEqual(Object.values(openToProposer).flat().sort());
   });
 });

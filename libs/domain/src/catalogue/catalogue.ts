@@ -49,6 +49,7 @@ import { supplier } from '../parties/supplier/commands';
 import { supplierEvents } from '../parties/supplier/state';
 import { changeEvents } from '../framework/proposed-changes';
 import { withStandIn } from '../authority/stand-in';
+import { withWithdrawal } from '../authority/withdrawing';
 
 /** All event types. Each `EventRegistry` is made from them. */
 export const allEvents: readonly EventDefinition[] = collectEvents(
@@ -95,7 +96,10 @@ export const allAggregates: readonly AnyAggregate[] = [
   ...kinds.flatMap(({ aggregates }) => aggregates),
 ].map(({ commands, ...aggregate }: AnyAggregate) => ({
   ...aggregate,
-  commands: commands.flatMap((command) => [command, ...(command.steps ?? [])]).map(withStandIn),
+  commands: commands
+    .flatMap((command) => [command, ...(command.steps ?? [])])
+    .map(withWithdrawal)
+    .map(withStandIn),
 }));
 
 /** All rules by which an event of one stream leads to commands on others. */

@@ -2,7 +2,7 @@
 // rejecting command from one declaration. `proposals.ts` lists what waits for these commands.
 import type { Map, Set } from 'immutable';
 import type { Command, EnterpriseId, PersonId, Refusal } from '@jointly/kernel';
-import { refusal } from './refusals';
+import { noSuch, refusal } from './refusals';
 
 /** A proposal that waits for a decision. */
 export interface Proposed {
@@ -10,6 +10,9 @@ export interface Proposed {
   /** Who acted for each enterprise in the joint action. If given, the proposer's fellow delegates can't decide either. */
   readonly delegates?: Map<EnterpriseId, Set<PersonId>>;
 }
+
+/** The reason of the event that ends a waiting proposal, when a corrected one is entered. */
+export const replacedReason = 'Replaced by a corrected entry.';
 
 /**
  * The refusal if the actor can't be the second person.
@@ -24,13 +27,12 @@ export function secondPersonRefusal(actor: PersonId, found: Proposed | Refusal):
 
 /**
  * Declares the two commands that decide on a proposal. Options that both have stand beside `approve` and `reject`.
+ * The proposer withdraws the proposal by the rejecting one; see `withWithdrawal`.
  * Refusals come in this order: the shared `rules`, `findProposal`, the second person, then the command's own `rules`.
  */
 export interface Approval<State, Data, Approve, Reject> {
   /** Returns the proposal that the input names, or the refusal if it does not exist or is decided already. */
   readonly findProposal: (state: State, data: Data) => Proposed | Refusal;
-  /** Set if the proposer may take the proposal back by rejecting it. */
-  readonly proposerMayReject?: true;
   readonly approve: Approve;
   readonly reject: Reject;
 }
@@ -51,7 +53,7 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
   declaration: FieldsAndRules & Approval<State, Data, Approve, Reject>,
   asRule: (check: Check<State, Data>) => unknown = (check) => check,
 ): [approve: Approve, reject: Reject] {
-  const { findProposal, proposerMayReject, approve, reject, ...shared } = declaration;
+  const { findProposal, approve, reject, ...shared } = declaration;
   const isProposedByAnother: Check<State, Data> = (state, { actor, data }) =>
     secondPersonRefusal(actor, findProposal(state, data));
   const isWaiting: Check<State, Data> = (state, command) => {
@@ -65,8 +67,25 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
     fields: { ...shared.fields, ...own.fields },
     rules: [...(shared.rules ?? []), asRule(check), ...(own.rules ?? [])],
   });
-  return [
-    withShared(approve, isProposedByAnother),
-    withShared(reject, proposerMayReject ? isWaiting : isProposedByAnother),
-  ];
+  const findProposer = (state: State, data: Data) => {
+    const found = findProposal(state, data);
+    return 'by' in found ? found.by : undefined;
+  };
+  return [withShared(approve, isProposedByAnother), { ...withShared(reject, isWaiting), findProposer }];
 }
+
+/**
+ * The options of a command on a joint action that rejects a proposal, where its approval is declared apart.
+ * @param findProposer returns who entered the proposal, while it waits
+ * @param rules are checked before the proposal is looked for
+ */
+export const waitingProposal = <Action, Data, Rule = never>(
+  findProposer: (action: Action, data: Data) => PersonId | undefined,
+  rules: readonly Rule[] = [],
+) => {
+  const isWaiting: Check<Action, Data> = (action, { actor, data, isSecond }) => {
+    const by = findProposer(action, data);
+    return by && !isSecond ? undefined : secondPersonRefusal(actor, by ? { by } : noSuch('proposal'));
+  };
+  return { isStep: true, allowedWhenClosed: true, findProposer, rules: [...rules, isWaiting] } as const;
+};

@@ -34,7 +34,7 @@ export function commandsIn<
 
   interface Options<Fields, Input, Known extends Lookups = Lookups> extends Pick<
     CommandDefinition<Input, State, Known, E>,
-    'type' | 'decide' | 'isStep' | 'foundByServer'
+    'type' | 'decide' | 'isStep' | 'foundByServer' | 'findProposer'
   > {
     readonly description: CommandDescription;
     readonly fields?: Fields;

@@ -73,9 +73,11 @@ export interface Proposal {
   readonly amount?: Money;
   /** The type of the command that approves it. */
   readonly approve: string;
-  /** The type of the command that rejects it; absent if it can't be rejected. */
-  readonly reject?: string;
-  /** The input of both commands, except the reason. */
+  /** The type of the command that rejects it, and by which its proposer withdraws it. */
+  readonly reject: string;
+  /** The type of the command by which a member withdraws it, if it has one of its own. */
+  readonly withdraw?: string;
+  /** The input of these commands, except the reason. */
   readonly data: JsonObject;
   /** Some details as text, for released programs. New kinds of proposals need none: see `changes`. */
   readonly terms?: { field: string; value: string }[];

@@ -185,7 +185,7 @@ export const commonRefusals = {
   HAS_EVIDENCE: ['This payment has evidence already, or evidence that waits for approval.', 'itemId', 'REFRESH'],
 
   TOLD_OUT_OF_ORDER: ['The records show that this can’t have happened before {since}. Correct the time.', 'occurredAt'],
-  // For proposals that can be approved but not rejected, such as the hire price that an asset's use is compared with.
+  // Every proposal can be rejected now. The code stays for programs that name it.
   NOT_TURNED_DOWN: [
     'This can’t be rejected. If it is wrong, do not approve it, and ask the person who proposed it to correct it.',
     'verdict',

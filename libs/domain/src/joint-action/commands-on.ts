@@ -15,6 +15,7 @@ import {
   type JsonObject,
   type JsonValue,
   type StreamState,
+  type PersonId,
   type Policy,
   type Refusal,
   type StreamId,
@@ -22,6 +23,7 @@ import {
 } from '@jointly/kernel';
 import {
   consentOf,
+  isSameMatter,
   isWithinMandate,
   requiresMandate,
   witnessedBy,
@@ -31,6 +33,7 @@ import {
   type MemberLookups,
   type OnBehalf,
   type PaperEvent,
+  type UnconfirmedCommand,
 } from '../authority';
 import { splitApproval, type Approval } from '../framework/approval';
 import { requireExisting, type Absent } from '../framework/existing';
@@ -81,6 +84,7 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   readonly mayBeRecordedLater?: true;
   readonly isStep?: true;
   readonly foundByServer?: readonly string[];
+  readonly findProposer?: (action: Action, data: Data) => PersonId | undefined;
   /** For commands that are still possible after the joint action has ended, such as bills and payments. */
   readonly allowedWhenClosed?: true;
   readonly decide: (command: Command<Decided>, action: Action, known: Lookups) => Decision<E | PaperEvent>;
@@ -104,8 +108,9 @@ interface ByMandate<Action, Data> {
   /**
    * Set if the command takes the place of what the member said before. What was recorded from its signed papers and
    * still waits for confirmation is then rejected, so that nobody confirms an answer that is out of date.
+   * 'SAME_MATTER' rejects only records of the same command that name the same run, item or other part.
    */
-  readonly replacesUnconfirmed?: true;
+  readonly replacesUnconfirmed?: true | 'SAME_MATTER';
   /**
    * For statements about a member that the member can't make itself. They are made by a person who has one of these
    * roles and does not act for the member.
@@ -158,6 +163,7 @@ export function commandsOn<
       mayBeRecordedLater,
       isStep,
       foundByServer: options.foundByServer,
+      findProposer: options.findProposer && ((state, data) => options.findProposer?.(state as Action, data)),
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),
       lookups: options.lookups ?? (withAssociation as NonNullable<typeof options.lookups>),
       lookupsOf:
@@ -204,7 +210,8 @@ export function commandsOn<
         >,
     ) => {
       const [approve, reject] = splitApproval(declaration);
-      return [define(approve, approve.fields), define(reject, reject.fields)] as const;
+      // What still waits when the joint action ends must not wait for ever.
+      return [define(approve, approve.fields), define({ ...reject, allowedWhenClosed: true }, reject.fields)] as const;
     },
 
     /**
@@ -274,7 +281,9 @@ const withConsent =
   (command: Command<Data & ByMember>, action: Action, known: Lookups): Decision<E | PaperEvent> => {
     const { evidence: _, confirmed, ...input } = command.data as ByMember & OnBehalf;
     const consent = consentOf(command, known, mandate);
-    const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, confirmed?.wordId) : [];
+    const isReplaced = (paper: UnconfirmedCommand) =>
+      paper.wordId !== confirmed?.wordId && (replacesUnconfirmed === true || isSameMatter(paper, command.type, input));
+    const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, isReplaced) : [];
     const needsConfirmation = typeof binds === 'function' ? binds(action) : binds;
     if (needsConfirmation && consent.how === 'RECORDED_ON_BEHALF')
       return accept(...replaced, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));

@@ -69,7 +69,6 @@ export function confirmationCommands<Action extends HasUnconfirmedCommands, E ex
       const record = unconfirmed.get(wordId);
       return record?.enterpriseId === enterpriseId ? { by: record.recordedBy } : noSuch('proposal');
     },
-    proposerMayReject: true,
     approve: {
       type: `Confirm${kind}Word`,
       description:

@@ -54,7 +54,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     EntryCorrected: ({ subjectId, identity }) => {
       if (identity === undefined) return undefined;
       const personId = subjectId as PersonId;
-      const confirming = { approve: 'ConfirmLogin', data: { personId } };
+      const confirming = { approve: 'ConfirmLogin', reject: 'RejectLogin', data: { personId } };
       return { id: loginProposalId(personId), kind: 'LOGIN', personId, ...confirming };
     },
     ContactProposed: (data) => {
@@ -116,7 +116,14 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     }),
     NetworkJoined: ({ consent, networkId: id }) =>
       consent.how === 'RECORDED_ON_BEHALF'
-        ? { id, kind: 'NETWORK', networkId: id, approve: 'ConfirmNetwork', data: { networkId: id } }
+        ? {
+            id,
+            kind: 'NETWORK',
+            networkId: id,
+            approve: 'ConfirmNetwork',
+            reject: 'RejectNetworkLists',
+            data: { networkId: id },
+          }
         : undefined,
     LeaderElected: ({ networkId, personId, leadership: { electionId: id, scopes, most, end } }) => ({
       id,
@@ -198,6 +205,8 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     ClusterStageRejected: stageProposalId,
     PaymentAccountRejected: accountProposalId,
     LeaderDismissed: 'electionId',
+    NetworkListsRejected: ({ networkId, othersWait }) => (othersWait ? undefined : networkId),
+    LoginRejected: ({ personId }) => loginProposalId(personId),
     MandateEnded: 'mandateId',
     WordTurnedDown: 'wordId',
     ChangeRejected: 'changeId',

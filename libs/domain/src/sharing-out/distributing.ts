@@ -110,7 +110,6 @@ export const [ApproveDistribution, RejectDistribution] = poolApproval({
     proposed?.distribution.distributionId === distributionId
       ? { by: proposed.distribution.proposedBy }
       : noSuch('distribution', 'distributionId'),
-  proposerMayReject: true,
   approve: {
     type: 'ApproveDistribution',
     description:

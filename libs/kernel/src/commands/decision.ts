@@ -126,6 +126,8 @@ export interface CommandDefinition<
   readonly isStep?: true | undefined;
   /** The commands by which a second person decides on this one. The catalogue lists them with it. */
   readonly steps?: readonly AnyCommandDefinition[];
+  /** For a command that rejects a proposal: who entered it, while it waits. That person may send the command too. */
+  readonly findProposer?: ((state: State, data: Data) => PersonId | undefined) | undefined;
   /** The stream that the command decides on. */
   stream(command: Command<Data>): StreamId;
   /** The party that the actor acts for, such as the enterprise of a delegate. Every event of the command records it. */

@@ -33,6 +33,9 @@ const folds: {
       { enterpriseId, amount, isVerified: false },
     ],
   }),
+  CampaignSalesRejected: ({ data }, { sales }) => ({
+    sales: sales.filter(({ enterpriseId }) => enterpriseId !== data.enterpriseId),
+  }),
   CampaignSalesVerified: ({ data: { enterpriseId } }, { sales }) => ({
     sales: withChangesWhere(sales, { enterpriseId }, { isVerified: true }),
   }),

@@ -36,6 +36,9 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
   ...changeFolds(update)({
     TitleCorrected: ({ data }) => ({ name: data.title }),
     NetworkJoined: ({ data }, { enterpriseIds }) => ({ enterpriseIds: [...enterpriseIds, data.enterpriseId] }),
+    NetworkListsRejected: ({ data }, { enterpriseIds }) => ({
+      enterpriseIds: enterpriseIds.filter((id) => !data.enterpriseIds.includes(id)),
+    }),
     NetworkLeft: ({ data }, { enterpriseIds }) => ({
       enterpriseIds: enterpriseIds.filter((id) => id !== data.enterpriseId),
     }),

@@ -110,6 +110,7 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
     persons.put(id, { id, ...nothingKnown, ...entered });
   },
   LoginConfirmed: documentsUnchanged,
+  LoginRejected: documentsUnchanged,
   SignedOutEverywhere: documentsUnchanged,
   SessionEnded: documentsUnchanged,
   LostPhoneReported: ({ data }, { associations }) =>

@@ -21,7 +21,7 @@ const term = defineDocument('ProposalTerm', 'A detail of a proposal.', {
 export const proposalStatusSchema = enumSchema('ProposalStatus', 'The status of a proposal.', {
   OPEN: 'It waits for another person.',
   ACCEPTED: 'It was approved.',
-  REJECTED: 'It was rejected.',
+  REJECTED: 'It was rejected, or its proposer withdrew it. `isWithdrawn` says which.',
   LAPSED: 'Nobody decided in time, or nothing was left to decide.',
 });
 export type ProposalStatus = Static<typeof proposalStatusSchema>;
@@ -33,6 +33,8 @@ export const proposalShape = defineDocument(
     id,
     kind: described(proposalKindSchema, 'Its kind. Each value of the enum says what it means.'),
     status: described(proposalStatusSchema, 'How far it has come. Each value of the enum says what it means.'),
+    isWithdrawn: described(Type.Boolean(), 'Whether its proposer withdrew it, or replaced it by a corrected one.'),
+    mutation: nullable(Type.String(), 'The mutation that entered it. Null if it followed from a deadline.'),
     subjectId: described(
       idSchema,
       'What it is about: the booking, the purchase, the asset, or the party of a payment.',
@@ -78,8 +80,9 @@ export interface ProposalDocument extends ListedDocumentOf<typeof proposalShape>
   readonly commandId: CommandId | null;
   /** The person whose decision ended it. */
   readonly decidedBy?: string;
-  /** The commands that approve and reject it, and the data that they need besides a reason. */
+  /** The commands that approve, reject and withdraw it, and the data that they need besides a reason. */
   readonly approve: string;
-  readonly reject?: string;
+  readonly reject: string;
+  readonly withdraw?: string;
   readonly data: JsonObject;
 }

@@ -11,6 +11,7 @@ import {
   reasonSchema,
 } from '@jointly/domain';
 import { named, optional, described, enumSchema } from '@jointly/kernel';
+import type { ProposalDocument } from '@jointly/read-models';
 import { defineMutation } from '../../core/commands/define-mutation';
 import { hasOpenVote, noteNetAssets } from '../consortium/books.fields';
 import { seesContacts } from '../parties/association.fields';
@@ -20,8 +21,9 @@ import { carryOutEach } from '../../core/commands/each';
 import { unknownId, type Answer, type MutationContext, type MutationHandler } from '../../core/commands/handler';
 import type { Envelope } from '../../core/graphql/types/mutation-payload';
 import type { Ask } from '../../core/queries/query';
+import { withdrawalOf } from './own-steps.fields';
 import { proposalsById } from './proposal.fields';
-import { fieldsAcceptedBy } from './rights';
+import { fieldsAcceptedBy, requiresReason } from './rights';
 
 const decision = named(
   'Decision',
@@ -32,8 +34,9 @@ const decision = named(
       enumSchema('Verdict', 'The verdict on a proposal.', {
         FOR: 'Approve it.',
         AGAINST: 'Reject it.',
+        WITHDRAW: 'Withdraw it. Only the person who entered it can, and needs no reason.',
       }),
-      'Whether to approve or to reject the proposal.',
+      'Whether to approve, reject or withdraw the proposal.',
     ),
     reason: optional(reasonSchema, 'The reason. Required to reject a proposal.'),
     login: optional(
@@ -44,7 +47,7 @@ const decision = named(
 );
 
 const description =
-  'Approves or rejects proposals of other people, such as an award, a payment, a booking, a baseline, an invoice, a distribution, a role or a signed paper. Each decision is independent. Decisions that `userErrors` does not name were carried out.';
+  'Approves or rejects proposals of other people, such as an award, a payment, a booking, a baseline, an invoice, a distribution, a role or a signed paper. It also withdraws the sender’s own proposals. Each decision is independent. Decisions that `userErrors` does not name were carried out.';
 
 const input = Type.Object({
   decisions: described(nonEmptyListSchema(decision, 50), 'The decisions, one for each proposal, 50 at most.'),
@@ -61,6 +64,15 @@ async function loadKnown(ask: Ask, decisions: readonly Decision[]) {
 
 type Known = Awaited<ReturnType<typeof loadKnown>>;
 
+const withdrawnReason = 'Withdrawn by the person who entered it.';
+
+async function findCommand({ ask }: MutationContext, proposal: ProposalDocument, verdict: Decision['verdict']) {
+  if (verdict !== 'WITHDRAW') return verdict === 'FOR' ? proposal.approve : proposal.reject;
+  const withdrawal = await ask(withdrawalOf, proposal);
+  if (withdrawal) return withdrawal;
+  throw new MalformedCommand([refusal('NOT_PERMITTED', { who: 'the person who entered it' })]);
+}
+
 /**
  * Decides on one proposal. It sends the command that approves or rejects this kind of proposal, and the rules of that
  * command apply.
@@ -72,10 +84,10 @@ async function decideOnOne(
 ): Promise<Outcome> {
   const proposal = proposals.find(({ id }) => id === proposalId);
   if (!proposal) throw unknownId('proposal', 'proposalId');
-  const type = verdict === 'FOR' ? proposal.approve : proposal.reject;
-  if (!type) throw new MalformedCommand([refusal('NOT_TURNED_DOWN')]);
-  // Only rejections record a reason.
-  const why = verdict === 'AGAINST' && reason !== undefined && { reason };
+  const type = await findCommand(work, proposal, verdict);
+  // Approvals record no reason.
+  const given = verdict === 'WITHDRAW' && requiresReason(type) ? (reason ?? withdrawnReason) : reason;
+  const why = verdict !== 'FOR' && given !== undefined && { reason: given };
   const input = fieldsAcceptedBy(type, { ...proposal.data, identity: hashLogin(work, login), ...why });
   // Whoever confirms a role or a mandate sees the holder's telephone number and e-mail address, and confirms them too.
   const { personId } = proposal;

@@ -8,6 +8,7 @@ import { RegisterTasks } from '../joint-actions/to-do.queries';
 import * as changesFields from './changes.fields';
 import { decide } from './decide.mutations';
 import * as dueStepsFields from './due-steps.fields';
+import { mayReject, mayWithdraw, obstacle } from './own-steps.fields';
 import * as proposalListFields from './proposal-list.fields';
 import * as proposalFields from './proposal.fields';
 import { proposalsShownTo } from './rights';
@@ -22,6 +23,7 @@ import * as whoMayDecideFields from './who-may-decide.fields';
     ...collectFields(
       changesFields,
       dueStepsFields,
+      { mayReject, mayWithdraw, obstacle },
       proposalListFields,
       proposalFields,
       samePaperFields,

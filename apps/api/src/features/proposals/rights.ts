@@ -1,6 +1,6 @@
 // Who sees a proposal, and who may decide on it.
 import { mapAsync } from 'es-toolkit';
-import { allCommands, bookOfCommand, offices } from '@jointly/domain';
+import { allCommands, bookOfCommand, isRefusalOfPerson, offices } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet, indexBy, type JsonObject } from '@jointly/kernel';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -115,19 +115,35 @@ export async function mayDecide(viewer: Viewer, proposal: ProposalDocument, mode
   return instead.length === 0;
 }
 
+export const requiresReason = (type: string): boolean =>
+  definitions.get(type)?.input.required?.includes('reason') ?? false;
+
+/** The refusal that the person would get now for this command on the proposal. */
+export function refusalOfStep(who: Who, type: string, { data }: ProposalDocument, models: ReadModels) {
+  return refusalNow(definitions.get(type)!, fieldsAcceptedBy(type, data), who, models);
+}
+
+/** These refusals of an approval pass by themselves, or say that the person has approved already. */
+const passingRefusals = ['ALREADY_APPROVED', 'GAIN_OUTDATED', 'NOTICE_RUNS'];
+
 /**
- * Whether the person can decide on the proposal now, by the rules of the command that approves it. A change of an account
- * can become impossible while it waits: a refund, if the money for it bounced. Then it can only be rejected, and has to
- * be, since it keeps reserving the party's credit. The same holds for a change that another one has overtaken.
+ * Whether the person can decide on the proposal now, by the rules of its commands. A proposal can become impossible
+ * while it waits: a refund, if the money for it bounced, or a dispute's outcome, if its bill was entered again. Then it
+ * can only be rejected, and those who would have approved it are asked to. A change is also impossible once its proposer
+ * may not make it any more.
  */
-export async function rulesLetDecide(
-  who: Who,
-  { approve, reject, data, kind, proposedById }: ProposalDocument,
-  models: ReadModels,
-): Promise<boolean> {
-  const may = async (type: string): Promise<boolean> =>
-    !(await refusalNow(definitions.get(type)!, fieldsAcceptedBy(type, data), who, models));
-  const canOnlyReject =
-    (kind === 'PAYMENT' || kind === 'CHANGE') && reject !== undefined && proposedById !== who.person;
-  return (await may(approve)) || (canOnlyReject && may(reject));
+export async function rulesLetDecide(who: Who, proposal: ProposalDocument, models: ReadModels): Promise<boolean> {
+  const { approve, reject, kind, proposedById } = proposal;
+  const refused = await refusalOfStep(who, approve, proposal, models);
+  if (!refused) return true;
+  const isImpossible =
+    kind === 'PAYMENT' || kind === 'CHANGE' || !(isRefusalOfPerson(refused) || passingRefusals.includes(refused.code));
+  return isImpossible && proposedById !== who.person && !(await refusalOfStep(who, reject, proposal, models));
+}
+
+/** The command by which the person withdraws the proposal. Undefined unless they entered it. */
+export async function findWithdrawal(who: Who, proposal: ProposalDocument, models: ReadModels) {
+  const { withdraw, reject, proposedById } = proposal;
+  if (proposedById !== who.person) return undefined;
+  return withdraw && !(await refusalOfStep(who, withdraw, proposal, models)) ? withdraw : reject;
 }

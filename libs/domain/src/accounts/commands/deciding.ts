@@ -57,7 +57,6 @@ const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advan
 export const [ConfirmItem, RejectItem] = accountApproval({
   fields: { itemId: described(idSchema, 'The entry.') },
   findProposal: findEntry,
-  proposerMayReject: true,
   approve: {
     type: 'ConfirmItem',
     description:

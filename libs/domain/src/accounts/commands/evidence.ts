@@ -44,7 +44,6 @@ export const [ConfirmPaymentEvidence, RejectPaymentEvidence] = accountApproval({
     const added = findPayment(account, itemId)?.addedEvidence;
     return added?.evidenceId === evidenceId ? added : noSuch('proposal', 'evidenceId');
   },
-  proposerMayReject: true,
   approve: {
     type: 'ConfirmPaymentEvidence',
     description: 'Another person confirms that the added evidence shows the payment and its date.',

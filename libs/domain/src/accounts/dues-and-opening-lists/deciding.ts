@@ -42,7 +42,6 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
   fields: { batchId, reversalId: optional(idSchema, 'The reversal. Absent for the batch itself.') },
   rules: [exists],
   findProposal: findBatchOrReversal,
-  proposerMayReject: true,
   approve: {
     type: 'ApproveBatch',
     description:

@@ -109,7 +109,6 @@ export const [ConfirmYearChange, RejectYearChange] = yearApproval({
   fields: { yearChangeId: described(idSchema, 'The proposal to close or reopen a year.') },
   findProposal: ({ waiting }, { yearChangeId }) =>
     waiting?.yearChangeId === yearChangeId ? waiting : noSuch('proposal'),
-  proposerMayReject: true,
   approve: {
     type: 'ConfirmYearChange',
     description: 'Another person approves that a year is closed or reopened.',

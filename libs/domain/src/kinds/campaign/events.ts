@@ -145,6 +145,12 @@ export const CampaignSalesReported = defineEvent(
   },
 );
 
+export const CampaignSalesRejected = defineEvent(
+  'CampaignSalesRejected',
+  'A report of sales that waited for a verifier was rejected or withdrawn. The member has no report then.',
+  { ...ofCampaign, enterpriseId: enterpriseIdSchema, amount: amountSchema },
+);
+
 export const CampaignSalesVerified = defineEvent(
   'CampaignSalesVerified',
   'A verifier who does not act for the member confirmed its report.',

@@ -36,6 +36,9 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
       },
     ];
   },
+  CampaignSalesRejected: (_before, { data: { campaignId, enterpriseId, amount } }) => [
+    salesFact(campaignId, enterpriseId, money(0, amount.currency), 'REALISED'),
+  ],
   CampaignSalesVerified: (_before, { data: { campaignId, enterpriseId, amount }, eventId }) => [
     { ...salesFact(campaignId, enterpriseId, amount, 'VERIFIED'), id: verifiedFactId(eventId) },
   ],

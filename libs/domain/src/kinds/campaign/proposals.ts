@@ -44,6 +44,7 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
             enterpriseId,
             amount,
             approve: 'VerifyCampaignSales',
+            reject: 'RejectCampaignSales',
             data: { campaignId, enterpriseId, amount: { ...amount } },
           },
   },
@@ -62,6 +63,7 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
   rejected: {
     CampaignBudgetRejected: 'budgetId',
     CampaignCostVoided: 'costId',
+    CampaignSalesRejected: salesProposalId,
   },
   lapsed: {
     CampaignBudgetProposed: 'replaces',

@@ -1,8 +1,8 @@
 // What the contributions to a campaign are compared with. Who contributed, and how much, follows from the accounts.
-import { campaignSales, type ResultFact } from '@jointly/kernel';
+import { campaignSales, type Instant, type ResultFact } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
-import type { CampaignEvent } from './events';
+import type { CampaignData, CampaignEvent } from './events';
 import { standalone } from './facts';
 import { comparedSpending, type CampaignState } from './state';
 
@@ -19,9 +19,12 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
     return requireExisting(before).ended ? [pooled] : [{ fact: 'happened', action, at }, pooled];
   },
 
-  CampaignSalesReported: (_before, { data: { campaignId: id, enterpriseId: enterprise, amount }, occurredAt: at }) => {
-    const baselines = [{ basis: campaignSales, class: 'SOFT' as const, minor: 0 }];
-    const action = { kind, id, part: 'sales' };
-    return [{ fact: 'compared', action, enterprise, bill: 0, compared: -amount.minor, baselines, at }];
-  },
+  CampaignSalesReported: (_before, { data, occurredAt }) => [comparedSales(data, -data.amount.minor, occurredAt)],
+  CampaignSalesRejected: (_before, { data, occurredAt }) => [comparedSales(data, 0, occurredAt)],
 };
+
+function comparedSales(report: CampaignData<'CampaignSalesRejected'>, compared: number, at: Instant): ResultFact {
+  const baselines = [{ basis: campaignSales, class: 'SOFT' as const, minor: 0 }];
+  const action = { kind, id: report.campaignId, part: 'sales' };
+  return { fact: 'compared', action, enterprise: report.enterpriseId, bill: 0, compared, baselines, at };
+}

@@ -2,6 +2,7 @@
 import { omit } from 'es-toolkit';
 import { accept, money, newIdOf, described, recordAs, type EnterpriseId, type Money } from '@jointly/kernel';
 import { requiresMembership, requiresRole, mayKeepBooks } from '../../authority';
+import { waitingProposal } from '../../framework/approval';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { withEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
@@ -108,4 +109,20 @@ export const VerifyCampaignSales = campaignCommand({
   allowed: [requiresRole('VERIFIER')],
   rules: [notInOwnMatter, isReported],
   decide: recordAs('CampaignSalesVerified'),
+});
+
+export const RejectCampaignSales = campaignCommand({
+  type: 'RejectCampaignSales',
+  description: 'Another person rejects a report of sales that is not verified yet, or its proposer withdraws it.',
+  fields: { enterpriseId: memberIdSchema, amount: described(amountSchema, 'The reported amount.') },
+  lookups: withEnterprise,
+  allowed: [requiresRole('VERIFIER')],
+  ...waitingProposal(
+    ({ sales }: Campaign, { enterpriseId }: { readonly enterpriseId: EnterpriseId }) => {
+      const report = sales.get(enterpriseId);
+      return report?.verifiedIn ? undefined : report?.reportedBy;
+    },
+    [notInOwnMatter, isReported],
+  ),
+  decide: recordAs('CampaignSalesRejected'),
 });

@@ -17,6 +17,7 @@ type CampaignCost = Omit<CampaignData<'CampaignCostApproved'>, 'campaignId' | 'c
 
 interface CampaignSales {
   readonly amount: Money;
+  readonly reportedBy: PersonId;
   /** The event by which a verifier confirmed the sales. */
   readonly verifiedIn?: EventId;
 }
@@ -74,10 +75,11 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     ...campaign,
     costs: updateOrThrow(campaign.costs, costId, { voided: true }),
   }),
-  CampaignSalesReported: (campaign, { data: { enterpriseId, amount } }) => ({
+  CampaignSalesReported: (campaign, { data: { enterpriseId, amount }, metadata: { actor: reportedBy } }) => ({
     ...campaign,
-    sales: campaign.sales.set(enterpriseId, { amount }),
+    sales: campaign.sales.set(enterpriseId, { amount, reportedBy }),
   }),
+  CampaignSalesRejected: (campaign, { data }) => ({ ...campaign, sales: campaign.sales.delete(data.enterpriseId) }),
   CampaignSalesVerified: (campaign, { data: { enterpriseId }, eventId: verifiedIn }) => ({
     ...campaign,
     sales: updateOrThrow(campaign.sales, enterpriseId, { verifiedIn }),

@@ -65,6 +65,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     isComplete(sale) ? latestShares(sale).map((share) => gainFact(share, 'VERIFIED')) : [],
   SaleSettlementRecorded: withdrawnOrRestoredGains,
   ...withoutFacts(
+    'SaleGainRejected',
     'TitleCorrected',
     'PoolProgressTold',
     'SaleOfferRecorded',

@@ -35,6 +35,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         kind: 'GAIN',
         saleId,
         approve: 'VerifySaleGain',
+        reject: 'RejectSaleGain',
         data: { saleId, shareId },
       },
   },
@@ -61,6 +62,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   },
   rejected: {
     SaleContractRejected: 'contractId',
+    SaleGainRejected: 'saleId',
   },
   // The end of a sale also ends its open proposals.
   calledOff: {

@@ -155,4 +155,5 @@ export const isGainOutdated = (sale: Sale): boolean =>
 export const hasSomethingToShare = (sale: Sale): boolean =>
   (isComplete(sale) && !sale.shared?.isFinal) ||
   isGainOutdated(sale) ||
+  sale.shared?.isRejected === true ||
   listShares(sale).some(({ amount }) => amount.minor !== 0);

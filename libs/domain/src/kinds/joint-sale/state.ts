@@ -103,6 +103,7 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
     readonly by: PersonId;
     readonly isFinal: boolean;
     readonly isVerified: boolean;
+    readonly isRejected?: true;
   };
   /** The items on accounts, each with its purpose: the id of a lot, `ofBuyer`, `ofMembers` or `ofSuppliers`. */
   readonly items: Map<string, { readonly of: string; readonly settled: boolean }>;
@@ -214,6 +215,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     const credits = sale.credits.set(enterpriseId, { advances, inAll: due, share });
     return withOpenItem({ ...sale, credits }, creditId, ofMembers, amount);
   },
+  SaleGainRejected: (sale) => (sale.shared ? { ...sale, shared: { ...sale.shared, isRejected: true } } : sale),
   SaleGainVerified: (sale) => ({ ...sale, shared: { ...sale.shared!, isVerified: true } }),
   SaleSettlementRecorded: (sale, { data: { itemId, settled } }) =>
     withItemStatus(sale, itemId, getOrThrow(sale.items, itemId).of, settled),

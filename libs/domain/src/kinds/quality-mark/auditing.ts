@@ -157,6 +157,10 @@ export const [ApproveMarkDecision, TurnDownMarkDecision] = markApproval({
     type: 'TurnDownMarkDecision',
     description: 'A person other than the auditor decides that an audit has no consequence. It takes two people.',
     fields: { reason: described(reasonSchema, 'Why not. Stored encrypted.') },
-    decide: recordAs('MarkDecisionTurnedDown'),
+    decide: ({ actor, data }, mark) => {
+      const { auditedBy } = getOrThrow(holderIn(mark, data.enterpriseId).pending, data.subject);
+      const withdrawal = auditedBy === actor && { isWithdrawn: true as const };
+      return accept({ type: 'MarkDecisionTurnedDown', data: { ...data, ...withdrawal } });
+    },
   },
 });

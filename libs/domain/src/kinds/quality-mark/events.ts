@@ -10,6 +10,7 @@ import {
   listSchema,
   nameSchema,
   positiveIntegerSchema,
+  optionalFlag,
   reasonSchema,
   textSchema,
 } from '../../framework/schemas';
@@ -124,6 +125,10 @@ export const MarkLicenceDecided = defineEvent(
 export const MarkDecisionTurnedDown = defineEvent(
   'MarkDecisionTurnedDown',
   'A person other than the auditor decided that an audit has no consequence. This ends an application.',
-  { ...decided, reason: personal(reasonSchema, 'enterpriseId') },
+  {
+    ...decided,
+    reason: personal(reasonSchema, 'enterpriseId'),
+    isWithdrawn: optionalFlag('Set if the auditor withdrew the audit. An application then stays.'),
+  },
 );
 export type QualityMarkEvent = EventOf<typeof import('./events')>;

@@ -143,7 +143,9 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     const { auditedBy } = holder.pending.get(subject)!;
     return { ...withoutPending(holder, subject), code, auditedBy, licences: [...holder.licences, licence] };
   }),
-  MarkDecisionTurnedDown: onHolder((holder, { data }) => withoutPending(holder, data.subject)),
+  MarkDecisionTurnedDown: onHolder((holder, { data: { subject, isWithdrawn } }) =>
+    isWithdrawn ? { ...holder, pending: holder.pending.delete(subject) } : withoutPending(holder, subject),
+  ),
 });
 
 /** Also remembers who acted for each member. These people can't decide on its licence. */

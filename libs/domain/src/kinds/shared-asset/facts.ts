@@ -16,12 +16,14 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AccessRulesChanged: noFacts,
   CustodiansNamed: noFacts,
   AcquisitionRecorded: noFacts,
+  AssetPriceRejected: noFacts,
   AssetAcquired: noFacts,
   AssetDepreciated: noFacts,
   AssetCommissioned: noFacts,
   AssetRetired: noFacts,
   TariffSet: noFacts,
   HireBaselineDeclared: noFacts,
+  HireBaselineRejected: noFacts,
   // A verified baseline can't be changed any more.
   HireBaselineVerified: factsOfLockedBaseline,
   BookingRequested: requested,
@@ -71,6 +73,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   RunCancelled: runCancelled,
   RunCompleted: runCompleted,
   RunCostStated: noFacts,
+  RunCostRejected: noFacts,
   RunCostApproved: noFacts,
   // Attendance is counted only now, since it is weighted with the enterprise's part of the cost.
   RunCostShared: attendanceCounted,

@@ -17,6 +17,7 @@ const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Prop
   enterpriseId,
   approve: 'ApproveBooking',
   reject: 'DeclineBooking',
+  withdraw: 'ReleaseBooking',
   data: { assetId, bookingId, enterpriseId },
 });
 
@@ -34,6 +35,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       kind: 'BASELINE',
       assetId,
       approve: 'VerifyHireBaseline',
+      reject: 'RejectHireBaseline',
       data: { assetId, baselineId: id },
     }),
     // Without `decideBy`, nobody has to approve the booking.
@@ -58,6 +60,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       assetId,
       amount: priceOf(bill),
       approve: 'ApproveAssetPrice',
+      reject: 'RejectAssetPrice',
       ...ifSet({ supplierId }),
       data: { assetId },
     }),
@@ -68,6 +71,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         assetId,
         amount,
         approve: 'ApproveRunCost',
+        reject: 'RejectRunCost',
         data: { assetId, runId: id },
         ...ifSet({ supplierId }),
       },
@@ -137,6 +141,9 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   rejected: {
     BookingDeclined: 'bookingId',
     AssetCostVoided: 'costId',
+    HireBaselineRejected: 'baselineId',
+    AssetPriceRejected: ({ assetId }) => priceProposalId(assetId),
+    RunCostRejected: 'runId',
   },
   lapsed: {
     AssetAcquired: ({ assetId }) => priceProposalId(assetId),

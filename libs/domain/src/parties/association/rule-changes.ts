@@ -119,7 +119,6 @@ const { approval } = commandsIn<AssociationState, AssociationEvent, EnterpriseLo
 export const [ConfirmRules, RejectRules] = approval({
   fields: thisChangeFields,
   findProposal: (association, data) => waitingChange(association, data) ?? noSuch('proposal'),
-  proposerMayReject: true,
   approve: {
     type: 'ConfirmRules',
     description: 'Another person confirms proposed rules.',

@@ -33,7 +33,7 @@ import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, type Field
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isMandateInForce, type EnterpriseState, everMandated } from './state';
-import { mandateScopesSchema } from './events';
+import { mandateScopesSchema, type EnterpriseEvent } from './events';
 import { enterpriseCommand } from './define';
 
 /** The enterprise must exist and not be erased. */
@@ -88,6 +88,16 @@ const isAuthorised: AppointDelegateRule = (command, enterprise, known) => {
 const endsInTheFuture: AppointDelegateRule = ({ now, data: { start = now, end } }) =>
   end !== undefined && (end <= start || end <= now) ? refusal('ENDS_IN_THE_PAST') : undefined;
 
+/** Ends the person's mandates for the same matters that still wait for confirmation. */
+const replacedMandates = (
+  enterprise: EnterpriseState,
+  { enterpriseId, personId, scopes }: FieldValues<typeof appointDelegateFields>,
+): EnterpriseEvent[] =>
+  [...requireExisting(enterprise).mandates.values()]
+    .filter((held) => held.personId === personId && held.awaits !== undefined && !held.endedAt)
+    .filter((held) => held.scopes.some((scope) => scopes.includes(scope)))
+    .map(({ mandateId }) => ({ type: 'MandateEnded', data: { enterpriseId, mandateId } }));
+
 /** The id of the mandate that this command gives. */
 export const newMandateId = newIdOf('mandate');
 
@@ -105,7 +115,7 @@ export const AppointDelegate = enterpriseCommand({
       ? { how: 'DELEGATE' as const, mandateId: actorsMandate.mandateId }
       : { how: 'RECORDED_ON_BEHALF' as const, evidence: evidence! };
     const data = { start: command.now, ...mandate, mandateId: newMandateId(command.id), consent };
-    return accept({ type: 'DelegateAppointed', data });
+    return accept({ type: 'DelegateAppointed', data }, ...replacedMandates(enterprise, command.data));
   },
 });
 

@@ -17,7 +17,6 @@ export const [ConfirmCorrection, RejectCorrection] = approval({
   fields: correctionFields,
   findProposal: ({ corrections }, { detail, correctionId }) =>
     corrections?.[detail]?.correctionId === correctionId ? corrections[detail] : noSuch('proposal'),
-  proposerMayReject: true,
   approve: {
     type: 'ConfirmCorrection',
     description: 'Another person confirms a new name, or a supplier’s new telephone number or e-mail address.',

@@ -235,6 +235,25 @@ export const ConfirmNetwork = networkCommand({
   },
 });
 
+const waitingEnterprises = ({ enterprises, awaits }: Network) => enterprises.filter((id) => awaits.has(id));
+
+export const RejectNetworkLists = networkCommand({
+  type: 'RejectNetworkLists',
+  description:
+    'Another person rejects the enterprises that were recorded from signed lists. Somebody who recorded some of them withdraws only those.',
+  isStep: true,
+  allowed: [requiresOffice],
+  rules: [(network) => (waitingEnterprises(network).isEmpty() ? nothingWaits : undefined)],
+  decide: ({ actor, data }, network) => {
+    const waiting = waitingEnterprises(network);
+    const own = waiting.filter((id) => network.awaits.get(id) === actor);
+    const enterpriseIds = [...(own.isEmpty() ? waiting : own)].sort();
+    const othersWait = enterpriseIds.length < waiting.size && { othersWait: true as const };
+    const rejection = { ...data, enterpriseIds, ...othersWait, ...parentIdField(network) };
+    return accept({ type: 'NetworkListsRejected', data: rejection });
+  },
+});
+
 const byCoordinator = requiresRole('COORDINATOR');
 
 /** An unconfirmed election can be rejected by everybody who could confirm it. */
@@ -278,5 +297,14 @@ export const network: Aggregate<NetworkState, NetworkEvent> = {
   category: 'network',
   initial: { status: 'ABSENT' },
   evolve: evolveNetwork,
-  commands: [FormNetwork, JoinNetwork, LeaveNetwork, ElectLeader, ConfirmNetwork, DismissLeader, FollowBranch],
+  commands: [
+    FormNetwork,
+    JoinNetwork,
+    LeaveNetwork,
+    ElectLeader,
+    ConfirmNetwork,
+    RejectNetworkLists,
+    DismissLeader,
+    FollowBranch,
+  ],
 };

@@ -1,5 +1,5 @@
 // The events of a network of enterprises.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, optional, described, type EventOf } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
@@ -64,6 +64,17 @@ export const NetworkLeft = defineEvent(
     /** The election of the network's leader, whose mandate of this enterprise ends. */
     electionId: optional(idSchema),
     nothingToConfirm: optionalFlag('Set if it was the last enterprise whose signed list waited for confirmation.'),
+    parentId,
+  },
+);
+
+export const NetworkListsRejected = defineEvent(
+  'NetworkListsRejected',
+  'What was recorded from signed lists was rejected or withdrawn. These enterprises never were in the network.',
+  {
+    networkId: idSchema,
+    enterpriseIds: Type.Array(enterpriseIdSchema),
+    othersWait: optionalFlag('Set if lists that other people recorded still wait for confirmation.'),
     parentId,
   },
 );

@@ -18,6 +18,7 @@ export const networkMandatesProcess = defineProcessManager<NetworkEvent>('networ
     ...(electionId === undefined ? [] : [endMandate(enterpriseId, electionId)]),
     ...parentUpdate(data),
   ],
+  NetworkListsRejected: ({ data }) => [...parentUpdate(data)],
   BranchFollowed: ({ data }) => [
     ...(data.ended ? mandatesEnded(data.ended) : []),
     ...mandatesGiven(data),

@@ -50,6 +50,11 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
     enterprises: enterprises.delete(enterpriseId),
     awaits: awaits.delete(enterpriseId),
   }),
+  NetworkListsRejected: ({ enterprises, awaits, ...network }, { data: { enterpriseIds } }) => ({
+    ...network,
+    enterprises: enterprises.subtract(enterpriseIds),
+    awaits: awaits.deleteAll(enterpriseIds),
+  }),
   LeaderElected: ({ leadership: previous, afterElection: _, ...network }, { data: { leadership }, metadata }) => ({
     ...network,
     ...ifSet({ previous }),

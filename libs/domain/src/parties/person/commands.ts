@@ -137,6 +137,16 @@ const isProposedByAnother: ConfirmsLogin = ({ actor }, { corrected }) =>
 const matchesCorrectedLogin: ConfirmsLogin = ({ data }, { corrected }) =>
   corrected!.identity === data.identity ? undefined : refusal('SIGNS_IN_OTHERWISE');
 
+export const RejectLogin = personCommand({
+  type: 'RejectLogin',
+  description: 'Another person rejects the correction of a login, or its proposer withdraws it.',
+  isStep: true,
+  fields: { personId: personIdSchema },
+  findProposer: ({ corrected }) => corrected?.by,
+  rules: [requiresOffice, (_command, { corrected }) => (corrected ? undefined : noSuch('proposal'))],
+  decide: recordAs('LoginRejected'),
+});
+
 export const ConfirmLogin = personCommand({
   type: 'ConfirmLogin',
   description: 'Another person confirms the correction of a login.',
@@ -173,6 +183,7 @@ export const person: Aggregate<PersonState, PersonEvent> = {
     ConfirmCorrection,
     RejectCorrection,
     ConfirmLogin,
+    RejectLogin,
     ChangeOwnContacts,
     ConfirmContact,
     RejectContact,

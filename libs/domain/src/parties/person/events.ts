@@ -38,6 +38,12 @@ export const LoginConfirmed = defineEvent(
   { personId: personIdSchema, identity: keyedHashSchema, formerly: optional(keyedHashSchema) },
 );
 
+export const LoginRejected = defineEvent(
+  'LoginRejected',
+  'The correction of a login was rejected or withdrawn. The person signs in as before.',
+  { personId: personIdSchema },
+);
+
 export const SignedOutEverywhere = defineEvent(
   'SignedOutEverywhere',
   'A person was signed out on every device. Their earlier sessions, tokens and codes are not valid any more.',

@@ -79,6 +79,7 @@ export const evolvePerson = evolveByType<PersonState, PersonEvent>({
     ...(hasContact(data) && { contacts: recordedAlone(person.contacts ?? noContacts, data, by) }),
   }),
   LoginConfirmed: ({ corrected, ...person }) => ({ ...person, login: { ...corrected!, isConfirmed: true as const } }),
+  LoginRejected: ({ corrected: _, ...person }) => person,
   EntryErased: () => ({ status: 'ERASED' }),
   SignedOutEverywhere: ({ endedSessions: _, ...person }, { data, metadata, occurredAt: signedOutAt }) => {
     const tokensEndedAt = metadata.clock === 'wall' ? signedOutAt : data.realTime;

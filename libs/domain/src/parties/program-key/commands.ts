@@ -106,6 +106,20 @@ export const ResumeProgramKey = keyCommand({
   },
 });
 
+const resumptionWaits: Rule<OfKey> = ({ data }, state) => {
+  const key = findKey(state, data);
+  return key?.proposedBy && key.approval ? undefined : noSuch('proposal');
+};
+
+export const RejectKeyResumption = keyCommand({
+  type: 'RejectKeyResumption',
+  description: 'Another person rejects that a program’s key is resumed, or the proposer withdraws it.',
+  isStep: true,
+  fields: { programKeyId },
+  rules: [resumptionWaits],
+  decide: recordAs('ProgramKeyResumptionRejected'),
+});
+
 export const RevokeProgramKey = keyCommand({
   type: 'RevokeProgramKey',
   description:

@@ -44,6 +44,12 @@ export const ProgramKeyResumptionProposed = defineEvent(
   { programKeyId, ...keyFields },
 );
 
+export const ProgramKeyResumptionRejected = defineEvent(
+  'ProgramKeyResumptionRejected',
+  'The proposal to resume a key was rejected or withdrawn. The key stays suspended.',
+  { programKeyId },
+);
+
 export const ProgramKeyApproved = defineEvent('ProgramKeyApproved', 'A second person approved a program’s key.', {
   programKeyId,
   epoch: described(countSchema, 'That of the latest restore, or 0. The next restore suspends the key.'),

@@ -3,7 +3,14 @@ import type { Aggregate } from '@jointly/kernel';
 import type { Kind } from '../../framework/kind';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { collectEvents } from '../../framework/collect';
-import { ApproveProgramKey, CreateProgramKey, keyRefusals, ResumeProgramKey, RevokeProgramKey } from './commands';
+import {
+  ApproveProgramKey,
+  CreateProgramKey,
+  keyRefusals,
+  RejectKeyResumption,
+  ResumeProgramKey,
+  RevokeProgramKey,
+} from './commands';
 import { FeedRead, feedReader } from './feed-readers';
 import { evolveKeys, type KeysState } from './state';
 import * as keyEvents from './events';
@@ -14,27 +21,27 @@ const programKeys: Aggregate<KeysState, KeyEvent> = {
   category: 'programKeys',
   initial: { keys: [] },
   evolve: evolveKeys,
-  commands: [CreateProgramKey, ApproveProgramKey, ResumeProgramKey, RevokeProgramKey],
+  commands: [CreateProgramKey, ApproveProgramKey, ResumeProgramKey, RejectKeyResumption, RevokeProgramKey],
 };
 
 const proposalOf =
-  (kind: Proposal['kind']) =>
+  (kind: Proposal['kind'], reject: string) =>
   ({ programKeyId }: { readonly programKeyId: string }): Proposal => ({
     id: programKeyId,
     kind,
     approve: ApproveProgramKey.type,
-    reject: RevokeProgramKey.type,
+    reject,
     data: { programKeyId },
   });
 
 const proposals: ProposalsOf<KeyEvent, KeysState> = {
   opened: {
-    ProgramKeyProposed: proposalOf('PROGRAM_KEY'),
-    ProgramKeyResumptionProposed: proposalOf('KEY_RESUMPTION'),
+    ProgramKeyProposed: proposalOf('PROGRAM_KEY', RevokeProgramKey.type),
+    ProgramKeyResumptionProposed: proposalOf('KEY_RESUMPTION', RejectKeyResumption.type),
   },
   changes: { ProgramKeyProposed: { leftOut: ['secretHash', 'associationRevision'] } },
   approved: { ProgramKeyApproved: 'programKeyId' },
-  rejected: { ProgramKeyRevoked: 'programKeyId' },
+  rejected: { ProgramKeyRevoked: 'programKeyId', ProgramKeyResumptionRejected: 'programKeyId' },
 };
 
 const events = collectEvents(keyEvents, [FeedRead]);

@@ -36,6 +36,7 @@ export function evolveKeys({ keys }: KeysState, event: RecordedEvent<KeyEvent>):
     return { keys: [...keys, { ...event.data, madeBy: actor, madeAt: event.recordedAt, proposedBy: actor }] };
   const changed = ({ proposedBy: _, ...key }: ProgramKey): ProgramKey => {
     if (event.type === 'ProgramKeyApproved') return { ...key, approval: { by: actor, epoch: event.data.epoch } };
+    if (event.type === 'ProgramKeyResumptionRejected') return key;
     return event.type === 'ProgramKeyRevoked' ? { ...key, isRevoked: true } : { ...key, proposedBy: actor };
   };
   return { keys: keys.map((key) => (key.programKeyId === event.data.programKeyId ? changed(key) : key)) };

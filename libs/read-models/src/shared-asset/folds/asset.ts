@@ -10,6 +10,7 @@ export const assetFolds = {
   AssetRegistered: (event, { files }) => files.put(event.data.assetId, newFile(event)),
   CustodiansNamed: documentsUnchanged,
   AcquisitionRecorded: documentsUnchanged,
+  AssetPriceRejected: documentsUnchanged,
   AssetAcquired: documentsUnchanged,
   AssetDepreciated: documentsUnchanged,
   AssetCommissioned: (event, tables) => {
@@ -43,6 +44,9 @@ export const assetFolds = {
       const baseline = { id, ...declared, declaredById, verifiedById: null, verifiedAt: null };
       return { hireBaselines: [...hireBaselines, baseline] };
     },
+    HireBaselineRejected: ({ data }, { hireBaselines }) => ({
+      hireBaselines: hireBaselines.filter(({ id }) => id !== data.baselineId),
+    }),
     HireBaselineVerified: (event, { hireBaselines }) => ({
       hireBaselines: withChangesWhere(
         hireBaselines,

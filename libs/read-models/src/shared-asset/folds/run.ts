@@ -2,7 +2,7 @@
 import { Decimal, earliest, ifSet, quantityOf, quantityToDecimal } from '@jointly/kernel';
 import type { SharedAssetEvent } from '@jointly/domain';
 import { type Change } from '@jointly/projections';
-import { changeFolds, withChangesWhere } from '../../documents';
+import { changeFolds, documentsUnchanged, withChangesWhere } from '../../documents';
 import type { RunDocument, RunPart } from '../block-documents';
 import type { LedgerRow } from '../documents';
 import type { AssetTables } from '../tables';
@@ -37,6 +37,7 @@ export const runFolds = {
   RunLeft: leaveRun,
   RunPlaceLapsed: leaveRun,
   RunCostStated: (event, tables) => (event.data.awaitsApproval ? undefined : updateCost(event, tables)),
+  RunCostRejected: documentsUnchanged,
   RunCostApproved: updateCost,
   RunCostShared: (event, tables) => {
     const { enterpriseId, attended, chargeId, amount, dueAt, replaces } = event.data;

@@ -90,7 +90,6 @@ export const [ApproveHandOut, RejectHandOut] = purchaseApproval({
     handOut?.handOutId === handOutId
       ? { by: handOut.by, delegates }
       : noSuch('hand-out that waits for approval', 'handOutId'),
-  proposerMayReject: true,
   approve: {
     type: 'ApproveHandOut',
     description:

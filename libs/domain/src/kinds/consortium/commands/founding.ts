@@ -143,6 +143,7 @@ export const SignStatutes = memberConsortiumCommand({
   mandate: 'PLEDGE',
   // If this is recorded from a signed paper, another person has to confirm it.
   binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
   // A delegate may commit the member only up to the amount in its mandate.
   worth: ({ shares }, consortium) => new Decimal(sharePrice(consortium).minor).times(shares),
   allowed: [requiresMembership],

@@ -61,6 +61,7 @@ export const GiveProxy = memberConsortiumCommand({
   mandate: 'VOTE',
   // If this is recorded from a signed paper, another person has to confirm it.
   binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
   rules: [canBeRepresented, proxyWillCount],
   decide: recordAs('ProxyGiven'),
 });
@@ -101,6 +102,7 @@ export const CastBallot = memberConsortiumCommand({
   fields: { itemId, choice: BallotCast.schema.properties.choice },
   mandate: 'VOTE',
   binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
   rules: [isOpenForVotes({ byTellers: false }), hasAVote],
   decide: ({ data }, consortium) => {
     const { meetingId } = findItem(consortium, data)!;

@@ -130,7 +130,7 @@ const isUpToDate: SaleRule<{ readonly shareId: string }> = (sale, { data }) => {
 };
 
 const isProposedByAnother: SaleRule<{ readonly shareId: string }> = ({ shared }, { actor, data }) => {
-  if (!shared?.isFinal || shared.shareId !== data.shareId) return noSuch('gain', 'shareId');
+  if (!shared?.isFinal || shared.isRejected || shared.shareId !== data.shareId) return noSuch('gain', 'shareId');
   if (shared.isVerified) return refusal('ALREADY_DECIDED', { status: 'verified', field: 'shareId' });
   return secondPersonRefusal(actor, shared);
 };
@@ -144,6 +144,24 @@ export const VerifySaleGain = saleCommand({
   allowed: [requiresRole('VERIFIER')],
   rules: [isNoDelegate, isUpToDate, isProposedByAnother],
   decide: recordAs('SaleGainVerified'),
+});
+
+/** A gain that a later change has outdated still waits, until the proceeds are shared again. */
+const gainWaits: SaleRule<{ readonly shareId: string }> = ({ credits, shared }, { data }) => {
+  const isLatest = credits.some(({ share }) => share?.isFinal === true && share.shareId === data.shareId);
+  return isLatest && !shared?.isVerified && !shared?.isRejected ? undefined : noSuch('gain', 'shareId');
+};
+
+export const RejectSaleGain = saleCommand({
+  type: 'RejectSaleGain',
+  description:
+    'Another person rejects a gain that is not verified yet, or its proposer withdraws it. What was shared stays. Sharing the proceeds again asks a verifier anew.',
+  isStep: true,
+  fields: { shareId: described(idSchema, 'The distribution.') },
+  allowed: [requiresRole('VERIFIER')],
+  findProposer: ({ shared }) => shared?.by,
+  rules: [isNoDelegate, gainWaits],
+  decide: recordAs('SaleGainRejected'),
 });
 
 /** Ignores items of the account that do not belong to the sale. Repeating it changes nothing. */

@@ -83,6 +83,12 @@ export const MemberProceedsShared = defineEvent(
   },
 );
 
+export const SaleGainRejected = defineEvent(
+  'SaleGainRejected',
+  'The gain that waited for a verifier was rejected or withdrawn. What was shared stays, and sharing again asks anew.',
+  { ...saleIdField, shareId: idSchema },
+);
+
 export const SaleGainVerified = defineEvent(
   'SaleGainVerified',
   'A verifier who sells nothing in this sale confirmed what members gained.',

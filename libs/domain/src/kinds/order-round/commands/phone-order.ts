@@ -41,7 +41,7 @@ export const RecordPhoneOrder = roundCommand<RoundLookups & MemberLookups, typeo
   allowed: coordinatorsAndTreasurers,
   rules: [...basketRules, leavesOwnBasket],
   decide: ({ id, data }, round, known) =>
-    accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId, undefined), {
+    accept<RoundEvent | PaperEvent>(...rejectReplacedPapers(round, data.enterpriseId), {
       type: 'PhoneOrderRecorded',
       data: { wordId: newWordId(id), ...data, ...pricedBasket(round, articlesOf(known), data.lines) },
     }),

@@ -15,6 +15,7 @@ export * from './use/meter';
 export * from './booking/promotion';
 export * from './booking/recurring';
 export * from './ownership/register';
+export * from './rejecting';
 export * from './booking/release';
 export * from './use/return';
 export * from './ownership/rules';

@@ -114,6 +114,12 @@ export const AcquisitionRecorded = defineEvent(
   acquired.properties,
 );
 
+export const AssetPriceRejected = defineEvent(
+  'AssetPriceRejected',
+  'A price that waited for approval was rejected or withdrawn. An earlier price stays.',
+  { assetId: idSchema },
+);
+
 export const AssetAcquired = defineEvent(
   'AssetAcquired',
   'The asset was acquired: bought, lent or donated, with its price and depreciation. A later event of this type corrects an earlier one.',
@@ -174,6 +180,12 @@ export const HireBaselineDeclared = defineEvent(
     ),
     declaredBy: personIdSchema,
   },
+);
+
+export const HireBaselineRejected = defineEvent(
+  'HireBaselineRejected',
+  'A baseline that waited for a verifier was rejected, withdrawn or replaced. It never applied.',
+  { assetId: idSchema, baselineId: idSchema },
 );
 
 export const HireBaselineVerified = defineEvent(

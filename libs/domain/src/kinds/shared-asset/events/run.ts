@@ -112,6 +112,12 @@ export const RunCostStated = defineEvent(
   },
 );
 
+export const RunCostRejected = defineEvent(
+  'RunCostRejected',
+  'The cost of a run that waited for approval was rejected or withdrawn. A cost that was shared before stays.',
+  { assetId: idSchema, runId: idSchema },
+);
+
 export const RunCostApproved = defineEvent(
   'RunCostApproved',
   'Another person approved the cost of a run that is far above the estimate. A RunCostShared follows for each member.',

@@ -157,7 +157,7 @@ export interface Run extends Omit<RecordedSharedAssetEvent<'RunScheduled'>['data
   /** The cost that its participants share. */
   readonly bill?: RunBill;
   /** A cost that another person still has to approve. */
-  readonly stated?: RunBill & { readonly by: PersonId };
+  readonly stated?: RunBill & { readonly by: PersonId; readonly isRejected?: true };
 }
 
 export type RunBill = Omit<RecordedSharedAssetEvent<'RunCostApproved'>['data'], 'assetId' | 'runId' | 'replaces'>;

@@ -229,7 +229,6 @@ describe('a direct award', () => {
     const { story, offerId } = proposed();
     const rejects = (actor: PersonId) =>
       story.tries(commands.RejectAward, { reason: 'Too dear.' }, actor).refusal?.code;
-    expect(rejects(coordinator)).toBe('SAME_PERSON');
     expect(rejects(treasurer)).toBe('NOT_PERMITTED');
     expect(rejects(committee)).toBeUndefined();
     expect(phaseOf(story.state)).toBe('TENDERING');

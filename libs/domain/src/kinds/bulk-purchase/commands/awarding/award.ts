@@ -11,6 +11,7 @@ import {
   type PolicyOn,
 } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
+import { replacedReason } from '../../../../framework/approval';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { withSupplier } from '../../../../framework/lookups';
@@ -19,7 +20,7 @@ import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/
 import { hasNoConflict } from '../../../../parts/conflict';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { quantityRefusal } from '../../../../parts/item';
-import { offerFields } from '../../events';
+import { offerFields, type BulkPurchaseEvent } from '../../events';
 import type { OfferCharge } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal, highestTotal, toMoney } from '../../rules/bounds';
@@ -79,6 +80,18 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
   supplierIsActive,
 ];
 
+/** Rejects the supplier's bids on paper that still wait for confirmation. */
+const replacedBids = (
+  { purchaseId, offers }: Pick<Purchase, 'purchaseId' | 'offers'>,
+  { supplierId }: { readonly supplierId: string },
+): BulkPurchaseEvent[] =>
+  [...offers.values()]
+    .filter((offer) => offer.enteredBy !== undefined && offer.supplierId === supplierId)
+    .map(({ offerId }) => ({
+      type: 'PaperBidRejected',
+      data: { purchaseId, offerId, supplierId, reason: replacedReason },
+    }));
+
 export const RecordOffer = purchaseCommand({
   type: 'RecordOffer',
   description:
@@ -97,10 +110,10 @@ export const RecordOffer = purchaseCommand({
     // Above the association's limit, an offer has to be a sealed bid.
     needsNoSealedBid,
   ],
-  decide: ({ id, data, now }, { termsVersion, tender }) => {
+  decide: ({ id, data, now }, { termsVersion, tender, ...purchase }) => {
     const offer = { offerId: newOfferId(id), ...data, termsVersion };
     return areBidsSealed(tender)
-      ? accept({ type: 'PaperBidEntered', data: { ...offer, receivedAt: now } })
+      ? accept(...replacedBids(purchase, data), { type: 'PaperBidEntered', data: { ...offer, receivedAt: now } })
       : accept({ type: 'OfferRecorded', data: offer });
   },
 });

@@ -1,21 +1,13 @@
 // Baselines say what members would pay alone. Savings are measured against them.
-import {
-  accept,
-  daysBefore,
-  optional,
-  described,
-  type EnterpriseId,
-  recordWithId,
-  type Refusal,
-  recordAs,
-} from '@jointly/kernel';
+import { accept, daysBefore, optional, described, type EnterpriseId, type Refusal, recordAs } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { idSchema, nonEmptyListSchema, objectionSchema, type FieldValues } from '../../../../framework/schemas';
 import { isMemberBasis } from '../../rules/baseline';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
-import { baselineFields } from '../../events';
+import { replacedReason } from '../../../../framework/approval';
+import { baselineFields, type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { currencyRefusal, scheduleRefusal, type PurchaseRule } from '../../rules/purchase';
 import { memberPriceSchema } from '../../events/schemas';
@@ -67,11 +59,20 @@ function memberPricesRefusal(purchase: Purchase, { basis, schedule, memberPrices
 export const DeclareBaseline = purchaseCommand({
   type: 'DeclareBaseline',
   description:
-    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded. It takes two people.',
+    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded. It replaces a baseline of the same basis that still waits. It takes two people.',
   fields: declaration,
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [noOfferYet, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
-  decide: recordWithId('BaselineDeclared', 'baselineId', newBaselineId),
+  decide: ({ id, data }, { purchaseId, baselines }) => {
+    const replaced = baselines.filter(({ status, basis }) => status === 'DECLARED' && basis === data.basis);
+    return accept<BulkPurchaseEvent>(
+      ...[...replaced.keys()].map((baselineId) => ({
+        type: 'BaselineRejected' as const,
+        data: { purchaseId, baselineId, reason: replacedReason },
+      })),
+      { type: 'BaselineDeclared', data: { baselineId: newBaselineId(id), ...data } },
+    );
+  },
 });
 
 const oneBaseline = { baselineId: described(idSchema, 'The baseline.') };
@@ -96,8 +97,12 @@ export const VerifyBaseline = purchaseCommand({
     accept({ type: 'BaselineVerified', data: { ...data, basis: getOrThrow(baselines, data.baselineId).basis } }),
 });
 
-/** Unlike a verification, a rejection is still possible when the baseline is verified. */
-const canBeRejected = isDeclaredByAnother(() => false);
+/** A baseline that waits can always be rejected. A verified one can be, until an offer is recorded. */
+const canBeRejected: PurchaseRule<{ readonly baselineId: string }> = (purchase, command, known) => {
+  const isWaiting = purchase.baselines.get(command.data.baselineId)?.status === 'DECLARED';
+  const fixed = isWaiting ? undefined : noOfferYet(purchase, command, known);
+  return fixed ?? isDeclaredByAnother(() => false)(purchase, command, known);
+};
 
 export const RejectBaseline = purchaseCommand({
   type: 'RejectBaseline',
@@ -106,6 +111,10 @@ export const RejectBaseline = purchaseCommand({
   isStep: true,
   fields: { ...oneBaseline, reason: objectionSchema },
   allowed: [requiresRole('VERIFIER')],
-  rules: [noOfferYet, canBeRejected],
+  findProposer: ({ baselines }, { baselineId }) => {
+    const baseline = baselines.get(baselineId);
+    return baseline?.status === 'DECLARED' ? baseline.declaredBy : undefined;
+  },
+  rules: [canBeRejected],
   decide: recordAs('BaselineRejected'),
 });

@@ -82,6 +82,7 @@ export const JoinRun = memberAssetCommand({
   mandate: 'BOOK',
   // If it is recorded from a signed paper, another person has to confirm it.
   binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
   rules: [
     runExists,
     runIsUnderway,
@@ -183,10 +184,10 @@ export const CorrectRunCost = assetCommand({
 });
 
 /** The cost that another person still has to approve. */
-const billAwaitingApproval = ({ stated }: Run): RunBill => omit(stated!, ['by']);
+const billAwaitingApproval = ({ stated }: Run): RunBill => omit(stated!, ['by', 'isRejected']);
 
 const isProposedByAnother = onRun(({ stated }, { actor }) =>
-  secondPersonRefusal(actor, stated ?? refusal('NO_COST_TO_APPROVE')),
+  secondPersonRefusal(actor, stated && !stated.isRejected ? stated : refusal('NO_COST_TO_APPROVE')),
 );
 
 /** A consortium may spend on its asset what its members approved, plus the amount that its officers decide alone. */

@@ -7,7 +7,7 @@ import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { unitPriceSchema, type UnitPrice } from '../../../../framework/price';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { ownershipRate } from '../../rules/baseline';
-import { HireBaselineDeclared } from '../../events';
+import { HireBaselineDeclared, type SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';
 import { isNoDelegate } from '../../../../parts/another-person';
@@ -65,7 +65,7 @@ const costPerUnit = ({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>):
 export const DeclareHireBaseline = assetCommand({
   type: 'DeclareHireBaseline',
   description:
-    'A coordinator or a cluster development agent declares the price that use is compared with, before the asset is handed over. It takes two people.',
+    'A coordinator or a cluster development agent declares the price that use is compared with, before the asset is handed over. It replaces one of the same basis that still waits. It takes two people.',
   fields: {
     basis,
     per,
@@ -77,11 +77,17 @@ export const DeclareHireBaseline = assetCommand({
   },
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [hasNeededMeter, isQuotedAlready, hasFiguresForBasis, isValidAmount],
-  decide: ({ id, actor, data }) =>
-    accept({
-      type: 'HireBaselineDeclared',
-      data: { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor },
-    }),
+  decide: ({ id, actor, data }, { assetId, baselines }) => {
+    const replaced = baselines.filter(({ verifiedAt, basis }) => !verifiedAt && basis === data.basis);
+    const declared = { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor };
+    return accept<SharedAssetEvent>(
+      ...[...replaced.keys()].map((baselineId) => ({
+        type: 'HireBaselineRejected' as const,
+        data: { assetId, baselineId },
+      })),
+      { type: 'HireBaselineDeclared', data: declared },
+    );
+  },
 });
 
 /** Replaces an earlier baseline with the same basis. */

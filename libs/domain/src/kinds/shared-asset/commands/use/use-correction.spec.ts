@@ -55,14 +55,16 @@ describe('A correction of the times of a use', () => {
 
   it('shows the second person the recorded times and the bill, before and after', () => {
     const { story, bookingId } = backAtTwo();
-    const wordId = idIn(corrects(story, bookingId, '10:00', '12:00'), 'wordId');
-    const seen = () => useToCorrect(story.asset, wordId, story.world.now);
+    const firstId = idIn(corrects(story, bookingId, '10:00', '12:00'), 'wordId');
+    const seen = (wordId: string) => useToCorrect(story.asset, wordId, story.world.now);
     const recorded = { start: monday('10:00'), end: monday('14:00') };
-    expect(seen()).toEqual({ ...recorded, amount: etb(800), correctedAmount: etb(400) });
-    corrected(story, bookingId, '10:00', '13:00');
-    expect(seen()).toEqual({ ...recorded, end: monday('13:00'), amount: etb(600), correctedAmount: etb(400) });
-    confirms(story, wordId);
-    expect(seen()).toBeUndefined();
+    expect(seen(firstId)).toEqual({ ...recorded, amount: etb(800), correctedAmount: etb(400) });
+    // A second correction replaces the one that waits.
+    const secondId = idIn(corrects(story, bookingId, '10:00', '13:00'), 'wordId');
+    expect(seen(firstId)).toBeUndefined();
+    expect(seen(secondId)).toEqual({ ...recorded, amount: etb(800), correctedAmount: etb(600) });
+    confirms(story, secondId);
+    expect(seen(secondId)).toBeUndefined();
   });
 
   it('changes the amount that is billed later, if the use is not billed yet', () => {

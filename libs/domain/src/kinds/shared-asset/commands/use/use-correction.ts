@@ -67,6 +67,7 @@ export const CorrectUse = memberAssetCommand({
   fields: { ...bookingIdField, ...timesOfUse },
   mandate: 'BOOK',
   binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
   witnesses: ['COORDINATOR'],
   rules: [notInOwnMatter, isOwnBooking, isReturned, isPast('end'), timesArePossible],
   allowedWhenClosed: true,

@@ -25,6 +25,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     ...asset,
     recorded: { ...acquired, by },
   }),
+  AssetPriceRejected: ({ recorded: _, ...asset }) => asset,
   AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
     const acquisition = omit(data, ['assetId', 'dueAt', 'isOthers', 'replaces', 'evidence']);
     // The price and the loss in value are in the books only if the association or a consortium owns the asset.
@@ -49,6 +50,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     const { baselineId, basis, per, rate, declaredBy } = data;
     return { ...asset, baselines: asset.baselines.set(baselineId, { baselineId, basis, per, rate, declaredBy }) };
   },
+  HireBaselineRejected: (asset, { data }) => ({ ...asset, baselines: asset.baselines.delete(data.baselineId) }),
   HireBaselineVerified: (asset, { data, recordedAt }) => ({
     ...asset,
     baselines: updateOrThrow(asset.baselines, data.baselineId, { verifiedAt: recordedAt }),

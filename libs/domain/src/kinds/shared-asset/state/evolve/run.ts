@@ -37,6 +37,12 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     const stated = { ...toBill(cost), by: metadata.actor };
     return awaitsApproval ? withRun(asset, data, { stated }) : withBill(asset, cost);
   },
+  // A run without another cost keeps the supplier and the due date, for the cost that is entered next.
+  RunCostRejected: (asset, { data: { runId } }) => {
+    const { stated, ...run } = getOrThrow(asset.runs, runId);
+    const kept = stated && !run.bill && { stated: { ...stated, isRejected: true as const } };
+    return { ...asset, runs: asset.runs.set(runId, { ...run, ...kept }) };
+  },
   RunCostApproved: (asset, { data }) => withBill(asset, data),
   // The state does not need it, since the member's account has it.
   RunCostShared: unchanged,

@@ -1,0 +1,69 @@
+// What the viewer can do with a proposal that waits.
+import { isRefusalOfPerson } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { proposalShape, type ProposalDocument } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
+import { defineQuery } from '../../core/queries/query';
+import type { Viewer } from '../../core/rights/viewer';
+import { waitsFor } from './proposal.fields';
+import { addInvolvement, findWithdrawal, refusalOfStep } from './rights';
+
+async function maySend(viewer: Viewer, type: string | undefined, proposal: ProposalDocument, models: ReadModels) {
+  if (!type || proposal.status !== 'OPEN') return false;
+  return !(await refusalOfStep(viewer, type, await addInvolvement(viewer, proposal, models), models));
+}
+
+/** The command by which the viewer withdraws the proposal. Null unless they entered it. */
+export const withdrawalOf = defineQuery({
+  waitsFor,
+  answer: async (viewer, proposal: ProposalDocument, models) =>
+    (await findWithdrawal(viewer, proposal, models)) ?? null,
+});
+
+const withdrawable = defineQuery({
+  waitsFor,
+  answer: async (viewer, proposal: ProposalDocument, models) =>
+    maySend(viewer, await findWithdrawal(viewer, proposal, models), proposal, models),
+});
+
+export const mayWithdraw = defineField(proposalShape, 'mayWithdraw', {
+  description: 'Whether the viewer entered it and can withdraw it now, by `decide` with the verdict WITHDRAW.',
+  type: Boolean,
+  cost: 20,
+  resolve: (proposal: ProposalDocument, { ask }) => ask(withdrawable, proposal),
+});
+
+const rejectable = defineQuery({
+  waitsFor,
+  answer: async (viewer, proposal: ProposalDocument, models) =>
+    proposal.proposedById !== viewer.person && maySend(viewer, proposal.reject, proposal, models),
+});
+
+export const mayReject = defineField(proposalShape, 'mayReject', {
+  description:
+    'Whether somebody else entered it and the viewer can reject it now. Once its proposer has left, coordinators and treasurers can, even if they could not approve it.',
+  type: Boolean,
+  cost: 20,
+  resolve: (proposal: ProposalDocument, { ask }) => ask(rejectable, proposal),
+});
+
+const obstacleOf = defineQuery({
+  waitsFor,
+  async answer(viewer, given: ProposalDocument, models) {
+    if (given.status !== 'OPEN' || given.proposedById === viewer.person) return null;
+    const proposal = await addInvolvement(viewer, given, models);
+    const refused = await refusalOfStep(viewer, proposal.approve, proposal, models);
+    // The rules of a change are also those of its proposer, who may have lost the right to make it.
+    if (!refused || (isRefusalOfPerson(refused) && proposal.kind !== 'CHANGE')) return null;
+    return (await maySend(viewer, proposal.reject, given, models)) ? userError(refused) : null;
+  },
+});
+
+export const obstacle = defineField(proposalShape, 'obstacle', {
+  description: 'Why it can’t be approved now, for a viewer who can reject it. Otherwise null.',
+  type: userErrorShape,
+  nullable: true,
+  cost: 20,
+  resolve: (proposal: ProposalDocument, { ask }) => ask(obstacleOf, proposal),
+});

@@ -1,0 +1,44 @@
+// Rejects or withdraws the figures of an asset that wait for a second person.
+import { described, recordAs } from '@jointly/kernel';
+import { coordinatorsAndTreasurers, mayKeepBooks, requiresRole } from '../../../authority';
+import { waitingProposal } from '../../../framework/approval';
+import { idSchema } from '../../../framework/schemas';
+import { isNoDelegate } from '../../../parts/another-person';
+import type { Asset } from '../state/asset';
+import { assetCommand } from './asset-command';
+
+export const RejectHireBaseline = assetCommand({
+  type: 'RejectHireBaseline',
+  description: 'Another person rejects a rate of comparison that is not verified yet, or its proposer withdraws it.',
+  fields: { baselineId: described(idSchema, 'The rate of comparison.') },
+  allowed: [requiresRole('VERIFIER')],
+  ...waitingProposal(
+    ({ baselines }: Asset, { baselineId }: { readonly baselineId: string }) => {
+      const baseline = baselines.get(baselineId);
+      return baseline?.verifiedAt ? undefined : baseline?.declaredBy;
+    },
+    [isNoDelegate],
+  ),
+  decide: recordAs('HireBaselineRejected'),
+});
+
+export const RejectAssetPrice = assetCommand({
+  type: 'RejectAssetPrice',
+  description: 'Another person rejects an asset’s price that waits for approval, or its proposer withdraws it.',
+  allowed: mayKeepBooks,
+  ...waitingProposal(({ recorded }: Asset) => recorded?.by),
+  decide: recordAs('AssetPriceRejected'),
+});
+
+export const RejectRunCost = assetCommand({
+  type: 'RejectRunCost',
+  description:
+    'Another person rejects the cost of a run that waits for approval, or its proposer withdraws it. The right cost is then entered as a correction.',
+  fields: { runId: described(idSchema, 'The run.') },
+  allowed: coordinatorsAndTreasurers,
+  ...waitingProposal(({ runs }: Asset, { runId }: { readonly runId: string }) => {
+    const stated = runs.get(runId)?.stated;
+    return stated?.isRejected ? undefined : stated?.by;
+  }),
+  decide: recordAs('RunCostRejected'),
+});
