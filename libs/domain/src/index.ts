@@ -62,6 +62,7 @@ export * from './parties/entry/commands';
 export * from './parties/entry/confirming';
 export * from './parties/entry/corrections';
 export * from './parties/entry/events';
+export { fieldOfText, titledStream } from './parties/entry/texts';
 export * from './parties/lost-phone/commands';
 export * from './parties/lost-phone/events';
 export * from './parties/lost-phone/state';

@@ -9,7 +9,7 @@ export const parties: Area = {
   ChangeRules: sentAgain(),
   ChangeLanguage: sentAgain(),
   ProposePaymentAccount: sentAgain(),
-  CreateCluster: gap('Its name can be edited, but not its sector or its territory.'),
+  CreateCluster: by('CorrectEntry'),
 
   RegisterEnterprise: gap('Its name and village can be edited, but not its size, its sector or its cluster.'),
   ReserveLegalIdentity: by('JoinEntries'),

@@ -140,6 +140,7 @@ const TermsInput: Fields = [
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
 ];
+const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
 const TrainingGuestInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
@@ -451,7 +452,6 @@ const ListedMemberInput: Fields = [
   { name: 'village', type: 'String' },
   { name: 'yearOfBirth', type: 'String' },
 ];
-const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const DowntimeCause = ['BREAKDOWN', 'INSPECTION', 'MAINTENANCE', 'OTHER'];
 const FirmPractice = ['EQUAL_PAY', 'NO_CHILD_LABOUR', 'RECYCLING', 'SAFETY', 'SAFE_CHEMICALS', 'SAVING_ENERGY', 'SAVING_WATER', 'SOCIAL_INSURANCE', 'WRITTEN_CONTRACTS'];
 const PaymentMethod = ['BANK', 'CASH', 'MOBILE'];
@@ -747,14 +747,23 @@ export const forms = {
     { name: 'reference', type: 'String' },
   ] as Fields,
   correctEntry: [
+    { name: 'collection', type: 'String' },
     { name: 'email', type: 'String' },
+    { name: 'goods', type: 'String' },
     { name: 'id', type: 'ID', isRequired: true },
+    { name: 'institution', type: 'Stakeholder', codes: Stakeholder },
     { name: 'login', type: 'LoginInput', fields: LoginInput },
     { name: 'name', type: 'String' },
     { name: 'otherPhones', type: 'String' },
+    { name: 'partId', type: 'ID' },
     { name: 'phone', type: 'String' },
+    { name: 'purpose', type: 'String' },
     { name: 'removes', type: 'Contact', isList: true, codes: Contact },
+    { name: 'salesRule', type: 'String' },
+    { name: 'sector', type: 'String' },
     { name: 'sex', type: 'Sex', codes: Sex },
+    { name: 'specification', type: 'String' },
+    { name: 'territory', type: 'String' },
     { name: 'village', type: 'String' },
     { name: 'yearOfBirth', type: 'String' },
   ] as Fields,

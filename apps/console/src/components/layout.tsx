@@ -1,5 +1,6 @@
 // What gives a page its order: header, tabs, cards and columns.
-import type { ComponentChildren } from 'preact';
+import { createContext, type ComponentChildren } from 'preact';
+import { useContext } from 'preact/hooks';
 import { useVisit } from '../visit';
 import { classes, Icon, type IconName } from './icon';
 
@@ -17,6 +18,14 @@ interface PageHeaderProps extends WithChildren {
   readonly actions?: ComponentChildren;
 }
 
+/** What stands beside and below a heading with this title, such as "Edit". */
+export const TitleExtras = createContext<Partial<Record<'title' | 'beside' | 'below', ComponentChildren>>>({});
+
+function TitleExtra({ title, place }: Pick<PageHeaderProps, 'title'> & { readonly place: 'beside' | 'below' }) {
+  const extras = useContext(TitleExtras);
+  return <>{extras.title === title && extras[place]}</>;
+}
+
 export const PageHeader = ({ back, title, note, badge, actions, children }: PageHeaderProps) => (
   <header class="head">
     <div>
@@ -29,8 +38,10 @@ export const PageHeader = ({ back, title, note, badge, actions, children }: Page
       <div class="row">
         <h1>{title}</h1>
         {badge}
+        <TitleExtra title={title} place="beside" />
       </div>
       {note && <p>{note}</p>}
+      <TitleExtra title={title} place="below" />
       {children}
     </div>
     {actions && <div class="actions">{actions}</div>}

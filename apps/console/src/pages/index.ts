@@ -2,6 +2,7 @@ import { collectForms } from '../forms/define-form';
 import { route, needsId, type Page } from '../page';
 import { isOnlyAuditor } from '../visit';
 import { actions } from './actions';
+import { withEdit } from '../parts/texts/editable';
 import { audit } from './audit';
 import { benefits } from './benefits';
 import { purchase } from './bulk-purchase';
@@ -9,6 +10,7 @@ import { campaign } from './campaign';
 import { meeting } from './consortium';
 import { consortium } from './consortium/consortium';
 import { minutes } from './consortium/minutes';
+import { edit } from './edit';
 import { home } from './home';
 import { sale } from './joint-sale';
 import { members } from './members';
@@ -52,19 +54,20 @@ export const pages: Readonly<Record<string, Page>> = {
   home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
   actions, // the rare commands on a joint action
   tasks,
-  rounds,
+  edit: needsId(edit), // the title and the other texts of anything
+  rounds: withEdit(rounds),
   invoices,
-  purchases: purchase,
-  sales: sale,
-  meetings: meeting, // of consortia
+  purchases: withEdit(purchase),
+  sales: withEdit(sale),
+  meetings: withEdit(meeting), // of consortia
   consortia: (visit, ...path) =>
-    path[1] === 'money' && path[0] !== 'new' ? books(visit, path[0]) : consortium(visit, ...path),
-  campaigns: campaign,
+    path[1] === 'money' && path[0] !== 'new' ? books(visit, path[0]) : withEdit(consortium)(visit, ...path),
+  campaigns: withEdit(campaign),
   clusters,
-  marks,
+  marks: withEdit(marks),
   money,
   disputes: dispute,
-  equipment,
+  equipment: withEdit(equipment),
   why, // how a saving was calculated
   people: route({ networks, suppliers: (visit) => suppliers(visit, 'suppliers') }, people), // saved links to suppliers and networks lead here
   devices, // where the person is signed in

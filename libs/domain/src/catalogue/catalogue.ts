@@ -23,7 +23,7 @@ import { messages } from '../parties/messages/commands';
 import { network } from '../parties/network/commands';
 import { networkMandatesProcess } from '../parties/network/mandates';
 import { correctionEvents } from '../parties/entry/corrections';
-import { entryEvents, TitleCorrected } from '../parties/entry/events';
+import { entryEvents, TextEdited, TitleCorrected } from '../parties/entry/events';
 import { person } from '../parties/person/commands';
 import { platformAggregate } from '../parties/platform/commands';
 import { platformEvents } from '../parties/platform/state';
@@ -73,7 +73,7 @@ export const allEvents: readonly EventDefinition[] = collectEvents(
   paperEvents,
   changeEvents,
   auditPermitEvents,
-  [TitleCorrected, FindingAnswered, ListChoicesRemembered, PoolProgressTold],
+  [TitleCorrected, TextEdited, FindingAnswered, ListChoicesRemembered, PoolProgressTold],
   ...kinds.map(({ events }) => events),
 );
 

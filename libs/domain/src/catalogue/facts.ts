@@ -40,6 +40,7 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
     'OperatorAppointed',
     'AssociationFounded',
     'TitleCorrected',
+    'TextEdited',
     'RulesChanged',
     'RulesProposed',
     'LanguageChanged',

@@ -73,7 +73,19 @@ const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
 const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | ChangeEvent, unknown> = {
   // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
   EntryCorrected: {
-    leftOut: ['subjectId', 'name', 'phone', 'email', 'otherPhones', 'sex', 'yearOfBirth', 'village', 'identity'],
+    leftOut: [
+      'subjectId',
+      'name',
+      'phone',
+      'email',
+      'otherPhones',
+      'sex',
+      'yearOfBirth',
+      'village',
+      'sector',
+      'institution',
+      'identity',
+    ],
     adds: ({ subjectId }) => ({ personId: subjectId, hasNewLogin: true }),
   },
   ContactProposed: {

@@ -74,6 +74,7 @@ export const evolveCluster = evolveByType<ClusterState, ClusterEvent>({
     }),
   },
   TitleCorrected: unchanged,
+  TextEdited: unchanged,
   ClusterStageProposed: (cluster, { data: { stageId, to }, metadata }) => ({
     ...cluster,
     proposedStage: { stageId, to, by: metadata.actor },

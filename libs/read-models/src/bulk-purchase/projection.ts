@@ -18,6 +18,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   ...purchaseFolds,
   ...participantFolds,
   TitleCorrected: documentsUnchanged,
+  TextEdited: documentsUnchanged,
   DemandClosed: documentsUnchanged,
   SuppliersInvited: documentsUnchanged,
   InvitationApproved: documentsUnchanged,

@@ -14,6 +14,7 @@ const folds: {
   ) => Partial<CampaignDocument>;
 } = {
   TitleCorrected: ({ data: { title } }) => ({ title }),
+  TextEdited: ({ data: { edited, text } }) => (edited === 'PURPOSE' ? { purpose: text } : { salesRule: text }),
   CampaignBudgetProposed: ({ data: { lines, assetIds } }) => ({ proposedBudget: { lines, assetIds } }),
   CampaignBudgetApproved: (_event, { proposedBudget: budget }) => ({ budget, proposedBudget: null }),
   CampaignBudgetRejected: () => ({ proposedBudget: null }),

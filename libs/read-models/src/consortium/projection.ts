@@ -64,6 +64,7 @@ export const consortia = defineProjection({
     tables.consortia.put(consortiumId, toDocument(consortium, since));
     for (const [enterprise, shares] of changedHoldings(before, consortium))
       tables.holdings.append({ consortium: consortiumId, at: event.occurredAt, enterprise, shares });
+    if (event.type === 'TextEdited') return tables.meetings.update(event.data.partId ?? '', { title: event.data.text });
     if (!('meetingId' in data)) return;
     const known = tables.meetings.get(data.meetingId);
     // A cancelled meeting is no longer in the consortium's state.

@@ -5,6 +5,7 @@ import { listed } from '../documents';
 import { isBookkeeping } from './bookkeeping';
 import { decisionStepsOf, papersIn } from './decisions';
 import type { EventRow, Mention, TitledDocument } from './documents';
+import { textsIn, type TextRow } from './texts';
 import { topicOf } from './topics';
 
 /**
@@ -13,7 +14,7 @@ import { topicOf } from './topics';
  */
 export const history = defineProjection({
   name: 'history',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: actingCategories,
   tables: {
     mentions: rows<Mention>({ columns: ['id', 'as'], indexes: [['association', 'id', 'as', 'sequence']] }),
@@ -25,8 +26,12 @@ export const history = defineProjection({
       ],
     }),
     titled: listed<TitledDocument>(),
+    texts: rows<TextRow>({
+      columns: ['id', 'owner', 'edited', 'text', 'formerText', 'isEdit', 'at'],
+      indexes: [['association', 'id', 'sequence']],
+    }),
   },
-  fold(event: Recorded, { mentions, events, titled }) {
+  fold(event: Recorded, { mentions, events, titled, texts }) {
     const { eventId, metadata } = event;
     mentions.append({ id: eventId, as: 'EVENT' });
     // If no event led to the command, the command itself is the cause.
@@ -37,6 +42,7 @@ export const history = defineProjection({
     for (const step of decisionStepsOf(event)) mentions.append(step);
     events.append(toRow(event, papers.size > 0));
     noteTitle(event, titled);
+    for (const row of textsIn(event)) texts.append(row);
   },
 });
 
@@ -61,8 +67,8 @@ function noteTitle(event: Recorded, titled: Documents<TitledDocument>): void {
   const { association, type, stream, revision, data, sequence: since, recordedAt: openedAt } = event;
   const title = data['title'] ?? data['name'];
   if (typeof title !== 'string' || (revision > 0 && type !== 'TitleCorrected')) return;
-  const { id, category } = parseStreamId(stream);
-  if (category !== 'qualityMark' && titledStream({ association, data: { id } }) !== stream) return;
+  const { id } = parseStreamId(stream);
+  if (titledStream({ association, data: { id } }) !== stream) return;
   titled.put(id, { id, stream, topic: topicOf(stream), since, openedAt, ...titled.get(id), title });
 }
 

@@ -6,12 +6,15 @@ import { readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { Mention } from './documents';
 import type { history } from './projection';
+import { TextQueries } from './texts';
 
 export class HistoryQueries {
   readonly events: EventQueries;
+  readonly texts: TextQueries;
 
   constructor(private readonly reader: Reader<typeof history>) {
     this.events = new EventQueries(reader);
+    this.texts = new TextQueries(reader);
   }
 
   /** The events about a thing or a person (`THING` means both), in the order in which they were recorded. */

@@ -70,6 +70,7 @@ export const memberInvoiceShape = defineDocument(
     correctsNumber: nullable(Type.String(), 'The number of the invoice that it corrects. Null if it corrects none.'),
     enterpriseId: described(idSchema, 'The member enterprise, as the register lists it.'),
     actionId: described(idSchema, 'The joint action that it is for.'),
+    title: described(Type.String(), 'The title of that joint action, as it was on the day of issue.'),
     bookId,
     seller: described(billingDetailsShape, 'The association or the consortium, as it was on the day of issue.'),
     buyer: described(billingDetailsShape, 'The member, as it was on the day of issue.'),
@@ -115,7 +116,7 @@ export interface MemberInvoiceDocument extends Omit<DocumentOf<typeof memberInvo
 /** An invoice whose content is fixed, and that waits for its number. */
 export interface UnissuedInvoice extends Omit<
   MemberInvoiceDocument,
-  'number' | 'correctsNumber' | 'seller' | 'buyer' | 'issuedAt'
+  'number' | 'correctsNumber' | 'title' | 'seller' | 'buyer' | 'issuedAt'
 > {
   readonly number?: undefined;
   /** The id of the invoice that it replaces. */

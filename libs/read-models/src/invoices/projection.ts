@@ -1,5 +1,5 @@
-// Puts members' invoices together: the content from the joint action, the number from the book, and both parties'
-// details as they stand in the log when the number is given.
+// Puts members' invoices together: the content from the joint action, the number from the book, and the title and
+// both parties' details as they stand in the log when the number is given.
 import {
   account,
   findMemberInvoice,
@@ -17,6 +17,7 @@ import { toBillingDetails, type MemberInvoiceDocument, type UnissuedInvoice } fr
 import { noteDueDate } from './due-dates';
 import { partyCategories, updateParty } from './parties';
 import { tables, type InvoiceTables } from './tables';
+import { noteTexts, withPresentTexts } from './texts';
 import { toReplacements, toUnissuedInvoice } from './unissued';
 
 function addInvoice(billingId: string, invoice: UnissuedInvoice, { invoices, billings }: InvoiceTables): void {
@@ -36,7 +37,7 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
     invoices.put(id, {
       seller,
       buyer: toBillingDetails(parties.get(content.enterpriseId)),
-      ...content,
+      ...withPresentTexts(content, tables),
       ...(content.itemId && tables.dueDates.get(content.itemId)),
       number,
       correctsNumber: corrected?.replacedByNumber ?? corrected?.number ?? null,
@@ -51,11 +52,12 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: [...billingCategories, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {
     if (recorded.type === 'ItemPosted') return noteDueDate(recorded.data as unknown as Posting, tables);
+    noteTexts(recorded, tables);
     const [bill, event] = [findMemberInvoice(recorded), recorded as Recorded<InvoiceBookEvent>];
     if (bill) addInvoice(bill.billingId, toUnissuedInvoice(bill, event, tables), tables);
     else if (event.type === 'InvoicesNumbered') issueInvoices(event, tables);

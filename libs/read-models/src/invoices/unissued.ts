@@ -46,7 +46,7 @@ export function toUnissuedInvoice(
   };
 }
 
-/** The note that cancels an invoice, with the old details of both parties, and the same invoice without any details. */
+/** The note that cancels an invoice, with its old title and details of both parties, and the same invoice without them. */
 export function toReplacements(
   invoice: MemberInvoiceDocument,
   [noteId, newId]: readonly [string, string],
@@ -69,5 +69,5 @@ export function toReplacements(
   };
   const replacing = { id: newId, replaces: invoice.id, replacesNumber: invoice.number };
   // The next event gives the numbers, so no other invoice has its place in the list.
-  return [note, { ...omit(content, ['seller', 'buyer']), ...replacing, since: since + 1 }];
+  return [note, { ...omit(content, ['seller', 'buyer', 'title']), ...replacing, since: since + 1 }];
 }

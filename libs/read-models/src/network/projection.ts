@@ -30,6 +30,7 @@ const folds: FoldsInto<Tables, NetworkEvent> = {
     replaceLeader(event, tables, () => ({ leaderId, leadershipEndsAt, scopes, electionId, ...ifSet({ most }) }));
   },
   BranchFollowed: documentsUnchanged,
+  TextEdited: documentsUnchanged,
   // The event can also end an election that nobody had confirmed. The leader then stays.
   LeaderDismissed: (event, tables) =>
     replaceLeader(event, tables, (leader) => (leader.electionId === event.data.electionId ? noLeader : leader)),

@@ -103,6 +103,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   },
   RoundMemberBilled: documentsUnchanged,
   RoundBillingFinished: documentsUnchanged,
+  TextEdited: documentsUnchanged,
   ...changeFolds(update)({
     TitleCorrected: ({ data: { title } }) => ({ title }),
     RoundDeadlineChanged: ({ data: { closesAt } }) => ({ closesAt, phase: 'OPEN', work: 'NONE' }),

@@ -27,7 +27,7 @@ const withoutReadiness = (
 
 export const clusterFolds: FoldsInto<
   DirectoryTables,
-  Exclude<ClusterEvent, { type: 'TitleCorrected' }> | FirmReportEvent
+  Exclude<ClusterEvent, { type: 'TitleCorrected' | 'TextEdited' }> | FirmReportEvent
 > = {
   ClusterCreated: ({ data: { clusterId: id, ...cluster }, occurredAt, sequence }, { clusters }) =>
     clusters.put(id, {

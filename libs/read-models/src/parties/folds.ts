@@ -72,6 +72,8 @@ const associationFolds: FoldsInto<DirectoryTables, AssociationEvent> = {
     if (parseStreamId(stream).category === 'association') updateAssociation(event, tables, { name });
     else tables.clusters.update(subjectId, { name });
   },
+  TextEdited: ({ data: { subjectId, edited, text } }, { clusters }) =>
+    clusters.update(subjectId, edited === 'SECTOR' ? { sector: text } : { territory: text }),
   ...changeFolds(updateAssociation)({
     LanguageChanged: ({ data }) => ({ locale: data.locale }),
     RulesChanged: ({ data }) => ({ rules: toStatedRules(data.rules) }),

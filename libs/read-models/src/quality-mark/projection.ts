@@ -38,6 +38,7 @@ export const qualityMarks = defineProjection({
       tables.marks.put(markId, { id: markId, title, since, criteria: [...criteria, toCriteria(event, mark)] });
       return;
     }
+    if (event.type === 'TitleCorrected' || event.type === 'TextEdited') return tables.marks.update(markId, { title });
     const { enterpriseId } = event.data;
     const holderKey = [markId, enterpriseId];
     const { since, audits } = tables.holders.get(holderKey) ?? { since: sequence, audits: [] };

@@ -1,5 +1,5 @@
 // What an auditor's permit opens, and what it keeps closed.
-import { associationBook, bookOf, qualityMarkStream, titledStream } from '@jointly/domain';
+import { associationBook, bookOf, titledStream } from '@jointly/domain';
 import { getOrAdd, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
 import { sendLook } from './inspect';
@@ -8,7 +8,6 @@ import type { OpensUnderPermit, Viewer } from './viewer';
 /** The stream of a joint action or a quality mark; undefined for every other id. */
 export function actionStream(association: AssociationId, id: string): StreamId | undefined {
   if (!/^[\w-]{1,80}$/.test(id)) return undefined;
-  if (id.startsWith('mark_')) return qualityMarkStream(association, id);
   const stream = titledStream({ association, data: { id } });
   return stream && !['association', 'cluster', 'network'].includes(parseStreamId(stream).category) ? stream : undefined;
 }

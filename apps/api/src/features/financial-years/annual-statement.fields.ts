@@ -9,6 +9,7 @@ import {
   cutsOfClosing,
   cutsOfYear,
   facts,
+  history,
   buildSection,
   withDebtsApart,
   type AnnualStatement,
@@ -23,6 +24,7 @@ import { defineField } from '../../core/fields/define-field';
 import type { Viewer } from '../../core/rights/viewer';
 import { openBook, isYearWithin, describeAccount, describeYear, waitsFor, yearEndingAt, type Book } from './book-years';
 import { readSavedInYear } from './saved-in-year';
+import { readSigners, withNames } from './statement-names';
 import { AnnualStatementArgs } from './year.args';
 
 export const balancesBetween = async ({ queries }: Book, { opening, closing }: YearCuts): Promise<Balances> =>
@@ -81,7 +83,7 @@ export const annualStatement = defineField('Query', 'annualStatement', {
   type: annualStatementShape,
   args: AnnualStatementArgs,
   cost: 2_000,
-  waitsFor: [...waitsFor, facts],
+  waitsFor: [...waitsFor, facts, history],
   async answer(viewer, args, models): Promise<AnnualStatement> {
     const { period, book, closing, year } = await requireYear(viewer, args, models);
     const cuts = closing ? cutsOfClosing(closing) : cutsOfYear(year, book.years);
@@ -92,11 +94,14 @@ export const annualStatement = defineField('Query', 'annualStatement', {
     const balances = await balancesBetween(book, cuts);
     const before = await withoutSetOff(book, await balancesBetween(book, earlier), earlier);
     const counted = closing ?? (book.years.proposed?.endsAt === year.endsAt ? book.years.proposed : null);
+    const sections = buildSections(book, await withoutSetOff(book, balances, cuts), before);
     return {
       year: describeYear(book, year),
       closing,
       cashCount: counted && (await compareCashCount(book, counted)),
-      ...buildSections(book, await withoutSetOff(book, balances, cuts), before),
+      ...sections,
+      ...(await withNames(sections, book.id, closing, models)),
+      ...(await readSigners(closing, models)),
       ...(await readSavedInYear(book, { ...year, previousStartsAt: earlier.opening.until, closing }, models)),
       lateEntryCount: await book.queries.countLate(cuts),
       accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),

@@ -10,12 +10,14 @@ import * as meFields from './me.fields';
 import * as changesFields from './member-list/changes.fields';
 import * as progressFields from './member-list/progress.fields';
 import * as supplierFields from './supplier.fields';
+import { editableTexts } from './texts.fields';
 
 /** The association, its clusters, enterprises, suppliers and people, with their roles and mandates. */
 @Module({
   providers: [
     ...associationMutations,
     ...duplicateMutations,
+    editableTexts,
     ...collectFields(associationFields, enterpriseListFields, meFields, supplierFields, changesFields, progressFields),
   ],
 })

@@ -27,6 +27,7 @@ import { defineQuery } from '../../core/queries/query';
 import { withContacts } from './contacts';
 import { enterEnterprise } from './enter-enterprise';
 import { enterPerson, hashLogin, login, person, type Login, type PersonData } from './people';
+import { formerTexts } from './texts.fields';
 
 // Mutations that need several commands, since each command is decided on a stream of its own. All commands are tried
 // before the first one is recorded, so that a refusal leaves nothing behind. An interrupted request is completed by
@@ -73,6 +74,16 @@ const erase: MutationHandler = async ({ send, ask, association, keys }, data) =>
   const erased = await send(EraseEntry, { ...data, ...(isParty && { books: await ask(otherBooks, {}) }) });
   keys.store.destroy(association, data['id'] as string);
   return erased;
+};
+
+const correct: MutationHandler = async (work, { login, ...corrected }) => {
+  const id = (corrected['partId'] ?? corrected['id']) as string;
+  const former = !id.startsWith('person_') && { former: await work.ask(formerTexts, { id }) };
+  return work.send(CorrectEntry, {
+    ...corrected,
+    ...former,
+    ...(login && { identity: hashLogin(work, login as Login) }),
+  });
 };
 
 const { personId: _first, officers: _officers, ...association } = CreateAssociation.input.properties;
@@ -175,12 +186,11 @@ export const registrationMutations = [
     },
   ),
   mutation(CorrectEntry, {
-    omit: ['identity'],
+    omit: ['identity', 'former'],
     add: { login: optional(login, 'The person’s login, as they gave it to you in person.') },
     returns: [changedEntity(Node)],
     normalize: withContacts,
-    handle: (work, { login, ...corrected }) =>
-      work.send(CorrectEntry, { ...corrected, ...(login && { identity: hashLogin(work, login as Login) }) }),
+    handle: correct,
   }),
   mutation(EraseEntry, { returns: [changedEntity(Node)], handle: erase }),
 ];

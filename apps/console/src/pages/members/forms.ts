@@ -5,7 +5,7 @@ import { askAboutSameName } from './suppliers';
 export const memberForms = [
   defineForm('admitMember'),
   defineForm('appointDelegate'),
-  defineForm('correctEntry'),
+  defineForm('correctEntry', { replacesRecord: true }),
   defineForm('deactivateSupplier'),
   defineForm('dismissLeader'),
   defineForm('electLeader'),

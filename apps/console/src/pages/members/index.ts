@@ -7,6 +7,7 @@ import { network } from './network';
 import { networks } from './networks';
 import { suppliers } from './suppliers';
 import { route, forCoordinators } from '../../page';
+import { withEdit } from '../../parts/texts/editable';
 
 /** `/members`: all members, one member, the forms to add some, suppliers, buyers and networks. */
 export const members = route(
@@ -19,5 +20,5 @@ export const members = route(
     import: forCoordinators(importMembers),
     duplicate: forCoordinators(duplicate),
   },
-  (visit, id) => (id.startsWith('network_') ? network(visit, id) : firm(visit, id)),
+  (visit, id) => (id.startsWith('network_') ? withEdit(network)(visit, id) : firm(visit, id)),
 );

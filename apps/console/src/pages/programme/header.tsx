@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { LinkButton, Menu, PageHeader, Tabs } from '../../components';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
+import { EditLink } from '../../parts/texts/editable';
 
 export interface Named {
   readonly id: string;
@@ -29,7 +30,8 @@ interface HeaderProps {
 
 /** The title and the tabs of a cluster's pages. */
 export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTotals, badge, actions }: HeaderProps) {
-  const { t, linkTo, address } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, linkTo, address } = visit;
   const tabs = [
     {
       href: linkTo('clusters', id),
@@ -51,7 +53,12 @@ export function ClusterHeader({ cluster: { id, name, others, seesAll }, seesTota
   const all = seesAll && <LinkButton href={linkTo('clusters', 'all')}>{t('programme.all.title')}</LinkButton>;
   return (
     <>
-      <PageHeader title={t('programme.title')} note={name} badge={badge} actions={[switcher, all, actions]} />
+      <PageHeader
+        title={t('programme.title')}
+        note={name}
+        badge={badge}
+        actions={[isCoordinator(visit) && <EditLink id={id} />, switcher, all, actions]}
+      />
       <Tabs label={t('programme.title')} tabs={tabs} />
     </>
   );

@@ -46,6 +46,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'BulkPurchaseOpened',
     'TermsChanged',
     'TitleCorrected',
+    'TextEdited',
     'DemandClosed',
     'PoolProgressTold',
     'BaselineDeclared',

@@ -63,6 +63,7 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
   ...withoutFacts(
     'CampaignOpened',
     'TitleCorrected',
+    'TextEdited',
     'CampaignBudgetProposed',
     'CampaignBudgetRejected',
     'CampaignCostRecorded',

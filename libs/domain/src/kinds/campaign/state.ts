@@ -2,7 +2,7 @@ import { Map } from 'immutable';
 import { omit, sumBy } from 'es-toolkit';
 import type { Currency, EnterpriseId, EventId, RecordedEvent, Money, PersonId } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
-import { evolveByType } from '../../framework/fold-table';
+import { evolveByType, unchanged } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
 import type { JudgedCost } from '../../parts/cost';
 import type { BudgetLine, CampaignEvent, CampaignData } from './events';
@@ -57,6 +57,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     }),
   },
   TitleCorrected: withCorrectedTitle,
+  TextEdited: unchanged,
   CampaignBudgetProposed: (campaign, { data, metadata: { actor: proposedBy } }) => ({
     ...campaign,
     proposed: { ...data, proposedBy },

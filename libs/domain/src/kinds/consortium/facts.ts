@@ -29,6 +29,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
   ...withoutFacts(
     'ConsortiumProposed',
     'TitleCorrected',
+    'TextEdited',
     'StatutesChanged',
     'SignatureWithdrawn',
     'SignatureLapsed',

@@ -67,6 +67,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   ...withoutFacts(
     'SaleGainRejected',
     'TitleCorrected',
+    'TextEdited',
     'PoolProgressTold',
     'SaleOfferRecorded',
     'GatePricesNoted',

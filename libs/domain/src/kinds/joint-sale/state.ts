@@ -19,7 +19,7 @@ import { evolveByType } from '../../framework/fold-table';
 import { withChangedPart, noProgress, withToldProgress, type Progress } from '../../parts/progress';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { JointSaleEvent, LotResult, PriceList, Promised, SaleData } from './events';
-import { withCorrectedTitle } from '../../parts/title';
+import { withCorrectedTitle, withEditedText } from '../../parts/title';
 import type { Absent } from '../../framework/existing';
 
 type Offer = Omit<SaleData<'SaleOfferRecorded'>, 'evidence'>;
@@ -154,6 +154,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     progress: withChangedPart(sale.progress, event),
   }),
   TitleCorrected: withCorrectedTitle,
+  TextEdited: withEditedText,
   PoolProgressTold: withToldProgress,
   SaleOfferRecorded: ({ offers, ...sale }, { data: { evidence: _, ...offer } }) => {
     const { buyerId, prices } = offer;

@@ -125,6 +125,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     }),
   },
   TitleCorrected: withCorrectedTitle,
+  TextEdited: unchanged,
   RoundDeadlineChanged: (round, { data: { closesAt } }) => ({ ...round, status: 'OPEN', closesAt }),
   RoundCollectionChanged: (round, { data }) => ({ ...round, ...data }),
   // It waits like a basket on paper, so the same commands confirm and reject it.

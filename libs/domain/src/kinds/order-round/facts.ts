@@ -54,6 +54,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   ...withoutFacts(
     'OrderRoundOpened',
     'TitleCorrected',
+    'TextEdited',
     'RoundDeadlineChanged',
     'RoundCollectionChanged',
     'PhoneOrderRecorded',

@@ -1,6 +1,7 @@
 // Events about a mark for members' products, and about the licences to use it.
 import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
+import type { TitleEvent } from '../../parties/entry/events';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
   enterpriseIdSchema,
@@ -131,4 +132,4 @@ export const MarkDecisionTurnedDown = defineEvent(
     isWithdrawn: optionalFlag('Set if the auditor withdrew the audit. An application then stays.'),
   },
 );
-export type QualityMarkEvent = EventOf<typeof import('./events')>;
+export type QualityMarkEvent = EventOf<typeof import('./events')> | TitleEvent;

@@ -5,6 +5,8 @@ import type { QualityMarkState } from './state';
 /** Participation, savings and reliability are computed from facts. Quality marks do not affect them. */
 export const qualityMarkFacts: FactTable<QualityMarkState, QualityMarkEvent> = withoutFacts(
   'QualityMarkSetUp',
+  'TitleCorrected',
+  'TextEdited',
   'MarkCriteriaChanged',
   'MarkAppliedFor',
   'MarkGivenUp',

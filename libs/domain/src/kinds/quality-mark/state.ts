@@ -10,8 +10,9 @@ import {
   type RecordedEvent,
 } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
-import { evolveByType } from '../../framework/fold-table';
+import { evolveByType, unchanged } from '../../framework/fold-table';
 import type { ByEnterprise } from '../../framework/lookups';
+import { withCorrectedTitle } from '../../parts/title';
 import type { MarkDecision, MarkSubject, QualityMarkEvent } from './events';
 import type { Absent } from '../../framework/existing';
 
@@ -115,6 +116,8 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
       delegates: Map(),
     }),
   },
+  TitleCorrected: withCorrectedTitle,
+  TextEdited: unchanged,
   MarkCriteriaChanged: (mark, { data }) => ({ ...mark, years: [...mark.years, data.years] }),
   MarkAppliedFor: onHolder((holder, { data: { products, criteriaVersion } }) => {
     // Without products, the member withdraws its application.

@@ -13,6 +13,7 @@ import type { Asset } from './state/asset';
 export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetRegistered: noFacts,
   TitleCorrected: noFacts,
+  TextEdited: noFacts,
   AccessRulesChanged: noFacts,
   CustodiansNamed: noFacts,
   AcquisitionRecorded: noFacts,

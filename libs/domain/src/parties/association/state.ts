@@ -50,6 +50,7 @@ export const evolveAssociation = evolveByType<AssociationState, AssociationEvent
     }),
   },
   TitleCorrected: unchanged,
+  TextEdited: unchanged,
   LanguageChanged: unchanged,
   RulesChanged: ({ formerRules, proposedRules: _, ...association }, { data: { rules }, recordedAt: until }) => ({
     ...association,

@@ -1,5 +1,5 @@
 // Corrects names and titles, and erases personal data.
-import { omit } from 'es-toolkit';
+import { omit, omitBy } from 'es-toolkit';
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -14,7 +14,7 @@ import {
   type Policy,
   type StreamId,
 } from '@jointly/kernel';
-import { administersPeople, requiresRole, type AssociationLookups, type PlatformLookups } from '../../authority';
+import { administersPeople, type AssociationLookups, type PlatformLookups } from '../../authority';
 import { isSettled } from '../../accounts/state/balances';
 import type { AccountState } from '../../accounts/state/account';
 import type { BookOwnerState } from '../../book-owner/state';
@@ -31,7 +31,7 @@ import {
 } from '../../framework/schemas';
 import {
   accountStream,
-  associationStream,
+  bookOf,
   consortiumStream,
   identityStream,
   associationBook,
@@ -48,30 +48,12 @@ import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
 import { proposedContacts, removedContacts } from '../contact/own';
 import { grantsIn } from '../association/state';
+import { stakeholderSchema } from '../../programme/bodies/events';
+import { hasTheseTexts, mayEdit, partExists, textEvents, textFields, titledStream, type EntryCommand } from './texts';
 
 type Entry = PersonState | EnterpriseState | SupplierState;
 interface OfEntry {
   readonly id: string;
-}
-type EntryCommand = Pick<Command<OfEntry>, 'association' | 'data'>;
-
-/** Streams whose entries have a title and no personal name, by the beginning of their ids. */
-const titledCategories = new Map([
-  ['cluster', 'cluster'],
-  ['network', 'network'],
-  ['purchase', 'bulkPurchase'],
-  ['round', 'orderRound'],
-  ['asset', 'sharedAsset'],
-  ['sale', 'jointSale'],
-  ['campaign', 'campaign'],
-  ['consortium', 'consortium'],
-]);
-
-/** The stream of an association, a cluster, a network or a joint action; undefined for anything else. */
-export function titledStream({ association, data: { id } }: EntryCommand): StreamId | undefined {
-  if (id === association) return associationStream(association);
-  const category = titledCategories.get(id.slice(0, id.indexOf('_')));
-  return category === undefined ? undefined : streamId(category, association, id);
 }
 
 /** The ids of enterprises and suppliers begin with the category of their stream. All others are people's. */
@@ -89,7 +71,7 @@ const exists: Policy<OfEntry, HasStatus, unknown> = (_command, { status }) =>
 const correction = objectSchema({
   id: described(
     idSchema,
-    'The id of what is corrected: a person, an enterprise, a supplier, a cluster, a network, a purchase, an asset, a sale, a campaign, a consortium or the association.',
+    'The id of what is corrected: a person, an enterprise, a supplier, a cluster, a network, a joint action, a quality mark or the association.',
   ),
   name: optional(nameSchema, 'The correct name or title.'),
   phone: optional(phoneSchema, 'The correct telephone number of the person or supplier.'),
@@ -97,7 +79,9 @@ const correction = objectSchema({
   removes: optional(listSchema(contactSchema, 2), 'What the person can’t be reached by any more.'),
   ...personDetails,
   village: optional(nameSchema, 'The enterprise’s correct village or town.'),
+  institution: optional(stakeholderSchema, 'The correct kind of a support institution.'),
   identity: optional(keyedHashSchema, 'The keyed hash of the person’s login.'),
+  ...textFields,
 });
 type Correction = Static<typeof correction>;
 type CorrectionRule<Lookups = unknown> = Policy<Correction, HasStatus, Lookups>;
@@ -114,6 +98,9 @@ const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
     : undefined;
 };
 
+const onlySuppliersAreInstitutions: CorrectionRule = ({ data }) =>
+  data.institution && !data.id.startsWith('supplier_') ? refusal('NO_SUCH_TEXT', { field: 'institution' }) : undefined;
+
 type IdentityLookups = { readonly identity: StreamState<IdentityState> };
 
 const loginIsFree: CorrectionRule<IdentityLookups> = ({ data: { id } }, _state, { identity: { state } }) =>
@@ -124,9 +111,11 @@ type CorrectionEvents = (EntryEvent | ContactEvent | CorrectionEvent)[];
 const correctedAtOnce = (subjectId: string, fields: Omit<Correction, 'id' | 'removes'>): CorrectionEvents =>
   Object.keys(fields).length > 0 ? [{ type: 'EntryCorrected', data: { subjectId, ...fields } }] : [];
 
-/** An enterprise or a supplier. Only suppliers have contacts. */
+/** An enterprise or a supplier. Only suppliers have contacts. What stays the same needs no second person. */
 function firmCorrections(command: Command<Correction>): CorrectionEvents {
-  const { id, name, phone, email, ...others } = command.data;
+  const { id, former = {}, ...given } = command.data;
+  const isUnchanged = (value: unknown, field: string) => value === (former as Record<string, unknown>)[field];
+  const { name, phone, email, ...others } = omitBy(given, isUnchanged);
   return [...correctedAtOnce(id, others), ...proposedCorrections(command, { name, phone, email })];
 }
 
@@ -135,7 +124,7 @@ function personCorrections(command: Command<Correction>): CorrectionEvents {
   const personId = id as PersonId;
   return [
     ...removedContacts(personId, details),
-    ...correctedAtOnce(id, omit(details, ['phone', 'email', 'removes'])),
+    ...correctedAtOnce(id, omit(details, ['phone', 'email', 'removes', 'former'])),
     ...proposedCorrections(command, { name }),
     ...proposedContacts(personId, details, command.id),
   ];
@@ -149,20 +138,28 @@ export const CorrectEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, telephone number, e-mail address or login. The old value stays on record. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
+    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
+  foundByServer: ['former'],
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
+    ...withAssociation({ association, data: { book: titledStream({ association, data }) && bookOf(data.id) } }),
     // A lookup needs an id. No login has the key "none".
     identity: identityStream(association, data.identity ?? 'none'),
   }),
   input: correction,
-  policies: [requiresRole('COORDINATOR'), exists, isNotErased, onlyPeopleHaveContacts, loginIsFree],
+  policies: [
+    mayEdit,
+    exists,
+    isNotErased,
+    partExists,
+    hasTheseTexts,
+    onlyPeopleHaveContacts,
+    onlySuppliersAreInstitutions,
+    loginIsFree,
+  ],
   decide: (command) => {
-    const { id: subjectId, name: title } = command.data;
-    if (!titledStream(command))
-      return accept(...(subjectId.startsWith('person_') ? personCorrections(command) : firmCorrections(command)));
-    return title === undefined ? accept() : accept({ type: 'TitleCorrected', data: { subjectId, title } });
+    if (titledStream(command)) return accept(...textEvents(command.data));
+    return accept(...(command.data.id.startsWith('person_') ? personCorrections(command) : firmCorrections(command)));
   },
 });
 

@@ -1,6 +1,15 @@
 // Corrections and erasures of names and contacts, in the stream of the person, enterprise or supplier.
+import type { Static } from '@sinclair/typebox';
 import { defineEvent, optional, personal, enumSchema, type EventOf } from '@jointly/kernel';
-import { recordedEmailSchema, idSchema, keyedHashSchema, nameSchema, phoneSchema } from '../../framework/schemas';
+import {
+  recordedEmailSchema,
+  idSchema,
+  keyedHashSchema,
+  nameSchema,
+  phoneSchema,
+  textSchema,
+} from '../../framework/schemas';
+import { stakeholderSchema } from '../../programme/bodies/events';
 import { sealedPersonDetails } from '../person/details';
 
 /** A code instead of free text, which could contain personal data again. */
@@ -22,17 +31,45 @@ export const EntryCorrected = defineEvent(
     email: optional(personal(recordedEmailSchema, 'subjectId')),
     ...sealedPersonDetails('subjectId'),
     village: optional(personal(nameSchema, 'subjectId')),
+    sector: optional(nameSchema),
+    institution: optional(stakeholderSchema),
     /** The corrected login as a keyed hash. It applies once another person has confirmed it. */
     identity: optional(keyedHashSchema),
   },
 );
 
+const formerText = optional(textSchema(2000), 'What it said before. Absent if that was not recorded.');
+
 export const TitleCorrected = defineEvent(
   'TitleCorrected',
-  'The title of an association, a cluster, a network or a joint action was corrected.',
-  { subjectId: idSchema, title: nameSchema },
+  'The title of an association, a cluster, a network, a joint action or a quality mark was corrected.',
+  { subjectId: idSchema, title: nameSchema, formerText },
 );
-export type TitleEvent = EventOf<typeof TitleCorrected>;
+
+export const editedTextSchema = enumSchema('EditedText', 'A text that can be edited.', {
+  TITLE: 'The title or name.',
+  GOODS: 'The name of the goods.',
+  SPECIFICATION: 'The required quality of the goods.',
+  COLLECTION: 'Where and when members collect the goods.',
+  PURPOSE: 'The goal of a campaign.',
+  SALES_RULE: 'Which sales count for a campaign.',
+  SECTOR: 'The trade of a cluster.',
+  TERRITORY: 'The territory of a cluster.',
+});
+export type EditedText = Static<typeof editedTextSchema>;
+
+export const TextEdited = defineEvent(
+  'TextEdited',
+  'Another text of a joint action or a cluster was edited, or the title of a meeting, a joint run or maintenance.',
+  {
+    subjectId: idSchema,
+    partId: optional(idSchema, 'The meeting, the run or the maintenance.'),
+    edited: editedTextSchema,
+    text: textSchema(2000),
+    formerText,
+  },
+);
+export type TitleEvent = EventOf<typeof TitleCorrected | typeof TextEdited>;
 
 export const EntryErased = defineEvent(
   'EntryErased',

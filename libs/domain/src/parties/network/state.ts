@@ -45,6 +45,7 @@ export const evolveNetwork = evolveByType<NetworkState, NetworkEvent>({
       }),
   }),
   TitleCorrected: unchanged,
+  TextEdited: unchanged,
   NetworkLeft: ({ enterprises, awaits, ...network }, { data: { enterpriseId } }) => ({
     ...network,
     enterprises: enterprises.delete(enterpriseId),

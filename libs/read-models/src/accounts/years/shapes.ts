@@ -57,6 +57,14 @@ const rowShape = defineDocument('AnnualStatementRow', 'A row of an annual statem
     Type.String(),
     'For the book’s own income and expenses: the category, as `categories` lists it.',
   ),
+  actionTitle: optional(
+    nullable(Type.String()),
+    'The title of the joint action. A closed statement keeps that of the day of its closing.',
+  ),
+  categoryName: optional(
+    nullable(Type.String()),
+    'What the book calls the category, or called it at the closing. Null for a standard name.',
+  ),
   amount: described(moneySchema, 'The amount of this year, positive on the usual side of its section.'),
   previous: described(moneySchema, 'The same of the year before.'),
 });
@@ -126,6 +134,15 @@ export const annualStatementShape = defineDocument(
   'The income, expenses and balance sheet of a financial year. The assets equal the liabilities, the funds and the surplus together.',
   {
     year: described(financialYearShape, 'The year that it is about.'),
+    bookName: described(Type.String(), 'The name of the association or the consortium, as it was at the closing.'),
+    proposerName: nullable(
+      Type.String(),
+      'Who proposed the closing, by their name then. Null without one, or if erased.',
+    ),
+    approverName: nullable(
+      Type.String(),
+      'Who approved the closing, by their name then. Null without one, or if erased.',
+    ),
     closing: nullable(closingShape, 'The closing that fixed these figures. Null while the year has none of its own.'),
     cashCount: nullable(
       cashCountShape,

@@ -8,6 +8,8 @@ import { noteReading } from './readings';
 
 export const assetFolds = {
   AssetRegistered: (event, { files }) => files.put(event.data.assetId, newFile(event)),
+  TextEdited: ({ data: { subjectId, partId = '', text: title }, recordedAt: changedAt }, { blocks }) =>
+    blocks.update([subjectId, partId], (block) => ({ ...block, title, changedAt })),
   CustodiansNamed: documentsUnchanged,
   AcquisitionRecorded: documentsUnchanged,
   AssetPriceRejected: documentsUnchanged,

@@ -119,7 +119,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
           value: (one) => format.name(one.buyer),
           place: 'full',
         },
-        action: { label: t('invoices.for'), value: (one) => one.action?.title, place: 'brief' },
+        action: { label: t('invoices.for'), value: 'title', place: 'brief' },
         issued: { label: t('invoices.issued'), day: 'issuedAt', place: 'brief' },
         due: {
           label: t('invoices.due'),

@@ -34,8 +34,8 @@ export const invoiceFields = graphql(`
         currency
       }
     }
+    title
     action {
-      id
       title
     }
     seller {
@@ -124,7 +124,7 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
 
 export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
   const { t, format } = useVisit();
-  const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, action, taxes, total, prepaid } =
+  const { kind, number, seller, buyer, issuedAt, deliveredAt, dueAt, correctsNumber, title, taxes, total, prepaid } =
     invoice;
   const { paymentAccount: account, paymentReference, replacesNumber, replacedByNumber, increase } = invoice;
   const taxLines = taxes.map(
@@ -139,7 +139,7 @@ export function InvoiceSheet({ invoice }: { readonly invoice: Invoice }) {
     >
       <Facts
         of={[
-          [t('invoices.for'), action?.title],
+          [t('invoices.for'), title],
           [t('invoices.corrects'), correctsNumber],
           [t('invoices.replaces'), replacesNumber],
           [t('invoices.replacedBy'), replacedByNumber],

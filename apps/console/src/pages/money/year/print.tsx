@@ -33,11 +33,11 @@ const draftDocument = graphql(
 );
 
 export async function printedStatement(visit: MemberVisit, book: Book): Promise<PageContent | undefined> {
-  const { t, who } = visit;
+  const { t } = visit;
   const { year } = await loadYears(visit, book);
   const statement = year && (await loadStatement(visit, book, year));
   if (!year || !statement) return undefined;
-  const { closing, cashCount, lateEntryCount } = statement;
+  const { closing, lateEntryCount } = statement;
   const { checkpoint } = await (closing
     ? visit.query(closedDocument, { book: book.id, yearEndsAt: year.endsAt, number: closing.number })
     : visit.query(draftDocument));
@@ -45,9 +45,9 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
   const title = t(year.status === 'CLOSED' || closing ? 'year.printTitle' : 'year.draftTitle', {
     year: nameOfYear(visit, year),
   });
-  const signers = { proposed: closing && cashCount?.countedBy, approved: closing?.approvedBy };
+  const signers = { proposed: statement.proposerName, approved: statement.approverName };
   const signatures = (['proposed', 'approved'] as const).map((step) =>
-    t(`year.signs.${step}`, { name: signers[step]?.name ?? '' }),
+    t(`year.signs.${step}`, { name: signers[step] ?? '' }),
   );
   return printPage(
     {
@@ -56,7 +56,7 @@ export async function printedStatement(visit: MemberVisit, book: Book): Promise<
       actions: <Download sheet={() => buildSheet(visit, title, statement)} isBare />,
     },
     <PrintSheet
-      from={book.name || who.association?.name}
+      from={statement.bookName}
       title={title}
       details={t('money.amountsIn', { currency: book.currency })}
       signatures={signatures}

@@ -6,7 +6,7 @@ import type { Money } from '../../../texts/formatter';
 import type { MemberVisit, Visit } from '../../../visit';
 import type { Book } from '../book';
 import { subtract, isZero, negate } from '../../../parts/money/amounts';
-import { groupName } from '../../../parts/money/group-name';
+import { categoryName, groupName } from '../../../parts/money/group-name';
 import type { Year } from './years';
 
 const fields = graphql(`
@@ -22,9 +22,8 @@ const sectionFields = graphql(
       rows {
         group
         categoryAccount
-        action {
-          title
-        }
+        categoryName
+        actionTitle
         amount {
           ...YearMoney
         }
@@ -47,6 +46,9 @@ const document = graphql(
   `
     query AnnualStatement($book: ID!, $yearEndsAt: DateTime!, $number: Int) {
       annualStatement(book: $book, yearEndsAt: $yearEndsAt, number: $number) {
+        bookName
+        proposerName
+        approverName
         year {
           startsAt
           endsAt
@@ -56,9 +58,6 @@ const document = graphql(
           sequence
           closedAt
           reopenedAt
-          approvedBy {
-            name
-          }
         }
         cashCount {
           countedAt
@@ -132,7 +131,7 @@ const document = graphql(
   [sectionFields, fields],
 );
 
-export type Statement = ResultField<typeof document, 'annualStatement'> & Pick<Book, 'nameCategory'>;
+export type Statement = ResultField<typeof document, 'annualStatement'>;
 
 /** The statement with the number in the address, or else the year as it stands. Undefined if no closing has that number. */
 export async function loadStatement(visit: MemberVisit, book: Book, year: Year): Promise<Statement | undefined> {
@@ -141,7 +140,7 @@ export async function loadStatement(visit: MemberVisit, book: Book, year: Year):
   if (asked && !closing) return undefined;
   const variables = { book: book.id, yearEndsAt: year.endsAt, number: closing?.number ?? null };
   const { annualStatement } = await visit.query(document, variables);
-  return annualStatement ? { ...annualStatement, nameCategory: book.nameCategory } : undefined;
+  return annualStatement ?? undefined;
 }
 
 export interface Line {
@@ -186,11 +185,11 @@ export function buildParts({ t }: Visit, statement: Statement) {
   const linesOf = (section: Section, groups = /./): Line[] =>
     statement[section].rows
       .filter(({ group }) => groups.test(group))
-      .map(({ group, categoryAccount, action, ...amounts }) => {
+      .map(({ group, categoryAccount, categoryName: ownName, actionTitle: action, ...amounts }) => {
         const name = categoryAccount
-          ? statement.nameCategory(categoryAccount)
+          ? categoryName(t, categoryAccount, ownName)
           : (t.optional(`year.${section}.${group}`) ?? groupName(t, group));
-        return { label: action?.title ? t('year.ofAction', { name, action: action.title }) : name, ...amounts };
+        return { label: action ? t('year.ofAction', { name, action }) : name, ...amounts };
       });
   // Zero with the decimals of the currency, such as "0.00".
   const zero = subtract(surplus, surplus);

@@ -39,6 +39,10 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     }),
   },
   TitleCorrected: withCorrectedTitle,
+  TextEdited: (consortium, { data: { partId: meetingId = '', text: title } }) => ({
+    ...consortium,
+    meetings: updateOrThrow(consortium.meetings, meetingId, { title }),
+  }),
   StatutesChanged: (consortium, { data: { consortiumId: _, ...changed } }) => ({ ...consortium, ...changed }),
   StatutesSigned: (consortium, { data: { enterpriseId, shares, statutesVersion: version, sellerId } }) => ({
     ...consortium,

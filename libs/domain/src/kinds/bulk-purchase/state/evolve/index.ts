@@ -13,7 +13,7 @@ import { commitmentFolds } from './commitment';
 import { demandFolds } from './demand';
 import { handOutFolds } from './hand-out';
 import { settlementFolds } from './settlement';
-import { withCorrectedTitle } from '../../../../parts/title';
+import { withCorrectedTitle, withEditedText } from '../../../../parts/title';
 
 export const evolveBulkPurchase = withUnconfirmedCommands(
   (state: BulkPurchaseState, event: RecordedEvent<BulkPurchaseEvent>): Purchase => {
@@ -69,6 +69,7 @@ const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
     progress: noProgress,
   }),
   TitleCorrected: withCorrectedTitle,
+  TextEdited: withEditedText,
   PoolProgressTold: withToldProgress,
   ...demandFolds,
   ...tenderFolds,

@@ -22,6 +22,7 @@ const folded = evolveByType<SharedAssetState, SharedAssetEvent>({
   ...assetFolds,
   // The title is not part of the state.
   TitleCorrected: unchanged,
+  TextEdited: unchanged,
   ...bookingFolds,
   ...usageFolds,
   ...upkeepFolds,

@@ -1,0 +1,52 @@
+// The names in an annual statement. A closed statement keeps those of the day of its closing.
+import { associationBook } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { isSealed, sealedAt, type SealedAt } from '@jointly/kernel';
+import { categoryKey, type Closing, type StatementSection } from '@jointly/read-models';
+import { eventAt } from '../../core/queries/event-at';
+
+const sectionNames = ['income', 'expenses', 'assets', 'liabilities', 'funds'] as const;
+type Sections = Record<(typeof sectionNames)[number], StatementSection>;
+
+/** The same sections with the names of their rows, and the name of the book. */
+export async function withNames(sections: Sections, book: string, closing: Closing | null, models: ReadModels) {
+  const ownerId = book === associationBook ? models.association : book;
+  const rowIds = sectionNames
+    .flatMap((name) => sections[name].rows)
+    .flatMap(({ actionId, categoryAccount }) =>
+      categoryAccount ? categoryKey(book, categoryAccount) : (actionId ?? []),
+    );
+  const texts = await models.history.texts.of([ownerId, ...rowIds], closing?.sequence);
+  const titles = new Map(texts.filter(({ edited }) => edited === 'TITLE').map(({ id, text }) => [id, text]));
+  const nameRows = ({ rows, ...totals }: StatementSection): StatementSection => ({
+    ...totals,
+    rows: rows.map((row) => ({
+      ...row,
+      actionTitle: titles.get(row.actionId ?? '') ?? null,
+      categoryName: titles.get(categoryKey(book, row.categoryAccount ?? '')) ?? null,
+    })),
+  });
+  const named = Object.fromEntries(sectionNames.map((name) => [name, nameRows(sections[name])])) as Sections;
+  return { ...named, bookName: titles.get(ownerId) ?? '' };
+}
+
+const namingEvents = ['PersonRegistered', 'EntryCorrected', 'CorrectionProposed', 'CorrectionConfirmed'];
+
+/** A person's name before the event with this number. Null if it was erased since. */
+async function nameBefore(personId: string, sequence: number, models: ReadModels): Promise<string | null> {
+  const { entries } = await models.history.events.find({ owner: personId, type: namingEvents }, { first: 100 });
+  let name: SealedAt | null = null;
+  let proposed: SealedAt | null = null;
+  for (const { event } of entries.filter((entry) => entry < sequence).map((entry) => eventAt(entry, models))) {
+    const given = event.data['name'];
+    if (event.type === 'CorrectionConfirmed') name = proposed;
+    else if (isSealed(given) && event.type === 'CorrectionProposed') proposed = sealedAt(given, event);
+    else if (isSealed(given)) name = sealedAt(given, event);
+  }
+  return models.name(name);
+}
+
+export const readSigners = async (closing: Closing | null, models: ReadModels) => ({
+  proposerName: closing && (await nameBefore(closing.proposedById, closing.sequence, models)),
+  approverName: closing && (await nameBefore(closing.approvedById, closing.sequence, models)),
+});

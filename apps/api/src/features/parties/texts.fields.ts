@@ -1,0 +1,85 @@
+// The texts that `correctEntry` can edit, as they are and as they were.
+import { Type } from '@sinclair/typebox';
+import { CorrectEntry, editedTextSchema, fieldOfText, idSchema, instantSchema } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, ifSet, nullable } from '@jointly/kernel';
+import { defineDocument, directory, history } from '@jointly/read-models';
+import { getEntityQuery, typeOfId, type Identified } from '../../core/entities/entity-registry';
+import { defineField } from '../../core/fields/define-field';
+import { IdArgs } from '../../core/fields/general.args';
+import { defineQuery } from '../../core/queries/query';
+import { refusalNow } from '../../core/queries/refusal';
+
+const mostEdits = 20;
+
+const edited = described(editedTextSchema, 'Which text it is.');
+
+const presentText = defineDocument('PresentText', 'A text as it reads now.', {
+  edited,
+  text: described(Type.String(), 'What it says.'),
+});
+
+const textEdit = defineDocument('TextEdit', 'One edit of a text.', {
+  edited,
+  text: described(Type.String(), 'What it said after the edit.'),
+  formerText: nullable(Type.String(), 'What it said before. Null if there was none, or if that was not recorded.'),
+  editedAt: described(instantSchema, 'When it was edited.'),
+});
+
+const editableTextsShape = defineDocument('EditableTexts', 'The title and the other texts of one thing.', {
+  entry: described(idSchema, 'The `id` for `correctEntry`.'),
+  part: nullable(idSchema, 'The `partId` for `correctEntry`. Null for anything but a meeting, a run or maintenance.'),
+  mayEdit: described(Type.Boolean(), 'Whether the viewer may edit them.'),
+  texts: described(Type.Array(presentText), 'The texts that it has.'),
+  edits: described(Type.Array(textEdit), `The latest ${mostEdits} edits, the newest first.`),
+});
+
+const textsOfThing = defineQuery({
+  waitsFor: [history],
+  async answer(viewer, { id }: Identified, models) {
+    const texts = await models.history.texts.of([id]);
+    const entry = texts[0]?.owner;
+    if (entry === undefined) return null;
+    const part = entry === id ? null : id;
+    const refusal = await refusalNow(CorrectEntry, { id: entry, ...ifSet({ partId: part }) }, viewer, models);
+    const edits = (await models.history.texts.edits(id, mostEdits)).map((edit) => ({ ...edit, editedAt: edit.at }));
+    return { entry, part, mayEdit: !refusal, texts, edits, isOfAssociation: id === viewer.association };
+  },
+});
+
+export const editableTexts = defineField('Query', 'editableTexts', {
+  description:
+    'The texts of a joint action, a quality mark, a meeting, a run, maintenance, a cluster, a network or the association, with their edits. Null if it does not exist or the viewer may not see it.',
+  type: editableTextsShape,
+  args: IdArgs,
+  cost: 40,
+  async resolve({ id }: IdArgs, { ask }) {
+    // The names of categories are stored with the same texts, under keys that are no ids.
+    const found = /^[\w-]{1,80}$/.test(id) ? await ask(textsOfThing, { id }) : null;
+    if (!found || found.isOfAssociation) return found;
+    // Runs and maintenance are seen with their asset.
+    const seenId = found.entry.startsWith('asset_') ? found.entry : id;
+    const [seen] = await ask(getEntityQuery(typeOfId(seenId)), [seenId]);
+    return seen ? found : null;
+  },
+});
+
+async function readFirmDetails(id: string, models: ReadModels) {
+  if (id.startsWith('supplier_')) {
+    const [{ name = null, phone = null, email = null } = {}] = await models.directory.suppliersById([id]);
+    return ifSet({ name: models.name(name), phone: models.name(phone), email: models.name(email) });
+  }
+  const [{ name = null, village = null, sector = null } = {}] = await models.directory.enterprisesById([id]);
+  return ifSet({ name: models.name(name), village: models.name(village), sector });
+}
+
+/** What the fields of `correctEntry` say now. It checks no rights, since only the command gets it. */
+export const formerTexts = defineQuery({
+  waitsFor: [history, directory],
+  latest: true,
+  async answer(_viewer, { id }: Identified, models): Promise<Record<string, string>> {
+    if (/^(enterprise|supplier)_/.test(id)) return readFirmDetails(id, models);
+    const texts = await models.history.texts.of([id]);
+    return Object.fromEntries(texts.map((row) => [fieldOfText[row.edited], row.text ?? '']));
+  },
+});

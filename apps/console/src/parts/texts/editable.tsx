@@ -1,0 +1,88 @@
+// Puts "Edit" beside the title of a page, and says below it what was edited.
+import { graphql, type ResultField } from '../../api/graphql';
+import { Unavailable } from '../../api/unavailable';
+import { LinkButton } from '../../components';
+import { TitleExtras } from '../../components/layout';
+import type { Page } from '../../page';
+import { isDownload, useMemberVisit, type MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query EditableTexts($id: ID!) {
+    editableTexts(id: $id) {
+      entry
+      part
+      mayEdit
+      texts {
+        edited
+        text
+      }
+      edits {
+        edited
+        text
+        formerText
+        editedAt
+      }
+    }
+  }
+`);
+
+export type Texts = ResultField<typeof document, 'editableTexts'>;
+
+export const loadTexts = async ({ query }: MemberVisit, id: string) => (await query(document, { id })).editableTexts;
+
+export const titleIn = ({ texts }: Texts): string => texts.find(({ edited }) => edited === 'TITLE')?.text ?? '';
+
+/** Leads to the form for the texts of a joint action, a meeting, a run, maintenance, a cluster or a network. */
+export function EditLink({ id }: { readonly id: string }) {
+  const { t, linkTo } = useMemberVisit();
+  return (
+    <LinkButton href={linkTo('edit', id)} look="quiet">
+      {t('mend.edit')}
+    </LinkButton>
+  );
+}
+
+/** Whoever relies on the words sees what they said before. */
+export function Edits({ of: { edits } }: { readonly of: Texts }) {
+  const { t, format } = useMemberVisit();
+  const [latest] = edits;
+  if (!latest) return null;
+  return (
+    <details>
+      <summary>{t('edit.editedOn', { day: format.dayAndYear(latest.editedAt) })}</summary>
+      {edits.map(({ edited, text, formerText, editedAt }) => (
+        <p>
+          {t(formerText === null ? 'edit.set' : 'edit.changed', {
+            day: format.dayAndYear(editedAt),
+            label: t(`edit.labels.${edited}`),
+            formerText: formerText ?? '',
+            text,
+          })}
+        </p>
+      ))}
+    </details>
+  );
+}
+
+/** The page is shown without them while the history is being prepared. */
+function withoutTexts(error: unknown): null {
+  if (error instanceof Unavailable) return null;
+  throw error;
+}
+
+/** For pages whose path begins with the id of what they show. */
+export const withEdit =
+  (page: Page): Page =>
+  async (visit, ...path) => {
+    const [id = ''] = path;
+    const content = await page(visit, ...path);
+    if (!content || !/^[a-z]+_[\w-]{1,70}$/.test(id) || isDownload(visit)) return content;
+    const texts = await loadTexts(visit, id).catch(withoutTexts);
+    if (!texts) return content;
+    const extras = {
+      title: titleIn(texts),
+      beside: texts.mayEdit && <EditLink id={id} />,
+      below: <Edits of={texts} />,
+    };
+    return { ...content, body: <TitleExtras.Provider value={extras}>{content.body}</TitleExtras.Provider> };
+  };

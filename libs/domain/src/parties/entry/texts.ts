@@ -1,0 +1,125 @@
+// Edits the title and the other texts of a joint action, a quality mark, a cluster, a network or the association.
+import { Type } from '@sinclair/typebox';
+import { mapValues } from 'es-toolkit';
+import { ifSet, optional, streamId, type Command, type Policy, type StreamId } from '@jointly/kernel';
+import { hasRoleOrOffice, officeIn, roleRefusal, placeOf, type AssociationLookups } from '../../authority';
+import { noSuch, refusal } from '../../framework/refusals';
+import {
+  idSchema,
+  nameSchema,
+  objectSchema,
+  reasonSchema,
+  textSchema,
+  type FieldValues,
+} from '../../framework/schemas';
+import { associationStream } from '../../framework/streams';
+import type { EditedText, TitleEvent } from './events';
+
+export type EntryCommand = Pick<Command<{ readonly id: string }>, 'association' | 'data'>;
+
+/** Streams whose entries have a title and no personal name, by the beginning of their ids. */
+const titledCategories = new Map([
+  ['cluster', 'cluster'],
+  ['network', 'network'],
+  ['purchase', 'bulkPurchase'],
+  ['round', 'orderRound'],
+  ['asset', 'sharedAsset'],
+  ['sale', 'jointSale'],
+  ['campaign', 'campaign'],
+  ['consortium', 'consortium'],
+  ['mark', 'qualityMark'],
+]);
+
+const prefixOf = (id: string): string => id.slice(0, id.indexOf('_'));
+
+/** The stream of an association, a cluster, a network, a joint action or a quality mark; undefined for anything else. */
+export function titledStream({ association, data: { id } }: EntryCommand): StreamId | undefined {
+  if (id === association) return associationStream(association);
+  const category = titledCategories.get(prefixOf(id));
+  return category === undefined ? undefined : streamId(category, association, id);
+}
+
+const otherTexts = {
+  goods: optional(nameSchema, 'The correct name of the goods of a purchase or a sale.'),
+  specification: optional(textSchema(2000), 'The correct wording of their required quality.'),
+  collection: optional(nameSchema, 'Where and when members collect the goods of a purchase.'),
+  purpose: optional(textSchema(2000), 'The correct wording of a campaign’s goal.'),
+  salesRule: optional(reasonSchema, 'The correct wording of which sales count for a campaign.'),
+  sector: optional(nameSchema, 'The correct trade of a cluster or an enterprise.'),
+  territory: optional(nameSchema, 'The correct territory of a cluster.'),
+};
+
+/** The field of `CorrectEntry` by which each text is edited. */
+export const fieldOfText = {
+  TITLE: 'name',
+  GOODS: 'goods',
+  SPECIFICATION: 'specification',
+  COLLECTION: 'collection',
+  PURPOSE: 'purpose',
+  SALES_RULE: 'salesRule',
+  SECTOR: 'sector',
+  TERRITORY: 'territory',
+} as const satisfies Record<EditedText, string>;
+
+const editedTexts = Object.keys(fieldOfText) as EditedText[];
+
+/** The texts beside the name or title, by the beginning of the id. */
+const otherTextsByPrefix = new Map<string, readonly EditedText[]>([
+  ['purchase', ['GOODS', 'SPECIFICATION', 'COLLECTION']],
+  ['sale', ['GOODS', 'SPECIFICATION']],
+  ['campaign', ['PURPOSE', 'SALES_RULE']],
+  ['cluster', ['SECTOR', 'TERRITORY']],
+  ['enterprise', ['SECTOR']],
+]);
+
+const comparedFields = { ...otherTexts, name: nameSchema, village: nameSchema, phone: nameSchema, email: nameSchema };
+
+export const textFields = {
+  partId: optional(
+    idSchema,
+    'A meeting of the consortium, or a joint run or maintenance of the asset. `name` is then its title.',
+  ),
+  ...otherTexts,
+  // The API fills this in. Clients can't.
+  former: optional(
+    objectSchema(mapValues(comparedFields, () => optional(Type.String()))),
+    'What each field says before the edit.',
+  ),
+};
+
+type Edit = FieldValues<typeof textFields> & { readonly id: string; readonly name?: string };
+
+/** Coordinators edit all texts. A consortium's officers edit those of its meetings, and its chair or manager the rest. */
+export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, state, known) => {
+  const place = placeOf(state, command.data);
+  const isOfMeeting = command.data.partId !== undefined && prefixOf(command.data.id) === 'consortium';
+  if (isOfMeeting && officeIn(known.owner, command.actor)) return undefined;
+  if (hasRoleOrOffice(known, command, ['COORDINATOR'], place)) return undefined;
+  return roleRefusal(known.association.state, command, ['COORDINATOR'], undefined, place);
+};
+
+export const hasTheseTexts: Policy<Edit, unknown, unknown> = ({ association, data }) => {
+  const hasOnlyTitle = data.id === association || data.partId !== undefined;
+  const ownTexts = ['TITLE', ...((!hasOnlyTitle && otherTextsByPrefix.get(prefixOf(data.id))) || [])];
+  const foreign = editedTexts.find((text) => data[fieldOfText[text]] !== undefined && !ownTexts.includes(text));
+  return foreign && refusal('NO_SUCH_TEXT', { field: fieldOfText[foreign] });
+};
+
+type Parts = { has(id: string): boolean } | undefined;
+
+export const partExists: Policy<Edit, object, unknown> = ({ data: { partId } }, state) => {
+  if (partId === undefined) return undefined;
+  const { meetings, runs, maintenance } = state as { meetings?: Parts; runs?: Parts; maintenance?: Parts };
+  return [meetings, runs, maintenance].some((parts) => parts?.has(partId)) ? undefined : noSuch('entry', 'partId');
+};
+
+/** One event for each text that is given and differs from the former one. */
+export const textEvents = ({ id: subjectId, partId, former, ...given }: Edit): TitleEvent[] =>
+  editedTexts.flatMap((edited): TitleEvent[] => {
+    const text = given[fieldOfText[edited]];
+    const formerText = former?.[fieldOfText[edited]];
+    if (text === undefined || text === formerText) return [];
+    if (edited === 'TITLE' && partId === undefined)
+      return [{ type: 'TitleCorrected', data: { subjectId, title: text, ...ifSet({ formerText }) } }];
+    return [{ type: 'TextEdited', data: { subjectId, edited, text, ...ifSet({ partId, formerText }) } }];
+  });

@@ -1,0 +1,95 @@
+// Keeps every version of the titles and other texts that can be edited.
+import { sql } from 'kysely';
+import { titledStream, type EditedText, type TitleEvent } from '@jointly/domain';
+import { parseStreamId, type Instant, type JsonObject } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import type { Reader } from '../reader';
+import type { history } from './projection';
+
+/** One version of a text. */
+export interface TextRow {
+  /** The thing that has the text. For a category, see `categoryKey`. */
+  readonly id: string;
+  /** The thing in whose stream it is, such as the consortium of a meeting. */
+  readonly owner: string;
+  readonly edited: EditedText;
+  /** Null for a category that has its standard name. */
+  readonly text: string | null;
+  readonly formerText: string | null;
+  readonly isEdit: 0 | 1;
+  readonly at: Instant;
+}
+
+export const categoryKey = (book: string, account: string): string => `${book}/${account}`;
+
+/** The field with the id of the part that each of these events gives a title. */
+const partIdFields: Readonly<Record<string, string>> = {
+  MeetingCalled: 'meetingId',
+  RunScheduled: 'runId',
+  MaintenanceScheduled: 'maintenanceId',
+};
+
+/** The texts in the first event of a stream. */
+function openingTexts({ title, name, item, purpose, salesRule, sector, territory }: JsonObject) {
+  const { name: goods, specification } = (item ?? {}) as JsonObject;
+  const ofGoods = { GOODS: goods, SPECIFICATION: specification };
+  return {
+    TITLE: title ?? name,
+    ...ofGoods,
+    PURPOSE: purpose,
+    SALES_RULE: salesRule,
+    SECTOR: sector,
+    TERRITORY: territory,
+  };
+}
+
+/** The thing that an event gives texts, and those texts. */
+function enteredTexts({ association, stream, revision, type, data }: Recorded, owner: string): [string, object] {
+  if (type === 'CategorySet') return [categoryKey(owner, data['account'] as string), { TITLE: data['name'] ?? null }];
+  if (type === 'DeliveryRecorded') return [owner, { COLLECTION: data['collection'] }];
+  const partIdField = partIdFields[type];
+  if (partIdField) return [data[partIdField] as string, { TITLE: data['title'] }];
+  const isOpening = revision === 0 && titledStream({ association, data: { id: owner } }) === stream;
+  return [owner, isOpening ? openingTexts(data) : {}];
+}
+
+export function textsIn(event: Recorded): TextRow[] {
+  const { id, category } = parseStreamId(event.stream);
+  const common = { owner: category === 'association' ? event.association : id, at: event.recordedAt };
+  if (event.type === 'TitleCorrected' || event.type === 'TextEdited') {
+    const { data } = event as Recorded<TitleEvent>;
+    const edit = { ...common, formerText: data.formerText ?? null, isEdit: 1 } as const;
+    if ('title' in data) return [{ ...edit, id: data.subjectId, edited: 'TITLE', text: data.title }];
+    return [{ ...edit, id: data.partId ?? data.subjectId, edited: data.edited, text: data.text }];
+  }
+  const [subjectId, texts] = enteredTexts(event, common.owner);
+  return (Object.entries(texts) as [EditedText, string | null | undefined][]).flatMap(([edited, text]) =>
+    text === undefined ? [] : { ...common, id: subjectId, edited, text, formerText: null, isEdit: 0 },
+  );
+}
+
+export class TextQueries {
+  constructor(private readonly reader: Reader<typeof history>) {}
+
+  /** The latest version of each text of these things. With `before`, the latest one before the event with that number. */
+  async of(ids: readonly string[], before = Number.MAX_SAFE_INTEGER) {
+    if (ids.length === 0) return [];
+    // With max(), SQLite takes the other columns from the latest row.
+    return this.reader
+      .from('texts', { id: ids })
+      .select(['id', 'owner', 'edited', 'text', sql<number>`max(sequence)`.as('sequence')])
+      .where('sequence', '<', before)
+      .groupBy(['id', 'edited'])
+      .execute();
+  }
+
+  /** The latest edits of a thing's texts, the newest first. */
+  edits(id: string, most: number) {
+    return this.reader
+      .from('texts', { id, isEdit: 1 })
+      .select(['edited', 'text', 'formerText', 'at'])
+      .orderBy('sequence', 'desc')
+      .limit(most)
+      .execute();
+  }
+}

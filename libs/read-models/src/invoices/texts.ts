@@ -1,0 +1,24 @@
+// Keeps the titles and the names of goods that the next invoice would state.
+import { billingCategories } from '@jointly/domain';
+import { parseStreamId } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import type { UnissuedInvoice } from './documents';
+import type { InvoiceTables } from './tables';
+
+export function noteTexts({ stream, revision, type, data }: Recorded, { actions }: InvoiceTables): void {
+  const isTitle = revision === 0 || type === 'TitleCorrected';
+  const isGoods = type === 'TextEdited' && data['edited'] === 'GOODS';
+  if (!isTitle && !isGoods) return;
+  const { category, id } = parseStreamId(stream);
+  if (!billingCategories.includes(category)) return;
+  const changed = isGoods ? { goods: data['text'] as string } : { title: data['title'] as string };
+  actions.put(id, { ...actions.get(id), ...changed });
+}
+
+/** A note that cancels an invoice has that invoice's title already, and keeps all its words. */
+export function withPresentTexts<Invoice extends UnissuedInvoice>(invoice: Invoice, { actions }: InvoiceTables) {
+  const { title = '', goods } = actions.get(invoice.actionId) ?? {};
+  if (goods === undefined || 'title' in invoice) return { title, ...invoice };
+  const lines = invoice.lines.map((line) => (line.kind === 'GOODS' ? { ...line, name: goods } : line));
+  return { title, ...invoice, lines };
+}
