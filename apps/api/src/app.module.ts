@@ -18,6 +18,7 @@ import { InvoicesModule } from './features/invoices/invoices.module';
 import { DisputeModule } from './features/dispute/dispute.module';
 import { FinancialYearsModule } from './features/financial-years/financial-years.module';
 import { ListsModule } from './features/lists/lists.module';
+import { SearchModule } from './features/search/search.module';
 import { FindingsModule } from './features/findings/findings.module';
 import { FundingModule } from './features/funding/funding.module';
 import { SharingOutModule } from './features/sharing-out/sharing-out.module';
@@ -90,6 +91,7 @@ import { DemoClockModule, OperationsModule } from './features/operations/operati
     AuditModule,
     FindingsModule,
     ListsModule,
+    SearchModule,
     LogExportModule,
     PapersModule,
 

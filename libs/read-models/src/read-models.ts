@@ -11,6 +11,7 @@ import { accounts, AccountQueries, PromptnessQueries } from './accounts';
 import { batches, BatchQueries } from './batches';
 import { bulkPurchases, BulkPurchaseQueries } from './bulk-purchase';
 import { CampaignQueries, campaigns } from './campaign';
+import { InvoiceChanges, ItemChanges } from './changes';
 import { consortia, ConsortiumQueries } from './consortium';
 import { directory, DirectoryQueries } from './parties';
 import { DisputeQueries, disputes } from './dispute';
@@ -66,6 +67,8 @@ const queries = {
   orderRounds: [orderRounds, OrderRoundQueries],
   findings: [findings, FindingQueries],
   batches: [batches, BatchQueries],
+  itemChanges: [accounts, ItemChanges],
+  invoiceChanges: [memberInvoices, InvoiceChanges],
 } as const;
 
 /** All read models. */

@@ -3490,6 +3490,7 @@ export type introspection_types = {
       'rulePacks': { name: 'rulePacks'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RulePack'; ofType: null; }; }; } };
       'savingTrace': { name: 'savingTrace'; type: { kind: 'OBJECT'; name: 'SavingTrace'; ofType: null; } };
       'savings': { name: 'savings'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Savings'; ofType: null; }; }; } };
+      'search': { name: 'search'; type: { kind: 'OBJECT'; name: 'SearchHitConnection'; ofType: null; } };
       'sellerDetails': { name: 'sellerDetails'; type: { kind: 'OBJECT'; name: 'BillingDetails'; ofType: null; } };
       'sessions': { name: 'sessions'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Session'; ofType: null; }; }; } };
       'sharedAsset': { name: 'sharedAsset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
@@ -4244,6 +4245,16 @@ export type introspection_types = {
       'runId': { name: 'runId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; } };
       'sharedAsset': { name: 'sharedAsset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'userErrors': { name: 'userErrors'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UserError'; ofType: null; }; }; }; } }; }; };
+    'SearchGroup': { name: 'SearchGroup'; enumValues: 'JOINT_ACTIONS' | 'MEMBERS' | 'MEMBER_INVOICES' | 'OTHER_ITEMS' | 'PAYMENTS' | 'SUPPLIERS' | 'SUPPLIER_INVOICES'; };
+    'SearchHit': { kind: 'OBJECT'; name: 'SearchHit'; fields: { 'group': { name: 'group'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'SearchGroup'; ofType: null; }; } };
+      'isSeenAsMember': { name: 'isSeenAsMember'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'subject': { name: 'subject'; type: { kind: 'INTERFACE'; name: 'Node'; ofType: null; } }; }; };
+    'SearchHitConnection': { kind: 'OBJECT'; name: 'SearchHitConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SearchHitEdge'; ofType: null; }; }; }; } };
+      'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SearchHit'; ofType: null; }; }; }; } };
+      'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
+      'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
+    'SearchHitEdge': { kind: 'OBJECT'; name: 'SearchHitEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'SearchHit'; ofType: null; }; } }; }; };
     'SeatClusterBodyInput': { kind: 'INPUT_OBJECT'; name: 'SeatClusterBodyInput'; isOneOf: false; inputFields: [{ name: 'body'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ClusterBody'; ofType: null; }; }; defaultValue: null }, { name: 'clusterId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'seats'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'ClusterSeatInput'; ofType: null; }; }; }; defaultValue: "[]" }]; };
     'SeatClusterBodyPayload': { kind: 'OBJECT'; name: 'SeatClusterBodyPayload'; fields: { 'cluster': { name: 'cluster'; type: { kind: 'OBJECT'; name: 'Cluster'; ofType: null; } };
       'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };

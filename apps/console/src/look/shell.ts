@@ -21,7 +21,7 @@ main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
 
 /* On a phone, the header is a bar at the top. The first entries of the navigation are a bar at the bottom. */
 .shell { display: contents }
-.shell > header { position: relative; z-index: 4; display: flex; justify-content: space-between; gap: .5rem; padding: .25rem .5rem; background: var(--side); color: #fff }
+.shell > header { position: relative; z-index: 4; display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 .5rem; padding: .25rem .5rem; background: var(--side); color: #fff }
 .shell > header .menu { position: static }
 .shell > header .sheet { inset-inline-end: .5rem }
 .brand, .account > summary { display: flex; align-items: center; gap: .625rem; min-inline-size: 0; min-block-size: 2.75rem; padding: .375rem .5rem; border-radius: .5rem; color: inherit; font-size: .875rem; line-height: 1.25; text-decoration: none }
@@ -29,6 +29,11 @@ main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
 .account > summary :is(small, .icon) { color: #b1c7bf }
 .account > summary small::first-letter { text-transform: uppercase }
 .account > summary:focus-visible { outline-color: #fff; outline-offset: -2px }
+.find { grid-column: 1 / -1; display: flex; margin: 0 .5rem .375rem; border-radius: .5rem; background: #2a4c44 }
+.find :is(input, button), .find button:hover { border: 0; background: none; box-shadow: none; color: #fff; outline-color: #fff; outline-offset: -2px }
+.find input { flex: 1; inline-size: 0; padding-inline-end: 0 }
+.find ::placeholder { color: #c9dad4 }
+.find button { padding-inline: .625rem }
 .languages { display: flex; flex-wrap: wrap; gap: 0 1.25rem; font-size: .875rem }
 .languages a { padding-block: .75rem }
 .as { display: flex; flex-wrap: wrap; align-items: center; gap: .375rem; color: var(--soft); font-size: var(--small) }
@@ -55,6 +60,7 @@ main .sheet { inset-inline-end: 0; margin-block-start: .25rem }
   .shell > header, .shell > nav .sheet { display: contents }
   .shell > header .account { order: 2; position: relative }
   .account > summary > .icon { margin-inline-start: auto }
+  .find { margin: 0; font-size: .875rem }
   .shell > header .sheet { inset: auto 0 100% }
   .shell > nav { flex: 1; display: flex; flex-direction: column; overflow: auto }
   .shell > nav :is(a, summary) { flex: none; display: flex; align-items: center; gap: .625rem; min-block-size: 2.125rem; padding: 0 .75rem; border-radius: .5rem; color: #c9dad4; text-decoration: none }

@@ -30,6 +30,7 @@ import { marks } from './quality-mark';
 import { results } from './results';
 import { associationPage } from './results/association-record';
 import { why } from './results/why';
+import { search } from './search';
 import { people } from './settings';
 import { devices } from './settings/devices';
 import { equipment } from './shared-asset';
@@ -81,6 +82,7 @@ export const pages: Readonly<Record<string, Page>> = {
   results,
   benefits, // whether membership was worth it
   members,
+  search,
   audit,
 };
 

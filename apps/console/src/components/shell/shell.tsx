@@ -5,6 +5,7 @@ import { Avatar } from '../approval';
 import { MutationForm } from '../form';
 import { Icon } from '../icon';
 import { Navigation } from './navigation';
+import { SearchBox } from './search-box';
 
 export function Shell() {
   const visit = useMemberVisit();
@@ -25,6 +26,7 @@ export function Shell() {
           <b>{visit.who.association?.name}</b>
         </p>
         <Account />
+        {takesPart(visit) && <SearchBox />}
       </header>
       {takesPart(visit) && <Navigation />}
     </div>

@@ -1,0 +1,112 @@
+// Keeps in memory what invoices and account items are found by. References are sealed, so the database can't search
+// them, and opening them all for each search would take seconds.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { chunk } from 'es-toolkit';
+import { LRUCache } from 'lru-cache';
+import { makePaymentReference } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import type { Instant } from '@jointly/kernel';
+import { accounts, memberInvoices, type ItemDocument, type MemberInvoiceDocument } from '@jointly/read-models';
+import { groupOfItem, type Group } from './hits';
+import { toFindable, type Findable } from './terms';
+
+export interface MoneyEntry extends Findable {
+  readonly id: string;
+  readonly group: Group;
+  readonly partyId: string;
+  /** Whose rights decide who sees it: the joint action of an invoice, or the book of an item. Null for the association's. */
+  readonly placeId: string | null;
+  readonly datedAt: Instant;
+  readonly since: number;
+}
+
+function fromItem(item: ItemDocument, models: ReadModels): MoneyEntry {
+  const { id, partyId, bookId, datedAt, since, reference, reason, purpose, invoiceNumber, inFavourOf } = item;
+  const found = toFindable({
+    names: [models.name(reference), models.name(reason), purpose],
+    numbers: [invoiceNumber],
+    codes: [inFavourOf === 'ASSOCIATION' ? makePaymentReference(id) : null],
+    amounts: [item.amount.minor === 0 ? null : item.amount, item.originalAmount, item.foreignAmount],
+  });
+  return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, ...found };
+}
+
+function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
+  const { id, enterpriseId, actionId, issuedAt, since, number, paymentReference, total } = invoice;
+  const found = toFindable({ numbers: [number], codes: [paymentReference], amounts: [total] });
+  return { id, group: 'MEMBER_INVOICES', partyId: enterpriseId, placeId: actionId, datedAt: issuedAt, since, ...found };
+}
+
+interface Source {
+  readonly changes: ReadModels['itemChanges' | 'invoiceChanges'];
+  readonly read: (ids: readonly string[]) => Promise<MoneyEntry[]>;
+  /** The number of the last event whose changes were read. */
+  sequence: number;
+}
+
+/** Other requests are answered after this many documents. */
+const documentsAtOnce = 100;
+
+/** The entries of one association, whoever may see them. */
+class MoneyIndex {
+  readonly entries = new Map<string, MoneyEntry>();
+  private readonly sources: readonly Source[];
+  private lastUpdate: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    models: ReadModels,
+    readonly version: string,
+  ) {
+    const readItems: Source['read'] = async (ids) =>
+      (await models.accounts.itemsById(ids)).map((item) => fromItem(item, models));
+    const readInvoices: Source['read'] = async (ids) => (await models.memberInvoices.byIds(ids)).map(fromInvoice);
+    this.sources = [
+      { changes: models.itemChanges, read: readItems, sequence: 0 },
+      { changes: models.invoiceChanges, read: readInvoices, sequence: 0 },
+    ];
+  }
+
+  /** Reads what has changed. Updates run one after another, so that none replaces an entry by an older one. */
+  update(): Promise<void> {
+    const update = this.lastUpdate.then(() => this.readChanges());
+    this.lastUpdate = update.catch(() => undefined);
+    return update;
+  }
+
+  private async readChanges(): Promise<void> {
+    for (const source of this.sources) {
+      const { ids, sequence } = await source.changes.after(source.sequence);
+      for (const someIds of chunk(ids, documentsAtOnce)) {
+        for (const entry of await source.read(someIds)) this.entries.set(entry.id, entry);
+        await nextTurn();
+      }
+      source.sequence = sequence;
+    }
+  }
+}
+
+/** The most entries of all associations together. An association that has more still keeps its own. */
+const mostEntries = 300_000;
+
+const indexes = new LRUCache<ReadModels, MoneyIndex>({
+  maxSize: mostEntries,
+  sizeCalculation: ({ entries }) => Math.min(entries.size + 1, mostEntries),
+  ttl: 7 * 86_400_000,
+  ttlAutopurge: true,
+});
+
+/**
+ * All invoices and items of the association, as they are now. The index is made again after an erasure, so that it has
+ * no erased text, and after a read model was made again.
+ */
+export async function loadMoneyEntries(models: ReadModels, erasedParties: number): Promise<Iterable<MoneyEntry>> {
+  const remade = [accounts, memberInvoices].map(({ name }) => models.status.timesRemade(name));
+  const version = [erasedParties, ...remade].join();
+  const known = indexes.get(models);
+  const index = known?.version === version ? known : new MoneyIndex(models, version);
+  indexes.set(models, index);
+  await index.update();
+  // The cache measures an index only when it is added.
+  if (indexes.peek(models) === index && indexes.delete(models)) indexes.set(models, index);
+  return index.entries.values();
+}

@@ -1,0 +1,94 @@
+// Reads what a person typed into the search box, and compares it with what can be found.
+import { compact } from 'es-toolkit';
+import { currencyDigits, type Currency, type Money } from '@jointly/kernel';
+import { namesMeasure, writtenFigure } from '@jointly/tables';
+import { plain } from '../../core/lists/search';
+
+/** What something can be found by. Each value stands between line breaks, so that one comparison covers all. */
+export interface Findable {
+  /** Names, numbers and references. A part of one is enough. */
+  readonly texts: string;
+  /** Values that match only as a whole, such as amounts. */
+  readonly keys: string;
+}
+
+/** A word or a figure of the search. */
+export interface Term {
+  readonly text: string;
+  /** The text as a whole, and the amounts that it can mean, each between line breaks. */
+  readonly keys: readonly string[];
+}
+
+type Optional<Value> = readonly (Value | null | undefined)[];
+
+interface Values {
+  readonly names?: Optional<string>;
+  /** "M-12" and "2026-000012" are also found by "12". */
+  readonly numbers?: Optional<string>;
+  /** Their parts mean nothing. */
+  readonly codes?: Optional<string>;
+  readonly amounts?: Optional<Money>;
+}
+
+const betweenBreaks = (values: readonly string[]): string => ['', ...values, ''].join('\n');
+
+const toDecimalText = ({ minor, currency }: Money): string => `${Math.abs(minor) / 10 ** currencyDigits(currency)}`;
+
+const lastDigitsOf = (number: string): string[] => /[1-9]\d*$/.exec(number)?.slice(0, 1) ?? [];
+
+export function toFindable({ names = [], numbers = [], codes = [], amounts = [] }: Values): Findable {
+  return {
+    texts: betweenBreaks(compact([...names, ...numbers]).map(plain)),
+    keys: betweenBreaks([
+      ...compact(numbers).flatMap(lastDigitsOf),
+      ...compact(codes).map(plain),
+      ...compact(amounts).map(toDecimalText),
+    ]),
+  };
+}
+
+/** "9,360" can mean 9.36 only in a currency with three decimals. */
+function readAmounts(text: string, currency: Currency): string[] {
+  const figure = writtenFigure(text);
+  if (!figure || !namesMeasure(figure.words, { currency })) return [];
+  return figure.values.slice(0, currencyDigits(currency) > 2 ? 2 : 1).map(({ value }) => value);
+}
+
+/** Each term is compared with every entry, so later ones are left out. */
+const mostTerms = 6;
+
+/** The terms of a search. An amount such as "9 360,00" or "ETB 9,360" is one term. */
+export function readTerms(search: string, currency: Currency): Term[] {
+  const isAmount = readAmounts(search, currency).length > 0;
+  const words = isAmount ? [search] : search.split(/(?<!\d)\s+|\s+(?!\d)/);
+  return words
+    .map((word) => ({ text: plain(word), amounts: readAmounts(word, currency) }))
+    .filter(({ text }) => text !== '')
+    .slice(0, mostTerms)
+    .map(({ text, amounts }) => ({
+      text,
+      keys: (amounts.length > 0 ? amounts : [text]).map((key) => betweenBreaks([key])),
+    }));
+}
+
+/** How well something matches. Better matches are listed first. */
+export const ranks = { none: 0, part: 1, whole: 2 } as const;
+
+export function rankTerm({ text, keys }: Term, found: Findable): number {
+  if (keys.some((key) => found.keys.includes(key))) return ranks.whole;
+  if (!found.texts.includes(text)) return ranks.none;
+  return found.texts.includes(`\n${text}\n`) ? ranks.whole : ranks.part;
+}
+
+/**
+ * Every term has to match, and the worst match counts.
+ * @param isOtherwiseMet whether a term matches something that belongs to it, such as the name of an invoice's member
+ */
+export function rank(terms: readonly Term[], found: Findable, isOtherwiseMet?: (term: Term) => boolean): number {
+  let worst: number = ranks.whole;
+  for (const term of terms) {
+    worst = Math.min(worst, rankTerm(term, found) || (isOtherwiseMet?.(term) ? ranks.part : ranks.none));
+    if (worst === ranks.none) break;
+  }
+  return worst;
+}

@@ -1,0 +1,28 @@
+import { useMemberVisit } from '../../visit';
+import { Hidden } from '../form';
+import { Icon } from '../icon';
+
+/** Leads to the page of results, and there shows what was searched for. */
+export function SearchBox() {
+  const { t, address, linkAs } = useMemberVisit();
+  const action = linkAs(undefined, 'search');
+  const { searchParams } = address;
+  return (
+    <form class="find" role="search" aria-label={t('search.label')} action={action}>
+      <Hidden values={{ for: searchParams.get('for') ?? undefined }} />
+      <input
+        type="search"
+        name="text"
+        value={address.pathname === action ? (searchParams.get('text') ?? '') : undefined}
+        aria-label={t('search.label')}
+        placeholder={t('search.placeholder')}
+        maxLength={100}
+        autocomplete="off"
+      />
+      <button>
+        <Icon name="search" />
+        <span class="hide">{t('search.submit')}</span>
+      </button>
+    </form>
+  );
+}

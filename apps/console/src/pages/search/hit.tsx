@@ -1,0 +1,88 @@
+// One row of the results. It leads to the page that the viewer has for what was found.
+import { Badge, Task } from '../../components';
+import { folders } from '../../parts/joint-actions/folders';
+import { isZero } from '../../parts/money/amounts';
+import { billFor } from '../../parts/money/bill';
+import { entryName } from '../../parts/money/entry-name';
+import { joinWithCommas } from '../../texts/join';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+import type { Hit, Subject } from './search.query';
+
+function Member({ of }: { readonly of: Subject<'Enterprise'> }) {
+  const { t, format, linkTo } = useMemberVisit();
+  const number = of.memberNumber && t('people.members.memberNumber', { number: of.memberNumber });
+  return (
+    <Task title={format.name(of)} note={joinWithCommas(number, of.sector)} href={linkTo('members', of.id)}>
+      {of.membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>}
+    </Task>
+  );
+}
+
+/** A supplier's page is its row in the list. */
+function Supplier({ of }: { readonly of: Subject<'Supplier'> }) {
+  const { format, linkAs } = useMemberVisit();
+  const list = linkAs(undefined, 'members', of.isBuyer ? 'buyers' : 'suppliers');
+  return <Task title={format.name(of)} href={`${list}?${new URLSearchParams({ q: of.name?.slice(0, 100) ?? '' })}`} />;
+}
+
+function Invoice({ of }: { readonly of: Subject<'MemberInvoice'> }) {
+  const { t, format, linkTo } = useMemberVisit();
+  return (
+    <Task
+      title={`${t(`invoices.kind.${of.invoiceKind}`)} ${of.number}`}
+      note={joinWithCommas(format.name(of.enterprise), of.action?.title, format.dayAndYear(of.issuedAt))}
+      href={linkTo('invoices', of.id)}
+    >
+      <b>{format.money(of.total)}</b>
+    </Task>
+  );
+}
+
+/** An item's own page is for people who see its book. A member gets the receipt, or its statement from that day on. */
+function linkForMember({ linkAs, format }: MemberVisit, item: Subject<'AccountItem'>, firmId: string): string {
+  if (item.status !== 'POSTED') return linkAs(firmId, 'money');
+  if (item.paidAt && !isZero(item.amount)) return linkAs(firmId, 'print', 'receipt', item.id);
+  const query = new URLSearchParams({ from: format.field(item.datedAt), ...(item.book && { book: item.book.id }) });
+  return `${linkAs(firmId, 'print', 'statement', firmId)}&${query}#${item.id}`;
+}
+
+function ItemStatus({ of: { status, amount } }: { readonly of: Subject<'AccountItem'> }) {
+  const { t } = useMemberVisit();
+  if (status === 'ENTERED') return <Badge tone="wait">{t('money.status.waiting')}</Badge>;
+  if (status === 'REJECTED') return <Badge tone="bad">{t('money.status.rejected')}</Badge>;
+  return isZero(amount) ? <Badge>{t('money.status.reversed')}</Badge> : null;
+}
+
+function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; readonly isSeenAsMember: boolean }) {
+  const visit = useMemberVisit();
+  const { t, format, linkAs } = visit;
+  const { id, party, kind, reference, reason, amount, originalAmount } = of;
+  const name = entryName(t, { kind, item: of });
+  const isReduced = !isZero(amount) && amount.amount !== originalAmount.amount;
+  const details = joinWithCommas(
+    party && name,
+    billFor(visit, of),
+    reference,
+    reason !== reference && reason,
+    format.dayAndYear(of.datedAt),
+    isReduced && t('search.originally', { amount: format.money(originalAmount) }),
+  );
+  const href = isSeenAsMember && party ? linkForMember(visit, of, party.id) : linkAs(undefined, 'money', 'items', id);
+  return (
+    <Task title={party ? format.name(party) : name} note={details} href={href}>
+      <ItemStatus of={of} />
+      <b>{format.money(isZero(amount) ? originalAmount : amount)}</b>
+    </Task>
+  );
+}
+
+export function HitRow({ hit: { subject, isSeenAsMember } }: { readonly hit: Hit }) {
+  const { t, linkTo } = useMemberVisit();
+  if (subject?.__typename === 'Enterprise') return <Member of={subject} />;
+  if (subject?.__typename === 'Supplier') return <Supplier of={subject} />;
+  if (subject?.__typename === 'MemberInvoice') return <Invoice of={subject} />;
+  if (subject?.__typename === 'AccountItem') return <Item of={subject} isSeenAsMember={isSeenAsMember} />;
+  if (!subject || !('title' in subject)) return null;
+  const folder = folders[subject.__typename];
+  return <Task title={subject.title} note={t(`navigation.to.${folder}`)} href={linkTo(folder, subject.id)} />;
+}

@@ -1,0 +1,92 @@
+// `/search`: what the search box found, group by group.
+import { linkToNextPage } from '../../api/all';
+import { Card, EmptyState, LinkButton, Row, TaskCard } from '../../components';
+import type { PageContent } from '../../frame';
+import type { Page } from '../../page';
+import { withHeader } from '../../parts/page-content';
+import { useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { HitRow } from './hit';
+import { groupDocument, overviewDocument, type Group, type Hits } from './search.query';
+
+const groups: readonly Group[] = [
+  'MEMBERS',
+  'SUPPLIERS',
+  'JOINT_ACTIONS',
+  'MEMBER_INVOICES',
+  'SUPPLIER_INVOICES',
+  'PAYMENTS',
+  'OTHER_ITEMS',
+];
+
+/** The API takes no longer text. */
+const mostLetters = 100;
+
+interface GroupProps {
+  readonly group: Group;
+  readonly hits: Hits;
+  readonly hasLinkToAll?: boolean;
+}
+
+function GroupCard({ group, hits, hasLinkToAll }: GroupProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const count = hits.totalCount ?? hits.nodes.length;
+  const all = hasLinkToAll && hits.pageInfo.hasNextPage && (
+    <a href={withParameter(visit, 'group', group)}>{t('search.showAll', { count })}</a>
+  );
+  return (
+    <TaskCard title={t(`search.groups.${group}`)} count={count} footer={all}>
+      {hits.nodes.map((hit) => (
+        <HitRow hit={hit} />
+      ))}
+    </TaskCard>
+  );
+}
+
+function NoHits({ title }: { readonly title: string }) {
+  const { t } = useMemberVisit();
+  return (
+    <Card isFlush>
+      <EmptyState icon="search" title={title}>
+        {t('search.help')}
+      </EmptyState>
+    </Card>
+  );
+}
+
+async function overviewPage({ t, query }: MemberVisit, text: string): Promise<PageContent> {
+  const found = await query(overviewDocument, { text });
+  const cards = groups.flatMap((group) => {
+    const hits = found[group];
+    return hits?.nodes.length ? [<GroupCard group={group} hits={hits} hasLinkToAll />] : [];
+  });
+  const header = { title: t('search.resultsFor', { text }), isNarrow: true };
+  return withHeader(header, cards.length > 0 ? cards : <NoHits title={t('search.nothing')} />);
+}
+
+async function groupPage(visit: MemberVisit, text: string, group: Group): Promise<PageContent> {
+  const { t, address, query } = visit;
+  const { search: hits } = await query(groupDocument, { text, group, after: address.searchParams.get('after') });
+  const overview = new URLSearchParams([...address.searchParams].filter(([name]) => ['text', 'for'].includes(name)));
+  const next = hits && linkToNextPage(visit, hits);
+  return withHeader(
+    { title: t('search.resultsFor', { text }), back: [`?${overview}`, t('search.allResults')], isNarrow: true },
+    <>
+      {hits?.nodes.length ? <GroupCard group={group} hits={hits} /> : <NoHits title={t('search.nothing')} />}
+      {next && (
+        <Row>
+          <LinkButton href={next}>{t('search.next')}</LinkButton>
+        </Row>
+      )}
+    </>,
+  );
+}
+
+export const search: Page = (visit, rest) => {
+  const { t, address } = visit;
+  if (rest !== undefined) return undefined;
+  const text = [...(address.searchParams.get('text') ?? '').trim()].slice(0, mostLetters).join('');
+  if (!text) return withHeader({ title: t('search.label'), isNarrow: true }, <NoHits title={t('search.prompt')} />);
+  const group = groups.find((name) => name === address.searchParams.get('group'));
+  return group ? groupPage(visit, text, group) : overviewPage(visit, text);
+};
