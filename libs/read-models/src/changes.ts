@@ -20,7 +20,6 @@ const toChanges = (rows: readonly ChangedRow[], keyPrefix: string, after: number
   sequence: rows.reduce((last, { sequence }) => Math.max(last, sequence), after),
 });
 
-/** Rows are read in the order in which they are stored, which is several times faster than following an index. */
 const isChanged = (after: number) => sql<boolean>`sequence > ${after}`;
 
 export class ItemChanges {

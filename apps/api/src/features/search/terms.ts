@@ -47,12 +47,15 @@ export function toFindable({ names = [], numbers = [], codes = [], amounts = [] 
   };
 }
 
-/** "9,360" can mean 9.36 only in a currency with three decimals. */
+/** "9,360" can mean 9.36 only in a currency with three decimals. "000017" is a number and no amount. */
 function readAmounts(text: string, currency: Currency): string[] {
   const figure = writtenFigure(text);
-  if (!figure || !namesMeasure(figure.words, { currency })) return [];
+  if (!figure || /^\s*0\d/.test(text) || !namesMeasure(figure.words, { currency })) return [];
   return figure.values.slice(0, currencyDigits(currency) > 2 ? 2 : 1).map(({ value }) => value);
 }
+
+/** Blanks, except those between the groups of a figure, as in "9 360" and "4512 3397". */
+const betweenWords = /(?<!(?:^|\s)\d+)\s+|\s+(?!\d{3,4}(?!\d))/;
 
 /** Each term is compared with every entry, so later ones are left out. */
 const mostTerms = 6;
@@ -60,7 +63,7 @@ const mostTerms = 6;
 /** The terms of a search. An amount such as "9 360,00" or "ETB 9,360" is one term. */
 export function readTerms(search: string, currency: Currency): Term[] {
   const isAmount = readAmounts(search, currency).length > 0;
-  const words = isAmount ? [search] : search.split(/(?<!\d)\s+|\s+(?!\d)/);
+  const words = isAmount ? [search] : search.split(betweenWords);
   return words
     .map((word) => ({ text: plain(word), amounts: readAmounts(word, currency) }))
     .filter(({ text }) => text !== '')

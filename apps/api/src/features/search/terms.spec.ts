@@ -1,0 +1,45 @@
+import { money, type Currency } from '@jointly/kernel';
+import { rank, ranks, readTerms, toFindable } from './terms';
+
+const invoice = toFindable({
+  names: ['Société N’Diaye & Fils', null],
+  numbers: ['2026-000017'],
+  codes: ['4512 3397'],
+  amounts: [money(936_000, 'ETB')],
+});
+
+const rankOf = (search: string, found = invoice, currency = 'ETB') =>
+  rank(readTerms(search, currency as Currency), found);
+
+describe('A search', () => {
+  it.each(['9360', '9,360', '9.360', '9360.00', '9 360,00', '9\u202f360', '9.360,00', "9'360", 'ETB 9,360', '٩٣٦٠'])(
+    'reads %s as an amount',
+    (typed) => expect(rankOf(typed)).toBe(ranks.whole),
+  );
+
+  it.each(['936', '93.60', '9360.01', '936000', 'USD 9360'])('does not take %s for that amount', (typed) =>
+    expect(rankOf(typed)).toBe(ranks.none),
+  );
+
+  it('reads three digits after a mark as decimals only in a currency that has three', () => {
+    expect(rankOf('9,360', toFindable({ amounts: [money(936, 'ETB')] }))).toBe(ranks.none);
+    expect(rankOf('9,360', toFindable({ amounts: [money(9_360, 'TND')] }), 'TND')).toBe(ranks.whole);
+  });
+
+  it.each(['SOCIETE', 'ndiay', "n'diaye", 'fils société', 'diaye 9 360,00', '0001 9,360', '0001'])('finds a part by %s', (typed) =>
+    expect(rankOf(typed)).toBe(ranks.part),
+  );
+
+  it.each(['17', '2026-000017', '45123397', '4512 3397'])('finds a whole number by %s', (typed) =>
+    expect(rankOf(typed)).toBe(ranks.whole),
+  );
+
+  it('needs every word, and the whole of a payment reference', () => {
+    expect([rankOf('diaye salt'), rankOf('4512')]).toEqual([ranks.none, ranks.none]);
+  });
+
+  it('has no terms without letters or digits, and never more than six', () => {
+    expect(readTerms(' % _ \n', 'ETB' as Currency)).toEqual([]);
+    expect(readTerms('a b c d e f g h', 'ETB' as Currency)).toHaveLength(6);
+  });
+});

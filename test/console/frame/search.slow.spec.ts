@@ -1,0 +1,82 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { roles } from '../../permissions/requests';
+import { paid, villageWithThingsToFind } from '../../scenes/things-to-find';
+import { giveRole } from '../../scenes/village';
+import { flawsOf } from '../browser/browser';
+import { signIn, type Page } from '../driver';
+
+const textOf = (page: Page) => page.getByRole('main').innerText();
+
+async function find(page: Page, text: string): Promise<string> {
+  await page.getByLabel('Find anything').last().fill(text);
+  await page.getByRole('button', { name: 'Find', exact: true }).click();
+  return textOf(page);
+}
+
+/** Opens each hit of a search, and returns those that lead to no page. */
+async function findDeadEnds(page: Page, text: string): Promise<string[]> {
+  await find(page, text);
+  const results = page.url();
+  const links = await page.getByRole('main').getByRole('listitem').getByRole('link').all();
+  const addresses = await Promise.all(links.map(async (link) => new URL((await link.getAttribute('href'))!, results)));
+  const deadEnds: string[] = [];
+  for (const { href } of addresses) if ((await page.goto(href))?.status() !== 200) deadEnds.push(href);
+  return deadEnds;
+}
+
+test('The search box', async () => {
+  const server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
+  afterTest(() => server.discard());
+  const { village, roundId } = await villageWithThingsToFind(server);
+  const [treasurer, member] = await signIn(server, village, [village.by.treasurer, village.members[0]!.by]);
+
+  await step('leads a treasurer from an amount to the payment of last year', async () => {
+    expect(await find(treasurer, '9 360,00')).toMatch(/Payments 2[^]*ZZ9-Harvest[^]*QK7-Harvest.*2026/);
+    expect(await treasurer.getByLabel('Find anything').last().inputValue()).toBe('9 360,00');
+    await treasurer.getByRole('link', { name: 'Presser 0' }).click();
+    expect(await textOf(treasurer)).toMatch(/Reference\s+QK7-Harvest/);
+  });
+
+  await step('leads a member to its receipt, and shows nothing of a competitor', async () => {
+    expect(await find(member, '9,360')).not.toContain('Presser 1');
+    await member.getByRole('link', { name: 'Presser 0' }).click();
+    expect(await textOf(member)).toMatch(/Receipt[^]*QK7-Harvest/);
+    expect(await find(member, 'ZZ9')).toContain('Nothing was found');
+  });
+
+  await step('shows the first hits of a group, and all behind a link', async () => {
+    for (let number = 1; number <= 6; number++) await paid(village, 0, `${number}`, `Part ${number}`, '2027-01-25');
+    expect(await find(treasurer, 'part')).not.toContain('Part 1');
+    await treasurer.getByRole('link', { name: 'Show all 6' }).click();
+    expect(await textOf(treasurer)).toMatch(/Part 1[^]*Waiting for approval/);
+    await treasurer.getByRole('link', { name: 'All results' }).click();
+    expect(await textOf(treasurer)).toContain('Show all 6');
+  });
+
+  await step('shows typed markup as text, and explains itself without a text', async () => {
+    expect(await find(treasurer, '<b>x</b>')).toContain('Results for “<b>x</b>”');
+    expect(await find(treasurer, '')).toContain('You can search all years');
+    expect((await treasurer.goto(`${server.url}/village/search?text=${'😀'.repeat(300)}`))?.status()).toBe(200);
+  });
+
+  await step('has only hits that the reader can open, in every role', async () => {
+    const permit = (scope: object) => ({ end: '2027-12-01T00:00:00Z', scope: { purpose: 'Grant', ...scope } });
+    const grants = [
+      ...roles.map((role) => ({ role, ...(role === 'AUDITOR' && permit({})) })),
+      { role: 'AUDITOR', ...permit({ start: '2026-01-01T00:00:00Z', end: '2027-01-01T00:00:00Z' }) },
+      { role: 'AUDITOR', ...permit({ actions: [roundId] }) },
+    ];
+    expect(await findDeadEnds(member, 'e')).toEqual([]);
+    for (const [place, grant] of grants.entries()) {
+      const [page] = await signIn(server, village, [await giveRole(server, village, `reader${place}`, grant)]);
+      const deadEnds = [...(await findDeadEnds(page, 'e')), ...(await findDeadEnds(page, 'mill'))];
+      expect({ grant, deadEnds }).toEqual({ grant, deadEnds: [] });
+    }
+  });
+
+  await step('is accessible on a phone and on a laptop', async () => {
+    await find(treasurer, 'e');
+    for (const width of [360, 1_280]) expect(await flawsOf(treasurer, { width })).toEqual([]);
+  });
+});
