@@ -230,6 +230,26 @@
     if (dataset['now']) setTimeout(ask, 250);
   });
 
+  // The server keeps an unsaved basket as it last saw it. What was typed since is sent when the person leaves the page.
+  let typedIn: HTMLFormElement | null = null;
+  for (const type of ['input', 'change'])
+    document.addEventListener(type, ({ target }) => {
+      const { form, dataset } = target as HTMLInputElement;
+      if (form && dataset['now'] && 'kept' in form.dataset) typedIn = form;
+    });
+  // A form that is being saved must not be kept again. Questions for the price can be cut off, so they don't count.
+  document.addEventListener('submit', ({ submitter }) => {
+    if (submitter?.id !== 'update' && submitter?.closest('main')) typedIn = null;
+  });
+  const sendTyped = (): void => {
+    if (!typedIn?.isConnected) return;
+    const texts = [...new FormData(typedIn)].filter((field): field is [string, string] => typeof field[1] === 'string');
+    navigator.sendBeacon(typedIn.action, new URLSearchParams([...texts, ['ask', 'update']]));
+    typedIn = null;
+  };
+  addEventListener('pagehide', sendTyped);
+  document.addEventListener('visibilitychange', sendTyped);
+
   // The page for a meeting room is refreshed to show who is present. A failed refresh is ignored.
   const refresh = async (): Promise<void> => {
     const page = await fetch(location.href);

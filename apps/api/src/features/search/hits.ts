@@ -6,9 +6,11 @@ import { defineDocument, type ItemDocument } from '@jointly/read-models';
 
 /** In the order in which hits are listed. */
 const groups = {
-  MEMBERS: 'Enterprises in the register, by name or member number. Coordinators and treasurers also find them by who speaks for them.',
+  MEMBERS:
+    'Enterprises in the register, by name or member number. Coordinators and treasurers also find them by who speaks for them.',
   SUPPLIERS: 'Suppliers and buyers, by name.',
-  JOINT_ACTIONS: 'Joint actions and quality marks, by title. Officers also find order rounds and running purchases by their suppliers’ invoices.',
+  JOINT_ACTIONS:
+    'Joint actions and quality marks, by title. Officers also find order rounds and running purchases by their suppliers’ invoices.',
   MEMBER_INVOICES: 'Members’ numbered invoices and credit notes.',
   SUPPLIER_INVOICES: 'The account items of suppliers’ invoices and credit notes.',
   PAYMENTS: 'The account items with which money came in or went out.',

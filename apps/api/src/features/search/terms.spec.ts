@@ -26,8 +26,9 @@ describe('A search', () => {
     expect(rankOf('9,360', toFindable({ amounts: [money(9_360, 'TND')] }), 'TND')).toBe(ranks.whole);
   });
 
-  it.each(['SOCIETE', 'ndiay', "n'diaye", 'fils société', 'diaye 9 360,00', '0001 9,360', '0001'])('finds a part by %s', (typed) =>
-    expect(rankOf(typed)).toBe(ranks.part),
+  it.each(['SOCIETE', 'ndiay', "n'diaye", 'fils société', 'diaye 9 360,00', '0001 9,360', '0001'])(
+    'finds a part by %s',
+    (typed) => expect(rankOf(typed)).toBe(ranks.part),
   );
 
   it.each(['17', '2026-000017', '45123397', '4512 3397'])('finds a whole number by %s', (typed) =>

@@ -2,6 +2,7 @@ import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';
 import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
+import { forgetUnsaved } from './basket/unsaved';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
 
@@ -22,7 +23,7 @@ export const orderRoundForms = [
   defineForm('recordRoundHandOut', { checks: [requireQuantity] }),
   defineForm('recordRoundInvoice'),
   defineForm('recordRoundReceipt', { replacesRecord: true }),
-  defineForm('setBasket', { checks: [refuseEmptyBasket, sendAsPhoneOrder] }),
+  defineForm('setBasket', { checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),
   defineForm('stateSupplierInterest'),
   defineForm('voidRoundInvoice'),

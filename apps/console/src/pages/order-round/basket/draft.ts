@@ -1,4 +1,4 @@
-// A basket that is being filled. It travels in the form, so that searching and paging lose nothing.
+// A basket that is being filled. It travels in the form, so that searching and paging lose nothing. See also unsaved.ts.
 import { Decimal } from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
 import { readText } from '../../../forms/form-text';

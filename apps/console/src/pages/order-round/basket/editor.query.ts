@@ -4,6 +4,7 @@ import { readText } from '../../../forms/form-text';
 import type { MemberVisit } from '../../../visit';
 import { articleFields } from '../fields.query';
 import { readDraft, readLine, applyStep, toDraft, type Draft, type SavedLine } from './draft';
+import { findChanges, findUnsaved, keepChanges, type BasketId } from './unsaved';
 
 const articlesDocument = graphql(
   `
@@ -143,17 +144,28 @@ interface Baskets {
   readonly isAgain?: boolean;
 }
 
-export async function loadEditing(visit: MemberVisit, id: string, { saved, last = [], isAgain }: Baskets) {
-  const start = toDraft(isAgain ? last : saved, visit.format);
+/** The draft as it was sent or, on a new visit, as the person left it. */
+function chooseDraft(visit: MemberVisit, basket: BasketId, { saved, last = [], isAgain }: Baskets, form?: FormData) {
+  const savedDraft = toDraft(saved, visit.format);
+  if (form) return readText(form, 'ask') === 'discard' ? savedDraft : readDraft(form);
+  return findUnsaved(visit, basket, savedDraft) ?? (isAgain ? toDraft(last, visit.format) : savedDraft);
+}
+
+export async function loadEditing(visit: MemberVisit, basket: BasketId, baskets: Baskets) {
+  const { roundId: id } = basket;
+  const { saved, last = [] } = baskets;
   const usual = new Map([...last, ...saved].map(({ article, quantity }) => [article.code, quantity]));
   const form = visit.form?.has('searched') ? visit.form : undefined;
-  const [typed, place] = [form ? readDraft(form) : start, readPlace(form)];
+  const [typed, place] = [chooseDraft(visit, basket, baskets, form), readPlace(form)];
   const { articles, sections, chosen, basis, unprovenArticles } = await loadArticles(visit, id, typed, place);
   const stepOf = (code: string) => [...articles.nodes, ...chosen].find((one) => one.code === code)?.step;
   const draft = form ? applyStep(typed, readText(form, 'ask'), stepOf, visit.format) : typed;
   const elsewhere = chosen.filter(({ code }) => draft.has(code) && !articles.nodes.some((one) => one.code === code));
+  const changes = findChanges(draft, toDraft(saved, visit.format), visit.format);
+  if (form) keepChanges(visit, basket, changes);
   return {
     draft,
+    isUnsaved: changes.length > 0,
     usual,
     isNew: saved.length === 0,
     place,

@@ -1,7 +1,19 @@
 // The form in which a member fills its basket, or an officer enters one from a paper or a phone call.
 import { groupBy } from '@jointly/kernel';
 import { Decimal } from 'decimal.js';
-import { Card, EmptyState, Expected, Field, Hidden, Input, MutationForm, Row, Stack, Alert } from '../../../components';
+import {
+  Badge,
+  Card,
+  EmptyState,
+  Expected,
+  Field,
+  Hidden,
+  Input,
+  MutationForm,
+  Row,
+  Stack,
+  Alert,
+} from '../../../components';
 import { Checkout, Product, updateButtonId } from '../../../components/checkout';
 import { useVisit, VisitContext, useMemberVisit } from '../../../visit';
 import type { Article } from '../fields.query';
@@ -147,6 +159,11 @@ function Articles({ editing }: Props) {
         <button name="ask" value="update" class="quiet">
           {t('round.basket.update')}
         </button>
+        {editing.isUnsaved && (
+          <button name="ask" value="discard" class="quiet">
+            {t('round.basket.discard')}
+          </button>
+        )}
       </Row>
       {elsewhere.length > 0 && card(t('round.basket.elsewhere'), elsewhere)}
     </>
@@ -175,6 +192,16 @@ export const sendAsPhoneOrder: Check = (form, { t }) => {
   return toForm([['do', phoneMutation], ...form]);
 };
 
+/** It stands at the foot of the screen, so that the first tap moves no article. */
+function Unsaved() {
+  const { t } = useVisit();
+  return (
+    <p>
+      <Badge tone="wait">{t('round.basket.unsaved')}</Badge>
+    </p>
+  );
+}
+
 export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: EditorProps) {
   const { t, format, linkTo, refused } = useMemberVisit();
   const { place, quote, problem } = editing;
@@ -183,7 +210,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
     ? { then: linkTo('rounds', roundId, 'baskets'), done: t('done.setBaskets') }
     : { then: linkTo('rounds', roundId) };
   return (
-    <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...next}>
+    <MutationForm mutation="setBasket" values={{ roundId, enterpriseId }} {...next} data-kept>
       <Stack>
         <Hidden values={{ searched: place.key, after: place.after, isNew: editing.isNew ? 'true' : undefined }} />
         {problem && !refused && <Alert>{problem}</Alert>}
@@ -200,6 +227,7 @@ export function BasketEditor({ editing, roundId, enterpriseId, isFromPaper }: Ed
             t('round.basket.youSave', { amount: format.exact(saving) })
           }
         >
+          {editing.isUnsaved && <Unsaved />}
           <button class="primary">{t('round.basket.save')}</button>
           {isFromPaper && <button name="byPhone">{t('round.phone.save')}</button>}
         </Checkout>

@@ -9,11 +9,13 @@ import { listBillChanges, loadBillChanges, type BillChanges } from '../../../par
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { describeSums, isPositive } from '../words';
+import { toDraft } from './draft';
 import { BasketEditor } from './editor';
 import { loadEditing } from './editor.query';
 import { BasketLines } from './lines';
 import { memberDocument, type MemberRound } from './member.query';
 import { loadToFill, ToFillContext } from './to-fill';
+import { findUnsaved } from './unsaved';
 import { withHeader } from '../../../parts/page-content';
 import { ActionSavings } from '../../../parts/results/action-savings';
 
@@ -201,9 +203,12 @@ export const memberPage: Page = async (visit, id = '', part) => {
     ({ kind, enterprise }) => kind === 'PHONE_ORDER' && enterprise?.id === firm.id,
   );
   const isNew = basket?.status === 'NO_ANSWER' && phoneOrders.length === 0;
-  const isEditing = mayChange && (isNew || part === 'basket' || part === 'again');
   const baskets = { saved: basket?.lines ?? [], last: lastBasket?.lines, isAgain: part === 'again' };
-  const editing = isEditing ? await loadEditing(visit, id, baskets) : undefined;
+  const basketId = { roundId: id, enterpriseId: firm.id };
+  const hasUnsaved = findUnsaved(visit, basketId, toDraft(baskets.saved, format)) !== undefined;
+  const isBegun = hasUnsaved || visit.form?.has('searched');
+  const isEditing = mayChange && (isNew || isBegun || part === 'basket' || part === 'again');
+  const editing = isEditing ? await loadEditing(visit, basketId, baskets) : undefined;
   const note = editing
     ? t('round.basket.orderBy', { time: format.shortDayAndTime(round.closesAt), currency: round.currency })
     : format.name(round.supplier);
@@ -217,6 +222,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
     <ToFillContext.Provider value={await loadToFill(visit, round)}>
       <ProposalsToDecide all={phoneOrders} />
       {basket?.paperWaits && phoneOrders.length === 0 && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
+      {hasUnsaved && !editing && !round.orderedAt && <Notice tone="wait">{t('round.basket.neverSaved')}</Notice>}
       {editing ? (
         <>
           {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}

@@ -61,7 +61,8 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
   const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
   if (!basket?.enterprise) return undefined;
   const isFromPaper = round.phase === 'OPEN' && keepsBooks(visit);
-  const editing = isFromPaper && (await loadEditing(visit, round.id, { saved: basket.lines }));
+  const editing =
+    isFromPaper && (await loadEditing(visit, { roundId: round.id, enterpriseId }, { saved: basket.lines }));
   const note = isFromPaper ? t('round.paper.about') : t(`round.answer.${basket.status}`);
   const content = editing ? (
     <BasketEditor editing={editing} roundId={round.id} enterpriseId={enterpriseId} isFromPaper />
