@@ -1,5 +1,4 @@
 // For those who keep something in memory about each document of a table, and bring it up to date.
-import { sql } from 'kysely';
 import type { accounts } from './accounts';
 import type { memberInvoices } from './invoices';
 import type { Reader } from './reader';
@@ -20,14 +19,14 @@ const toChanges = (rows: readonly ChangedRow[], keyPrefix: string, after: number
   sequence: rows.reduce((last, { sequence }) => Math.max(last, sequence), after),
 });
 
-const isChanged = (after: number) => sql<boolean>`sequence > ${after}`;
-
 export class ItemChanges {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
   /** The account items that events after this one made or changed. */
   async after(sequence: number): Promise<Changes> {
-    const rows = await this.reader.from('items').where(isChanged(sequence)).select(['key', 'sequence']).execute();
+    const changed = this.reader.from('items').where('sequence', '>', sequence);
+    // In this order, SQLite follows an index that reads the file from start to end, which is four times faster.
+    const rows = await changed.orderBy('since').select(['key', 'sequence']).execute();
     return toChanges(rows, this.reader.key(''), sequence);
   }
 }
@@ -37,7 +36,8 @@ export class InvoiceChanges {
 
   /** The members' invoices that events after this one made or changed. */
   async after(sequence: number): Promise<Changes> {
-    const rows = await this.reader.from('invoices').where(isChanged(sequence)).select(['key', 'sequence']).execute();
+    const changed = this.reader.from('invoices').where('sequence', '>', sequence);
+    const rows = await changed.orderBy('book').orderBy('since').select(['key', 'sequence']).execute();
     return toChanges(rows, this.reader.key(''), sequence);
   }
 }

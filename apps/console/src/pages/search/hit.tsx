@@ -60,7 +60,7 @@ function Item({ of, isSeenAsMember }: { readonly of: Subject<'AccountItem'>; rea
   const name = entryName(t, { kind, item: of });
   const isReduced = !isZero(amount) && amount.amount !== originalAmount.amount;
   const details = joinWithCommas(
-    party && name,
+    party && !(kind === 'INVOICE' && of.invoiceNumber) && name,
     billFor(visit, of),
     reference,
     reason !== reference && reason,
