@@ -1,5 +1,5 @@
 import { useMemberVisit } from '../../visit';
-import { Hidden } from '../form';
+import { Hidden } from '../hidden';
 import { Icon } from '../icon';
 
 /** Leads to the page of results, and there shows what was searched for. */
