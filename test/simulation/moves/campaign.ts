@@ -35,10 +35,16 @@ function end(play: Play, campaignId: string): void {
 const voidCost = (play: Play, campaignId: string) =>
   play.officer(domain.VoidCampaignCost, { campaignId, costId: play.anyId(campaignId, 'costId'), reason });
 
+function correctCost(play: Play, campaignId: string): void {
+  const cost = { campaignId, line: 'Stands', amount: etb(play.dice.pick([900, 1350])), supplierId, evidence: paper };
+  play.officer(domain.RecordCampaignCost, { ...cost, corrects: play.anyId(campaignId, 'costId') });
+}
+
 const afterSpending: Detours = {
   'it is called off': ending((play, campaignId) => play.officer(domain.EndCampaign, { campaignId, reason })),
   'posters cost more than planned': (play, campaignId) => spend(play, campaignId, 'Posters', 250),
   'a cost is voided': voidCost,
+  'a cost is corrected': correctCost,
   'everybody pays': settleAction,
 };
 
@@ -49,6 +55,7 @@ const afterEnd: Detours = {
   },
   'a cost arrives after the end': (play, campaignId) => spend(play, campaignId, 'Stands', 100),
   'a cost is voided after the end': voidCost,
+  'a cost is corrected after the end': correctCost,
   'it is ended again': end,
 };
 

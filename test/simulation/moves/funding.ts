@@ -5,6 +5,7 @@ import { members } from '../founding';
 import type { Play } from '../play';
 import { leave } from './association';
 import { reason, type Detours } from './course';
+import type { EnterpriseId } from '@jointly/kernel';
 
 export function pledge(play: Play, actionId: string): void {
   for (const enterpriseId of play.dice.most(members.slice(0, 4)))
@@ -15,6 +16,11 @@ function grant(play: Play, actionId: string): void {
   const grantor = { grantor: 'The town', grantorId: municipality, evidence: paper };
   const goesBack = play.dice.pick(['FIRST', 'ALIKE', 'NEVER']);
   play.officer(domain.RecordGrant, { actionId, ...grantor, amount: etb(300), goesBack });
+}
+
+function correctGrant(play: Play, actionId: string): void {
+  const amount = etb(play.dice.pick([200, 450]));
+  play.officer(domain.CorrectGrant, { actionId, grantId: play.anyId(actionId, 'grantId'), amount });
 }
 
 export function raise(play: Play, actionId: string): void {
@@ -30,6 +36,11 @@ export const whileRaising: Detours = {
   'a pledge is withdrawn': (play, actionId) =>
     play.member(domain.WithdrawPledge, { actionId, enterpriseId: play.anyId(actionId, 'enterpriseId') }),
   'the town gives a grant': grant,
+  'the deadline moves': (play, actionId) =>
+    play.officer(domain.MoveFundingDeadline, { actionId, closesAt: play.inDays(70) }),
+  'the target is corrected': (play, actionId) =>
+    play.officer(domain.CorrectFundingTarget, { actionId, target: etb(1400) }),
+  'the grant is corrected': correctGrant,
 };
 
 export const afterRaising: Detours = {
@@ -38,6 +49,11 @@ export const afterRaising: Detours = {
     const partyId = play.dice.pick(members);
     if (play.dice.oneIn(2)) play.officer(domain.BridgeGrant, bridge);
     else play.send(domain.BridgeGrant, { ...bridge, partyId }, [delegateOf(partyId)]);
+  },
+  'the grant is corrected after the call': correctGrant,
+  'a called pledge is corrected': (play, actionId) => {
+    const pledge = { actionId, enterpriseId: play.anyId<EnterpriseId>(actionId, 'enterpriseId'), evidence: paper };
+    play.officer(domain.CorrectPledge, { ...pledge, amount: etb(play.dice.pick([400, 900])) });
   },
   'the grant is withdrawn': (play, actionId) =>
     play.officer(domain.WithdrawGrant, { actionId, grantId: play.anyId(actionId, 'grantId'), reason }),

@@ -4,6 +4,7 @@ import { members } from '../founding';
 import { created, type Play } from '../play';
 import type { Detours } from './course';
 import { nextSlot } from './machine-bookings';
+import { days, later } from '@jointly/kernel';
 
 function schedule(play: Play, assetId: string) {
   const slot = nextSlot(play);
@@ -18,6 +19,13 @@ function schedule(play: Play, assetId: string) {
 export const runDetours: Detours = {
   'a joint run is called off': (play, assetId) => {
     const { run, joiners } = schedule(play, assetId);
+    const slot = nextSlot(play);
+    play.officer(domain.MoveRun, {
+      ...run,
+      start: later(slot.start, days(2)),
+      end: later(slot.end, days(2)),
+      joiningEndsAt: later(slot.start, days(2)),
+    });
     play.member(domain.LeaveRun, { ...run, enterpriseId: play.dice.pick(joiners) });
     play.officer(domain.CancelRun, run);
   },

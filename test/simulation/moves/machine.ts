@@ -44,6 +44,7 @@ const ownershipDetours: Detours = {
     const enterpriseId = play.dice.pick(members);
     settleAction(play, assetId);
     play.officer(domain.IssueShare, { assetId, enterpriseId, shares: 10 });
+    play.officer(domain.WithdrawShare, { assetId, enterpriseId, shares: 2 });
     play.member(domain.TransferShare, { assetId, enterpriseId, to: memberId(5), shares: 4 });
   },
   'the surplus is shared out': (play, actionId) => {
@@ -57,6 +58,11 @@ const ownershipDetours: Detours = {
     play.officer(domain.SetTariff, { assetId, ...hourlyTariff, basis, member: price('133.33') });
   },
   'the hire rate changes': declareHireRate,
+  'the hire rate is corrected': (play, assetId) => {
+    const quote = { rate: price('320'), source: 'A firm', quotedAt: play.now, evidence: paper };
+    const corrects = play.anyId(assetId, 'baselineId');
+    play.officer(domain.DeclareHireBaseline, { assetId, basis: 'HIRE_RATE', per: 'HOUR', ...quote, corrects });
+  },
   'invoices become monthly, or single again': (play, assetId) =>
     changeRules(play, assetId, { isInvoicedMonthly: !assetOf(play, assetId).rules.isInvoicedMonthly }),
 };
@@ -66,24 +72,43 @@ const upkeepDetours: Detours = {
     const cost = { amount: etb(play.dice.pick([1200, 90])), evidence: paper, ...play.dice.maybe({ supplierId }) };
     play.officer(domain.RecordAssetCost, { assetId, category: 'MAINTENANCE', variable: false, ...cost });
   },
+  'a cost is corrected': (play, assetId) => {
+    const cost = {
+      category: 'MAINTENANCE',
+      variable: false,
+      amount: etb(play.dice.pick([1100, 80])),
+      supplierId,
+    } as const;
+    play.officer(domain.RecordAssetCost, { assetId, ...cost, corrects: play.anyId(assetId, 'costId') });
+  },
+  'a wrong report of damage is withdrawn': (play, assetId) => {
+    const damageId = created(play.officer(domain.ReportDamage, { assetId, summary: 'A dent' }), 'damageId');
+    play.officer(domain.WithdrawDamageReport, { assetId, damageId });
+  },
   'a cost is voided': (play, assetId) =>
     play.officer(domain.VoidAssetCost, { assetId, costId: play.anyId(assetId, 'costId'), reason }),
   'it is maintained': (play, assetId) => {
     const plan = { assetId, title: 'Oiling', start: play.inDays(1), end: play.inDays(1.25) };
     play.officer(domain.SetMaintenancePlan, { assetId, everyDays: 300 });
     const maintenanceId = created(play.officer(domain.ScheduleMaintenance, plan), 'maintenanceId');
+    play.officer(domain.MoveMaintenance, { assetId, maintenanceId, start: play.inDays(2), end: play.inDays(2.25) });
     play.officer(domain.CancelMaintenance, { assetId, maintenanceId });
     play.officer(domain.RecordMeterReading, { assetId, reading: readMeter(play) });
     play.officer(domain.CompleteMaintenance, { assetId, reading: readMeter(play) });
+    const { lastMaintenance } = assetOf(play, assetId);
+    if (lastMaintenance)
+      play.officer(domain.WithdrawMaintenanceRecord, { assetId, maintenanceId: lastMaintenance.maintenanceId });
   },
   'it is retired': ending((play, assetId) => play.officer(domain.RetireAsset, { assetId, reason })),
 };
+
+const callOff = ending((play, assetId) => play.officer(domain.CallOffAsset, { assetId, reason }));
 
 export const machine: Course = {
   kind: 'sharedAsset',
   open,
   stages: [
-    [raise, whileRaising],
+    [raise, { ...whileRaising, 'the plan is called off': callOff }],
     [callPledges, afterRaising],
     [acquire],
     [declareHireRate],

@@ -142,6 +142,7 @@ const TermsInput: Fields = [
 ];
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
+const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
 const TrainingGuestInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
   { name: 'sex', type: 'Sex', codes: Sex },
@@ -377,7 +378,6 @@ const BuyerDemandInput: Fields = [
   { name: 'product', type: 'String', isRequired: true },
   { name: 'requirements', type: 'String' },
 ];
-const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
 const QuantityTakenInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
@@ -590,6 +590,10 @@ export const forms = {
     { name: 'startsAt', type: 'DateTime', isRequired: true },
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
+  callOffAsset: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
   cancelBulkPurchase: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
@@ -767,10 +771,25 @@ export const forms = {
     { name: 'village', type: 'String' },
     { name: 'yearOfBirth', type: 'String' },
   ] as Fields,
+  correctFundingTarget: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'target', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  ] as Fields,
+  correctGrant: [
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'goesBack', type: 'GrantReturn', codes: GrantReturn },
+    { name: 'grantId', type: 'ID', isRequired: true },
+  ] as Fields,
   correctMeterReading: [
     { name: 'reading', type: 'Decimal', isRequired: true },
     { name: 'readingId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  correctPledge: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
   ] as Fields,
   correctRunCost: [
     { name: 'cost', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
@@ -828,6 +847,7 @@ export const forms = {
   declareHireBaseline: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'basis', type: 'HireBasis', isRequired: true, codes: HireBasis },
+    { name: 'corrects', type: 'ID' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'ownership', type: 'OwnershipCostInput', fields: OwnershipCostInput },
     { name: 'per', type: 'HireUnit', isRequired: true, codes: HireUnit },
@@ -1065,6 +1085,21 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'marks', type: 'SelectionMarkInput', isList: true, defaultValue: '[]', fields: SelectionMarkInput },
   ] as Fields,
+  moveFundingDeadline: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  moveMaintenance: [
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'maintenanceId', type: 'ID', isRequired: true },
+    { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  moveRun: [
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'joiningEndsAt', type: 'DateTime', isRequired: true },
+    { name: 'runId', type: 'ID', isRequired: true },
+    { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
   nameCustodians: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'custodians', type: 'ID', isRequired: true, isList: true },
@@ -1150,6 +1185,7 @@ export const forms = {
     { name: 'assetIds', type: 'ID', isRequired: true, isList: true },
     { name: 'campaignId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'isCorrection', type: 'Boolean' },
     { name: 'lines', type: 'BudgetLineInput', isRequired: true, isList: true, fields: BudgetLineInput },
   ] as Fields,
   proposeCharges: [
@@ -1243,6 +1279,7 @@ export const forms = {
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'category', type: 'AssetCostCategory', isRequired: true, codes: AssetCostCategory },
+    { name: 'corrects', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'occurredAt', type: 'DateTime' },
@@ -1252,6 +1289,7 @@ export const forms = {
   recordCampaignCost: [
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'campaignId', type: 'ID', isRequired: true },
+    { name: 'corrects', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'line', type: 'String', isRequired: true },
@@ -1819,6 +1857,10 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
+  withdrawDamageReport: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'damageId', type: 'ID', isRequired: true },
+  ] as Fields,
   withdrawDispute: [
     { name: 'disputeId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -1848,6 +1890,10 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
+  withdrawMaintenanceRecord: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'maintenanceId', type: 'ID', isRequired: true },
+  ] as Fields,
   withdrawPaymentNotice: [
     { name: 'itemId', type: 'ID', isRequired: true },
   ] as Fields,
@@ -1861,6 +1907,11 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+  ] as Fields,
+  withdrawShare: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'shares', type: 'Int', isRequired: true },
   ] as Fields,
   writeOff: [
     { name: 'beforeDue', type: 'Boolean' },

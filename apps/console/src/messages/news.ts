@@ -70,6 +70,10 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
         sentences: [place ? withFullStop(t('message.collectAt', { place })) : t('message.collectUnknown')],
         details: describeLines('message.cut'),
       };
+    case 'RUN_MOVED': {
+      const [start = '', end = ''] = [news.at, dueAt].map((at) => (at ? format.dayAndTime(at) : ''));
+      return { sentences: [withFullStop(t('message.runMoved', { start, end }))] };
+    }
     case 'TOOK': {
       const [first, ...others] = describeLines('message.took');
       return { sentences: [first], details: [...others, t('message.disputeTaken')] };

@@ -141,7 +141,7 @@ export interface ProposalsOf<E extends DomainEvent, State = never> {
    * The events that end a joint action, with its id. They also end all its open proposals, except invoices, which are
    * owed anyway.
    */
-  readonly calledOff?: ByEvent<E, string>;
+  readonly calledOff?: ByEvent<E, string | undefined>;
   /**
    * Pairs of steps that need two people but no proposal. Both events have this field, which names what they are about.
    */

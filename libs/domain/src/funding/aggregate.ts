@@ -5,6 +5,7 @@ import { confirmationCommands } from '../joint-action/confirmation-commands';
 import { collectCommands } from '../framework/collect';
 import * as cancelling from './cancelling';
 import { closingEvents } from './closing-events';
+import * as corrections from './corrections';
 import type { FundingEvent } from './events';
 import { fundingApproval } from './funding-command';
 import * as grants from './grants';
@@ -20,11 +21,15 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveFund,
   commands: [
-    ...collectCommands({ ...cancelling, ...grants, ...opening, ...payments, ...pledges }, [
+    ...collectCommands({ ...cancelling, ...corrections, ...grants, ...opening, ...payments, ...pledges }, [
       'OpenFunding',
+      'MoveFundingDeadline',
+      'CorrectFundingTarget',
       'Pledge',
       'WithdrawPledge',
+      'CorrectPledge',
       'RecordGrant',
+      'CorrectGrant',
       'BridgeGrant',
       'WithdrawGrant',
       'CloseFunding',
@@ -35,6 +40,7 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
     ...confirmationCommands<FundingHistory, FundingEvent, 'actionId'>('Funding', fundingApproval, [
       pledges.Pledge,
       pledges.WithdrawPledge,
+      corrections.CorrectPledge,
     ]),
   ],
   deadlines,

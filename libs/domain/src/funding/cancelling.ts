@@ -142,3 +142,21 @@ export const ReturnUnspent = fundingCommand({
     return accept(...endingEvents(command, fund, funding, { lost, isSpent: true }, borne));
   },
 });
+
+/** The funding may have reached its target in the meantime. Its money then goes back in full. */
+export const EndFundingOfCalledOffPlan = fundingCommand({
+  type: 'EndFundingOfCalledOffPlan',
+  description: 'The system cancels the funding that was open when its joint action was called off.',
+  fields: { fundingId: idSchema },
+  lookups: () => ({}),
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: (command, fund) => {
+    const funding = getOrThrow(fund.fundings, command.data.fundingId);
+    if (funding.outcome && funding.outcome !== 'REACHED') return accept();
+    return accept<FundingEvent | PaperEvent>(
+      ...endingEvents(command, fund, funding, { lost: money(0, fund.currency) }, new Map()),
+      ...rejectLapsedPapers(fund),
+    );
+  },
+});

@@ -190,6 +190,49 @@ export const ContributionReturned = defineEvent(
   { ...ofMember, ...returnFields },
 );
 
+const corrected = { was: described(amountSchema, 'The wrong amount.'), amount: amountSchema };
+
+const posting = {
+  itemId: described(idSchema, 'The item on its account.'),
+  difference: described(moneySchema, 'The change of what it owes. If negative, it owes less.'),
+  dueAt: instantSchema,
+};
+
+export const FundingDeadlineMoved = defineEvent(
+  'FundingDeadlineMoved',
+  'A coordinator moved the deadline for pledges. Pledges stay, and can be withdrawn until then.',
+  { ...ofFunding, closesAt: instantSchema },
+);
+
+export const FundingTargetCorrected = defineEvent(
+  'FundingTargetCorrected',
+  'The target of an open funding was corrected.',
+  { ...ofFunding, ...corrected },
+);
+
+export const PledgeCorrected = defineEvent(
+  'PledgeCorrected',
+  'Two people corrected a pledge after the funding had closed. A ContributionRecalculated follows for each member whose part changes.',
+  { ...ofMember, ...corrected, consent: consentSchema },
+);
+
+export const GrantCorrected = defineEvent(
+  'GrantCorrected',
+  'The amount of a grant, or its order of repayment, was corrected. After the funding has closed, a ContributionRecalculated follows for each member whose part changes.',
+  { ...ofFunding, grantId: idSchema, ...corrected, goesBack: grantReturn, party: optional(partySchema), ...posting },
+);
+
+export const ContributionRecalculated = defineEvent(
+  'ContributionRecalculated',
+  'A member’s contribution was calculated again, after a pledge or a grant was corrected.',
+  {
+    ...ofMember,
+    amount: described(amountSchema, 'Its contribution now.'),
+    ...posting,
+    undoes: optional(idSchema, 'The charge that a reduction is taken off.'),
+  },
+);
+
 export type FundingEvent = EventOf<typeof import('./events')>;
 
 /** A funding event as the log stores it. */

@@ -36,7 +36,15 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     const { boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
     return commitmentFacts(data, data.enterpriseId, data.borne, eventId, boundBy);
   },
+  ContributionRecalculated: (before, { data, eventId }) => {
+    const { boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
+    return commitmentFacts(data, data.enterpriseId, data.amount, eventId, boundBy);
+  },
   ...withoutFacts(
+    'FundingDeadlineMoved',
+    'FundingTargetCorrected',
+    'PledgeCorrected',
+    'GrantCorrected',
     'FundingOpened',
     'GrantRecorded',
     'GrantBridged',

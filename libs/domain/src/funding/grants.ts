@@ -88,11 +88,14 @@ export const RecordGrant = fundingCommand({
 });
 
 /** Finds a grant in any attempt to fund the joint action. */
-const findGrant = ({ fundings }: FundingHistory, grantId: string) =>
+export const findGrant = ({ fundings }: FundingHistory, grantId: string) =>
   [...fundings.values()].flatMap((funding) => {
     const grant = funding.grants.get(grantId);
     return grant ? [{ funding, grant }] : [];
   })[0];
+
+/** For decisions, after a rule has checked that the grant exists. */
+export const getGrant = (fund: FundingHistory, grantId: string) => findGrant(fund, grantId)!;
 
 const isStillOwed: FundRule<{ readonly grantId: string }> = (fund, { data }) => {
   const { party, settled } = findGrant(fund, data.grantId)?.grant ?? {};
@@ -133,7 +136,7 @@ export const WithdrawGrant = fundingCommand({
   rules: [mayStillFail, nothingCameIn],
   allowedWhenClosed: true,
   decide: ({ id, now: dueAt, data: { grantId, reason } }, fund, _known: OwnLookups) => {
-    const { funding, grant } = findGrant(fund, grantId)!;
+    const { funding, grant } = getGrant(fund, grantId);
     // `party` is the grantor, if it has an account. `bridge` names who advances the grant, if anybody does.
     const { party, bridge, owed } = grant;
     const ids = { ...fundingIds(fund, funding), grantId };
@@ -169,7 +172,7 @@ const speaksForParty: PolicyOn<BridgeLookups> = (command, state, known) => {
 };
 
 const isWithinItsMandate: FundRule<{ readonly grantId: string }, BridgeLookups> = (fund, command, known) => {
-  const worth = () => new Decimal(findGrant(fund, command.data.grantId)!.grant.owed.minor);
+  const worth = () => new Decimal(getGrant(fund, command.data.grantId).grant.owed.minor);
   const { association, member: enterprise } = known;
   if (enterprise.state.status !== 'REGISTERED') return undefined;
   return isWithinMandate('PLEDGE', worth)(fund, command, { association, enterprise });
@@ -192,7 +195,7 @@ export const BridgeGrant = fundingCommand({
   rules: [isStillOwed, isKnownParty, isWithinItsMandate],
   allowedWhenClosed: true,
   decide: ({ id, now, data: { grantId, partyId, evidence } }, fund, known: BridgeLookups) => {
-    const { funding, grant } = findGrant(fund, grantId)!;
+    const { funding, grant } = getGrant(fund, grantId);
     const party = findParty(partyId, known);
     const bridge = party && { bridge: { party, itemId: newId('charge', id) } };
     const replaces = grant.bridge && { replaces: grant.bridge };

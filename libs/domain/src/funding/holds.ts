@@ -2,7 +2,7 @@
 import type { EnterpriseId, Refusal } from '@jointly/kernel';
 import { refusal } from './refusals';
 import { currentFunding } from './rules';
-import type { FundingState } from './state';
+import type { Funding, FundingState } from './state';
 
 /** The contributions of one enterprise to all fundings. */
 const contributionsByMember = (state: FundingState, enterprise: EnterpriseId) =>
@@ -35,9 +35,15 @@ export const contributionRefusal = (
  * never took place.
  */
 export function fundsHeldRefusal(state: FundingState, hasTakenPlace: boolean): Refusal | undefined {
-  if (state.status === 'ABSENT') return undefined;
-  if (!currentFunding(state).outcome) return refusal('FUNDING_OPEN');
-  // After the money is returned, `isRaised` stays true, but the outcome is another one.
-  const holdsMoney = state.fundings.some(({ outcome }) => outcome === 'REACHED');
-  return holdsMoney && !hasTakenPlace ? refusal('FUNDING_HELD') : undefined;
+  if (findOpenFunding(state)) return refusal('FUNDING_OPEN');
+  return hasTakenPlace ? undefined : moneyHeldRefusal(state);
 }
+
+export const findOpenFunding = (state: FundingState): Funding | undefined =>
+  state.status === 'ABSENT' || currentFunding(state).outcome ? undefined : currentFunding(state);
+
+/** After the money is returned, `isRaised` stays true, but the outcome is another one. */
+export const moneyHeldRefusal = (state: FundingState): Refusal | undefined =>
+  state.status !== 'ABSENT' && state.fundings.some(({ outcome }) => outcome === 'REACHED')
+    ? refusal('FUNDING_HELD')
+    : undefined;

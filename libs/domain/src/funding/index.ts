@@ -1,10 +1,11 @@
 export { funding } from './aggregate';
 export * from './cancelling';
+export * from './corrections';
 export * from './events';
 export * from './facts';
-export * from './grants';
+export { newGrantId, RecordGrant, WithdrawGrant, BridgeGrant } from './grants';
 export * from './payments';
 export * from './pledges';
-export { newFundingId, OpenFunding, CloseFunding } from './opening';
+export { newFundingId, OpenFunding, MoveFundingDeadline, CloseFunding } from './opening';
 export { fundingSettlementProcess } from './settlement';
 export type { FundingHistory, Funding } from './state';

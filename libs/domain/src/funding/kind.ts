@@ -4,6 +4,7 @@ import { funding } from './aggregate';
 import * as fundingEvents from './events';
 import { fundingFacts } from './facts';
 import { fundingResults } from './results';
+import { fundingProposals } from './proposals';
 import { fundingRefusals } from './refusals';
 import { fundingSettlementProcess } from './settlement';
 
@@ -13,5 +14,6 @@ export const fundingKind = defineKind({
   events: fundingEvents,
   facts: fundingFacts,
   results: fundingResults,
+  proposals: fundingProposals,
   process: fundingSettlementProcess,
 });

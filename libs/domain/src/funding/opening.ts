@@ -1,6 +1,15 @@
 // Opens a funding, and closes it once the target is reached.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, described, systemActor, type Policy } from '@jointly/kernel';
+import {
+  accept,
+  defineCommand,
+  newIdOf,
+  described,
+  systemActor,
+  type Policy,
+  type Command,
+  type Instant,
+} from '@jointly/kernel';
 import {
   isNotClusterAgent,
   noWithdrawalWaits,
@@ -18,7 +27,7 @@ import { closingEvents } from './closing-events';
 import { FundingOpened, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, whatIsFunded, type FundRule } from './funding-command';
 import { refusal } from './refusals';
-import { currentFunding, isReached } from './rules';
+import { currentFunding, isReached, fundingIds } from './rules';
 import type { FundingState } from './state';
 
 export const newFundingId = newIdOf('funding');
@@ -55,7 +64,7 @@ const isNotUnderWay: Rule = (_command, state, known) => {
   return isPaid ? undefined : refusal('CONTRIBUTIONS_OUTSTANDING');
 };
 
-const endsInTheFuture: Rule = ({ data, now }) =>
+const endsInTheFuture = ({ data, now }: Command<{ readonly closesAt: Instant }>) =>
   data.closesAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'closesAt' });
 
 const targetIsAnAmount: Rule = (command, _state, { association }) =>
@@ -91,4 +100,18 @@ export const CloseFunding = fundingCommand({
   allowed: coordinatorsOnly,
   rules: [noWithdrawalWaits, targetIsReached],
   decide: ({ now }, fund) => accept(...closingEvents(fund, 'COORDINATOR', now)),
+});
+
+export const MoveFundingDeadline = fundingCommand({
+  type: 'MoveFundingDeadline',
+  description:
+    'A coordinator moves the deadline of an open funding. Pledges stay. Members that pledged are told, and can withdraw until the new deadline. One person is enough: it binds no member that does not agree.',
+  fields: { closesAt },
+  allowed: coordinatorsOnly,
+  rules: [(_fund, command) => endsInTheFuture(command)],
+  decide: ({ data }, fund) => {
+    const funding = currentFunding(fund);
+    const moved = { ...fundingIds(fund, funding), closesAt: data.closesAt };
+    return funding.closesAt === data.closesAt ? accept() : accept({ type: 'FundingDeadlineMoved', data: moved });
+  },
 });

@@ -2,6 +2,7 @@
 import { sumBy } from 'es-toolkit';
 import { addMoney, allocate, Decimal, money, sumMoney, sumMinor, type EnterpriseId, type Money } from '@jointly/kernel';
 import type { FundingHistory, Funding, FundingState, Grant } from './state';
+import { updateOrThrow } from '../framework/get-or-throw';
 
 /** The most pledges and the most grants of a funding, since all of them are recorded in one append. */
 export const maxContributions = 300;
@@ -103,3 +104,26 @@ export function lossesAlreadyCovered(state: FundingState, except?: string): numb
   if (state.status === 'ABSENT') return 0;
   return sumBy([...state.fundings.values()], ({ lost, fundingId }) => (fundingId === except ? 0 : (lost?.minor ?? 0)));
 }
+
+/**
+ * What each member has to pay after a pledge or a grant was corrected. If the target is no longer reached, nobody owes
+ * more than was called, and what is missing can be raised again.
+ */
+export const amountsAfterCorrection = (funding: Funding): ReadonlyMap<EnterpriseId, Money> =>
+  isReached(funding)
+    ? amountsToCall(funding)
+    : new Map(
+        funding.contributions.map(({ pledged, called }) =>
+          money(Math.min(pledged.minor, called?.minor ?? 0), pledged.currency),
+        ),
+      );
+
+export const withPledged = (funding: Funding, enterpriseId: EnterpriseId, pledged: Money): Funding => ({
+  ...funding,
+  contributions: updateOrThrow(funding.contributions, enterpriseId, { pledged }),
+});
+
+export const withGranted = (funding: Funding, grantId: string, amount: Money): Funding => ({
+  ...funding,
+  grants: updateOrThrow(funding.grants, grantId, { amount }),
+});

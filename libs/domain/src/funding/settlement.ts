@@ -2,7 +2,7 @@ import type { AccountEvent } from '../accounts/events';
 import { creditor, memberParty, itemsWithNewStatus, postDebt, postCancellation } from '../accounts/settlement/postings';
 import { cancellationId } from '../accounts/state/item-ids';
 import { defineProcessManager } from '../framework/process-manager';
-import type { FundingEvent } from './events';
+import type { FundingEvent, RecordedFundingEvent } from './events';
 import { partOfAction, type OfFunding } from './rules';
 import type { Grant } from './state';
 
@@ -17,16 +17,8 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
     // If the grantor has no account, the book itself owes the grant.
     GrantRecorded: ({ data: { party, grantId: itemId, amount, dueAt, ...ids } }) =>
       postDebt(party ?? creditor(ids.action), { itemId, action: partOfAction(ids), amount, dueAt, against: 'grant' }),
-    GrantReturned: ({ data: { party, grantId: undoes, itemId, difference: amount, dueAt, ...ids } }) =>
-      postDebt(party ?? creditor(ids.action), {
-        itemId,
-        action: partOfAction(ids),
-        against: 'grant',
-        corrects: true,
-        amount,
-        dueAt,
-        undoes,
-      }),
+    GrantReturned: postGrantDifference,
+    GrantCorrected: postGrantDifference,
     GrantBridged: ({ data }) => {
       const { bridge, replaces, amount, dueAt } = data;
       const action = partOfAction(data);
@@ -40,6 +32,16 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
       bridge ? postCancellation(bridge.party, { ...bridge, action: partOfAction(ids) }) : [],
     ContributionCalled: ({ data: { enterpriseId, chargeId: itemId, amount, dueAt, ...ids } }) =>
       postDebt(memberParty(enterpriseId), { itemId, action: partOfAction(ids), amount, dueAt, against: 'capital' }),
+    ContributionRecalculated: ({ data: { enterpriseId, itemId, difference: amount, dueAt, undoes, ...ids } }) =>
+      postDebt(memberParty(enterpriseId), {
+        itemId,
+        action: partOfAction(ids),
+        against: 'capital',
+        corrects: true,
+        amount,
+        dueAt,
+        undoes,
+      }),
     ContributionReturned: ({ data: { enterpriseId, itemId, difference: amount, dueAt, ...ids } }) =>
       postDebt(memberParty(enterpriseId), {
         itemId,
@@ -59,6 +61,19 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
         data: { actionId, fundingId: fundingId!, enterpriseId: party.id, chargeId, settled: open === 0 },
       })),
 );
+
+function postGrantDifference({ data }: RecordedFundingEvent<'GrantReturned' | 'GrantCorrected'>) {
+  const { party = creditor(data.action), grantId: undoes, itemId, difference: amount, dueAt } = data;
+  return postDebt(party, {
+    itemId,
+    action: partOfAction(data),
+    against: 'grant',
+    corrects: true,
+    amount,
+    dueAt,
+    undoes,
+  });
+}
 
 const cancelBridge = (data: OfFunding, { party, itemId }: NonNullable<Grant['bridge']>) =>
   postCancellation(party, { itemId: cancellationId(itemId), action: partOfAction(data), undoes: itemId });

@@ -92,6 +92,20 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
     withFunding(fund, fundingId, ({ contributions }) => ({
       contributions: contributions.set(enterpriseId, { pledgeId, pledged, settled: false, boundBy }),
     })),
+  FundingDeadlineMoved: (fund, { data: { fundingId, closesAt } }) => withFunding(fund, fundingId, () => ({ closesAt })),
+  FundingTargetCorrected: (fund, { data: { fundingId, amount: target } }) =>
+    withFunding(fund, fundingId, () => ({ target })),
+  PledgeCorrected: (fund, { data }) => withContribution(fund, data, { pledged: data.amount }),
+  GrantCorrected: (fund, { data: { amount, goesBack, ...ids } }) =>
+    withGrant(fund, ids, { amount, goesBack, owed: amount }),
+  // An increase is a new charge. Payments settle the oldest first, so the contribution is paid once this one is.
+  ContributionRecalculated: (fund, { data: { amount, difference, itemId, ...ids }, eventId: boundBy }) =>
+    withContribution(fund, ids, {
+      called: amount,
+      owed: amount,
+      boundBy,
+      ...(difference.minor > 0 && { chargeId: itemId, settled: false }),
+    }),
   PledgeWithdrawn: withoutPledge,
   PledgeLapsed: withoutPledge,
   GrantRecorded: (fund, { data: { fundingId, grantId, amount, goesBack, party } }) =>

@@ -5,6 +5,7 @@ import {
   type JsonObject,
   type JsonValue,
   type PersonId,
+  ifSet,
 } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { toTerms, type ProposalsOf } from '../framework/proposals';
@@ -152,6 +153,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       id: changeId,
       kind: 'CHANGE',
       ...(pick(said, ['assetId', 'enterpriseId', 'networkId', 'personId']) as object),
+      ...ifSet({ subjectId: said['actionId'] as string | undefined }),
       terms: toTerms({ command }),
       approve: `Approve${command}`,
       reject: `Reject${command}`,

@@ -5,3 +5,4 @@ export * from './distributing';
 export * from './events';
 export * from './facts';
 export { sharingOutProcess } from './settlement';
+export { defaultTerms, type SharingOutState } from './state';

@@ -52,7 +52,7 @@ export interface Pool {
 export type SharingOutState = Absent | Pool;
 
 /** If nothing else was agreed, all of the surplus is shared in proportion to what each member has paid for use. */
-const defaultTerms: SharingTerms = { reserves: [], rest: 'USE' };
+export const defaultTerms: SharingTerms = { reserves: [], rest: 'USE' };
 
 const openPool = (state: SharingOutState, action: Pool['action']): Pool =>
   state.status === 'OPEN'

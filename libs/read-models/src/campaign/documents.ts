@@ -14,7 +14,13 @@ const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows 
 });
 export type CampaignPhase = Static<typeof phases>;
 
-const budget = defineDocument('CampaignBudget', 'A campaign’s budget.', budgetFields);
+const budget = defineDocument('CampaignBudget', 'A campaign’s budget.', {
+  ...budgetFields,
+  correctedAfterSpending: described(
+    Type.Array(Type.String()),
+    'The lines whose price alone was corrected after money was spent on them.',
+  ),
+});
 
 const cost = defineDocument('CampaignCost', 'What a campaign cost.', {
   id,
@@ -25,6 +31,7 @@ const cost = defineDocument('CampaignCost', 'What a campaign cost.', {
     COUNTED: 'It counts.',
     VOIDED: 'It was voided.',
   }),
+  corrects: optional(idSchema, 'The wrong cost that it replaces. Null if it corrects none.'),
   evidence: described(evidence, 'The invoice or receipt.'),
 });
 

@@ -4,6 +4,7 @@ import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
+import { union } from 'es-toolkit';
 
 type LaterType = Exclude<CampaignEvent['type'], 'CampaignOpened'>;
 
@@ -15,7 +16,9 @@ const folds: {
 } = {
   TitleCorrected: ({ data: { title } }) => ({ title }),
   TextEdited: ({ data: { edited, text } }) => (edited === 'PURPOSE' ? { purpose: text } : { salesRule: text }),
-  CampaignBudgetProposed: ({ data: { lines, assetIds } }) => ({ proposedBudget: { lines, assetIds } }),
+  CampaignBudgetProposed: ({ data: { lines, assetIds, correctedAfterSpending: corrected = [] } }, { budget }) => ({
+    proposedBudget: { lines, assetIds, correctedAfterSpending: union(budget?.correctedAfterSpending ?? [], corrected) },
+  }),
   CampaignBudgetApproved: (_event, { proposedBudget: budget }) => ({ budget, proposedBudget: null }),
   CampaignBudgetRejected: () => ({ proposedBudget: null }),
   CampaignCostRecorded: (event, { costs }) => {
@@ -40,7 +43,10 @@ const folds: {
   CampaignSalesVerified: ({ data: { enterpriseId } }, { sales }) => ({
     sales: withChangesWhere(sales, { enterpriseId }, { isVerified: true }),
   }),
-  CampaignEnded: ({ data: { reason } }) => ({ ended: reason === undefined ? 'CLOSED' : 'CANCELLED' }),
+  CampaignEnded: ({ data: { reason, lapsedBudgetId } }) => ({
+    ended: reason === undefined ? 'CLOSED' : 'CANCELLED',
+    ...(lapsedBudgetId && { proposedBudget: null }),
+  }),
 };
 
 /** Whether members are asked for money after an event of this type. */
@@ -81,7 +87,7 @@ function phaseOf({ ended, open, isFunding, budget }: CampaignDocument): Campaign
 /** Campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 1,
+  foldVersion: 2,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),

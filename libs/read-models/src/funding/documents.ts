@@ -1,7 +1,7 @@
 // What the read model of fundings stores and the API shows. `perEnterprise` and `sumOf` limit who may see a field.
 import { Type } from '@sinclair/typebox';
 import { enterpriseIdSchema, FundingOpened, grantFields, idSchema, instantSchema } from '@jointly/domain';
-import { moneySchema, perEnterprise, nullable, described, sumOf, enumSchema } from '@jointly/kernel';
+import { moneySchema, perEnterprise, nullable, described, sumOf, enumSchema, type Instant } from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const pledge = defineDocument('Pledge', 'What a member pledged.', {
@@ -67,6 +67,8 @@ export const fundingShape = defineDocument(
 );
 
 export interface FundingDocument extends ListedDocumentOf<typeof fundingShape> {
+  /** When its deadline was last moved. */
+  readonly movedAt?: Instant;
   /** The joint action for which money is raised. */
   readonly action: { readonly kind: string; readonly id: string };
 }

@@ -39,6 +39,8 @@ const updatePledge = (
     | 'ContributionCalled'
     | 'ContributionSettlementRecorded'
     | 'ContributionReturned'
+    | 'PledgeCorrected'
+    | 'ContributionRecalculated'
   >,
   tables: Tables,
   change: Change<PledgeDocument>,
@@ -48,7 +50,7 @@ const updatePledge = (
   }));
 
 const updateGrant = (
-  event: RecordedOfType<FundingEvent, 'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned'>,
+  event: RecordedOfType<FundingEvent, 'GrantBridged' | 'GrantSettlementRecorded' | 'GrantReturned' | 'GrantCorrected'>,
   tables: Tables,
   change: Change<FundingDocument['grants'][number]>,
 ): void =>
@@ -79,6 +81,8 @@ const folds: FoldsInto<Tables, FundingEvent> = {
       };
       return { grants: [...grants, grant] };
     },
+    FundingDeadlineMoved: ({ data: { closesAt }, recordedAt: movedAt }) => ({ closesAt, movedAt }),
+    FundingTargetCorrected: ({ data }) => ({ target: data.amount }),
     GrantWithdrawn: ({ data }, { grants }) => ({ grants: grants.filter(({ id }) => id !== data.grantId) }),
     FundingClosed: (event, { pledges }) => {
       const outcome = event.data.reached ? 'REACHED' : 'FAILED';
@@ -110,12 +114,16 @@ const folds: FoldsInto<Tables, FundingEvent> = {
       dueAt,
     }),
     ContributionSettlementRecorded: ({ data }) => ({ status: data.settled ? 'RECEIVED' : 'CALLED' }),
+    PledgeCorrected: ({ data: { amount } }) => ({ amount }),
+    ContributionRecalculated: ({ data: { amount: called, difference, itemId: chargeId, dueAt } }) =>
+      difference.minor > 0 ? { status: 'CALLED', called, chargeId, dueAt } : { called },
     ContributionReturned: ({ data }) => ({ borne: data.borne }),
   }),
   ...changeFolds(updateGrant)({
     // Somebody advances the grant until it is paid.
     GrantBridged: ({ data }) => ({ bridgeId: data.bridge?.party.id ?? null }),
     GrantSettlementRecorded: ({ data }) => ({ isPaid: data.settled }),
+    GrantCorrected: ({ data: { amount, goesBack } }) => ({ amount, goesBack }),
     GrantReturned: ({ data }) => ({ borne: data.borne }),
   }),
 };
@@ -148,7 +156,7 @@ const withoutCall = (pledges: readonly PledgeDocument[]): readonly PledgeDocumen
 /** The read model of fundings, with an entry for each attempt to fund a joint action. */
 export const fundings = defineProjection({
   name: 'fundings',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: [funding.category],
   tables,
   // What waits for confirmation is shown as a proposal, and changes nothing here.

@@ -37,6 +37,7 @@ export function toAsset(state: SharedAssetState, details: AssetDetails, event: R
     dueBackAt: currentUse(asset)?.end ?? null,
     maintenancePlan: plan ? { ...plan, due: plan.due !== null } : null,
     shareCapital: shareCapital ? { ...shareCapital, issued: sharesIssued(asset) } : null,
+    lastMaintenanceId: asset.lastMaintenance?.maintenanceId ?? null,
     waiting: asset.waitlist.size,
     registeredAt: details.registeredAt,
     since: details.since,

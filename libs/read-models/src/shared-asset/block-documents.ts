@@ -104,7 +104,10 @@ export const runShape = defineDocument('JointRun', 'A joint production or testin
     'The members in it, in the order in which they joined. After joining ended, only those for whom there was room.',
   ),
 });
-export interface RunDocument extends DocumentOf<typeof runShape>, Block<'RUN'> {}
+export interface RunDocument extends DocumentOf<typeof runShape>, Block<'RUN'> {
+  /** When it was last moved. */
+  readonly movedAt?: Instant;
+}
 
 /** Everything except bookings that occupies an asset. */
 export type BlockDocument = DowntimeDocument | MaintenanceDocument | RunDocument;

@@ -70,6 +70,7 @@ export const assetShape = defineDocument(
     ),
     dueBackAt: nullable(instantSchema, 'When its present user has to return it. Null if nobody has it.'),
     maintenancePlan: nullable(maintenancePlan, 'Null if none was made.'),
+    lastMaintenanceId: managersOnly(nullable(idSchema), 'The record of maintenance that can be withdrawn.'),
     waiting: described(count, 'How many places on its waitlist are taken.'),
     registeredAt: described(instantSchema, 'When the asset was entered, which can be before it is in service.'),
   },
@@ -117,6 +118,7 @@ export const costShape = defineDocument('AssetCost', 'A cost of keeping or runni
   id,
   ...costFields,
   awaitsApproval: described(Type.Boolean(), 'It counts once another person has approved it.'),
+  corrects: optional(idSchema, 'The wrong cost that it replaces. Null if it corrects none.'),
   voidedAt: nullable(instantSchema, 'When the cost was taken back. Null while it counts.'),
 });
 export interface CostDocument extends DocumentOf<typeof costShape>, OfAsset {}

@@ -10,7 +10,7 @@ import {
   tariffTermsSchema,
   type Opening,
 } from '@jointly/domain';
-import { perEnterprise, managersOnly, nullable, described, type Instant } from '@jointly/kernel';
+import { perEnterprise, managersOnly, nullable, described, type Instant, optional } from '@jointly/kernel';
 import { id, sealedText, defineDocument, type DocumentOf } from '../document';
 
 const tariff = defineDocument('Tariff', 'What use costs from a moment on.', { id, ...tariffTermsSchema.properties });
@@ -18,6 +18,9 @@ const tariff = defineDocument('Tariff', 'What use costs from a moment on.', { id
 const hireBaseline = defineDocument('HireBaseline', 'A price that use is compared with.', {
   id,
   ...hireBaselineFields,
+  corrects: optional(idSchema, 'The wrong rate that it replaces once it is verified. Null if it corrects none.'),
+  isReplaced: described(Type.Boolean(), 'Whether a verified correction has taken its place.'),
+  isCorrectedAfterUse: described(Type.Boolean(), 'Whether it replaces a rate with which uses had been compared.'),
   declaredById: described(idSchema, 'The person who declared it.'),
   verifiedById: nullable(idSchema, 'The person who verified it.'),
   verifiedAt: nullable(instantSchema, 'When it was verified. It applies to uses handed over from then on.'),

@@ -31,7 +31,7 @@ const folds: FoldsInto<AssetTables, SharedAssetEvent> = {
 /** The read model of shared assets: their calendars, readings, bills and costs. */
 export const sharedAssets = defineProjection({
   name: 'shared-assets',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: [sharedAsset.category, funding.category],
   aggregates: [sharedAsset],
   tables,
@@ -39,6 +39,8 @@ export const sharedAssets = defineProjection({
     // What waits for confirmation is shown as a proposal, and changes nothing here.
     if (isAboutConfirmation(event)) return;
     if ('fundingId' in event.data) return markFundingBegun(event.data.action, tables);
+    // So does a change to a funding that waits for approval.
+    if (parseStreamId(event.stream).category === funding.category) return;
     const assetEvent = event as Recorded<SharedAssetEvent>;
     applyFold(folds, assetEvent, tables);
     const key = parseStreamId(assetEvent.stream).id;

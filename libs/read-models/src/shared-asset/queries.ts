@@ -1,10 +1,11 @@
+import { sql } from 'kysely';
 import type { Period } from '@jointly/indicators';
 import { freeSlots, freeSpans, type Schedule, type Slot, periodEnd, withBlock } from '@jointly/domain';
 import { ifSet, type Instant, type PersonId } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import type { BlockDocument } from './block-documents';
+import type { BlockDocument, RunDocument } from './block-documents';
 import { calendar, takenTime, type CalendarQuestion } from './calendar';
 import type { CalendarEntry } from './calendar-documents';
 import type { AssetDocument, CostDocument, LedgerRow, ReadingDocument } from './documents';
@@ -115,6 +116,13 @@ export class SharedAssetQueries {
     page: PageRequest,
   ): Promise<Page<Extract<BlockDocument, { of: Of }>>> {
     return this.reader.newestFirst('blocks', page, { asset, of }) as Promise<Page<Extract<BlockDocument, { of: Of }>>>;
+  }
+
+  /** The joint runs of all assets that were moved after this time and are still to take place. */
+  async runsMovedSince(at: Instant): Promise<RunDocument[]> {
+    const read = () => this.reader.find('blocks', { of: 'RUN' }, sql`AND document ->> 'movedAt' NOTNULL`);
+    const runs = (await this.reader.cached(['movedRuns'], read)) as RunDocument[];
+    return runs.filter(({ status, movedAt = at }) => movedAt > at && (status === 'JOINING' || status === 'READY'));
   }
 
   /** Meter readings, the latest recorded first. */

@@ -1,6 +1,6 @@
 import { isAboutChange, sharedAssetEvents, type Asset, type Block, type Booking } from '@jointly/domain';
 import { january } from '@jointly/domain/testing';
-import type { Money } from '@jointly/kernel';
+import { daysAfter, type Money } from '@jointly/kernel';
 import { assetLife, chapters, newPress } from '../testing/asset-life';
 import { lookAt } from '../testing/look-at';
 import type { CalendarEntry } from './calendar-documents';
@@ -21,7 +21,7 @@ describe('A history of an asset with every event type', () => {
     for (const chapter of chapters) {
       chapter(story);
       const state = story.asset;
-      const month = { from: january(1, '00:00'), until: january(31, '00:00') };
+      const month = { from: january(1, '00:00'), until: daysAfter(january(31, '00:00'), 9) };
       const { file, bookings, calendar } = await lookAt(story, async ({ sharedAssets, bookings }) => ({
         file: (await sharedAssets.file(story.id))!,
         bookings: await bookings.bookingsById([...state.bookings.keys()]),

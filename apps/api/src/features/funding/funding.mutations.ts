@@ -7,6 +7,7 @@ import {
   Pledge,
   RecordGrant,
   WithdrawGrant,
+  CorrectGrant,
 } from '@jointly/domain';
 import { fundingShape } from '@jointly/read-models';
 import { mutation } from '../../core/commands/mutation';
@@ -30,6 +31,7 @@ export const fundingMutations = [
   mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
   mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
   mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
+  mutation(CorrectGrant, { returns, part: grantPart }),
   mutation(BridgeGrant, { returns, part: grantPart }),
   mutation(WithdrawGrant, { returns, part: grantPart }),
 ];

@@ -14,12 +14,12 @@ import { newsOfMarks } from './news/marks';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from '../joint-actions/news';
-import { newsOfFundings } from './news/fundings';
+import { newsOfFundings, newsOfFundingDeadlines } from './news/fundings';
 import { newsOfMeetings } from './news/meetings';
 import { newsOfSales } from './news/sales';
 import { newsOfPurchases } from './news/purchases';
 import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRounds } from './news/rounds';
-import { newsOfBookings } from './news/bookings';
+import { newsOfBookings, newsOfRuns } from './news/bookings';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
 export interface Topic extends Task {
@@ -51,8 +51,10 @@ const newsFinders = [
   newsOfOrders,
   newsOfSales,
   newsOfFundings,
+  newsOfFundingDeadlines,
   newsOfMeetings,
   newsOfBookings,
+  newsOfRuns,
   newsOfRounds,
   newsOfHandOuts,
   newsOfCollection,

@@ -36,7 +36,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { SharedAssetsArgs } from './asset.args';
 import { requirePeriod, wholeMonths } from '../../core/lists/period';
 import { actionFundings } from '../funding/funding.queries';
-import { actionDistributions } from '../sharing-out/sharing-out.queries';
+import { actionDistributions, latestSharingTerms, sharingTermsShape } from '../sharing-out/sharing-out.queries';
 import { findVisibility, managesAsset, type AssetVisibility } from './visibility';
 
 const waitsFor = [sharedAssets];
@@ -185,4 +185,10 @@ export const assetDistributions = defineField(assetShape, 'distributions', {
   description: 'The distributions of its surplus, the latest last.',
   type: [distributionShape],
   ...actionDistributions,
+});
+
+export const assetSharingTerms = defineField(assetShape, 'sharingTerms', {
+  description: 'The latest agreement on how its surplus is shared. Without one, everything is shared by use.',
+  type: sharingTermsShape,
+  ...latestSharingTerms,
 });

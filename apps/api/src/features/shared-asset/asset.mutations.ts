@@ -40,6 +40,8 @@ import {
   slotSchema,
   type Slot,
   ReportBreakdown,
+  MoveMaintenance,
+  MoveRun,
 } from '@jointly/domain';
 import type { CommandId } from '@jointly/kernel';
 import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
@@ -119,9 +121,11 @@ export const assetMutations = [
   mutation(ReportBreakdown, bookingOptions),
   mutation(ReportDowntime, { returns: [asset, displacedField] }),
   mutation(ScheduleMaintenance, { returns: [asset, displacedField], creates: ['maintenanceId', newMaintenanceId] }),
+  mutation(MoveMaintenance, { returns: [asset, displacedField], part: maintenancePart }),
   mutation(CancelMaintenance, { returns, part: maintenancePart }),
 
   mutation(ScheduleRun, { returns, creates: ['runId', newRunId] }),
+  mutation(MoveRun, { returns, part: runPart }),
   mutation(JoinRun, { returns, part: runPart }),
   mutation(LeaveRun, { returns, part: runPart }),
   mutation(CancelRun, { returns, part: runPart }),

@@ -1,4 +1,4 @@
-import { distributions, distributionShape, type DistributionDocument } from '@jointly/read-models';
+import { distributions, distributionShape, type DistributionDocument, defineDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
@@ -6,6 +6,8 @@ import { visiblePart } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { sharingOutCommands } from '../joint-actions/kind';
 import { kindOf, readModelsOfKinds } from '../joint-actions/kinds';
+import { defaultTerms, sharingOutStream, sharingTerms, type SharingOutState, type SharingTerms } from '@jointly/domain';
+import { stateLoader } from '../../core/queries/states';
 
 const waitsFor = [distributions, readModelsOfKinds(sharingOutCommands)];
 
@@ -25,4 +27,17 @@ export const latestDistribution = defineQuery({
   waitsFor,
   answer: async (viewer, of: Identified, models): Promise<DistributionDocument | null> =>
     (await visibleTo(viewer, of, models)).at(-1) ?? null,
+});
+
+export const sharingTermsShape = defineDocument('SharingTerms', 'How a surplus is shared.', sharingTerms);
+
+const loadPool = stateLoader<SharingOutState>(sharingOutStream);
+
+export const latestSharingTerms = defineQuery({
+  // The state is loaded from the log, so no read model has to catch up.
+  waitsFor: [],
+  async answer(_viewer, { id }: Identified, models): Promise<SharingTerms> {
+    const pool = await loadPool(id, models);
+    return pool.status === 'ABSENT' ? defaultTerms : (pool.next ?? pool.terms);
+  },
 });

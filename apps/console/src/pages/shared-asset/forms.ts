@@ -5,6 +5,7 @@ import { readTodayAsNow } from './day-field';
 import { takeGrantsOffTotal } from './steps';
 
 export const sharedAssetForms = [
+  defineForm('callOffAsset'),
   defineForm('cancelMaintenance'),
   defineForm('cancelRun'),
   defineForm('changeAccessRules'),
@@ -22,6 +23,8 @@ export const sharedAssetForms = [
   defineForm('issueShare'),
   defineForm('joinRun'),
   defineForm('leaveRun'),
+  defineForm('moveMaintenance'),
+  defineForm('moveRun'),
   defineForm('nameCustodians'),
   defineForm('recordAcquisition', { checks: [readTodayAsNow, takeGrantsOffTotal] }),
   defineForm('recordAssetCost', { checks: [readTodayAsNow] }),
@@ -42,4 +45,7 @@ export const sharedAssetForms = [
   defineForm('setTariff', { questions: [askAboutTariff] }),
   defineForm('transferShare'),
   defineForm('voidAssetCost'),
+  defineForm('withdrawDamageReport'),
+  defineForm('withdrawMaintenanceRecord'),
+  defineForm('withdrawShare'),
 ];

@@ -1,5 +1,5 @@
 // Opens campaigns and decides on their budgets. A second person approves each budget.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
@@ -9,6 +9,8 @@ import {
   sumMoney,
   recordAs,
   type StreamState,
+  ifSet,
+  optional,
 } from '@jointly/kernel';
 import {
   clusterExists,
@@ -30,6 +32,8 @@ import { evidenceSchema } from '../../parts/evidence';
 import { budgetFields, campaignFields, type BudgetLine, type CampaignEvent } from './events';
 import { refusal } from './refusals';
 import type { Campaign, CampaignState } from './state';
+import type { FundingLookups } from '../../funding/state';
+import { recountEvents, withCampaignFunding } from './savings';
 
 export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
@@ -75,6 +79,7 @@ export const {
 interface Budgeted {
   readonly lines: readonly BudgetLine[];
   readonly assetIds: readonly string[];
+  readonly isCorrection?: boolean;
 }
 type AssetsLookups = AssociationLookups & Readonly<Record<string, StreamState<{ readonly status: string }>>>;
 
@@ -87,17 +92,30 @@ const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) =>
   );
 };
 
+/** The lines with costs that a new budget removes, or gives another price alone. */
+const linesChangedAfterSpending = (campaign: Campaign, lines: readonly BudgetLine[]): string[] =>
+  campaign.lines
+    .filter(({ name, alone }) => !lines.some((line) => line.name === name && line.alone?.minor === alone?.minor))
+    .filter(({ name }) => campaign.costs.some(({ line }) => line === name))
+    .map(({ name }) => name);
+
 /**
- * A budget line can't be removed once money was spent on it, and the price that members would pay alone (`alone`) can't
- * change. Afterwards it could be chosen to give a better result.
+ * A budget line can't be removed once money was spent on it. The price that members would pay alone could then be chosen
+ * to give a better result, so it changes only by a correction, which is marked.
  */
-const keepsWhatWasSpentOn: CampaignRule<Pick<Budgeted, 'lines'>> = (campaign, { data: { lines } }) => {
-  const isKept = ({ name, alone }: BudgetLine): boolean =>
-    lines.some((line) => line.name === name && line.alone?.minor === alone?.minor);
-  const changedLine = campaign.lines.find(
-    (line) => !isKept(line) && campaign.costs.some((cost) => cost.line === line.name),
-  );
-  return changedLine && refusal('LINE_SPENT_ON', { line: changedLine.name });
+const keepsWhatWasSpentOn: CampaignRule<Pick<Budgeted, 'lines' | 'isCorrection'>> = (campaign, { data }) => {
+  const isCorrected = (line: string) => data.isCorrection && data.lines.some(({ name }) => name === line);
+  const line = linesChangedAfterSpending(campaign, data.lines).find((name) => !isCorrected(name));
+  return line === undefined ? undefined : refusal('LINE_SPENT_ON', { line });
+};
+
+const proposalFields = {
+  ...budgetFields,
+  isCorrection: optional(
+    Type.Boolean(),
+    'Set to correct a price alone after money was spent on its line. The line is then marked.',
+  ),
+  evidence: described(evidenceSchema, 'Quotes and price lists, including those for what members would pay alone.'),
 };
 
 const assetsExist: CampaignRule<Budgeted, AssetsLookups> = (_campaign, { data: { assetIds } }, known) => {
@@ -105,24 +123,21 @@ const assetsExist: CampaignRule<Budgeted, AssetsLookups> = (_campaign, { data: {
   return place < 0 ? undefined : noSuch('shared asset', `assetIds.${place}`);
 };
 
-export const ProposeCampaignBudget = campaignCommand<
-  AssetsLookups,
-  typeof budgetFields & { evidence: typeof evidenceSchema }
->({
+export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof proposalFields>({
   type: 'ProposeCampaignBudget',
   description:
     'A coordinator or treasurer proposes a campaign’s budget. Once another person has approved it, it replaces the previous one.',
-  fields: {
-    ...budgetFields,
-    evidence: described(evidenceSchema, 'Quotes and price lists, including those for what members would pay alone.'),
-  },
+  fields: proposalFields,
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
     ...Object.fromEntries(data.assetIds.map((id) => [id, sharedAssetStream(association, id)])),
   }),
   allowed: coordinatorsAndTreasurers,
   rules: [hasValidLines, keepsWhatWasSpentOn, assetsExist],
-  decide: ({ id, data }, { currency, proposed }) => {
+  decide: ({ id, data: { isCorrection: _, ...data } }, campaign) => {
+    const { currency, proposed } = campaign;
+    const corrected = linesChangedAfterSpending(campaign, data.lines);
+    const marks = corrected.length > 0 && { correctedAfterSpending: corrected };
     const replaces = proposed && { replaces: proposed.budgetId };
     const total = sumMoney(
       data.lines.map(({ amount }) => amount),
@@ -130,14 +145,17 @@ export const ProposeCampaignBudget = campaignCommand<
     );
     return accept({
       type: 'CampaignBudgetProposed',
-      data: { ...data, ...replaces, budgetId: newId('budget', id), total },
+      data: { ...data, ...replaces, ...marks, budgetId: newId('budget', id), total },
     });
   },
 });
 
 /** Money may have been spent since the budget was proposed. */
-const stillKeepsWhatWasSpentOn: CampaignRule<object> = (campaign, command, known) =>
-  keepsWhatWasSpentOn(campaign, { ...command, data: { lines: campaign.proposed!.lines } }, known);
+const stillKeepsWhatWasSpentOn: CampaignRule<object> = (campaign) => {
+  const { lines, correctedAfterSpending = [] } = campaign.proposed!;
+  const line = linesChangedAfterSpending(campaign, lines).find((name) => !correctedAfterSpending.includes(name));
+  return line === undefined ? undefined : refusal('LINE_SPENT_ON', { line });
+};
 
 export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
   fields: { budgetId: described(idSchema, 'The proposal.') },
@@ -148,9 +166,13 @@ export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
     type: 'ApproveCampaignBudget',
     description: 'Another person approves a campaign’s budget, and what members would pay alone.',
     rules: [stillKeepsWhatWasSpentOn],
-    decide: ({ data }, { proposed }) => {
-      const { lines, assetIds } = proposed!;
-      return accept({ type: 'CampaignBudgetApproved', data: { ...data, lines, assetIds } });
+    lookups: withCampaignFunding,
+    decide: ({ data }, campaign, known: AssociationLookups & FundingLookups) => {
+      const { lines, assetIds, correctedAfterSpending } = campaign.proposed!;
+      return accept<CampaignEvent>(
+        { type: 'CampaignBudgetApproved', data: { ...data, lines, assetIds, ...ifSet({ correctedAfterSpending }) } },
+        ...recountEvents(campaign, { ...campaign, lines }, known),
+      );
     },
   },
   reject: {

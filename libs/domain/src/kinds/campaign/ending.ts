@@ -1,31 +1,19 @@
 // Ends a campaign: what was spent, who saved what, and which money goes back.
 import { Type } from '@sinclair/typebox';
-import { sum, sumBy } from 'es-toolkit';
-import {
-  accept,
-  addTo,
-  Decimal,
-  inputRefusal,
-  money,
-  optional,
-  type EnterpriseId,
-  type StreamState,
-} from '@jointly/kernel';
+import { accept, ifSet, inputRefusal, money, optional, type EnterpriseId, type StreamState } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { coordinatorsAndTreasurers, type AssociationLookups } from '../../authority';
-import { shareLoss, openOrRaisedFundings, maxContributions } from '../../funding/rules';
-import type { Funding, FundingLookups } from '../../funding/state';
-import { withAssociation } from '../../framework/lookups';
+import { openOrRaisedFundings, maxContributions } from '../../funding/rules';
+import type { FundingLookups } from '../../funding/state';
 import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
 import { unsharedSurplus } from '../../sharing-out/rules';
 import type { SharingOutState } from '../../sharing-out/state';
-import { fundingStream, sharingOutStream } from '../../framework/streams';
+import { sharingOutStream } from '../../framework/streams';
 import { campaignCommand, type CampaignRule } from './budget';
-import type { CampaignData } from './events';
 import { refusal } from './refusals';
-import { comparedSpending, spentOn, type Campaign } from './state';
+import { computeSavings, totalSpent, withCampaignFunding } from './savings';
+import { findOpenFunding } from '../../funding/holds';
 
-type Ending = CampaignData<'CampaignEnded'>;
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<SharingOutState> };
 
 const nothingWaits: CampaignRule = ({ costs }) =>
@@ -50,41 +38,6 @@ const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { da
   return place < 0 ? undefined : noSuch('contributor', `enterpriseIds.${place}`);
 };
 
-/** What each member bears of the spent money, in minor units. */
-function borneByMembers(fundings: readonly Funding[], spent: Ending['spent']): Map<EnterpriseId, number> {
-  const byPledge = shareLoss(fundings, spent, { isSpent: true });
-  const byMember = new Map<EnterpriseId, number>();
-  for (const { contributions } of fundings)
-    for (const [member, { pledgeId }] of contributions) addTo(byMember, member, byPledge.get(pledgeId)?.minor ?? 0);
-  return byMember;
-}
-
-/**
- * Each contributor's price alone, and its cost: its own money for the compared lines, plus an equal part of what no member
- * paid, which is no saving. Example: alone 900, own money 300 and a subsidy of 400 give a saving of 200.
- */
-function computeSavings(
-  campaign: Campaign,
-  { spent, enterpriseIds }: Pick<Ending, 'spent' | 'enterpriseIds'>,
-  fundings: readonly Funding[],
-): Ending['parts'] {
-  const { alone, compared } = comparedSpending(campaign);
-  if (compared === 0 || enterpriseIds.length === 0) return [];
-  const amount = (minor: number) => money(minor, campaign.currency);
-  // All money also covers the other budget lines, in proportion to what was spent.
-  const comparedPart = (minor: number, among = 1) =>
-    new Decimal(minor).times(compared).div(spent.minor).div(among).round().toNumber();
-  const borne = borneByMembers(fundings, spent);
-  const subsidy = comparedPart(spent.minor - sum([...borne.values()]), enterpriseIds.length);
-  const others = [...borne.keys()].filter((member) => borne.get(member) && !enterpriseIds.includes(member)).sort();
-  return [...enterpriseIds, ...others].map((enterpriseId) => {
-    const own = comparedPart(borne.get(enterpriseId) ?? 0);
-    return enterpriseIds.includes(enterpriseId)
-      ? { enterpriseId, alone: amount(alone), cost: amount(own + subsidy), subsidy: amount(subsidy) }
-      : { enterpriseId, alone: amount(0), cost: amount(own), subsidy: amount(0) };
-  });
-}
-
 const fields = {
   reason: optional(reasonSchema, 'Why it was cancelled. Absent if it took place.'),
   enterpriseIds: optional(
@@ -96,18 +49,17 @@ const fields = {
 export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
   type: 'EndCampaign',
   description:
-    'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Ending it again counts the spending again; for a cancelled campaign, repeat the reason. One person is enough: the amounts follow from the books, and each payment takes two people.',
+    'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. One person is enough: the amounts follow from the books, and each payment takes two people.',
   fields,
   lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
-    funding: fundingStream(association, data.campaignId),
+    ...withCampaignFunding({ association, data }),
     pool: sharingOutStream(association, data.campaignId),
   }),
   allowed: coordinatorsAndTreasurers,
   rules: [nothingWaits, repeatsTheReason, haveContributed],
   decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
     // The accounts know more, such as lost advances, but learn of a cost later than the campaign does.
-    const recorded = sumBy(campaign.lines, ({ name }) => spentOn(campaign, name));
+    const recorded = totalSpent(campaign);
     // In the accounts, the cost is a negative surplus. The 0 means that the funders' money does not reduce it.
     const posted = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, 0);
     const spent = money(Math.max(recorded, posted), campaign.currency);
@@ -115,6 +67,9 @@ export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
     const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
     const parts = data.reason === undefined ? computeSavings(campaign, { spent, enterpriseIds }, fundings) : [];
     const fundingIds = fundings.map(({ fundingId }) => fundingId);
-    return accept({ type: 'CampaignEnded', data: { ...data, spent, fundingIds, enterpriseIds, parts } });
+    const calledOff =
+      data.reason !== undefined &&
+      ifSet({ openFundingId: findOpenFunding(funding.state)?.fundingId, lapsedBudgetId: campaign.proposed?.budgetId });
+    return accept({ type: 'CampaignEnded', data: { ...data, spent, fundingIds, enterpriseIds, parts, ...calledOff } });
   },
 });

@@ -26,6 +26,7 @@ import {
   textSchema,
   titleSchema,
 } from '../../framework/schemas';
+import { correctsField } from '../../parts/cost';
 
 const ofCampaign = { campaignId: idSchema };
 
@@ -56,7 +57,7 @@ export const budgetFields = {
           amount: described(amountSchema, 'The amount. Costs above it need a second person’s approval.'),
           alone: optional(
             amountSchema,
-            'What each member would pay for the same thing alone, such as a stand of its own. Absent if no member would buy it. It can’t change once something was spent on the line.',
+            'What each member would pay for the same thing alone, such as a stand of its own. Absent if no member would buy it. Once something was spent on the line, it changes only by a correction, which is marked.',
           ),
         }),
       ),
@@ -71,7 +72,15 @@ export const budgetFields = {
 };
 export type BudgetLine = Static<typeof budgetFields.lines>[number];
 
-const budget = { ...ofCampaign, budgetId: idSchema, ...budgetFields };
+const budget = {
+  ...ofCampaign,
+  budgetId: idSchema,
+  ...budgetFields,
+  correctedAfterSpending: optional(
+    Type.Array(nameSchema),
+    'The lines whose price alone is corrected after money was spent on them.',
+  ),
+};
 
 export const CampaignBudgetProposed = defineEvent(
   'CampaignBudgetProposed',
@@ -117,6 +126,7 @@ export const CampaignCostRecorded = defineEvent(
   {
     ...cost,
     awaitsApproval: optionalFlag(),
+    ...correctsField,
     evidence: evidenceAbout('campaignId'),
   },
 );
@@ -129,6 +139,7 @@ export const CampaignCostApproved = defineEvent(
 
 export const CampaignCostVoided = defineEvent('CampaignCostVoided', 'A wrong cost was voided.', {
   ...cost,
+  replacedBy: optional(idSchema, 'The cost that corrects it.'),
   reason: personal(reasonSchema, 'campaignId'),
 });
 
@@ -165,6 +176,9 @@ export const CampaignEnded = defineEvent(
     /** Why it was cancelled; absent if it took place. */
     reason: optional(personal(reasonSchema, 'campaignId')),
     spent: amountSchema,
+    isRecount: optionalFlag('Set if a later change of the costs or the budget led to it.'),
+    openFundingId: optional(idSchema, 'The funding that was still open when the campaign was cancelled.'),
+    lapsedBudgetId: optional(idSchema, 'The budget that still waited for approval when the campaign was cancelled.'),
     /** The fundings that return what was not spent. */
     fundingIds: Type.Array(idSchema),
     enterpriseIds: described(

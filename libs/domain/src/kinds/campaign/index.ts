@@ -3,12 +3,14 @@ import { collectCommands } from '../../framework/collect';
 import * as budget from './budget';
 import * as ending from './ending';
 import type { CampaignEvent } from './events';
+import * as sales from './sales';
 import * as spending from './spending';
 import { evolveCampaign, type CampaignState } from './state';
 
 export { newCampaignId, OpenCampaign, ProposeCampaignBudget, ApproveCampaignBudget } from './budget';
 export { EndCampaign } from './ending';
 export * from './events';
+export * from './sales';
 export * from './spending';
 export { spentOn, type Campaign, type CampaignState } from './state';
 
@@ -17,7 +19,7 @@ export const campaign: Aggregate<CampaignState, CampaignEvent> = {
   category: 'campaign',
   initial: { status: 'ABSENT' },
   evolve: evolveCampaign,
-  commands: collectCommands({ ...budget, ...ending, ...spending }, [
+  commands: collectCommands({ ...budget, ...ending, ...sales, ...spending }, [
     'OpenCampaign',
     'ProposeCampaignBudget',
     'RecordCampaignCost',

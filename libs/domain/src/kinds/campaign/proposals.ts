@@ -51,6 +51,11 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
   changes: {
     CampaignBudgetProposed: { leftOut: ['replaces'], before: (_, { lines }) => ({ lines }) },
     CampaignCostRecorded: {
+      leftOut: ['corrects'],
+      before: ({ corrects = '' }, { costs }) => {
+        const { line, amount, supplierId } = costs.get(corrects) ?? {};
+        return { line, amount, supplierId };
+      },
       effects: ({ line }, { lines }) => ({ budgeted: lines.find(({ name }) => name === line)?.amount }),
     },
     CampaignSalesReported: { leftOut: ['replaces'], before: ({ replaces }) => ({ amount: replaces }) },
@@ -67,6 +72,7 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
   },
   lapsed: {
     CampaignBudgetProposed: 'replaces',
+    CampaignEnded: 'lapsedBudgetId',
     CampaignSalesReported: ({ replaces: amount, ...of }) => amount && salesProposalId({ ...of, amount }),
   },
 };

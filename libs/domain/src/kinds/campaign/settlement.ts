@@ -16,8 +16,12 @@ export const campaignSettlementProcess = defineProcessManager<CampaignEvent>('ca
       undoes,
       isVoid: true,
     }),
-  CampaignEnded: ({ data: { campaignId: actionId, fundingIds, spent } }) =>
-    fundingIds.map((fundingId) => ({ type: 'ReturnUnspent', data: { actionId, fundingId, spent } })),
+  CampaignEnded: ({ data: { campaignId: actionId, fundingIds, openFundingId, spent } }) =>
+    fundingIds.map((fundingId) =>
+      fundingId === openFundingId
+        ? { type: 'EndFundingOfCalledOffPlan', data: { actionId, fundingId } }
+        : { type: 'ReturnUnspent', data: { actionId, fundingId, spent } },
+    ),
 });
 
 const campaignAction = (id: string) => ({ kind: 'campaign', id });

@@ -1,21 +1,34 @@
-// Costs of a campaign, and what members sold because of it.
-import { omit } from 'es-toolkit';
-import { accept, money, newIdOf, described, recordAs, type EnterpriseId, type Money } from '@jointly/kernel';
-import { requiresMembership, requiresRole, mayKeepBooks } from '../../authority';
-import { waitingProposal } from '../../framework/approval';
+// Costs of a campaign. After its end, each change to them changes everybody's part.
+import { compact, omit } from 'es-toolkit';
+import { accept, ifSet, newIdOf, described, type Money } from '@jointly/kernel';
+import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { withEnterprise } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
-import { amountSchema, memberIdSchema, objectionSchema } from '../../framework/schemas';
+import { objectionSchema } from '../../framework/schemas';
+import type { FundingLookups } from '../../funding/state';
 import { areValidAmounts } from '../../parts/amounts';
-import { notInOwnMatter } from '../../parts/another-person';
-import { costStands, isProposedByAnother, costIdField } from '../../parts/cost';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../parts/creditor';
+import {
+  correctedCostStands,
+  correctsField,
+  costIdField,
+  costStands,
+  findReplacedCosts,
+  isProposedByAnother,
+  voidedFor,
+} from '../../parts/cost';
+import {
+  supplierDebt,
+  creditorFields,
+  supplierIsKnown,
+  withCreditor,
+  type CreditorLookups,
+} from '../../parts/creditor';
 import { evidenceSchema } from '../../parts/evidence';
-import { memberCampaignCommand, campaignCommand, type CampaignRule } from './budget';
-import { campaignCostFields } from './events';
+import { campaignCommand, type CampaignRule } from './budget';
+import { campaignCostFields, type CampaignData, type CampaignEvent } from './events';
 import { refusal } from './refusals';
-import { spentOn, type Campaign } from './state';
+import { recountEvents, withCampaignFunding } from './savings';
+import { spentOn, type Campaign, type CampaignCost } from './state';
 
 /** The id of the cost that this command records. */
 export const newCampaignCostId = newIdOf('cost');
@@ -25,104 +38,89 @@ const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Mo
   return data.amount.minor > 0 ? undefined : refusal('AMOUNT_NOT_POSITIVE');
 };
 
-export const RecordCampaignCost = campaignCommand({
+const costData = ({ campaignId, costs }: Campaign, costId: string) => ({
+  campaignId,
+  costId,
+  ...omit(getOrThrow(costs, costId), ['by', 'awaitsApproval', 'voided', 'corrects']),
+});
+
+const voidedEvent = (
+  campaign: Campaign,
+  costId: string,
+  why: Pick<CampaignData<'CampaignCostVoided'>, 'reason' | 'replacedBy'>,
+): CampaignEvent => ({ type: 'CampaignCostVoided', data: { ...costData(campaign, costId), ...why } });
+
+const withoutCost = (campaign: Campaign, costId: string | undefined): Campaign =>
+  costId === undefined ? campaign : { ...campaign, costs: campaign.costs.delete(costId) };
+
+/** The campaign once this cost counts, in place of the one that it corrects. */
+function withCounted(campaign: Campaign, costId: string, cost: CampaignCost): Campaign {
+  const others = withoutCost(campaign, cost.corrects);
+  return { ...others, costs: others.costs.set(costId, omit(cost, ['awaitsApproval'])) };
+}
+
+const isOverBudget = (campaign: Campaign, line: string): boolean =>
+  campaign.lines.some(({ name, amount }) => name === line && spentOn(campaign, name) > amount.minor);
+
+const fields = {
+  ...campaignCostFields,
+  ...creditorFields,
+  ...correctsField,
+  evidence: described(evidenceSchema, 'The invoice or receipt.'),
+};
+
+export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLookups, typeof fields>({
   type: 'RecordCampaignCost',
   description:
-    'A treasurer or coordinator records a cost of a campaign. If it exceeds its approved line, it counts once another person has approved it. It takes two people beyond the approved budget.',
-  fields: { ...campaignCostFields, ...creditorFields, evidence: described(evidenceSchema, 'The invoice or receipt.') },
-  lookups: withCreditor,
+    'A treasurer or coordinator records a cost of a campaign. If it exceeds its approved line, or corrects a cost that does, it counts once another person has approved it. It takes two people beyond the approved budget.',
+  fields,
+  lookups: (command) => ({ ...withCreditor(command), ...withCampaignFunding(command) }),
   allowed: [...mayKeepBooks, supplierIsKnown],
-  rules: [namesBudgetLine, areValidAmounts('amount')],
-  decide: (command, campaign, known) => {
-    const { id, data } = command;
-    const { amount } = campaign.lines.find(({ name }) => name === data.line)!;
-    const exceedsBudgetLine = spentOn(campaign, data.line) + data.amount.minor > amount.minor;
-    const waits = exceedsBudgetLine && { awaitsApproval: true as const };
-    return accept({
-      type: 'CampaignCostRecorded',
-      data: { ...data, ...supplierDebt(command, known), ...waits, costId: newCampaignCostId(id) },
-    });
+  rules: [namesBudgetLine, areValidAmounts('amount'), correctedCostStands],
+  decide: ({ id, now, actor: by, data: { corrects, ...data } }, campaign, known) => {
+    const costId = newCampaignCostId(id);
+    const { counted, waiting } = findReplacedCosts(campaign, corrects);
+    const wrong = counted === undefined ? undefined : getOrThrow(campaign.costs, counted);
+    const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrong?.dueAt }), ...data } }, known);
+    const cost = { ...data, ...debt, ...ifSet({ corrects: counted }) };
+    const after = withCounted(campaign, costId, { ...cost, by });
+    const waits = isOverBudget(after, cost.line) || (wrong !== undefined && isOverBudget(campaign, wrong.line));
+    return accept<CampaignEvent>(
+      ...compact([...waiting, !waits && counted]).map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId))),
+      { type: 'CampaignCostRecorded', data: { ...cost, costId, ...(waits && { awaitsApproval: true as const }) } },
+      ...(waits ? [] : recountEvents(campaign, after, known)),
+    );
   },
 });
 
-const withCost = <Data extends { readonly costId: string }>(data: Data, { costs }: Campaign) => ({
-  ...data,
-  ...omit(getOrThrow(costs, data.costId), ['by', 'awaitsApproval', 'voided']),
-});
-
-export const ApproveCampaignCost = campaignCommand({
+export const ApproveCampaignCost = campaignCommand<AssociationLookups & FundingLookups, typeof costIdField>({
   type: 'ApproveCampaignCost',
   description: 'Another person approves a cost that exceeds its line. From then on it counts.',
   isStep: true,
   fields: costIdField,
+  lookups: withCampaignFunding,
   allowed: mayKeepBooks,
   rules: [isProposedByAnother],
-  decide: ({ data }, campaign) => accept({ type: 'CampaignCostApproved', data: withCost(data, campaign) }),
+  decide: ({ data: { costId } }, campaign, known) => {
+    const { counted } = findReplacedCosts(campaign, costId);
+    return accept<CampaignEvent>(
+      ...(counted ? [voidedEvent(campaign, counted, voidedFor(costId))] : []),
+      { type: 'CampaignCostApproved', data: costData(campaign, costId) },
+      ...recountEvents(campaign, withCounted(campaign, costId, getOrThrow(campaign.costs, costId)), known),
+    );
+  },
 });
 
-export const VoidCampaignCost = campaignCommand({
+const voidFields = { ...costIdField, reason: objectionSchema };
+
+export const VoidCampaignCost = campaignCommand<AssociationLookups & FundingLookups, typeof voidFields>({
   type: 'VoidCampaignCost',
   description:
     'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
-  fields: { ...costIdField, reason: objectionSchema },
+  fields: voidFields,
+  lookups: withCampaignFunding,
   allowed: mayKeepBooks,
   rules: [costStands],
-  decide: ({ data }, campaign) => accept({ type: 'CampaignCostVoided', data: withCost(data, campaign) }),
-});
-
-export const ReportCampaignSales = memberCampaignCommand({
-  type: 'ReportCampaignSales',
-  description:
-    'A member reports what it sold because of the campaign, by the campaign’s rule. This replaces its earlier report. A verifier is asked to check it, and it is shown apart from savings. One person is enough: it is the member’s own affair.',
-  fields: { amount: described(amountSchema, 'The total so far. Zero withdraws the report.') },
-  mandate: 'COMMIT',
-  allowed: [requiresMembership],
-  rules: [areValidAmounts('amount')],
-  decide: ({ data }, { sales, currency }) => {
-    const { amount } = sales.get(data.enterpriseId) ?? { amount: money(0, currency) };
-    const replaces = amount.minor > 0 && { replaces: amount };
-    return amount.minor === data.amount.minor
-      ? accept()
-      : accept({ type: 'CampaignSalesReported', data: { ...data, ...replaces } });
-  },
-});
-
-const isReported: CampaignRule<{ readonly enterpriseId: EnterpriseId; readonly amount: Money }> = (
-  { sales },
-  { data },
-) => {
-  const reported = sales.get(data.enterpriseId);
-  if (reported?.amount.minor !== data.amount.minor) return noSuch('report', 'enterpriseId');
-  return reported.verifiedIn ? refusal('ALREADY_DECIDED', { status: 'verified', field: 'enterpriseId' }) : undefined;
-};
-
-export const VerifyCampaignSales = campaignCommand({
-  type: 'VerifyCampaignSales',
-  description:
-    'A verifier who does not act for the member confirms its report, by its orders or invoices. It takes two people.',
-  isStep: true,
-  fields: {
-    enterpriseId: memberIdSchema,
-    amount: described(amountSchema, 'The reported amount.'),
-  },
-  lookups: withEnterprise,
-  allowed: [requiresRole('VERIFIER')],
-  rules: [notInOwnMatter, isReported],
-  decide: recordAs('CampaignSalesVerified'),
-});
-
-export const RejectCampaignSales = campaignCommand({
-  type: 'RejectCampaignSales',
-  description: 'Another person rejects a report of sales that is not verified yet, or its proposer withdraws it.',
-  fields: { enterpriseId: memberIdSchema, amount: described(amountSchema, 'The reported amount.') },
-  lookups: withEnterprise,
-  allowed: [requiresRole('VERIFIER')],
-  ...waitingProposal(
-    ({ sales }: Campaign, { enterpriseId }: { readonly enterpriseId: EnterpriseId }) => {
-      const report = sales.get(enterpriseId);
-      return report?.verifiedIn ? undefined : report?.reportedBy;
-    },
-    [notInOwnMatter, isReported],
-  ),
-  decide: recordAs('CampaignSalesRejected'),
+  decide: ({ data: { costId, reason } }, campaign, known) =>
+    accept(voidedEvent(campaign, costId, { reason }), ...recountEvents(campaign, withoutCost(campaign, costId), known)),
 });

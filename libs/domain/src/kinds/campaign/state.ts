@@ -13,7 +13,7 @@ type Proposal = CampaignData<'CampaignBudgetProposed'>;
 type Ending = CampaignData<'CampaignEnded'>;
 
 /** A recorded cost, with the person who recorded it, and whether it awaits approval or was voided. */
-type CampaignCost = Omit<CampaignData<'CampaignCostApproved'>, 'campaignId' | 'costId'> & JudgedCost;
+export type CampaignCost = Omit<CampaignData<'CampaignCostApproved'>, 'campaignId' | 'costId'> & JudgedCost;
 
 interface CampaignSales {
   readonly amount: Money;
@@ -85,7 +85,11 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     ...campaign,
     sales: updateOrThrow(campaign.sales, enterpriseId, { verifiedIn }),
   }),
-  CampaignEnded: (campaign, { data: ended }) => ({ ...campaign, status: 'ENDED', ended }),
+  CampaignEnded: (campaign, { data: ended }) => ({
+    ...(ended.lapsedBudgetId ? omit(campaign, ['proposed']) : campaign),
+    status: 'ENDED',
+    ended,
+  }),
 });
 
 export const evolveCampaign = (state: CampaignState, event: RecordedEvent<CampaignEvent>): Campaign =>

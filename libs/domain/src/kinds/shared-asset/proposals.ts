@@ -6,6 +6,7 @@ import { useToCorrect } from './commands/use/use-correction';
 import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { tariffAt } from './state/tariffs';
+import { findWrongRate } from './rules/baseline';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
 
@@ -26,6 +27,11 @@ const standingTerms = [
   ...(['member', 'quotaPeriod', 'rulesVersion', 'cutOffAt', 'noShowAt', 'lateReleaseOutcome'] as const),
   ...(['returnGraceHours', 'paymentDueDays', 'reference', 'isBilledAsBooked', 'isInvoicedMonthly'] as const),
 ];
+
+function wrongRateOf(asset: Asset, baselineId: string) {
+  const rate = asset.baselines.get(baselineId);
+  return rate && findWrongRate(asset, rate);
+}
 
 /** What a second person decides on in a shared asset. */
 export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
@@ -77,7 +83,21 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
   },
   changes: {
-    HireBaselineDeclared: { leftOut: ['declaredBy'] },
+    HireBaselineDeclared: {
+      leftOut: ['declaredBy', 'corrects'],
+      effects: ({ baselineId }, asset) => ({ isAfterUse: wrongRateOf(asset, baselineId)?.isCompared }),
+      before: ({ baselineId }, asset) => {
+        const { rate, per } = wrongRateOf(asset, baselineId) ?? {};
+        return { rate, per };
+      },
+    },
+    AssetCostRecorded: {
+      leftOut: ['corrects'],
+      before: ({ corrects = '' }, { costs }) => {
+        const { category, variable, amount, incurredAt, supplierId } = costs.get(corrects) ?? {};
+        return { category, variable, amount, incurredAt, supplierId };
+      },
+    },
     BookingRequested: { leftOut: standingTerms },
     BookingPromoted: {
       leftOut: ['requestedBy'],
@@ -145,6 +165,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     AssetPriceRejected: ({ assetId }) => priceProposalId(assetId),
     RunCostRejected: 'runId',
   },
+  calledOff: { AssetRetired: ({ assetId, isCalledOff }) => isCalledOff && assetId },
   lapsed: {
     AssetAcquired: ({ assetId }) => priceProposalId(assetId),
     AssetRetired: ({ assetId }) => priceProposalId(assetId),

@@ -20,6 +20,7 @@ export const assetRefusals = {
     'assetId',
     'REFRESH',
   ],
+  ALREADY_ACQUIRED: ['The asset is acquired already. Retire it instead.', 'assetId', 'REFRESH'],
   ALREADY_COMMISSIONED: ['The asset is in service already and can be booked.', 'assetId', 'REFRESH'],
   SALVAGE_ABOVE_PRICE: ['The value at the end of its life can’t be above the price. Correct it.', 'salvage'],
   TARIFF_NEEDS_NOTICE: [
@@ -98,6 +99,10 @@ export const assetRefusals = {
   NOT_LONGER: ['The downtime is already expected to last until {end}. End it when the asset is back.', 'expectedEndAt'],
   MAINTENANCE_DUE: ['Maintenance is due: nothing is booked until it is scheduled or done.', 'WAIT'],
   MAINTENANCE_OVERLAPS: ['The asset is out of service until {end}. Choose a later start.', 'start'],
+  NOT_LATEST_MAINTENANCE: [
+    'Only the latest record of maintenance can be withdrawn. To change when the next one is due, edit the maintenance plan.',
+    'maintenanceId',
+  ],
   PLAN_EMPTY: ['Enter after how many units or days maintenance is due.', 'everyDays'],
   TOO_MANY_BOOKINGS: 'This would displace {hit} bookings and runs, and {most} is the maximum at once. {instead}',
 
@@ -115,6 +120,10 @@ export const assetRefusals = {
   MINIMUM_ABOVE_CAPACITY: ['The minimum can’t be above the run’s capacity. Lower the minimum.', 'minimum'],
   JOINING_OPEN: ['Members can still join this run. Wait until joining has ended.', 'WAIT'],
   JOINING_CLOSED: ['Joining has ended, so nobody can join or leave this run any more.', 'runId', 'REFRESH'],
+  NO_TIME_TO_LEAVE: [
+    'Members have joined this run, and need time to leave it. Let joining end at {earliest} or later.',
+    'joiningEndsAt',
+  ],
   NOT_IN_RUN: ['The enterprise has not joined this run. Check the ids.', 'enterpriseId', 'REFRESH'],
   RUN_NOT_COMPLETED: ['This run did not take place, or not yet. Complete it first.', 'runId'],
   NO_COST_TO_APPROVE: ['No cost of this run waits for a decision. Check its id.', 'runId', 'REFRESH'],

@@ -1,7 +1,8 @@
 // Who used a shared asset, and what their bills are compared with.
+import type { ResultFact } from '@jointly/kernel';
 import { tookPart, type ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
-import type { SharedAssetEvent } from './events';
+import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
 import { hireBaselineClass } from './facts/usage';
 import type { Asset } from './state/asset';
 import { usesOfNextInvoice } from './state/uninvoiced';
@@ -17,19 +18,8 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
     { fact: 'tookPart', action: partOf(asset, bookingId), enterprise, times: [] },
   ],
 
-  UsageBilled: (asset, { data, occurredAt: at }) => {
-    const { bookingId, enterpriseId: enterprise, amount } = data;
-    // An owner would have used its own asset alone too.
-    const comparisons = asset.owner.enterpriseId === enterprise ? [] : data.baselines;
-    const baselines = comparisons.map(({ basis, cost }) => ({
-      basis,
-      class: hireBaselineClass[basis],
-      minor: cost.minor,
-    }));
-    const amounts = { bill: amount.minor, compared: amount.minor };
-    return [{ fact: 'compared', action: partOf(asset, bookingId), enterprise, ...amounts, baselines, at }];
-  },
-
+  UsageBilled: comparedUse,
+  UseComparedAgain: comparedUse,
   UsesInvoiced: (asset, { data: { enterpriseId: enterprise, memberInvoice } }) =>
     usesOfNextInvoice(asset)
       .filter(({ replaces }) => !replaces?.amount.minor)
@@ -48,7 +38,29 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   ShareIssued: (asset, { data, eventId, occurredAt }) => [
     tookPart(partOf(asset, eventId), data.enterpriseId, occurredAt),
   ],
+  // An enterprise that keeps none of the shares that were issued to it did not take part by them.
+  ShareWithdrawn: (asset, { data: { enterpriseId: enterprise, shares } }) => {
+    const issue = asset.issues?.get(enterprise);
+    const undone = issue?.shares === shares ? issue.eventIds : [];
+    return undone.map((eventId) => ({ fact: 'tookPart', action: partOf(asset, eventId), enterprise, times: [] }));
+  },
   ShareTransferred: (asset, { data, eventId, occurredAt }) => [tookPart(partOf(asset, eventId), data.to, occurredAt)],
 };
+
+function comparedUse(
+  asset: Asset,
+  { data, occurredAt: at }: RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>,
+): ResultFact[] {
+  const { bookingId, enterpriseId: enterprise, amount } = data;
+  // An owner would have used its own asset alone too.
+  const comparisons = asset.owner.enterpriseId === enterprise ? [] : data.baselines;
+  const baselines = comparisons.map(({ basis, cost }) => ({
+    basis,
+    class: hireBaselineClass[basis],
+    minor: cost.minor,
+  }));
+  const amounts = { bill: amount.minor, compared: amount.minor };
+  return [{ fact: 'compared', action: partOf(asset, bookingId), enterprise, ...amounts, baselines, at }];
+}
 
 const partOf = ({ assetId: id }: Asset, part: string) => ({ kind: 'sharedAsset', id, part });

@@ -41,6 +41,8 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
   },
   // The price of an asset that somebody else owns is not in this book.
   AssetAcquired: ({ data }) => (data.isOthers ? [] : postPrice(data)),
+  AssetRetired: ({ data: { assetId: actionId, openFundingId: fundingId } }) =>
+    fundingId === undefined ? [] : [{ type: 'EndFundingOfCalledOffPlan', data: { actionId, fundingId } }],
   AssetDepreciated: ({ eventId, data: { assetId, amount } }) => {
     const itemId = partId('depreciation', assetId, eventId);
     return postTransfer({ itemId, action: actionOf(assetId), amount, against: 'asset', to: 'cost' });

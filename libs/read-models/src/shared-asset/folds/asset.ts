@@ -43,19 +43,19 @@ export const assetFolds = {
     },
     HireBaselineDeclared: (event, { hireBaselines }) => {
       const { assetId: _, baselineId: id, declaredBy: declaredById, ...declared } = dataWithSealPlaces(event);
-      const baseline = { id, ...declared, declaredById, verifiedById: null, verifiedAt: null };
+      const unverified = { verifiedById: null, verifiedAt: null, isReplaced: false, isCorrectedAfterUse: false };
+      const baseline = { id, ...declared, declaredById, ...unverified };
       return { hireBaselines: [...hireBaselines, baseline] };
     },
     HireBaselineRejected: ({ data }, { hireBaselines }) => ({
       hireBaselines: hireBaselines.filter(({ id }) => id !== data.baselineId),
     }),
-    HireBaselineVerified: (event, { hireBaselines }) => ({
-      hireBaselines: withChangesWhere(
-        hireBaselines,
-        { id: event.data.baselineId },
-        { verifiedById: event.metadata.actor, verifiedAt: event.recordedAt },
-      ),
-    }),
+    HireBaselineVerified: ({ data, metadata, recordedAt }, { hireBaselines }) => {
+      const { baselineId: id, replaces, isAfterUse: isCorrectedAfterUse = false } = data;
+      const verified = { verifiedById: metadata.actor, verifiedAt: recordedAt, isCorrectedAfterUse };
+      const rates = hireBaselines.map((rate) => (rate.id === replaces ? { ...rate, isReplaced: true } : rate));
+      return { hireBaselines: withChangesWhere(rates, { id }, verified) };
+    },
   }),
 } satisfies AssetFolds;
 

@@ -9,6 +9,10 @@ export const ownershipFolds = {
     const { enterpriseId, shares } = event.data;
     updateAssetDetails(event, tables, (file) => ({ shares: withShares(file.shares, enterpriseId, shares) }));
   },
+  ShareWithdrawn: (event, tables) => {
+    const { enterpriseId, shares } = event.data;
+    updateAssetDetails(event, tables, (file) => ({ shares: withShares(file.shares, enterpriseId, -shares) }));
+  },
   ShareTransferred: (event, tables) => {
     const { enterpriseId, to, shares } = event.data;
     updateAssetDetails(event, tables, (file) => ({

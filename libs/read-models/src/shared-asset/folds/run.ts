@@ -47,6 +47,14 @@ export const runFolds = {
     updateRun(event, tables, ({ parts }) => ({ parts: withChangesWhere(parts, { enterpriseId }, { share }) }));
   },
   ...changeFolds(updateRun)({
+    RunMoved: ({ data: { start, end, joiningEndsAt }, recordedAt: movedAt }) => ({
+      start,
+      end,
+      joiningEndsAt,
+      movedAt,
+      status: 'JOINING',
+      isMinimumReached: null,
+    }),
     RunJoined: ({ data: { enterpriseId, quantity } }, run) =>
       withParts(run, [...partsOfOthers(run, enterpriseId), { enterpriseId, quantity, share: null }]),
     RunJoiningClosed: ({ data: { leftOut } }, run) => ({

@@ -36,10 +36,20 @@ export const upkeepFolds = {
     } as const;
     blocks.put([scheduled.assetId, id], { ...planned, ...firstRecorded(event) });
   },
+  MaintenanceMoved: (event, tables) => {
+    const { maintenanceId, start, end } = event.data;
+    updateBlock<'MAINTENANCE'>(event, maintenanceId, tables, { start, end });
+  },
   MaintenanceCancelled: (event, tables) =>
     updateBlock<'MAINTENANCE'>(event, event.data.maintenanceId, tables, {
       status: 'CANCELLED',
       takesTime: false,
+    }),
+  MaintenanceRecordWithdrawn: (event, tables) =>
+    updateBlock<'MAINTENANCE'>(event, event.data.maintenanceId, tables, {
+      status: 'CANCELLED',
+      takesTime: false,
+      completedAt: null,
     }),
   MaintenanceCompleted: (event, tables) =>
     event.data.maintenanceId === undefined

@@ -62,6 +62,8 @@ export const usageFolds = {
     const units = unitsIn(billed.interval).minus(unitsIn(billBefore?.interval));
     appendToLedger(event, 'USE', billed.amount.minor - (replaces?.amount.minor ?? 0), units, tables);
   },
+  UseComparedAgain: (event, tables) =>
+    updateBooking(event, tables, ({ bill }) => ({ bill: bill && { ...bill, comparisons: event.data.baselines } })),
   UsesInvoiced: documentsUnchanged,
   BookingFeeCharged: (event, tables) => {
     updateBooking(event, tables, { fee: { ...event.data, waivedAt: null } });
@@ -79,6 +81,10 @@ export const usageFolds = {
       damages: [...damages, { id, ...damage, reportedById, at: event.occurredAt }],
     }));
   },
+  DamageReportWithdrawn: (event, tables) =>
+    updateAssetDetails(event, tables, ({ damages }) => ({
+      damages: damages.filter(({ id }) => id !== event.data.damageId),
+    })),
 } satisfies AssetFolds;
 
 /**

@@ -1,6 +1,6 @@
-// Tells a member that it has lost a booking.
+// Tells a member that it has lost a booking, or that its joint run was moved.
 import { mapAsync } from 'es-toolkit';
-import { isRecent, titleOf, type FindNews, type FoundNews } from '../../joint-actions/news';
+import { isRecent, titleOf, type FindNews, type FoundNews, startOfNews } from '../../joint-actions/news';
 
 const statuses = ['DISPLACED', 'DECLINED', 'LAPSED', 'NO_SHOW'] as const;
 
@@ -19,3 +19,10 @@ export const newsOfBookings: FindNews = async (enterpriseId, models, viewer) => 
     };
   });
 };
+
+export const newsOfRuns: FindNews = async (member, models) =>
+  (await models.sharedAssets.runsMovedSince(startOfNews(models)))
+    .filter(({ parts }) => parts.some(({ enterpriseId }) => enterpriseId === member))
+    .map(({ id, assetId: subjectId, title, start: at, end, joiningEndsAt: dueAt }) => {
+      return { subjectId, title, became: 'RUN_MOVED', version: [id, at, end, dueAt].join(), at, dueAt };
+    });

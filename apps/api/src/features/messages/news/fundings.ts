@@ -1,14 +1,32 @@
-// Tells those who pledged money how the funding ended.
+// Tells those who pledged money how the funding ended, or that its deadline has moved.
 import { mapAsync } from 'es-toolkit';
-import { startOfNews, titleOf, type FindNews } from '../../joint-actions/news';
+import { isRecent, startOfNews, titleOf, type FindNews } from '../../joint-actions/news';
+import type { FundingDocument } from '@jointly/read-models';
+
+const hasPledged = (member: string, { pledges }: FundingDocument): boolean =>
+  pledges.some(({ enterpriseId, status }) => enterpriseId === member && status !== 'WITHDRAWN');
 
 export const newsOfFundings: FindNews = async (member, models, viewer) => {
-  const pledgedTo = (await models.fundings.endedSince(startOfNews(models))).filter(({ pledges }) =>
-    pledges.some(({ enterpriseId, status }) => enterpriseId === member && status !== 'WITHDRAWN'),
+  const pledgedTo = (await models.fundings.endedSince(startOfNews(models))).filter((funding) =>
+    hasPledged(member, funding),
   );
   return mapAsync(pledgedTo, async ({ action, outcome }) => ({
     subjectId: action.id,
     title: await titleOf(action.id, viewer, models),
     became: outcome === 'FAILED' || outcome === 'CANCELLED' ? outcome : 'GOES_AHEAD',
+  }));
+};
+
+/** Other members are asked to pledge, and that request names the new deadline. */
+export const newsOfFundingDeadlines: FindNews = async (member, models, viewer) => {
+  const moved = (await models.fundings.open()).filter(
+    (funding) => isRecent(funding.movedAt ?? null, models) && hasPledged(member, funding),
+  );
+  return mapAsync(moved, async ({ action, closesAt }) => ({
+    subjectId: action.id,
+    title: await titleOf(action.id, viewer, models),
+    became: 'FUNDING_MOVED' as const,
+    version: closesAt,
+    dueAt: closesAt,
   }));
 };

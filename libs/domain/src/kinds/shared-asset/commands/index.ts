@@ -1,6 +1,7 @@
 export * from './ownership/acquisition';
 export * from './booking/approval';
 export * from './ownership/baseline';
+export * from './ownership/call-off';
 export * from './use/billing';
 export * from './booking/booking';
 export * from './booking/change';
@@ -20,6 +21,8 @@ export * from './booking/release';
 export * from './use/return';
 export * from './ownership/rules';
 export * from './booking/run';
+export * from './booking/move-run';
+export * from './upkeep/maintenance-corrections';
 export * from './ownership/share';
 export * from './ownership/tariff';
 export * from './use/use-correction';

@@ -140,7 +140,12 @@ export const AssetCommissioned = defineEvent('AssetCommissioned', 'The asset was
 export const AssetRetired = defineEvent(
   'AssetRetired',
   'The asset was retired. Future bookings are displaced, and what is owed stays owed.',
-  { assetId: idSchema, reason: personal(reasonSchema, 'assetId') },
+  {
+    assetId: idSchema,
+    reason: personal(reasonSchema, 'assetId'),
+    isCalledOff: optionalFlag('Set if the plan was given up before the asset was acquired.'),
+    openFundingId: optional(idSchema, 'The funding that is called off with it.'),
+  },
 );
 
 export const TariffSet = defineEvent(
@@ -178,6 +183,7 @@ export const HireBaselineDeclared = defineEvent(
       ownershipCostSchema,
       'The figures that the rate is calculated from, for a comparison with owning one alone.',
     ),
+    corrects: optional(idSchema, 'The verified rate that was wrong. This one takes its place from the same time on.'),
     declaredBy: personIdSchema,
   },
 );
@@ -191,5 +197,11 @@ export const HireBaselineRejected = defineEvent(
 export const HireBaselineVerified = defineEvent(
   'HireBaselineVerified',
   'A second person verified the baseline. It is fixed, and applies to uses handed over from now on.',
-  { assetId: idSchema, baselineId: idSchema, basis: hireBasisSchema },
+  {
+    assetId: idSchema,
+    baselineId: idSchema,
+    basis: hireBasisSchema,
+    replaces: optional(idSchema, 'The wrong rate. This one applies from the time when that one did.'),
+    isAfterUse: optionalFlag('Set if uses had been compared with the wrong rate.'),
+  },
 );

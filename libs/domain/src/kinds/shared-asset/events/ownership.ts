@@ -13,6 +13,7 @@ import {
 } from '../../../framework/schemas';
 import { shareCountSchema } from './schemas';
 import { costCategorySchema } from './enums';
+import { correctsField } from '../../../parts/cost';
 
 const shares = described(shareCountSchema, 'The number of shares.');
 
@@ -21,6 +22,12 @@ export const ShareIssued = defineEvent('ShareIssued', 'An enterprise was given s
   enterpriseId: described(enterpriseIdSchema, 'The enterprise, as the register lists it.'),
   shares,
 });
+
+export const ShareWithdrawn = defineEvent(
+  'ShareWithdrawn',
+  'Two people withdrew shares that were issued by mistake. They can be issued again.',
+  ShareIssued.schema.properties,
+);
 
 export const ShareTransferred = defineEvent(
   'ShareTransferred',
@@ -54,6 +61,7 @@ export const AssetCostRecorded = defineEvent(
   {
     ...recordedCost,
     awaitsApproval,
+    ...correctsField,
     evidence: optional(evidenceAbout('assetId')),
   },
 );
@@ -69,5 +77,6 @@ export const AssetCostVoided = defineEvent('AssetCostVoided', 'A wrong cost was 
   ...recordedCost,
   awaitsApproval,
   voidedBy: personIdSchema,
+  replacedBy: optional(idSchema, 'The cost that corrects it.'),
   reason: personal(reasonSchema, 'voidedBy'),
 });

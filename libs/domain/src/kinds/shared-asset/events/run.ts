@@ -46,6 +46,14 @@ export const RunScheduled = defineEvent(
   },
 );
 
+export const runTimes = { ...slotSchema.properties, joiningEndsAt: runTerms.joiningEndsAt };
+
+export const RunMoved = defineEvent(
+  'RunMoved',
+  'A coordinator moved a run or the end of its joining. Members stay in it, and can join and leave until that end.',
+  { ...ofRun, ...runTimes },
+);
+
 export const RunJoined = defineEvent(
   'RunJoined',
   'A member joined a run with a quantity. Joining again replaces the quantity.',

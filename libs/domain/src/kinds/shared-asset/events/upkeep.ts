@@ -91,6 +91,12 @@ export const MaintenanceScheduled = defineEvent(
   },
 );
 
+export const MaintenanceMoved = defineEvent(
+  'MaintenanceMoved',
+  'Scheduled maintenance was moved to another time. Bookings in that time are displaced.',
+  { assetId: idSchema, maintenanceId: idSchema, ...slotSchema.properties },
+);
+
 export const MaintenanceCancelled = defineEvent(
   'MaintenanceCancelled',
   'Scheduled maintenance was cancelled. Its slot is free again.',
@@ -109,4 +115,10 @@ export const MaintenanceCompleted = defineEvent(
     doneBy: personIdSchema,
     note: optional(personal(reasonSchema, 'doneBy'), 'What was done and found. Null if it was erased.'),
   },
+);
+
+export const MaintenanceRecordWithdrawn = defineEvent(
+  'MaintenanceRecordWithdrawn',
+  'The latest record of maintenance was withdrawn. The next maintenance is counted from the one before.',
+  { assetId: idSchema, maintenanceId: idSchema },
 );

@@ -192,3 +192,14 @@ export const DamageReported = defineEvent('DamageReported', 'Damage to the asset
   reportedBy: personIdSchema,
   ...damageFields,
 });
+
+export const DamageReportWithdrawn = defineEvent('DamageReportWithdrawn', 'A wrong report of damage was withdrawn.', {
+  assetId: idSchema,
+  damageId: idSchema,
+});
+
+export const UseComparedAgain = defineEvent(
+  'UseComparedAgain',
+  'A billed use was compared with a corrected rate. Its saving changes, and its bill stays.',
+  { ...bookingIdFields, amount: billFields.amount, baselines: bill.baselines },
+);

@@ -66,7 +66,10 @@ function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
 }
 
 /** The saving of the use against each baseline, and the amount of its bill. A corrected bill states both again. */
-export function saved(asset: Asset, { data, eventId }: RecordedSharedAssetEvent<'UsageBilled'>): NewFact[] {
+export function saved(
+  asset: Asset,
+  { data, eventId }: RecordedSharedAssetEvent<'UsageBilled' | 'UseComparedAgain'>,
+): NewFact[] {
   const { enterpriseId: enterprise, bookingId, amount: jointCost } = data;
   const earlierEventId = asset.bookings.get(bookingId)?.bill?.billedBy;
   const savings = data.baselines.map(({ baselineId: baseline, basis, quantity, cost: baselineCost }) => {

@@ -1,6 +1,7 @@
 import type { Decimal } from '@jointly/kernel';
 import { moneyToDecimal } from '@jointly/kernel';
 import type { OwnershipCost } from '../events/schemas';
+import type { Asset, HireBaseline } from '../state/asset';
 
 /** The cost of one unit of use for somebody who owns such an asset alone, in major units with 6 decimals. */
 export function ownershipRate(cost: OwnershipCost): Decimal {
@@ -11,3 +12,7 @@ export function ownershipRate(cost: OwnershipCost): Decimal {
   const capital = price.plus(salvage).div(2).times(cost.capitalRate);
   return wear.plus(capital).plus(fixed).div(cost.annualUnits).plus(cost.variablePerUnit.amount).toDecimalPlaces(6);
 }
+
+/** The rate that this one replaces once it is verified. Another correction may have replaced the one that it names. */
+export const findWrongRate = ({ baselines }: Asset, { basis, correctsFrom }: HireBaseline): HireBaseline | undefined =>
+  correctsFrom && baselines.find((rate) => rate.basis === basis && rate.verifiedAt === correctsFrom);

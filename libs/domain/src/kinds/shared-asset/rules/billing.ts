@@ -161,7 +161,7 @@ function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {
  * The cost of the same use elsewhere or alone, by the latest baseline of each basis that was verified before the
  * hand-over. A baseline that gives an impossible amount is left out, so that the bill is not delayed.
  */
-function baselineCosts(asset: Asset, booking: Booking): Bill['baselines'] {
+export function baselineCosts(asset: Asset, booking: Booking): Bill['baselines'] {
   return (['HIRE_RATE', 'OWN_OWNERSHIP'] as const).flatMap((basis) => {
     const baseline = verifiedBaseline(asset, basis, booking.usage!.handedOverAt);
     const quantity = baseline && comparedQuantity(baseline, asset, booking);

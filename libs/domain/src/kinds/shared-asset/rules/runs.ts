@@ -45,6 +45,15 @@ export const runIsUnderway = onRun((run) => (isUnderway(run) ? undefined : refus
 
 export const joiningIsOpen = onRun(({ joiningClosed }) => (joiningClosed ? refusal('JOINING_CLOSED') : undefined));
 
+/** Joining must end in the future, and at the run's start at the latest. */
+export function joiningEndRefusal(
+  { joiningEndsAt, start }: Pick<Run, 'joiningEndsAt' | 'start'>,
+  now: Instant,
+): Refusal | undefined {
+  if (joiningEndsAt <= now) return refusal('DEADLINE_PASSED', { field: 'joiningEndsAt' });
+  return joiningEndsAt > start ? refusal('DEADLINES_OUT_OF_ORDER', { field: 'joiningEndsAt' }) : undefined;
+}
+
 /**
  * The refusal for a quantity with which nobody can join the run. It does not depend on what others bring, since trying
  * different quantities would reveal that.

@@ -35,7 +35,7 @@ interface Bill {
   /** The owner's part, if another enterprise owns the asset. */
   readonly ownersAmount: Money;
   readonly quantity: Quantity;
-  /** The event with the latest bill. */
+  /** The event with the latest bill or comparison. */
   readonly billedBy: EventId;
 }
 
@@ -96,7 +96,12 @@ export interface HireBaseline {
   readonly per: 'HOUR' | 'METER';
   readonly rate: UnitPrice;
   readonly declaredBy: PersonId;
+  /** From when it applies. A correction gets the time of the rate that it replaces. */
   readonly verifiedAt?: Instant;
+  /** For a correction: from when the wrong rate applied. */
+  readonly correctsFrom?: Instant;
+  /** Set once a use was compared with it, or with a rate that it replaces. */
+  readonly isCompared?: true;
 }
 
 export interface Downtime {
@@ -201,6 +206,15 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly plan?: MaintenancePlan;
   /** The number of ownership shares of each holder. */
   readonly shares: Map<EnterpriseId, number>;
+  /** What was issued to each enterprise and not withdrawn, with the events that issued it. */
+  readonly issues?: Map<EnterpriseId, { readonly shares: number; readonly eventIds: readonly EventId[] }>;
+  /** Reports of damage by id, with the reporter and the enterprise whose booking it names. */
+  readonly damages?: Map<string, { readonly by: PersonId; readonly enterpriseId?: EnterpriseId }>;
+  /** The latest record of maintenance, with what it replaced in the plan. Only this one can be withdrawn. */
+  readonly lastMaintenance?: {
+    readonly maintenanceId: string;
+    readonly planBefore?: Pick<MaintenancePlan, 'lastDoneAt' | 'lastReading'>;
+  };
   /** Costs by id, since each can be voided. */
   readonly costs: Map<string, AssetCost>;
   /** The bills that wait for a monthly invoice, in the order of billing. */

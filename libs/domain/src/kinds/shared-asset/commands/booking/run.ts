@@ -34,25 +34,25 @@ import {
   runExists,
   runIsUnderway,
   runCostData,
+  joiningEndRefusal,
 } from '../../rules/runs';
 import { runRefusal } from '../../rules/slots';
 import type { Run, RunBill } from '../../state/asset';
 import { memberAssetCommand, assetCommand } from '../asset-command';
 import { newCostId } from '../upkeep/cost';
 
-const runIdField = { runId: described(idSchema, 'The joint run, by the id that it got when it was scheduled.') };
+export const runIdField = { runId: described(idSchema, 'The joint run, by the id that it got when it was scheduled.') };
 
 /** The id of the run that this command schedules. */
 export const newRunId = newIdOf('run');
 
 const termsMakeSense: AssetRule<FieldValues<typeof runTerms>> = (_asset, { data, now }) => {
-  const { capacity, minimum, joiningEndsAt, start } = data;
+  const { capacity, minimum } = data;
   if (quantityToDecimal(capacity).isZero()) return refusal('QUANTITY_NOT_POSITIVE', { field: 'capacity' });
   if (minimum && minimum.unit !== capacity.unit)
     return refusal('WRONG_UNIT', { unit: capacity.unit, field: 'minimum' });
   if (minimum && quantityToDecimal(minimum).gt(capacity.value)) return refusal('MINIMUM_ABOVE_CAPACITY');
-  if (joiningEndsAt <= now) return refusal('DEADLINE_PASSED', { field: 'joiningEndsAt' });
-  return joiningEndsAt > start ? refusal('DEADLINES_OUT_OF_ORDER', { field: 'joiningEndsAt' }) : undefined;
+  return joiningEndRefusal(data, now);
 };
 
 export const ScheduleRun = assetCommand({

@@ -1,24 +1,29 @@
 // Rates that the use of an asset is compared with, such as the price of hiring one.
-import { accept, optional, described, type Refusal } from '@jointly/kernel';
+import { accept, optional, described, type Refusal, ifSet, type Instant } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema, type Evidence } from '../../../../parts/evidence';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { unitPriceSchema, type UnitPrice } from '../../../../framework/price';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
-import { ownershipRate } from '../../rules/baseline';
+import { ownershipRate, findWrongRate } from '../../rules/baseline';
 import { HireBaselineDeclared, type SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';
 import { isNoDelegate } from '../../../../parts/another-person';
 import type { OwnershipCost } from '../../events/schemas';
-import type { HireBaseline } from '../../state/asset';
+import type { Asset, HireBaseline } from '../../state/asset';
 import { assetCommand } from '../asset-command';
 import type { HireBasis } from '../../events/enums';
 import { moneyRefusal } from '../../../../parts/amounts';
 import { isDeclaredByAnother, isQuotedAlready, newBaselineId } from '../../../../parts/baseline';
+import { noSuch } from '../../../../framework/refusals';
+import { baselineCosts } from '../../rules/billing';
+import { stateAfter } from '../../rules/freeing';
+import { bookingIds } from '../../state/bookings';
+import { isKept } from '../../state/old-bookings';
 
-const { basis, per, ownership, quotedAt } = HireBaselineDeclared.schema.properties;
+const { basis, per, ownership, quotedAt, corrects } = HireBaselineDeclared.schema.properties;
 interface Declared {
   readonly basis: HireBasis;
   readonly per: 'HOUR' | 'METER';
@@ -62,6 +67,12 @@ const isValidAmount: AssetRule<Declared> = (asset, { data: { rate, ownership } }
 const costPerUnit = ({ rate, ownership }: Pick<Declared, 'rate' | 'ownership'>): UnitPrice =>
   rate ?? { amount: ownershipRate(ownership!).toFixed(), currency: ownership!.price.currency };
 
+const correctsVerifiedRate: AssetRule<Declared & { readonly corrects?: string }> = ({ baselines }, { data }) => {
+  if (data.corrects === undefined) return undefined;
+  const wrong = baselines.get(data.corrects);
+  return wrong?.verifiedAt && wrong.basis === data.basis ? undefined : noSuch('baseline', 'corrects');
+};
+
 export const DeclareHireBaseline = assetCommand({
   type: 'DeclareHireBaseline',
   description:
@@ -73,10 +84,11 @@ export const DeclareHireBaseline = assetCommand({
     ownership,
     source: described(reasonSchema, 'Who quoted it, or where it is published.'),
     quotedAt,
+    corrects,
     evidence: optional(evidenceSchema, 'The quote or price list. Required for a hire rate.'),
   },
   allowed: [requiresRole('COORDINATOR', 'CDA')],
-  rules: [hasNeededMeter, isQuotedAlready, hasFiguresForBasis, isValidAmount],
+  rules: [hasNeededMeter, isQuotedAlready, hasFiguresForBasis, isValidAmount, correctsVerifiedRate],
   decide: ({ id, actor, data }, { assetId, baselines }) => {
     const replaced = baselines.filter(({ verifiedAt, basis }) => !verifiedAt && basis === data.basis);
     const declared = { ...data, rate: costPerUnit(data), baselineId: newBaselineId(id), declaredBy: actor };
@@ -90,15 +102,39 @@ export const DeclareHireBaseline = assetCommand({
   },
 });
 
+/** One append has room for this many comparisons. */
+const mostComparedAgain = 400;
+
+/** Compares the latest billed uses with a corrected rate. Uses that are no longer kept stay as they are. */
+function comparedAgainEvents(asset: Asset, baselineId: string, now: Instant): SharedAssetEvent[] {
+  const kept = asset.bookings.filter((booking) => isKept(booking, now)).sortBy(({ start }) => start);
+  return [...kept.values()]
+    .flatMap((booking): SharedAssetEvent[] => {
+      if (!booking.bill) return [];
+      const baselines = baselineCosts(asset, booking);
+      const data = { ...bookingIds(asset, booking), amount: booking.bill.amount, baselines };
+      return baselines.some((rate) => rate.baselineId === baselineId) ? [{ type: 'UseComparedAgain', data }] : [];
+    })
+    .slice(-mostComparedAgain);
+}
+
 /** Replaces an earlier baseline with the same basis. */
 export const VerifyHireBaseline = assetCommand({
   type: 'VerifyHireBaseline',
   description:
-    'A verifier who did not declare a rate of comparison confirms that the evidence supports it. It applies to uses handed over from now on. It takes two people.',
+    'A verifier who did not declare a rate of comparison confirms that the evidence supports it. It applies to uses handed over from now on. A correction also applies to the uses that can still be corrected. It takes two people.',
   isStep: true,
   fields: { baselineId: described(idSchema, 'The rate of comparison.') },
   allowed: [requiresRole('VERIFIER')],
   rules: [isNoDelegate, isDeclaredByAnother(({ verifiedAt }: HireBaseline) => verifiedAt !== undefined)],
-  decide: ({ data }, { baselines }) =>
-    accept({ type: 'HireBaselineVerified', data: { ...data, basis: getOrThrow(baselines, data.baselineId).basis } }),
+  decide: ({ now, data }, asset) => {
+    const rate = getOrThrow(asset.baselines, data.baselineId);
+    const wrong = findWrongRate(asset, rate);
+    const correction = ifSet({ replaces: wrong?.baselineId, isAfterUse: wrong?.isCompared });
+    const event: SharedAssetEvent = {
+      type: 'HireBaselineVerified',
+      data: { ...data, basis: rate.basis, ...correction },
+    };
+    return accept(event, ...(wrong ? comparedAgainEvents(stateAfter(asset, [event], now), data.baselineId, now) : []));
+  },
 });

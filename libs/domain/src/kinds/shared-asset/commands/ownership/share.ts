@@ -50,6 +50,24 @@ export const IssueShare = needsSecondPerson(
   }),
 );
 
+/** Shares that the holder got from another enterprise are its own affair. */
+const wereIssuedAndAreHeld: AssetRule<Issue> = ({ issues, shares }, { data }) => {
+  const left = Math.min(issues?.get(data.enterpriseId)?.shares ?? 0, shares.get(data.enterpriseId, 0));
+  return data.shares <= left ? undefined : refusal('NOT_ENOUGH_SHARES', { left });
+};
+
+export const WithdrawShare = needsSecondPerson(
+  assetCommand({
+    type: 'WithdrawShare',
+    description:
+      'A coordinator withdraws shares that were issued to an enterprise by mistake. Earlier distributions stay as they are. It takes two people.',
+    fields: ShareIssued.schema.properties,
+    allowed: [requiresRole('COORDINATOR'), isNotClusterAgent],
+    rules: [wereIssuedAndAreHeld],
+    decide: recordAs('ShareWithdrawn'),
+  }),
+);
+
 const { to, shares } = ShareTransferred.schema.properties;
 
 interface Transfer extends Issue {

@@ -1,18 +1,27 @@
 // Costs of keeping and running an asset. A large one needs a second person.
-import { omit } from 'es-toolkit';
-import { accept, newIdOf, optional, type Money } from '@jointly/kernel';
+import { omit, compact } from 'es-toolkit';
+import { accept, newIdOf, optional, type Money, ifSet } from '@jointly/kernel';
 import { mayKeepBooks, getRules, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { objectionSchema } from '../../../../framework/schemas';
 import { moneyRefusal } from '../../../../parts/amounts';
-import { costStands, isProposedByAnother, costIdField } from '../../../../parts/cost';
+import {
+  costStands,
+  isProposedByAnother,
+  costIdField,
+  correctedCostStands,
+  correctsField,
+  findReplacedCosts,
+  voidedFor,
+} from '../../../../parts/cost';
 import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../../parts/creditor';
 import { evidenceSchema } from '../../../../parts/evidence';
-import { AssetCostRecorded } from '../../events';
+import { AssetCostRecorded, type RecordedSharedAssetEvent, type SharedAssetEvent } from '../../events';
 import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';
 import { costRefusal } from '../../rules/costs';
 import { assetCommand } from '../asset-command';
+import type { Asset } from '../../state/asset';
 
 const { category, variable, amount } = AssetCostRecorded.schema.properties;
 
@@ -21,43 +30,73 @@ export const newCostId = newIdOf('cost');
 const isValidAmount: AssetRule<{ readonly amount: Money }> = (asset, { data: { amount } }) =>
   amount.minor <= 0 ? refusal('AMOUNT_NOT_POSITIVE') : moneyRefusal(asset, amount, 'amount');
 
+const withoutCost = (asset: Asset, costId: string | undefined): Asset =>
+  costId === undefined ? asset : { ...asset, costs: asset.costs.delete(costId) };
+
+function voidedEvent(
+  { assetId, costs }: Asset,
+  costId: string,
+  why: Pick<RecordedSharedAssetEvent<'AssetCostVoided'>['data'], 'voidedBy' | 'reason' | 'replacedBy'>,
+): SharedAssetEvent {
+  const cost = omit(getOrThrow(costs, costId), ['by', 'voided', 'corrects']);
+  return { type: 'AssetCostVoided', data: { assetId, costId, ...cost, ...why } };
+}
+
+/**
+ * If a consortium owns the asset, the cost may be more than its members have approved. It is recorded all the same, and
+ * can be approved once they have decided on it.
+ */
+function needsApproval(asset: Asset, cost: Money, replaced: string | undefined, known: AssociationLookups): boolean {
+  const highest = Math.max(cost.minor, replaced ? getOrThrow(asset.costs, replaced).amount.minor : 0);
+  const exceedsOwnersDecision = costRefusal(withoutCost(asset, replaced), cost, known) !== undefined;
+  return highest > getRules(known.association).costLimit.minor || exceedsOwnersDecision;
+}
+
 export const RecordAssetCost = assetCommand({
   type: 'RecordAssetCost',
   mayBeRecordedLater: true,
   description:
-    'A treasurer or coordinator records a cost of keeping or running the asset, incurred at `occurredAt`. Above the association’s limit, it counts once another person has approved it. It takes two people above the association’s limit.',
+    'A treasurer or coordinator records a cost of keeping or running the asset, incurred at `occurredAt`. Above the association’s limit, it counts once another person has approved it. A correction keeps the days of the wrong cost, unless others are given. It takes two people if the cost, or the one that it corrects, is above the association’s limit.',
   fields: {
     category,
     variable,
     amount,
     ...creditorFields,
+    ...correctsField,
     evidence: optional(evidenceSchema, 'The invoice or receipt.'),
   },
   lookups: withCreditor,
   allowed: [...mayKeepBooks, supplierIsKnown],
-  rules: [isValidAmount],
+  rules: [isValidAmount, correctedCostStands],
   allowedWhenClosed: true,
   decide: (command, asset, known) => {
-    const { id, occurredAt, data: cost } = command;
-    const { costLimit } = getRules(known.association);
-    // If a consortium owns the asset, the cost may be more than its members have approved. It is recorded all the same,
-    // and can be approved once they have decided on it.
-    const exceedsOwnersDecision = costRefusal(asset, cost.amount, known) !== undefined;
-    const needsApproval = cost.amount.minor > costLimit.minor || exceedsOwnersDecision;
-    const recorded = {
-      ...cost,
-      ...supplierDebt(command, known),
-      ...(needsApproval && { awaitsApproval: true as const }),
-      costId: newCostId(id),
-      incurredAt: occurredAt,
-    };
-    return accept({ type: 'AssetCostRecorded', data: recorded });
+    const { id, now, actor: voidedBy, occurredAt } = command;
+    const { corrects, ...cost } = command.data;
+    const costId = newCostId(id);
+    const wrong = corrects === undefined ? undefined : getOrThrow(asset.costs, corrects);
+    // Without an `occurredAt`, a command gets the present time.
+    const incurredAt = wrong && occurredAt === now ? wrong.incurredAt : occurredAt;
+    const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrong?.dueAt }), ...cost } }, known);
+    const { counted, waiting } = findReplacedCosts(asset, corrects);
+    const waits = needsApproval(asset, cost.amount, counted, known) && { awaitsApproval: true as const };
+    const voided = compact([...waiting, !waits && counted]);
+    return accept<SharedAssetEvent>(
+      ...voided.map((wrongId) => voidedEvent(asset, wrongId, { voidedBy, ...voidedFor(costId) })),
+      {
+        type: 'AssetCostRecorded',
+        data: { ...cost, ...debt, ...waits, ...ifSet({ corrects: counted }), costId, incurredAt },
+      },
+    );
   },
 });
 
 /** A consortium that owns the asset must be allowed to spend this amount on it. */
 const isApprovedByOwner: AssetRule<{ readonly costId: string }, AssociationLookups> = (asset, { data }, known) =>
-  costRefusal(asset, getOrThrow(asset.costs, data.costId).amount, known);
+  costRefusal(
+    withoutCost(asset, findReplacedCosts(asset, data.costId).counted),
+    getOrThrow(asset.costs, data.costId).amount,
+    known,
+  );
 
 export const ApproveAssetCost = assetCommand({
   type: 'ApproveAssetCost',
@@ -67,22 +106,24 @@ export const ApproveAssetCost = assetCommand({
   allowed: mayKeepBooks,
   rules: [isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
-  decide: ({ data }, { costs }) => {
-    const cost = omit(getOrThrow(costs, data.costId), ['by', 'awaitsApproval', 'voided']);
-    return accept({ type: 'AssetCostApproved', data: { ...data, ...cost } });
+  decide: ({ actor: voidedBy, data }, asset) => {
+    const cost = omit(getOrThrow(asset.costs, data.costId), ['by', 'awaitsApproval', 'voided', 'corrects']);
+    const { counted } = findReplacedCosts(asset, data.costId);
+    return accept<SharedAssetEvent>(
+      ...(counted ? [voidedEvent(asset, counted, { voidedBy, ...voidedFor(data.costId) })] : []),
+      { type: 'AssetCostApproved', data: { ...data, ...cost } },
+    );
   },
 });
 
 export const VoidAssetCost = assetCommand({
   type: 'VoidAssetCost',
   description:
-    'A treasurer or coordinator voids a wrong cost. The correct one is recorded as a new cost. What was paid for the wrong one pays that, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
+    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
   fields: { ...costIdField, reason: objectionSchema },
   allowed: mayKeepBooks,
   rules: [costStands],
   allowedWhenClosed: true,
-  decide: ({ actor, data }, { costs }) => {
-    const cost = omit(getOrThrow(costs, data.costId), ['by', 'voided']);
-    return accept({ type: 'AssetCostVoided', data: { ...data, ...cost, voidedBy: actor } });
-  },
+  decide: ({ actor: voidedBy, data: { costId, reason } }, asset) =>
+    accept(voidedEvent(asset, costId, { voidedBy, reason })),
 });

@@ -1,9 +1,11 @@
-// The command to report a damage of an asset.
-import { accept, newIdOf, optional, described } from '@jointly/kernel';
+// Reports of damage to an asset.
+import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { idSchema, nameSchema } from '../../../../framework/schemas';
 import { isCustodianOrCoordinator, noSuchBooking, type AssetRule } from '../../rules/asset';
 import { assetCommand } from '../asset-command';
+import { noSuch } from '../../../../framework/refusals';
+import { refusal } from '../../refusals';
 
 export const newDamageId = newIdOf('damage');
 
@@ -24,4 +26,22 @@ export const ReportDamage = assetCommand({
   rules: [isCustodianOrCoordinator, namedBookingWasUsed],
   decide: ({ id, actor, data }) =>
     accept({ type: 'DamageReported', data: { ...data, damageId: newDamageId(id), reportedBy: actor } }),
+});
+
+/** Nobody removes what another person reported about their own enterprise's use. */
+const mayBeWithdrawn: AssetRule<{ readonly damageId: string }> = ({ damages, delegates }, { actor, data }) => {
+  const report = damages?.get(data.damageId);
+  if (!report) return noSuch('report', 'damageId');
+  const isOwnUse = report.enterpriseId !== undefined && delegates.get(report.enterpriseId)?.has(actor);
+  return isOwnUse && report.by !== actor ? refusal('OWN_MATTER') : undefined;
+};
+
+export const WithdrawDamageReport = assetCommand({
+  type: 'WithdrawDamageReport',
+  description:
+    'A custodian or coordinator withdraws a wrong report of damage. One person is enough: no money leaves, and the paper stays on record.',
+  fields: { damageId: described(idSchema, 'The report.') },
+  rules: [isCustodianOrCoordinator, mayBeWithdrawn],
+  allowedWhenClosed: true,
+  decide: recordAs('DamageReportWithdrawn'),
 });

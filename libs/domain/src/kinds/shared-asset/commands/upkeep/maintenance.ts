@@ -104,20 +104,18 @@ const displacesNoOwnLateBooking: AssetRule<Slot, object> = (asset, { actor, data
     return booking?.cutOffPassed && isUpcoming(booking) ? ownUseRefusal(asset, booking, actor, known) : undefined;
   });
 
+export const isTimeForMaintenance: AssetRule<Slot, object> = (asset, command, known) =>
+  firstRefusalIn([isInTheFuture, overlapsNoUseOrMaintenance, displacesNoOwnLateBooking, displacesNotTooMany], (rule) =>
+    rule(asset, command, known),
+  );
+
 export const ScheduleMaintenance = assetCommand({
   type: 'ScheduleMaintenance',
   description:
     'A custodian or coordinator schedules maintenance. Bookings in that time are displaced. One person is enough: upkeep can’t wait, and it frees nobody’s own firm of a fee.',
   fields: { title: described(nameSchema, 'The planned work.'), ...slotSchema.properties },
   lookupsOf: lookUpUsers,
-  rules: [
-    isCustodianOrCoordinator,
-    isCommissioned,
-    isInTheFuture,
-    overlapsNoUseOrMaintenance,
-    displacesNoOwnLateBooking,
-    displacesNotTooMany,
-  ],
+  rules: [isCustodianOrCoordinator, isCommissioned, isTimeForMaintenance],
   decide: ({ id, now, data }, asset) => {
     const maintenanceId = newMaintenanceId(id);
     const events: SharedAssetEvent[] = [
@@ -128,7 +126,10 @@ export const ScheduleMaintenance = assetCommand({
   },
 });
 
-const isScheduled: AssetRule<{ readonly maintenanceId?: string }> = ({ maintenance }, { data: { maintenanceId } }) =>
+export const isScheduled: AssetRule<{ readonly maintenanceId?: string }> = (
+  { maintenance },
+  { data: { maintenanceId } },
+) =>
   maintenanceId === undefined || maintenance.has(maintenanceId) ? undefined : noSuch('maintenance', 'maintenanceId');
 
 export const CancelMaintenance = assetCommand({

@@ -1,8 +1,8 @@
 // How registration, acquisition, tariffs and prices for comparison change the state of an asset.
 import { omit } from 'es-toolkit';
 import { List, Map, Set } from 'immutable';
-import type { EventOf } from '@jointly/kernel';
-import { updateOrThrow } from '../../../../framework/get-or-throw';
+import { ifSet, type EventOf } from '@jointly/kernel';
+import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type * as assetEvents from '../../events/asset';
 import { priceItemOf } from '../../events/asset';
@@ -47,14 +47,17 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     tariffs: withTariff(asset.tariffs, tariff),
   }),
   HireBaselineDeclared: (asset, { data }) => {
-    const { baselineId, basis, per, rate, declaredBy } = data;
-    return { ...asset, baselines: asset.baselines.set(baselineId, { baselineId, basis, per, rate, declaredBy }) };
+    const { baselineId, basis, per, rate, declaredBy, corrects } = data;
+    const correctsFrom = corrects === undefined ? undefined : getOrThrow(asset.baselines, corrects).verifiedAt;
+    const baseline = { baselineId, basis, per, rate, declaredBy, ...ifSet({ correctsFrom }) };
+    return { ...asset, baselines: asset.baselines.set(baselineId, baseline) };
+  },
+  HireBaselineVerified: (asset, { data: { baselineId, replaces, isAfterUse: isCompared }, recordedAt }) => {
+    const { correctsFrom: verifiedAt = recordedAt } = getOrThrow(asset.baselines, baselineId);
+    const baselines = replaces === undefined ? asset.baselines : asset.baselines.delete(replaces);
+    return { ...asset, baselines: updateOrThrow(baselines, baselineId, { verifiedAt, ...ifSet({ isCompared }) }) };
   },
   HireBaselineRejected: (asset, { data }) => ({ ...asset, baselines: asset.baselines.delete(data.baselineId) }),
-  HireBaselineVerified: (asset, { data, recordedAt }) => ({
-    ...asset,
-    baselines: updateOrThrow(asset.baselines, data.baselineId, { verifiedAt: recordedAt }),
-  }),
 };
 
 function registered({ data, recordedAt }: RecordedSharedAssetEvent<'AssetRegistered'>): Asset {

@@ -1,13 +1,17 @@
 // How ownership shares and costs change the state of an asset.
 import { omit } from 'es-toolkit';
-import type { EnterpriseId, EventOf } from '@jointly/kernel';
+import { Map } from 'immutable';
+import type { EnterpriseId, EventId, EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { Asset, SharedAssetState } from '../asset';
 import type * as ownershipEvents from '../../events/ownership';
 
 export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershipEvents>> = {
-  ShareIssued: (asset, { data: { enterpriseId, shares } }) => withShares(asset, enterpriseId, shares),
+  ShareIssued: (asset, { data: { enterpriseId, shares }, eventId }) =>
+    withIssue(withShares(asset, enterpriseId, shares), enterpriseId, shares, [eventId]),
+  ShareWithdrawn: (asset, { data: { enterpriseId, shares } }) =>
+    withIssue(withShares(asset, enterpriseId, -shares), enterpriseId, -shares),
   ShareTransferred: (asset, { data: { enterpriseId, to, shares } }) =>
     withShares(withShares(asset, enterpriseId, -shares), to, shares),
   AssetCostRecorded: (asset, { data, metadata: { actor: by } }) => ({
@@ -27,4 +31,11 @@ export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershi
 function withShares(asset: Asset, enterprise: EnterpriseId, more: number): Asset {
   const count = asset.shares.get(enterprise, 0) + more;
   return { ...asset, shares: count === 0 ? asset.shares.delete(enterprise) : asset.shares.set(enterprise, count) };
+}
+
+function withIssue(asset: Asset, enterprise: EnterpriseId, more: number, newEventIds: readonly EventId[] = []): Asset {
+  const issues: NonNullable<Asset['issues']> = asset.issues ?? Map();
+  const { shares, eventIds } = issues.get(enterprise, { shares: 0, eventIds: [] });
+  const issue = { shares: shares + more, eventIds: [...eventIds, ...newEventIds] };
+  return { ...asset, issues: issue.shares === 0 ? issues.delete(enterprise) : issues.set(enterprise, issue) };
 }

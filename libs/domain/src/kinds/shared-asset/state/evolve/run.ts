@@ -4,7 +4,7 @@ import { Map } from 'immutable';
 import type { EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
-import { withoutBlock, withBlock, type Block } from '../calendar';
+import { withoutBlock, withBlock, type Block, type Calendar } from '../calendar';
 import type { RecordedSharedAssetEvent } from '../../events';
 import type { Slot } from '../../events/schemas';
 import type { Asset, Run, RunBill, SharedAssetState } from '../asset';
@@ -15,6 +15,10 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     ...asset,
     runs: asset.runs.set(terms.runId, { ...terms, participants: Map(), joiningClosed: false }),
     calendar: withBlock(asset.calendar, blockOf(terms)),
+  }),
+  RunMoved: (asset, { data: { assetId: _, ...moved } }) => ({
+    ...withRun(asset, moved, { ...moved, joiningClosed: false }),
+    calendar: withBlock(calendarWithoutRun(asset, moved.runId), blockOf(moved)),
   }),
   RunJoined: (asset, { data, eventId: joinedBy, occurredAt: joinedAt }) => {
     const { enterpriseId, quantity } = data;
@@ -67,10 +71,12 @@ function withClosedRun(
   asset: Asset,
   { data, recordedAt }: RecordedSharedAssetEvent<'RunCancelled' | 'RunCompleted'>,
 ): Asset {
-  const run = getOrThrow(asset.runs, data.runId);
   const after = withRun(asset, data, { joiningClosed: true, closedAt: recordedAt });
-  return { ...after, calendar: withoutBlock(asset.calendar, blockOf(run)) };
+  return { ...after, calendar: calendarWithoutRun(asset, data.runId) };
 }
+
+export const calendarWithoutRun = ({ calendar, runs }: Asset, runId: string): Calendar =>
+  withoutBlock(calendar, blockOf(getOrThrow(runs, runId)));
 
 const withRun = (asset: Asset, { runId }: Pick<Run, 'runId'>, change: Partial<Run>): Asset => ({
   ...asset,

@@ -1,5 +1,5 @@
 // How downtimes and maintenance change the state of an asset.
-import { uniq } from 'es-toolkit';
+import { uniq, omit, pick } from 'es-toolkit';
 import { ifSet, type EventOf } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -24,19 +24,24 @@ export const upkeepFolds: FoldTable<SharedAssetState, EventOf<typeof upkeepEvent
   DowntimeEnded: (asset, { data: { end } }) => ({ ...backInService(asset), pastDowntimes: downtimesUntil(asset, end) }),
   MaintenancePlanSet: (asset, { data: { assetId: _, ...plan } }) => ({ ...asset, plan: { ...plan, due: null } }),
   MaintenanceFellDue: (asset, { data }) => withPlan(asset, { due: data.cause }),
-  MaintenanceScheduled: (asset, { data: { maintenanceId, start, end } }) => {
-    const maintenance = { maintenanceId, start, end };
-    const scheduled = {
-      ...asset,
-      maintenance: asset.maintenance.set(maintenanceId, maintenance),
-      calendar: withBlock(asset.calendar, maintenanceBlock(maintenance)),
-    };
-    return withPlan(scheduled, { due: null });
-  },
+  MaintenanceScheduled: (asset, { data }) => withMaintenance(asset, data),
+  MaintenanceMoved: (asset, { data }) => withMaintenance(withoutMaintenance(asset, data.maintenanceId), data),
   MaintenanceCancelled: (asset, { data }) => withoutMaintenance(asset, data.maintenanceId),
-  MaintenanceCompleted: (asset, { data: { maintenanceId, at, reading } }) => {
+  // Maintenance that was not scheduled has the id of its event.
+  MaintenanceCompleted: (asset, { data: { maintenanceId, at, reading }, eventId }) => {
     const assetAfter = maintenanceId === undefined ? asset : withoutMaintenance(asset, maintenanceId);
-    return withPlan(assetAfter, { lastDoneAt: at, due: null, ...ifSet({ lastReading: reading }) });
+    const planBefore = asset.plan && pick(asset.plan, ['lastDoneAt', 'lastReading']);
+    const lastMaintenance = { maintenanceId: maintenanceId ?? eventId, ...ifSet({ planBefore }) };
+    return withPlan(
+      { ...assetAfter, lastMaintenance },
+      { lastDoneAt: at, due: null, ...ifSet({ lastReading: reading }) },
+    );
+  },
+  MaintenanceRecordWithdrawn: ({ lastMaintenance, ...asset }) => {
+    const { planBefore } = lastMaintenance ?? {};
+    return asset.plan && planBefore
+      ? { ...asset, plan: { ...omit(asset.plan, ['lastReading']), ...planBefore } }
+      : asset;
   },
 };
 
@@ -64,7 +69,17 @@ const maintenanceBlock = ({ maintenanceId: id, start, end }: Maintenance): Block
   end,
 });
 
-const withoutMaintenance = (asset: Asset, id: string): Asset => ({
+function withMaintenance(asset: Asset, { maintenanceId, start, end }: Maintenance): Asset {
+  const maintenance = { maintenanceId, start, end };
+  const scheduled = {
+    ...asset,
+    maintenance: asset.maintenance.set(maintenanceId, maintenance),
+    calendar: withBlock(asset.calendar, maintenanceBlock(maintenance)),
+  };
+  return withPlan(scheduled, { due: null });
+}
+
+export const withoutMaintenance = (asset: Asset, id: string): Asset => ({
   ...asset,
   maintenance: asset.maintenance.delete(id),
   calendar: withoutBlock(asset.calendar, maintenanceBlock(getOrThrow(asset.maintenance, id))),

@@ -1,9 +1,9 @@
 // How hand-overs, returns and bills change the state of an asset.
 import { omit, difference } from 'es-toolkit';
-import { Set } from 'immutable';
+import { Map, Set } from 'immutable';
 import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
-import { unchanged, type FoldTable } from '../../../../framework/fold-table';
+import type { FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking } from '../bookings';
 import type { Asset, SharedAssetState } from '../asset';
 import { withoutFalseAlarm } from '../wear';
@@ -52,7 +52,12 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const { start, end } = getOrThrow(asset.bookings, data.bookingId);
     const isToBeInvoiced = data.invoiceAt && amount.minor !== (replaces?.amount.minor ?? 0);
     const waiting = isToBeInvoiced && { uninvoiced: [...(asset.uninvoiced ?? []), { ...data, start, end }] };
-    return amendedBooking({ ...asset, ...waiting }, data, { status: 'BILLED', bill, ...closed });
+    const compared = withComparedRates(asset, data.baselines);
+    return amendedBooking({ ...compared, ...waiting }, data, { status: 'BILLED', bill, ...closed });
+  },
+  UseComparedAgain: (asset, { data, eventId: billedBy }) => {
+    const { bill } = getOrThrow(asset.bookings, data.bookingId);
+    return bill ? amendedBooking(asset, data, { bill: { ...bill, billedBy } }) : asset;
   },
   UsesInvoiced: (asset) => ({ ...asset, uninvoiced: difference(asset.uninvoiced!, usesOfNextInvoice(asset)) }),
   BookingFeeCharged: (asset, { data }) => {
@@ -63,9 +68,24 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const { fee: _, ...booking } = getOrThrow(asset.bookings, bookingId);
     return withBooking(asset, booking);
   },
-  // It is shown to people, and no decision depends on it.
-  DamageReported: unchanged,
+  DamageReported: (asset, { data: { damageId, reportedBy: by, bookingId = '' } }) => {
+    const damages: NonNullable<Asset['damages']> = asset.damages ?? Map();
+    const enterpriseId = asset.bookings.get(bookingId)?.enterpriseId;
+    return { ...asset, damages: damages.set(damageId, { by, ...ifSet({ enterpriseId }) }) };
+  },
+  DamageReportWithdrawn: (asset, { data }) => ({
+    ...asset,
+    ...ifSet({ damages: asset.damages?.delete(data.damageId) }),
+  }),
 };
+
+const withComparedRates = (asset: Asset, compared: readonly { readonly baselineId: string }[]): Asset => ({
+  ...asset,
+  baselines: compared.reduce(
+    (baselines, { baselineId }) => baselines.update(baselineId, (rate) => rate && { ...rate, isCompared: true }),
+    asset.baselines,
+  ),
+});
 
 /** The meter reading in an event. It has no id and no value if the meter was not read. */
 interface ReadingInEvent {

@@ -1,0 +1,94 @@
+import { daysAfter } from '@jointly/kernel';
+import { OpenFunding, Pledge } from '../../funding';
+import {
+  CampaignStory,
+  delegateOf,
+  etb,
+  idIn,
+  memberId,
+  paper,
+  supplierId,
+  treasurer,
+  type Answer,
+} from '../../testing';
+import { ProposeCampaignBudget, RecordCampaignCost } from '.';
+
+const debts = (story: CampaignStory) => story.members.map((member) => story.owes(member) / 100);
+const funded = () => new CampaignStory().budgets(2_100).raises(700, 0);
+
+function corrects(story: CampaignStory, wrong: Answer, birr: number): Answer {
+  const recorded = wrong.events.find(({ type }) => type === 'CampaignCostRecorded')!;
+  const cost = { line: 'Stands', amount: etb(birr), supplierId, evidence: paper };
+  return story.tries(RecordCampaignCost, { ...cost, corrects: recorded.data['costId'] as string }, treasurer);
+}
+
+describe('A corrected cost of a campaign', () => {
+  it('replaces the wrong one, and what was paid for that pays it', () => {
+    const story = funded();
+    const wrong = story.spends(2_000);
+    story.pay(supplierId, 1_200_00);
+    corrects(story, wrong, 1_200);
+    expect(story.openOn(supplierId)).toEqual({});
+    expect(corrects(story, wrong, 1_300).refusal?.code).toBe('COST_VOIDED');
+  });
+
+  it('waits for a second person if the wrong one exceeded its line, which counts until then', () => {
+    const story = funded();
+    const wrong = story.spends(12_000);
+    story.agrees(wrong);
+    const right = corrects(story, wrong, 1_200);
+    expect(story.owes(supplierId)).toBe(-12_000_00);
+    story.agrees(right);
+    expect(story.owes(supplierId)).toBe(-1_200_00);
+  });
+
+  it('replaces an earlier correction that still waits', () => {
+    const story = funded();
+    const wrong = story.spends(2_000);
+    const waiting = corrects(story, wrong, 22_000);
+    corrects(story, wrong, 1_900);
+    expect([story.agrees(waiting).refusal?.code, story.owes(supplierId)]).toEqual(['COST_VOIDED', -1_900_00]);
+  });
+
+  it('changes what members bear and save after the end, as if it had been right at once', () => {
+    const [mended, right] = [funded(), funded()];
+    const wrong = mended.spends(2_100);
+    right.spends(1_200);
+    for (const story of [mended, right]) story.ends();
+    corrects(mended, wrong, 1_200);
+    expect(debts(mended)).toEqual([400, 400, 400]);
+    expect(mended.campaign.ended).toMatchObject({ spent: etb(1_200), parts: right.campaign.ended!.parts });
+  });
+
+  it('keeps a cancelled campaign cancelled', () => {
+    const story = funded();
+    const wrong = story.spends(900);
+    story.ends('The fair is off.');
+    corrects(story, wrong, 90);
+    expect([debts(story), story.campaign.ended?.parts]).toEqual([[30, 30, 30], []]);
+    expect(story.campaign.ended?.reason).toBeDefined();
+  });
+});
+
+it('A price alone that is corrected after spending is marked, and changes the savings of an ended campaign', () => {
+  const story = funded();
+  story.spends(1_200);
+  story.ends();
+  const budget = { lines: [{ name: 'Stands', amount: etb(2_100), alone: etb(600) }], assetIds: [], evidence: paper };
+  expect(story.tries(ProposeCampaignBudget, budget).refusal?.code).toBe('LINE_SPENT_ON');
+  const approved = story.approves(story.does(ProposeCampaignBudget, { ...budget, isCorrection: true }));
+  expect(approved.events[0]!.data).toMatchObject({ correctedAfterSpending: ['Stands'] });
+  expect(story.campaign.ended!.parts[0]).toMatchObject({ alone: etb(600), cost: etb(400) });
+});
+
+it('A campaign that is called off ends its open funding and its waiting budget', () => {
+  const story = new CampaignStory().budgets(900);
+  story.does(OpenFunding, { target: etb(900), closesAt: daysAfter(story.world.now, 10) });
+  story.does(Pledge, { enterpriseId: memberId(1), amount: etb(300) }, delegateOf(memberId(1)));
+  const proposed = story.proposes({ name: 'Stands', amount: etb(800) });
+  expect(story.ends('Opened twice.').events[0]!.data).toMatchObject({ lapsedBudgetId: idIn(proposed, 'budgetId') });
+  expect([story.fund.fundings.last()!.outcome, story.approves(proposed).refusal?.code]).toEqual([
+    'CANCELLED',
+    'NOT_FOUND',
+  ]);
+});

@@ -1,0 +1,68 @@
+// What members sold because of a campaign.
+import { accept, money, described, recordAs, type EnterpriseId, type Money } from '@jointly/kernel';
+import { requiresMembership, requiresRole } from '../../authority';
+import { waitingProposal } from '../../framework/approval';
+import { withEnterprise } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import { amountSchema, memberIdSchema } from '../../framework/schemas';
+import { areValidAmounts } from '../../parts/amounts';
+import { notInOwnMatter } from '../../parts/another-person';
+import { memberCampaignCommand, campaignCommand, type CampaignRule } from './budget';
+import { refusal } from './refusals';
+
+export const ReportCampaignSales = memberCampaignCommand({
+  type: 'ReportCampaignSales',
+  description:
+    'A member reports what it sold because of the campaign, by the campaign’s rule. This replaces its earlier report. A verifier is asked to check it, and it is shown apart from savings. One person is enough: it is the member’s own affair.',
+  fields: { amount: described(amountSchema, 'The total so far. Zero withdraws the report.') },
+  mandate: 'COMMIT',
+  allowed: [requiresMembership],
+  rules: [areValidAmounts('amount')],
+  decide: ({ data }, { sales, currency }) => {
+    const { amount } = sales.get(data.enterpriseId) ?? { amount: money(0, currency) };
+    const replaces = amount.minor > 0 && { replaces: amount };
+    return amount.minor === data.amount.minor
+      ? accept()
+      : accept({ type: 'CampaignSalesReported', data: { ...data, ...replaces } });
+  },
+});
+
+const isReported: CampaignRule<{ readonly enterpriseId: EnterpriseId; readonly amount: Money }> = (
+  { sales },
+  { data },
+) => {
+  const reported = sales.get(data.enterpriseId);
+  if (reported?.amount.minor !== data.amount.minor) return noSuch('report', 'enterpriseId');
+  return reported.verifiedIn ? refusal('ALREADY_DECIDED', { status: 'verified', field: 'enterpriseId' }) : undefined;
+};
+
+export const VerifyCampaignSales = campaignCommand({
+  type: 'VerifyCampaignSales',
+  description:
+    'A verifier who does not act for the member confirms its report, by its orders or invoices. It takes two people.',
+  isStep: true,
+  fields: {
+    enterpriseId: memberIdSchema,
+    amount: described(amountSchema, 'The reported amount.'),
+  },
+  lookups: withEnterprise,
+  allowed: [requiresRole('VERIFIER')],
+  rules: [notInOwnMatter, isReported],
+  decide: recordAs('CampaignSalesVerified'),
+});
+
+export const RejectCampaignSales = campaignCommand({
+  type: 'RejectCampaignSales',
+  description: 'Another person rejects a report of sales that is not verified yet, or its proposer withdraws it.',
+  fields: { enterpriseId: memberIdSchema, amount: described(amountSchema, 'The reported amount.') },
+  lookups: withEnterprise,
+  allowed: [requiresRole('VERIFIER')],
+  ...waitingProposal(
+    ({ sales }: Campaign, { enterpriseId }: { readonly enterpriseId: EnterpriseId }) => {
+      const report = sales.get(enterpriseId);
+      return report?.verifiedIn ? undefined : report?.reportedBy;
+    },
+    [notInOwnMatter, isReported],
+  ),
+  decide: recordAs('CampaignSalesRejected'),
+});

@@ -1,0 +1,77 @@
+// What a campaign cost each contributor, and what it saved. Both are calculated again if a figure changes after the end.
+import { sum, sumBy, isEqual } from 'es-toolkit';
+import { addTo, Decimal, money, type Command, type EnterpriseId } from '@jointly/kernel';
+import { withAssociation } from '../../framework/lookups';
+import { fundingStream } from '../../framework/streams';
+import { shareLoss, openOrRaisedFundings } from '../../funding/rules';
+import type { Funding, FundingLookups } from '../../funding/state';
+import type { CampaignData, CampaignEvent } from './events';
+import { comparedSpending, spentOn, type Campaign } from './state';
+
+type Ending = CampaignData<'CampaignEnded'>;
+
+export const withCampaignFunding = ({
+  association,
+  data,
+}: Pick<Command<{ readonly campaignId: string }>, 'association' | 'data'>) => ({
+  ...withAssociation({ association, data }),
+  funding: fundingStream(association, data.campaignId),
+});
+
+/** The total of the costs that count, in minor units. */
+export const totalSpent = (campaign: Campaign): number => sumBy(campaign.lines, ({ name }) => spentOn(campaign, name));
+
+/** What each member bears of the spent money, in minor units. */
+function borneByMembers(fundings: readonly Funding[], spent: Ending['spent']): Map<EnterpriseId, number> {
+  const byPledge = shareLoss(fundings, spent, { isSpent: true });
+  const byMember = new Map<EnterpriseId, number>();
+  for (const { contributions } of fundings)
+    for (const [member, { pledgeId }] of contributions) addTo(byMember, member, byPledge.get(pledgeId)?.minor ?? 0);
+  return byMember;
+}
+
+/**
+ * Each contributor's price alone, and its cost: its own money for the compared lines, plus an equal part of what no member
+ * paid, which is no saving. Example: alone 900, own money 300 and a subsidy of 400 give a saving of 200.
+ */
+export function computeSavings(
+  campaign: Campaign,
+  { spent, enterpriseIds }: Pick<Ending, 'spent' | 'enterpriseIds'>,
+  fundings: readonly Funding[],
+): Ending['parts'] {
+  const { alone, compared } = comparedSpending(campaign);
+  if (compared === 0 || enterpriseIds.length === 0) return [];
+  const amount = (minor: number) => money(minor, campaign.currency);
+  // All money also covers the other budget lines, in proportion to what was spent.
+  const comparedPart = (minor: number, among = 1) =>
+    new Decimal(minor).times(compared).div(spent.minor).div(among).round().toNumber();
+  const borne = borneByMembers(fundings, spent);
+  const subsidy = comparedPart(spent.minor - sum([...borne.values()]), enterpriseIds.length);
+  const others = [...borne.keys()].filter((member) => borne.get(member) && !enterpriseIds.includes(member)).sort();
+  return [...enterpriseIds, ...others].map((enterpriseId) => {
+    const own = comparedPart(borne.get(enterpriseId) ?? 0);
+    return enterpriseIds.includes(enterpriseId)
+      ? { enterpriseId, alone: amount(alone), cost: amount(own + subsidy), subsidy: amount(subsidy) }
+      : { enterpriseId, alone: amount(0), cost: amount(own), subsidy: amount(0) };
+  });
+}
+
+/** Ends a campaign again after its costs or prices alone have changed. There are no events before its end. */
+export function recountEvents(before: Campaign, after: Campaign, { funding }: FundingLookups): CampaignEvent[] {
+  const { campaignId, currency, ended } = before;
+  const change = totalSpent(after) - totalSpent(before);
+  if (!ended || (change === 0 && isEqual(comparedSpending(before), comparedSpending(after)))) return [];
+  // What the accounts added to the costs at the end, such as a lost advance, still counts.
+  const spent = money(Math.max(totalSpent(after), ended.spent.minor + change), currency);
+  const fundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
+  const { enterpriseIds } = ended;
+  // The reason of a cancellation is sealed, and no decision can open it.
+  const outcome =
+    ended.reason === undefined
+      ? { parts: computeSavings(after, { spent, enterpriseIds }, fundings) }
+      : { parts: [], reason: 'It was cancelled before.' };
+  const fundingIds = fundings.map(({ fundingId }) => fundingId);
+  return [
+    { type: 'CampaignEnded', data: { campaignId, spent, fundingIds, enterpriseIds, ...outcome, isRecount: true } },
+  ];
+}

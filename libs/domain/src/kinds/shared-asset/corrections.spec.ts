@@ -1,0 +1,165 @@
+import { daysAfter } from '@jointly/kernel';
+import {
+  AssetStory,
+  coordinator,
+  custodian,
+  delegateOf,
+  etb,
+  idIn,
+  kg,
+  memberId,
+  monday,
+  paper,
+  price,
+  supplierId,
+  tomorrow,
+  treasurer,
+  verifier,
+} from '../../testing';
+import * as commands from './commands';
+
+const first = memberId(1);
+
+describe('A corrected cost of an asset', () => {
+  const cost = (birr: number) => ({ category: 'ENERGY', variable: true, amount: etb(birr), supplierId }) as const;
+  const spends = (story: AssetStory, birr: number) =>
+    idIn(story.does(commands.RecordAssetCost, cost(birr), treasurer), 'costId');
+
+  it('replaces the wrong one and keeps its day', () => {
+    const story = new AssetStory();
+    const [corrects, incurredAt] = [spends(story, 890), story.world.now];
+    const { events } = story.wait(48).does(commands.RecordAssetCost, { ...cost(89), corrects }, treasurer);
+    expect(events.at(-1)!.data).toMatchObject({ incurredAt, corrects });
+    expect(story.owes(supplierId)).toBe(-89_00);
+  });
+
+  it('takes the approval that the wrong one took', () => {
+    const story = new AssetStory();
+    const corrects = spends(story, 8_900);
+    story.does(commands.ApproveAssetCost, { costId: corrects });
+    const costId = idIn(story.does(commands.RecordAssetCost, { ...cost(89), corrects }, treasurer), 'costId');
+    expect(story.owes(supplierId)).toBe(-8_900_00);
+    story.does(commands.ApproveAssetCost, { costId }, coordinator);
+    expect(story.owes(supplierId)).toBe(-89_00);
+  });
+});
+
+describe('A corrected hire price', () => {
+  function verifies(story: AssetStory, rate: string, correction: { corrects?: string } = {}) {
+    const quote = { rate: price(rate), source: 'A firm', quotedAt: monday('00:00'), evidence: paper, ...correction };
+    const baselineId = idIn(
+      story.does(commands.DeclareHireBaseline, { basis: 'HIRE_RATE', per: 'HOUR', ...quote }),
+      'baselineId',
+    );
+    return { baselineId, events: story.does(commands.VerifyHireBaseline, { baselineId }, verifier).events };
+  }
+
+  it('is marked and changes the saving of a billed use, whose bill stays', () => {
+    const story = new AssetStory();
+    const { baselineId: corrects } = verifies(story, '3500');
+    story.uses(1, tomorrow(8), tomorrow(12));
+    expect(verifies(story, '350', { corrects }).events[0]!.data).toMatchObject({
+      replaces: corrects,
+      isAfterUse: true,
+    });
+    const [wrong, right] = story.facts('saving');
+    expect(right).toMatchObject({ baselineCost: etb(1_400), jointCost: etb(800), supersedes: wrong!.id });
+    expect(story.owes(first)).toBe(800_00);
+  });
+
+  it('is not marked if no use was compared with the wrong one', () => {
+    const story = new AssetStory();
+    const { events } = verifies(story, '350', { corrects: verifies(story, '3500').baselineId });
+    expect(events.map(({ data }) => data['isAfterUse'])).toEqual([undefined]);
+  });
+});
+
+describe('Calling off an asset', () => {
+  const callsOff = (story: AssetStory) => story.tries(commands.CallOffAsset, { reason: 'Too dear.' }).refusal?.code;
+
+  it('ends its open funding, so that nobody owes anything', () => {
+    const story = new AssetStory({ until: 'REGISTERED' }).opensFunding(900);
+    story.pledges(1, 900);
+    expect([callsOff(story), story.funding.outcome, story.owes(first)]).toEqual([undefined, 'CANCELLED', 0]);
+  });
+
+  it('is refused once money was raised, or the asset is acquired', () => {
+    const stories = [new AssetStory({ until: 'REGISTERED' }).funds(300), new AssetStory()];
+    expect(stories.map(callsOff)).toEqual(['FUNDING_HELD', 'ALREADY_ACQUIRED']);
+  });
+});
+
+describe('Maintenance', () => {
+  it('that is moved frees its old time, and displaces bookings in the new one', () => {
+    const story = new AssetStory();
+    const planned = { title: 'Oil change', start: tomorrow(8), end: tomorrow(10) };
+    const maintenanceId = idIn(story.does(commands.ScheduleMaintenance, planned), 'maintenanceId');
+    const [waiting, booked] = [story.waits(1, tomorrow(8), tomorrow(9)), story.book(2, tomorrow(10), tomorrow(11))];
+    story.does(commands.MoveMaintenance, { maintenanceId, start: tomorrow(9), end: tomorrow(11) }, custodian);
+    expect([waiting, booked].map((bookingId) => story.booking(bookingId)!.status)).toEqual(['HELD', 'DISPLACED']);
+  });
+
+  it('that was recorded by mistake is due again once the record is withdrawn', () => {
+    const story = new AssetStory();
+    story.does(commands.SetMaintenancePlan, { everyDays: 1 });
+    story.wait(48).does(commands.CompleteMaintenance, {}, custodian);
+    const { maintenanceId } = story.asset.lastMaintenance!;
+    const withdraws = () => story.tries(commands.WithdrawMaintenanceRecord, { maintenanceId }, custodian).refusal?.code;
+    expect([withdraws(), story.asset.plan?.due, withdraws()]).toEqual([undefined, 'DATE', 'NOT_LATEST_MAINTENANCE']);
+  });
+});
+
+describe('A run that is moved', () => {
+  const inDays = (count: number) => {
+    const start = daysAfter(tomorrow(8), count);
+    return { start, end: daysAfter(tomorrow(12), count), joiningEndsAt: start };
+  };
+
+  function ready() {
+    const story = new AssetStory();
+    const terms = { title: 'Pressing', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;
+    const runId = idIn(
+      story.does(commands.ScheduleRun, { ...terms, ...inDays(3), joiningEndsAt: tomorrow(8) }),
+      'runId',
+    );
+    story.does(commands.JoinRun, { runId, enterpriseId: first, quantity: kg(100) }, delegateOf(first));
+    return { story: story.at(tomorrow(9)), runId };
+  }
+
+  it('keeps its members, lets them leave again, and frees its old time', () => {
+    const { story, runId } = ready();
+    const leaves = () =>
+      story.tries(commands.LeaveRun, { runId, enterpriseId: first }, delegateOf(first)).refusal?.code;
+    expect(leaves()).toBe('JOINING_CLOSED');
+    story.does(commands.MoveRun, { runId, ...inDays(4) });
+    expect(story.booking(story.book(2, inDays(3).start, inDays(3).end))!.status).toBe('CONFIRMED');
+    expect(leaves()).toBeUndefined();
+  });
+
+  it('must give its members a day to leave', () => {
+    const { story, runId } = ready();
+    const hasty = { runId, ...inDays(4), joiningEndsAt: tomorrow(10) };
+    expect(story.tries(commands.MoveRun, hasty).refusal?.code).toBe('NO_TIME_TO_LEAVE');
+  });
+});
+
+it('Shares that were issued can be withdrawn, and those that a holder passed on can’t', () => {
+  const story = new AssetStory({ shareCapital: { shares: 100, capPercent: 60 } });
+  story.does(commands.IssueShare, { enterpriseId: first, shares: 50 });
+  story.does(commands.TransferShare, { enterpriseId: first, to: memberId(2), shares: 5 }, delegateOf(first));
+  story.does(commands.WithdrawShare, { enterpriseId: first, shares: 45 });
+  expect(story.asset.shares.toObject()).toEqual({ [memberId(2)]: 5 });
+  const passedOn = { enterpriseId: memberId(2), shares: 5 };
+  expect(story.tries(commands.WithdrawShare, passedOn).refusal?.code).toBe('NOT_ENOUGH_SHARES');
+});
+
+it('A report of damage is withdrawn once, and not by somebody who acts for the user', () => {
+  const story = new AssetStory();
+  const bookingId = story.uses(1, tomorrow(8), tomorrow(12));
+  const damageId = idIn(story.does(commands.ReportDamage, { bookingId, summary: 'A dent' }, custodian), 'damageId');
+  story.grant(delegateOf(first), 'COORDINATOR');
+  const codes = [delegateOf(first), custodian, custodian].map(
+    (actor) => story.tries(commands.WithdrawDamageReport, { damageId }, actor).refusal?.code,
+  );
+  expect(codes).toEqual(['OWN_MATTER', undefined, 'NOT_FOUND']);
+});
