@@ -3,6 +3,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { openTask, send, signIn, type Page } from '../driver';
+import { approve, follow } from './mending';
 
 test('Members pool money, in the pages alone', async () => {
   const server = await SpawnedServer.here();
@@ -17,16 +18,6 @@ test('Members pool money, in the pages alone', async () => {
     members[1]!.by,
   ]);
 
-  const follow = (page: Page, name: string) =>
-    page.getByRole('main').getByRole('link', { name, exact: true }).first().click();
-  const approve = async (page: Page, address: string) => {
-    await page.goto(address);
-    await page
-      .getByRole('button', { name: /^Approve/ })
-      .first()
-      .click();
-    expect(await page.getByRole('alert').allTextContents()).toEqual([]);
-  };
   const stat = (page: Page, label: string) =>
     page.locator('.stat', { hasText: label }).first().locator('b').innerText();
   /** Some figures follow from what processes post, a moment after the form was sent. */
@@ -114,7 +105,7 @@ test('Members pool money, in the pages alone', async () => {
     await follow(coordinator, 'Upkeep');
     await send(coordinator, 'Record reading', { 'Meter reading': '360' });
     expect(await coordinator.getByRole('link', { name: 'Correct' }).count()).toBe(4);
-    expect(await coordinator.getByRole('link', { name: 'Joint runs' }).count()).toBe(0);
+    expect(await coordinator.getByRole('link', { name: 'Joint runs' }).count()).toBe(1);
     await follow(coordinator, 'Funding');
     await coordinator.getByText('Target reached').waitFor();
   });

@@ -5,6 +5,7 @@ import { birr, found, type Village, evidence } from '../../scenes/village';
 import { pressInService, slot, personOf, press as newPress } from '../../scenes/workshop';
 import { flawsOf, lookAt } from '../browser/browser';
 import { paper, send, signIn, type Locator, type Page } from '../driver';
+import { follow, openInRow } from './mending';
 
 test('The page of a shared asset', async () => {
   const server = await SpawnedServer.here();
@@ -156,20 +157,21 @@ test('The page of a shared asset', async () => {
     await village.by.coordinator.doesApproved('retireAsset', { assetId: other, reason: 'Worn out' });
     await open(coordinator, other);
     await coordinator.getByText('Retired on 5 January.').waitFor();
-    await coordinator.getByText('Correct the times of a use').click();
+    await follow(coordinator, 'Uses');
+    await openInRow(coordinator, 'Presser 1', 'Correct');
     await lookAt(coordinator, async (shown) => {
       expect(await shown.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
     });
-    await coordinator.getByText('Correct the times of a use').click();
     const day = '2026-01-05';
     const corrects = (from: string, until: string) =>
-      send(coordinator, 'Correct times', { 'Handed over at': `${day}T${from}`, 'Returned at': `${day}T${until}` });
+      send(coordinator, 'Correct', { 'Handed over at': `${day}T${from}`, 'Returned at': `${day}T${until}` });
     await corrects('09:00', '10:00');
     const wrong = await treasurer.ask('{ proposals { id } }');
     await treasurer.does('decide', verdict(wrong, 'AGAINST', 'The paper says eleven.'));
     await open(coordinator, other);
     await coordinator.getByText('The paper says eleven.').waitFor();
-    await coordinator.getByText('Correct the times of a use').click();
+    await follow(coordinator, 'Uses');
+    await openInRow(coordinator, 'Presser 1', 'Correct');
     await corrects('09:00', '11:00');
     await coordinator
       .getByRole('listitem')

@@ -8,7 +8,8 @@ export const fundingRefusals = {
   END_CAMPAIGN: 'This money was raised for a campaign. End the campaign to return what is left.',
   FUNDING_OPEN: ['Funding of this is open. Close it, call it off, or wait for its deadline.', 'WAIT'],
   FUNDING_CLOSED: ['Funding of this is not open. Ask a coordinator to open it.', 'actionId', 'ASK_SOMEBODY'],
-  FUNDING_HELD: 'Money was raised for this and is not used yet. Call off the funding first, which returns what is left.',
+  FUNDING_HELD:
+    'Money was raised for this and is not used yet. Call off the funding first, which returns what is left.',
   MONEY_IN_ASSET:
     'This money bought the asset, which is still shared. Retire the asset first. After that, calling off the funding returns what is left.',
   TARGET_NOT_REACHED: ['Pledges and grants are still below the target. Wait for more, or for the deadline.', 'WAIT'],

@@ -16,6 +16,7 @@ export type CampaignPhase = Static<typeof phases>;
 
 const budget = defineDocument('CampaignBudget', 'A campaign’s budget.', {
   ...budgetFields,
+  evidence: described(evidence, 'The quotes and price lists.'),
   correctedAfterSpending: described(
     Type.Array(Type.String()),
     'The lines whose price alone was corrected after money was spent on them.',

@@ -16,9 +16,11 @@ const folds: {
 } = {
   TitleCorrected: ({ data: { title } }) => ({ title }),
   TextEdited: ({ data: { edited, text } }) => (edited === 'PURPOSE' ? { purpose: text } : { salesRule: text }),
-  CampaignBudgetProposed: ({ data: { lines, assetIds, correctedAfterSpending: corrected = [] } }, { budget }) => ({
-    proposedBudget: { lines, assetIds, correctedAfterSpending: union(budget?.correctedAfterSpending ?? [], corrected) },
-  }),
+  CampaignBudgetProposed: (event, { budget }) => {
+    const { lines, assetIds, evidence, correctedAfterSpending: corrected = [] } = dataWithSealPlaces(event);
+    const correctedAfterSpending = union(budget?.correctedAfterSpending ?? [], corrected);
+    return { proposedBudget: { lines, assetIds, evidence, correctedAfterSpending } };
+  },
   CampaignBudgetApproved: (_event, { proposedBudget: budget }) => ({ budget, proposedBudget: null }),
   CampaignBudgetRejected: () => ({ proposedBudget: null }),
   CampaignCostRecorded: (event, { costs }) => {

@@ -15,7 +15,7 @@ import {
   verifier,
 } from '@jointly/domain/testing';
 import type { World } from '@jointly/domain/testing';
-import { daysAfter } from '@jointly/kernel';
+import { mended, withdrawn } from './asset-mendings';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 const slot = (day: number, from: string, until: string) => ({ start: january(day, from), end: january(day, until) });
@@ -47,6 +47,7 @@ export const chapters: readonly ((story: AssetStory) => void)[] = [
   shared,
   invoicedMonthly,
   mended,
+  withdrawn,
   (story) => story.does(commands.RetireAsset, { reason: 'Worn out.' }),
 ];
 
@@ -193,32 +194,4 @@ function invoicedMonthly(story: AssetStory): void {
   story.does(commands.ReportBreakdown, { ...story.naming(bookingId), summary: 'It rattles' }, delegateOf(first));
   story.does(commands.EndDowntime, {}, custodian);
   story.takesBack(bookingId, january(23, '08:00'), { reading: '104' }).at(january(31, '22:00'));
-}
-
-/** Wrong entries are corrected or withdrawn, and planned times are moved. No figure of January changes by it. */
-function mended(story: AssetStory): void {
-  const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('6000'), source: 'Adama hire', evidence: paper } as const;
-  const [corrects = ''] = story.asset.baselines.keys();
-  const declared = story.does(commands.DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00'), corrects });
-  story.does(commands.VerifyHireBaseline, { baselineId: idIn(declared, 'baselineId') }, verifier);
-
-  const damageId = idIn(story.does(commands.ReportDamage, { summary: 'A dent' }, custodian), 'damageId');
-  story.does(commands.WithdrawDamageReport, { damageId }, custodian);
-  story.does(commands.IssueShare, { enterpriseId: third, shares: 5 });
-  story.does(commands.WithdrawShare, { enterpriseId: third, shares: 5 });
-
-  const { start, end } = slot(31, '07:00', '09:00');
-  const inFebruary = (day: number) => ({ start: daysAfter(start, day), end: daysAfter(end, day) });
-  const maintenanceId = idIn(
-    story.does(commands.ScheduleMaintenance, { title: 'Oil change', ...inFebruary(2) }),
-    'maintenanceId',
-  );
-  story.does(commands.MoveMaintenance, { maintenanceId, ...inFebruary(3) });
-  story.does(commands.CompleteMaintenance, { maintenanceId }, custodian);
-  story.does(commands.WithdrawMaintenanceRecord, { maintenanceId }, custodian);
-
-  const runTimes = (day: number) => ({ ...inFebruary(day), joiningEndsAt: inFebruary(day).start });
-  const terms = { title: 'Pressing day', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;
-  const runId = idIn(story.does(commands.ScheduleRun, { ...terms, ...runTimes(4) }), 'runId');
-  story.does(commands.MoveRun, { runId, ...runTimes(5) });
 }

@@ -1,8 +1,12 @@
-import { Badge, CheckboxList, FieldGroup, Input, Meter, showsNextRow, Table } from '../../components';
+import { Badge, CheckboxList, FieldGroup, Input, Meter, showsNextRow, Table, Row, type Some } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
 import { isAboveZero, plus, priced, subtract } from '../../parts/money/amounts';
 import type { Campaign, CampaignData, CampaignProps } from './query';
+import type { ComponentChildren } from 'preact';
+import { maySend } from '../../api/mutations';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 
 export const sumAmounts = ({ currency }: Campaign, all: readonly { readonly amount: Money }[]): Money =>
   priced({ amount: all.reduce((sum, { amount }) => plus(sum, amount.amount), '0'), currency });
@@ -14,43 +18,70 @@ export const spentOn = (campaign: Campaign, name?: string): Money =>
     campaign.costs.filter(({ line, status }) => status === 'COUNTED' && line === (name ?? line)),
   );
 
+interface BudgetProps extends CampaignProps {
+  /** The fields of the form that corrects it. Absent for viewers who don't run the campaign. */
+  readonly fields?: ComponentChildren;
+}
+
 /** Each budget line with what was spent. Until a budget is approved, the proposed one. */
-export function Budget({ campaign }: CampaignProps) {
-  const { t } = useVisit();
+export function Budget({ campaign, fields }: BudgetProps) {
+  const visit = useVisit();
+  const { t } = visit;
   const { budget, proposedBudget } = campaign;
   const lines = (budget ?? proposedBudget)?.lines.map((line) => ({ ...line, spent: spentOn(campaign, line.name) }));
   if (!lines) return null;
+  const forms: Some<RowForm> = [
+    Boolean(fields) &&
+      maySend(campaign, 'proposeCampaignBudget') && {
+        ...mendingWords(visit, 'correct', t('campaign.budget')),
+        mutation: 'proposeCampaignBudget',
+        note: campaign.costs.length > 0 ? t('campaign.correctionHelp') : undefined,
+        values: { campaignId: campaign.id, isCorrection: 'true' },
+        fields,
+        submit: t('common.sendForApproval'),
+      },
+  ];
   return (
-    <Table
-      title={t('campaign.budget')}
-      action={
-        proposedBudget && (
-          <Badge tone="wait">{t(budget ? 'campaign.changeWaits' : 'campaign.costStatuses.WAITING')}</Badge>
-        )
-      }
-      rows={lines}
-      pageSize={Infinity}
-      columns={{
-        name: { label: t('campaign.line'), value: (line) => line.name },
-        alone: lines.some(({ alone }) => alone) && { label: t('campaign.alone'), value: 'alone' },
-        amount: { label: t('campaign.budget'), value: 'amount', total: true, place: 'key' },
-        spent: budget !== null && {
-          label: t('campaign.spent'),
-          value: 'spent',
-          total: true,
-        },
-        progress: budget !== null && {
-          label: t('campaign.progress'),
-          place: 'end',
-          cell: ({ spent, amount }) =>
-            isAboveZero(subtract(spent, amount)) ? (
-              <Badge tone="bad">{t('campaign.overBudget')}</Badge>
-            ) : (
-              <Meter value={spent} of={amount} />
-            ),
-        },
-      }}
-    />
+    <>
+      <OpenedForm rows={[campaign]} formsOf={() => forms} />
+      <Table
+        title={t('campaign.budget')}
+        action={
+          <Row>
+            {proposedBudget && (
+              <Badge tone="wait">{t(budget ? 'campaign.changeWaits' : 'campaign.costStatuses.WAITING')}</Badge>
+            )}
+            <FormLinks row={campaign} forms={forms} />
+          </Row>
+        }
+        rows={lines}
+        pageSize={Infinity}
+        columns={{
+          name: { label: t('campaign.line'), value: (line) => line.name },
+          alone: lines.some(({ alone }) => alone) && {
+            label: t('campaign.alone'),
+            value: 'alone',
+            note: ({ name }) => budget?.correctedAfterSpending.includes(name) && t('campaign.correctedAfterSpending'),
+          },
+          amount: { label: t('campaign.budget'), value: 'amount', total: true, place: 'key' },
+          spent: budget !== null && {
+            label: t('campaign.spent'),
+            value: 'spent',
+            total: true,
+          },
+          progress: budget !== null && {
+            label: t('campaign.progress'),
+            place: 'end',
+            cell: ({ spent, amount }) =>
+              isAboveZero(subtract(spent, amount)) ? (
+                <Badge tone="bad">{t('campaign.overBudget')}</Badge>
+              ) : (
+                <Meter value={spent} of={amount} />
+              ),
+          },
+        }}
+      />
+    </>
   );
 }
 
@@ -61,7 +92,7 @@ const newLines = 12;
 export function BudgetFields({ data }: { readonly data: CampaignData }) {
   const { t } = useVisit();
   const { currency, budget, proposedBudget } = data.campaign!;
-  const { lines = [], assets = [] } = proposedBudget ?? budget ?? {};
+  const { lines = [], assets = [], evidence } = proposedBudget ?? budget ?? {};
   const bookable = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
   const rows = Array.from({ length: Math.min(mostLines, lines.length + newLines) }, (_, place) => lines[place]);
   return (
@@ -75,12 +106,19 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
             placeholder={showsNextRow}
             required={place === 0}
           />
-          <Input name={`lines.${place}.amount`} currency={currency} value={line?.amount} required={place === 0} />
+          <Input
+            name={`lines.${place}.amount`}
+            currency={currency}
+            value={line?.amount}
+            expected={null}
+            required={place === 0}
+          />
           <Input
             name={`lines.${place}.alone`}
             label={t('campaign.aloneOptional')}
             currency={currency}
             value={line?.alone}
+            expected={null}
           />
         </FieldGroup>
       ))}
@@ -88,7 +126,7 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
       {bookable.length > 0 && (
         <CheckboxList name="assetIds" label={t('campaign.bookable')} options={bookable} ticked={assets} />
       )}
-      <Input name="evidence" label={t('campaign.quotes')} />
+      <EarlierPaper of={evidence} label={t('campaign.quotes')} />
     </>
   );
 }

@@ -1,12 +1,18 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-alone/questions';
+import { showCorrection } from '../../parts/corrections/compared-figures';
+import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const campaignForms = [
   defineForm('endCampaign', { questions: [askAboutCostPerMember] }),
   defineForm('openCampaign', { questions: [askAboutSecondAction('Campaign')] }),
-  defineForm('proposeCampaignBudget', { questions: [askAboutBudgetLines] }),
-  defineForm('recordCampaignCost'),
+  defineForm('proposeCampaignBudget', {
+    checks: [citeEarlierPaper],
+    questions: [askAboutBudgetLines],
+    replacesRecord: true,
+  }),
+  defineForm('recordCampaignCost', { checks: [citeEarlierPaper], questions: [showCorrection] }),
   defineForm('reportCampaignSales'),
   defineForm('voidCampaignCost'),
 ];

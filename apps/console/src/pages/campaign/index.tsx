@@ -1,18 +1,23 @@
-import { Badge, Columns, MoreActions, Stack, Stat, Stats, Steps } from '../../components';
+import { Badge, Columns, ReasonField, Stack, Stat, Stats, Steps } from '../../components';
 import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
-import { Contributors, Raised } from '../../parts/funding/raised';
+import { Contributors } from '../../parts/funding/contributors';
+import { loadAdvancers } from '../../parts/funding/mending';
+import { Raised } from '../../parts/funding/raised';
+import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { maySend } from '../../api/mutations';
 import { FundingSteps, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
-import { Budget, spentOn, sumAmounts } from './budget';
+import { Budget, BudgetFields, spentOn, sumAmounts } from './budget';
 import { campaignDocument, type CampaignData, type CampaignProps } from './query';
-import { Costs, Sales, SalesReport } from './records';
-import { campaignProgress } from './stage';
+import { Costs } from './costs';
+import { Sales, SalesReport } from './sales';
+import { campaignProgress, isOver } from './stage';
 import { startCampaign } from './start';
 import { CampaignSteps, needsMoney } from './steps';
 import { withHeader } from '../../parts/page-content';
@@ -38,12 +43,13 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   const { t, linkTo } = visit;
   const phase = needsMoney(found) ? 'FUNDING' : found.phase;
   const { stages, current } = campaignProgress(phase, visit);
+  const callOff = [!firm && callOffForm(visit, found)];
   return withHeader(
     {
       back: [linkTo('campaigns'), t('navigation.to.campaigns')],
       title: found.title,
       note: found.purpose,
-      actions: <MoreActions of={found} />,
+      actions: <FormLinks row={found} forms={callOff} />,
       badge: (phase === 'CANCELLED' || phase === 'CLOSED') && (
         <Badge tone={phase === 'CLOSED' ? 'good' : 'bad'}>{t(`campaign.ended.${phase}`)}</Badge>
       ),
@@ -51,6 +57,7 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
     },
     <>
       {phase !== 'CANCELLED' && <Steps steps={stages} current={current} />}
+      <OpenedForm rows={[found]} formsOf={() => callOff} />
       <Saved campaign={found} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       {!firm && <Figures campaign={found} />}
@@ -62,39 +69,56 @@ async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent 
   );
 }
 
+const callOffForm = (visit: MemberVisit, found: CampaignProps['campaign']): RowForm | false =>
+  !isOver(found) &&
+  maySend(found, 'endCampaign') && {
+    ...mendingWords(visit, 'callOff', found.title),
+    mutation: 'endCampaign',
+    note: visit.t('campaign.callOffHelp'),
+    values: { campaignId: found.id },
+    fields: <ReasonField />,
+    done: visit.t('campaign.calledOff'),
+  };
+
 function ForMember({ campaign: found, firm }: CampaignProps & { readonly firm: Firm }) {
-  const funding = found.fundings.at(-1);
   return (
     <>
       <Contribution firm={firm} action={found} />
       <SalesReport firm={firm} campaign={found} />
-      {funding && <Raised funding={funding} />}
+      <Raised action={found} />
       <Budget campaign={found} />
-      <Contributors action={found} />
+      <Contributors action={found} advancers={[]} />
     </>
   );
 }
 
 async function forOfficers(visit: MemberVisit, data: CampaignData) {
   const found = data.campaign!;
-  const funding = found.fundings.at(-1);
   const members = await membersToPledgeFor(visit, found);
   const target = found.budget ? sumAmounts(found, found.budget.lines).amount : undefined;
   const isAboutMoney = needsMoney(found) || isOpen(found);
-  const fundingSteps = <FundingSteps action={found} members={members} needsMoney={needsMoney(found)} target={target} />;
+  const fundingSteps = (
+    <FundingSteps
+      action={found}
+      members={members}
+      needsMoney={needsMoney(found)}
+      target={target}
+      suppliers={data.suppliers?.nodes}
+    />
+  );
   return (
     <Columns hasAside>
       <Stack>
-        {funding && isOpen(found) && <Raised funding={funding} />}
+        {isOpen(found) && <Raised action={found} />}
         {isAboutMoney && fundingSteps}
         <CampaignSteps data={data} show="next" />
-        <Budget campaign={found} />
-        <Contributors action={found} />
-        <Costs campaign={found} />
+        <Budget campaign={found} fields={<BudgetFields data={data} />} />
+        <Contributors action={found} advancers={await loadAdvancers(visit)} />
+        <Costs campaign={found} suppliers={data.suppliers?.nodes} />
         <Sales campaign={found} />
       </Stack>
       <Stack>
-        {funding && !isOpen(found) && <Raised funding={funding} />}
+        {!isOpen(found) && <Raised action={found} />}
         <FindSupplier of={data.suppliers} />
         <CampaignSteps data={data} show="others" />
         {!isAboutMoney && fundingSteps}

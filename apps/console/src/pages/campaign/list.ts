@@ -14,11 +14,15 @@ const document = graphql(`
         title
         phase
         openedAt
+        costs {
+          id
+        }
       }
     }
   }
 `);
 
-export const campaignList = jointActionList('campaigns', 'campaign', document, (one, visit) =>
-  toListRow(visit, one, campaignProgress(one.phase, visit)),
-);
+export const campaignList = jointActionList('campaigns', 'campaign', document, (listed, visit) => ({
+  ...toListRow(visit, listed, campaignProgress(listed.phase, visit)),
+  isCalledOff: listed.phase === 'CANCELLED' && listed.costs.length === 0,
+}));

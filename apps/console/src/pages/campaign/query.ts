@@ -5,26 +5,34 @@ import { savingFields } from '../../parts/results/calculation';
 import { fundingFields } from '../../parts/funding/query';
 import { dueFields } from '../../parts/tasks/due';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
+import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 
-const budgetFields = graphql(`
-  fragment BudgetFields on CampaignBudget {
-    assets {
-      id
-      title
-    }
-    lines {
-      name
-      amount {
-        amount
-        currency
+const budgetFields = graphql(
+  `
+    fragment BudgetFields on CampaignBudget {
+      correctedAfterSpending
+      evidence {
+        ...EarlierPaperFields
       }
-      alone {
-        amount
-        currency
+      assets {
+        id
+        title
+      }
+      lines {
+        name
+        amount {
+          amount
+          currency
+        }
+        alone {
+          amount
+          currency
+        }
       }
     }
-  }
-`);
+  `,
+  [earlierPaperFields],
+);
 
 /**
  * A campaign with its budget, its costs, its contributors and the savings. Officers run the campaign: for them `runs`
@@ -51,7 +59,12 @@ export const campaignDocument = graphql(
           id
           line
           status
+          corrects
+          evidence {
+            ...EarlierPaperFields
+          }
           supplier {
+            id
             name
           }
           amount {
@@ -106,7 +119,7 @@ export const campaignDocument = graphql(
       }
     }
   `,
-  [budgetFields, dueFields, rejectedPaperFields, fundingFields, savingFields, proposalFields],
+  [budgetFields, earlierPaperFields, dueFields, rejectedPaperFields, fundingFields, savingFields, proposalFields],
 );
 
 export type CampaignData = ResultOf<typeof campaignDocument>;

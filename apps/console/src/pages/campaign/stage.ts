@@ -9,3 +9,6 @@ export const campaignProgress = (phase: keyof typeof stages, { t }: Visit): Stag
   stages: Object.values(t.labels('campaign.stages', ['planning', 'funding', 'running', 'settling'])),
   current: stages[phase],
 });
+
+export const isOver = ({ phase }: { readonly phase: keyof typeof stages }): boolean =>
+  phase === 'SETTLING' || phase === 'CLOSED' || phase === 'CANCELLED';

@@ -2,14 +2,14 @@ import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { CheckboxList, Input } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
-import { CreditorField } from '../../parts/funding/creditor';
 import { offered } from '../../parts/funding/steps';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { BudgetFields } from './budget';
+import { CostFields } from './costs';
+import { isOver } from './stage';
 import type { Campaign, CampaignData, CampaignProps } from './query';
-
-const isOver = ({ phase }: Campaign): boolean => ['SETTLING', 'CLOSED', 'CANCELLED'].includes(phase);
+import { isOpened } from '../../parts/corrections/row-forms';
 
 /** Whether raising money is the next step. */
 export const needsMoney = ({ dueSteps }: Campaign): boolean =>
@@ -21,48 +21,25 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
   const campaign = data.campaign!;
   const fields = {
     proposeCampaignBudget: <BudgetFields data={data} />,
-    recordCampaignCost: <CostFields data={data} />,
+    recordCampaignCost: <CostFields campaign={campaign} suppliers={data.suppliers?.nodes} />,
     endCampaign: <EndFields campaign={campaign} />,
   };
-  const due = ownSteps(visit, campaign, fields);
+  // A correction that is open has the same mutation, and its refusal would show in both forms.
+  const due = ownSteps(visit, campaign, fields).filter((step) => !isOpened(visit, step));
   const others = offered({
     recordCampaignCost: campaign.budget !== null,
-    proposeCampaignBudget: !isOver(campaign),
-    // It can be repeated to include later bills.
-    endCampaign: true,
-  }).filter((step) => maySend(campaign, step) && !due.includes(step));
-  // What was done before has other words: a budget is changed, and shares are calculated again.
-  const isRepeated = (step: string) => isOver(campaign) || (step === 'proposeCampaignBudget' && show === 'others');
+    // A budget that exists is corrected from its table.
+    proposeCampaignBudget: !isOver(campaign) && !campaign.budget && !campaign.proposedBudget,
+    // It can be repeated, to name other members or to include what the accounts have lost.
+    endCampaign: campaign.budget !== null,
+  }).filter((step) => maySend(campaign, step) && !due.includes(step) && !isOpened(visit, step));
   return (
     <NextSteps
       {...(show === 'next' ? { steps: due } : { also: others })}
       values={{ campaignId: campaign.id }}
       fieldsOf={(step) => fields[step]}
-      textOf={(step, name) => (isRepeated(step) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
+      textOf={(step, name) => (isOver(campaign) ? visit.t.optional(`stepAgain.${step}.${name}`) : undefined)}
     />
-  );
-}
-
-function CostFields({ data }: { readonly data: CampaignData }) {
-  const { t } = useVisit();
-  const { currency, budget, costs } = data.campaign!;
-  // Budget lines have no ids: a cost names its line.
-  const lines = budget!.lines.map(({ name }) => ({ id: name, name }));
-  const unspent = budget!.lines.find(
-    ({ name }) => !costs.some(({ line, status }) => line === name && status !== 'VOIDED'),
-  );
-  return (
-    <>
-      <Input name="line" label={t('campaign.line')} options={lines} value={unspent?.name} />
-      <Input
-        name="amount"
-        currency={currency}
-        value={unspent?.amount}
-        expected={{ by: 'line', of: Object.fromEntries(budget!.lines.map(({ name, amount }) => [name, amount])) }}
-      />
-      <CreditorField suppliers={data.suppliers?.nodes} />
-      <Input name="evidence" label={t('funding.invoice')} />
-    </>
   );
 }
 
@@ -88,7 +65,7 @@ function EndFields({ campaign }: CampaignProps) {
           ticked={isOver(campaign) ? [] : members}
         />
       )}
-      <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />
+      {isOver(campaign) && <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />}
     </>
   );
 }

@@ -34,6 +34,8 @@ import { consortiumList } from './list';
 import { route } from '../../page';
 import type { PageContent } from '../../frame';
 import { nameColumn } from '../../parts/members/member-column';
+import { Contributors } from '../../parts/funding/contributors';
+import { loadAdvancers } from '../../parts/funding/mending';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium = route({ '': consortiumList, new: proposeConsortium }, oneConsortium);
@@ -60,7 +62,10 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
             holdsShares={ownShares(visit, found) !== undefined}
           />
           {firm && isOpen(found) && <Contribution firm={firm} action={found} />}
-          {isOpen(found) && <Raised funding={found.fundings.at(-1)!} />}
+          {isOpen(found) && <Raised action={found} />}
+          {found.fundings.some(({ grants }) => grants.length > 0) && (
+            <Contributors action={found} advancers={await loadAdvancers(visit)} />
+          )}
           {firm && (await ownCapital(visit, firm, found))}
           <ChangedBills of={await loadBillChanges(visit, found.id, firm?.id)} />
           <Meetings of={found} />

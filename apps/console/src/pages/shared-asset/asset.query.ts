@@ -5,6 +5,7 @@ import { proposalFields } from '../../parts/approvals/decisions';
 import { savingFields } from '../../parts/results/calculation';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { dueFields } from '../../parts/tasks/due';
+import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 
 const weekFields = graphql(`
   fragment WeekFields on CalendarWeek {
@@ -158,7 +159,21 @@ export const assetDocument = graphql(
         results(enterpriseId: $firm) @include(if: $isMember) {
           ...SavingFields
         }
+        acquisition {
+          acquiredAt
+        }
+        shareCapital {
+          shares
+        }
         hireBaselines {
+          id
+          basis
+          quotedAt
+          isReplaced
+          isCorrectedAfterUse
+          evidence {
+            ...EarlierPaperFields
+          }
           per
           source
           verifiedAt
@@ -178,6 +193,7 @@ export const assetDocument = graphql(
         }
         custodians {
           id
+          name
         }
         missed: bookings(first: 50, start: $weekAgo, statuses: [NO_SHOW, DISPLACED]) {
           nodes {
@@ -279,7 +295,17 @@ export const assetDocument = graphql(
       }
     }
   `,
-  [dueFields, exchangeFields, fundingFields, pastFields, proposalFields, rejectedPaperFields, savingFields, weekFields],
+  [
+    dueFields,
+    earlierPaperFields,
+    exchangeFields,
+    fundingFields,
+    pastFields,
+    proposalFields,
+    rejectedPaperFields,
+    savingFields,
+    weekFields,
+  ],
 );
 
 export type Booking = ResultField<typeof bookingsDocument, 'sharedAsset'>['bookings']['nodes'][number];

@@ -6,13 +6,22 @@ import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisio
 import { assetDocument } from './asset.query';
 import { bookingsTab } from './bookings-tab';
 import { financesTab } from './finances';
-import { Header, isBeingSetUp } from './header';
+import { Header, isBeingSetUp, isCalledOff } from './header';
 import { runsTab } from './runs';
-import { fundingTab, settingsTab, setUpTab } from './set-up';
+import { fundingTab } from './ownership';
+import { settingsTab, setUpTab } from './set-up';
+import { usesTab } from './uses';
 import { upkeepTab } from './upkeep';
 import { AssetContext } from './asset-visit';
 
-const tabs = { finances: financesTab, upkeep: upkeepTab, runs: runsTab, funding: fundingTab, settings: settingsTab };
+const tabs = {
+  uses: usesTab,
+  finances: financesTab,
+  upkeep: upkeepTab,
+  runs: runsTab,
+  funding: fundingTab,
+  settings: settingsTab,
+};
 
 /** `/equipment/<id>/…`: an asset's free times and bookings, or the steps before it is in use, or one of its other tabs. */
 export async function asset(member: MemberVisit, id: string, tab?: string): Promise<PageContent | undefined> {
@@ -37,7 +46,11 @@ export async function asset(member: MemberVisit, id: string, tab?: string): Prom
   // From here on, all times are in the time zone of the asset.
   const format = member.format.inZone(found.timeZone);
   const visit = { ...member, format, firm };
-  const show = tab ? tabs[tab as keyof typeof tabs] : isBeingSetUp(found) ? setUpTab : bookingsTab;
+  const show = tab
+    ? tabs[tab as keyof typeof tabs]
+    : isBeingSetUp(found) || isCalledOff(found)
+      ? setUpTab
+      : bookingsTab;
   const body = (
     <AssetContext.Provider value={{ format, firm }}>
       <Header asset={found} />

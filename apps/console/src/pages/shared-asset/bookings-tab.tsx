@@ -13,8 +13,8 @@ import { HandOversAndReturns } from './exchanges';
 import { Figures, loadStatement } from './finances';
 import { Missed } from './missed';
 import { ChooseMember, findChosenMember, membersToBookFor, WaitingOnPaper } from './on-behalf';
-import { AssetSteps } from './steps';
-import { Prices } from './tariff';
+import { Prices } from './prices';
+import { RecurringBooking } from './recurring';
 
 interface Week {
   readonly data: AssetData;
@@ -62,7 +62,7 @@ export async function bookingsTab(visit: MemberVisit, asset: Asset, { data, from
       <ChangedBills of={changes} />
       <Prices asset={asset} />
       <Downtime asset={asset} />
-      <AssetSteps asset={asset} also={['correctUse']} />
+      <RecurringBooking asset={asset} />
     </>
   );
   if (!isStaff(visit)) return [main, aside];

@@ -1,16 +1,26 @@
 // The day of a cost or a purchase, which may be recorded later.
-import { Input } from '../../components';
+import { Hidden, Input } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { useVisit } from '../../visit';
 
-// Today means now. The start of the day would come before what was recorded earlier today.
-export const readTodayAsNow: Check = (form, { format }) => {
-  if (readText(form, 'occurredAt.start') === format.field(format.now)) form.delete('occurredAt.start');
+/**
+ * A day that the person left alone is not sent. Today then means now, since its start would come before what was recorded
+ * earlier today. A correction keeps the recorded time.
+ */
+export const leaveOutUnchangedDay: Check = (form, { format }) => {
+  const unchanged = readText(form, 'recordedDay') || format.field(format.now);
+  if (readText(form, 'occurredAt.start') === unchanged) form.delete('occurredAt.start');
   return form;
 };
 
-export function DayField() {
+/** @param recordedAt the time of what is corrected */
+export function DayField({ recordedAt }: { readonly recordedAt?: string | undefined }) {
   const { t, format } = useVisit();
-  return <Input name="occurredAt" day="start" label={t('common.date')} value={format.now} />;
+  return (
+    <>
+      <Input name="occurredAt" day="start" label={t('common.date')} value={recordedAt ?? format.now} />
+      <Hidden values={{ recordedDay: recordedAt && format.field(recordedAt) }} />
+    </>
+  );
 }

@@ -85,7 +85,10 @@ export const costsDocument = graphql(
             incurredAt
             awaitsApproval
             voidedAt
+            variable
+            corrects
             supplier {
+              id
               name
             }
             amount {

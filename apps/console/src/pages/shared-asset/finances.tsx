@@ -2,28 +2,13 @@
 import { Temporal } from 'temporal-polyfill';
 import { Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
-import { maySend } from '../../api/mutations';
-import {
-  Card,
-  Columns,
-  EmptyState,
-  Facts,
-  FoldedForm,
-  Input,
-  Notice,
-  Stack,
-  Stat,
-  Stats,
-  Table,
-} from '../../components';
+import { Card, Columns, Facts, Notice, Stack, Stat, Stats } from '../../components';
 import { shift } from '../../texts/moments';
 import { useVisit, type MemberVisit } from '../../visit';
-import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
-import { costColumns } from '../../parts/funding/cost-columns';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
-import type { AssetProps, Asset } from './asset.query';
-import { DayField } from './day-field';
-import { costsDocument, statementDocument, type Cost, type Statement } from './finances.query';
+import type { Asset } from './asset.query';
+import { costsDocument, statementDocument, type Statement } from './finances.query';
+import { Costs, RecordCost } from './costs';
 import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
@@ -95,7 +80,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
             <Facts of={lines(incomes)} total={[t('equipment.figures.income'), sums.income]} />
             <Facts of={lines(costs)} total={[t('equipment.figures.cost'), sums.cost]} />
           </Card>
-          <Costs asset={asset} rows={rows} />
+          <Costs asset={asset} costs={rows} suppliers={suppliers?.nodes} />
         </Stack>
         <Stack>
           <Card title={t('equipment.figures.use')}>
@@ -118,61 +103,5 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
         </Stack>
       </Columns>
     </>
-  );
-}
-
-function Costs({ asset, rows }: AssetProps & { readonly rows: readonly Cost[] }) {
-  const visit = useVisit();
-  const { t } = visit;
-  const statusOf = ({ voidedAt, awaitsApproval }: Cost) =>
-    voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED';
-  return (
-    <Table
-      title={t('equipment.runningCosts')}
-      rows={rows.map((one) => ({ ...one, status: statusOf(one) }) as const)}
-      hasSearch={rows.length > 10}
-      download="costs"
-      empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
-      columns={{
-        category: {
-          label: t('funding.cost'),
-          value: (one) => t(`equipment.costs.${one.category}`),
-          note: (one) => one.supplier?.name,
-        },
-        day: { label: t('common.date'), day: 'incurredAt' },
-        ...costColumns(visit, asset.id, maySend(asset, 'recordAssetCost') && 'voidAssetCost'),
-      }}
-    />
-  );
-}
-
-function RecordCost({ asset, suppliers }: AssetProps & { readonly suppliers: Suppliers | undefined }) {
-  const { t } = useVisit();
-  const { id, currency } = asset;
-  if (!maySend(asset, 'recordAssetCost')) return null;
-  return (
-    <FoldedForm
-      title={t('equipment.recordCost')}
-      mutation="recordAssetCost"
-      values={{ assetId: id }}
-      submit={t('step.recordCampaignCost.submit')}
-    >
-      <Input
-        name="category"
-        label={t('common.type')}
-        options={t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER'])}
-      />
-      <Input name="amount" currency={currency} />
-      <DayField />
-      <Input
-        name="variable"
-        type="radio"
-        label={t('equipment.variable')}
-        value="true"
-        options={{ true: t('equipment.isVariable'), false: t('equipment.isFixed') }}
-      />
-      <CreditorField suppliers={suppliers} />
-      <Input name="evidence" label={t('funding.invoice')} />
-    </FoldedForm>
   );
 }

@@ -1,33 +1,39 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice, askAboutTariff } from '../../parts/prices-alone/questions';
-import { readTodayAsNow } from './day-field';
-import { takeGrantsOffTotal } from './steps';
+import { leaveOutUnchangedDay } from './day-field';
+import { takeGrantsOffTotal } from './purchase';
+import { askAboutPlannedPrice, showCorrection } from '../../parts/corrections/compared-figures';
+import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const sharedAssetForms = [
   defineForm('callOffAsset'),
   defineForm('cancelMaintenance'),
   defineForm('cancelRun'),
-  defineForm('changeAccessRules'),
+  defineForm('changeAccessRules', { replacesRecord: true }),
   defineForm('changeBooking'),
   defineForm('commissionAsset'),
   defineForm('completeMaintenance'),
   defineForm('completeRun'),
   defineForm('confirmBooking'),
-  defineForm('correctMeterReading'),
-  defineForm('correctRunCost'),
-  defineForm('correctUse'),
-  defineForm('declareHireBaseline', { questions: [askAboutHirePrice] }),
+  defineForm('correctMeterReading', { questions: [showCorrection] }),
+  defineForm('correctRunCost', { questions: [showCorrection] }),
+  defineForm('correctUse', { replacesRecord: true }),
+  defineForm('declareHireBaseline', { checks: [citeEarlierPaper], questions: [askAboutHirePrice, showCorrection] }),
   defineForm('endDowntime'),
   defineForm('excuseBooking'),
   defineForm('issueShare'),
   defineForm('joinRun'),
   defineForm('leaveRun'),
-  defineForm('moveMaintenance'),
-  defineForm('moveRun'),
-  defineForm('nameCustodians'),
-  defineForm('recordAcquisition', { checks: [readTodayAsNow, takeGrantsOffTotal] }),
-  defineForm('recordAssetCost', { checks: [readTodayAsNow] }),
+  defineForm('moveMaintenance', { replacesRecord: true }),
+  defineForm('moveRun', { replacesRecord: true }),
+  defineForm('nameCustodians', { replacesRecord: true }),
+  defineForm('recordAcquisition', {
+    checks: [leaveOutUnchangedDay, takeGrantsOffTotal],
+    questions: [showCorrection, askAboutPlannedPrice],
+    replacesRecord: true,
+  }),
+  defineForm('recordAssetCost', { checks: [leaveOutUnchangedDay], questions: [showCorrection] }),
   defineForm('recordHandOver'),
   defineForm('recordMeterReading'),
   defineForm('recordReturn'),
@@ -41,8 +47,8 @@ export const sharedAssetForms = [
   defineForm('retireAsset'),
   defineForm('scheduleMaintenance'),
   defineForm('scheduleRun'),
-  defineForm('setMaintenancePlan'),
-  defineForm('setTariff', { questions: [askAboutTariff] }),
+  defineForm('setMaintenancePlan', { replacesRecord: true }),
+  defineForm('setTariff', { questions: [askAboutTariff], replacesRecord: true }),
   defineForm('transferShare'),
   defineForm('voidAssetCost'),
   defineForm('withdrawDamageReport'),

@@ -1,11 +1,12 @@
 import { maySend } from '../../api/mutations';
-import { Badge, MoreActions, Notice, PageHeader, Steps, Tabs } from '../../components';
+import { Badge, Notice, PageHeader, ReasonField, Steps, Tabs, type Some } from '../../components';
 import { isStaff, isViewer, useVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { OutOfService } from './downtime';
 import { priceWaits } from './steps';
 import { memberRateInWords } from './tariff';
 import { useAssetVisit } from './asset-visit';
+import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 
 const tones = {
   PROPOSED: undefined,
@@ -15,14 +16,20 @@ const tones = {
   AVAILABLE: 'good',
   OUT_OF_SERVICE: 'bad',
   RETIRED: undefined,
+  CALLED_OFF: undefined,
 } as const;
 
-interface Phased extends Pick<Asset, 'phase'> {
+interface Phased extends Pick<Asset, 'phase' | 'acquisition'> {
   readonly fundings: readonly { readonly outcome: string | null }[];
 }
 
+/** Whether it was given up before it was acquired. */
+export const isCalledOff = ({ phase, acquisition }: Phased): boolean => phase === 'RETIRED' && !acquisition;
+
 /** The phase that people see. The API's stays `FUNDING` after the funding has ended. */
-export function getPhase({ phase, fundings }: Phased): keyof typeof tones {
+export function getPhase(asset: Phased): keyof typeof tones {
+  if (isCalledOff(asset)) return 'CALLED_OFF';
+  const { phase, fundings } = asset;
   const outcome = fundings.at(-1)?.outcome;
   if (phase !== 'FUNDING' || !outcome) return phase;
   return outcome === 'REACHED' ? 'FUNDED' : 'PROPOSED';
@@ -38,20 +45,33 @@ export const isBeingSetUp = ({ phase }: Asset): boolean => ['PROPOSED', 'FUNDING
 export function Header({ asset }: AssetProps) {
   const visit = useAssetVisit();
   const { t, linkTo, who } = visit;
-  const { id, title, phase, fundings, custodians } = asset;
+  const { id, title, phase, custodians } = asset;
 
-  const tab = (name: 'finances' | 'upkeep' | 'runs' | 'funding' | 'settings') => ({
+  const tab = (name: 'uses' | 'finances' | 'upkeep' | 'runs' | 'funding' | 'settings') => ({
     href: linkTo('equipment', id, name),
     label: t(`equipment.tabs.${name}`),
   });
   const isOfficer = isStaff(visit);
   const looksAfterIt = isOfficer || custodians.some((one) => isViewer(who, one));
-  const isSetUp = !isBeingSetUp(asset);
+  const isSetUp = !isBeingSetUp(asset) && !isCalledOff(asset);
+  const callOff: Some<RowForm> = [
+    maySend(asset, 'callOffAsset') && {
+      ...mendingWords(visit, 'callOff', title),
+      mutation: 'callOffAsset',
+      note: t('equipment.callOffHelp'),
+      values: { assetId: id },
+      fields: <ReasonField />,
+    },
+  ];
+  const hasOwners = asset.shareCapital
+    ? !isCalledOff(asset)
+    : asset.acquisition && (isOfficer || asset.fundings.length > 0);
   const tabs = [
+    looksAfterIt && isSetUp && tab('uses'),
     isOfficer && isSetUp && tab('finances'),
     looksAfterIt && isSetUp && tab('upkeep'),
-    isSetUp && asset.runs.nodes.length > 0 && tab('runs'),
-    (isSetUp || phase === 'ACQUIRED') && (isOfficer || fundings.length > 0) && tab('funding'),
+    isSetUp && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun')) && tab('runs'),
+    hasOwners && tab('funding'),
     (maySend(asset, 'changeAccessRules') || maySend(asset, 'declareHireBaseline')) && tab('settings'),
   ];
   // The index among the steps below: 0 while money is raised, 1 for the purchase, and 2 for the price of use.
@@ -62,16 +82,17 @@ export function Header({ asset }: AssetProps) {
         back={[linkTo('equipment'), t('equipment.title')]}
         title={title}
         badge={<PhaseBadge of={asset} />}
-        actions={<MoreActions of={asset} />}
+        actions={<FormLinks row={asset} forms={callOff} />}
         note={memberRateInWords(visit, asset)}
       />
-      {!isSetUp && (
+      <OpenedForm rows={[asset]} formsOf={() => callOff} />
+      {isBeingSetUp(asset) && (
         <Steps
           steps={Object.values(t.labels('equipment.stages', ['funding', 'purchase', 'price', 'use']))}
           current={stage}
         />
       )}
-      <OutOfService asset={asset} />
+      {!isCalledOff(asset) && <OutOfService asset={asset} />}
       {asset.maintenancePlan?.due && <Notice tone="bad" title={t('equipment.maintenanceDue')} />}
       {tabs.some(Boolean) && (
         <Tabs

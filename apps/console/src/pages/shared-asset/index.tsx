@@ -3,8 +3,8 @@ import { graphql } from '../../api/graphql';
 import { EmptyState, LinkButton, Table } from '../../components';
 import { addMachine } from './add';
 import { asset } from './asset';
-import { PhaseBadge, getPhase } from './header';
-import { isCoordinator, type MemberVisit } from '../../visit';
+import { PhaseBadge, getPhase, isCalledOff } from './header';
+import { isCoordinator, isStaff, type MemberVisit } from '../../visit';
 import { memberRateInWords } from './tariff';
 import { withHeader } from '../../parts/page-content';
 import { route, forCoordinators } from '../../page';
@@ -22,6 +22,9 @@ const document = graphql(`
         title
         phase
         meterUnit
+        acquisition {
+          acquiredAt
+        }
         fundings {
           outcome
         }
@@ -43,7 +46,8 @@ export const equipment = route({ '': assetList, new: forCoordinators(addMachine)
 
 async function assetList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const rows = await loadAll(async (after) => (await visit.query(document, { after })).sharedAssets);
+  const assets = await loadAll(async (after) => (await visit.query(document, { after })).sharedAssets);
+  const rows = assets.filter((listed) => isStaff(visit) || !isCalledOff(listed));
   const title = t('equipment.title');
   const add = isCoordinator(visit) && (
     <LinkButton href={linkTo('equipment', 'new')} look="primary" icon="add">

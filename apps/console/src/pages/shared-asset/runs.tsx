@@ -1,117 +1,58 @@
-import { graphql, type ResultField } from '../../api/graphql';
-import { maySend } from '../../api/mutations';
-import { EmptyState, LinkButton, loadPage, Row, Table } from '../../components';
-import { PartLink } from '../../parts/funding/part-link';
-import type { Asset } from './asset.query';
+import { EmptyState, loadPage, Table } from '../../components';
+import { FormLinks, isOpened, linksColumn, OpenedForm } from '../../parts/corrections/row-forms';
 import type { MemberVisit } from '../../visit';
-
-const document = graphql(`
-  query JointRuns($id: ID!, $first: Int!, $after: String) {
-    sharedAsset(id: $id) {
-      runs(first: $first, after: $after) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          id
-          title
-          start
-          end
-          status
-          capacity {
-            value
-            unit
-          }
-          joined {
-            value
-            unit
-          }
-          estimatedCost {
-            amount
-            currency
-          }
-          parts {
-            enterprise {
-              id
-            }
-            quantity {
-              value
-              unit
-            }
-          }
-        }
-      }
-    }
-  }
-`);
-
-type Run = ResultField<typeof document, 'sharedAsset'>['runs']['nodes'][number];
+import type { Asset } from './asset.query';
+import { findOwnPart, memberForms, officerForms, scheduleForm } from './run-forms';
+import { runsDocument, type Run } from './runs.query';
+import { suppliersFor } from './set-up';
 
 const tones = { JOINING: 'wait', READY: 'good', COMPLETED: undefined, CANCELLED: undefined } as const;
 
 /** The runs in which several members use the asset together and share the cost. */
 export async function runsTab(visit: MemberVisit, asset: Asset) {
-  const { t, format, firm, linkTo } = visit;
+  const { t, format, firm } = visit;
   const { id } = asset;
   const rows = await loadPage(
     visit,
-    async ({ first, after }) => (await visit.query(document, { id, first, after })).sharedAsset?.runs,
+    async ({ first, after }) => (await visit.query(runsDocument, { id, first, after })).sharedAsset?.runs,
   );
-  const ownPart = ({ parts }: Run) => firm && parts.find(({ enterprise }) => enterprise?.id === firm.id);
-  const maySchedule = maySend(asset, 'scheduleRun');
-  const commandsOn = (run: Run) => {
-    if (firm) return run.status === 'JOINING' ? ([ownPart(run) ? 'leaveRun' : 'joinRun'] as const) : [];
-    const byStatus = {
-      JOINING: ['cancelRun'],
-      READY: ['completeRun', 'cancelRun'],
-      COMPLETED: ['correctRunCost'],
-      CANCELLED: [],
-    } as const;
-    return maySchedule ? byStatus[run.status] : [];
-  };
+  const suppliers = isOpened(visit, 'completeRun') ? await suppliersFor(visit) : undefined;
+  const scheduling = [scheduleForm(visit, asset)];
+  const formsOf = (run: Run) =>
+    firm ? memberForms(visit, asset, run) : officerForms(visit, asset, run, suppliers?.nodes);
   return (
-    <Table
-      title={t('equipment.tabs.runs')}
-      action={
-        maySchedule && <LinkButton href={linkTo('actions', id, 'scheduleRun')}>{t('command.scheduleRun')}</LinkButton>
-      }
-      rows={rows}
-      empty={
-        <EmptyState icon="people" title={t('equipment.runs.none')}>
-          {t('equipment.runs.help')}
-        </EmptyState>
-      }
-      columns={{
-        title: {
-          label: t('common.name'),
-          value: 'title',
-          note: (run) => `${format.shortDay(run.start)}, ${format.span(run)}`,
-        },
-        status: {
-          label: t('funding.status'),
-          cell: ({ status }) => t(`equipment.runs.${status}`),
-          tone: ({ status }) => tones[status],
-          place: 'key',
-        },
-        own: firm && { label: firm.name, value: (run) => ownPart(run)?.quantity },
-        joined: !firm && { label: t('equipment.runs.joined'), value: 'joined' },
-        capacity: { label: t('equipment.runs.capacity'), value: 'capacity' },
-        cost: { label: t('equipment.runs.estimate'), value: 'estimatedCost' },
-        actions: {
-          label: t('equipment.booking.actions'),
-          cell: (run) => (
-            <Row>
-              {commandsOn(run).map((command) => (
-                <PartLink actionId={id} command={command} part={{ runId: run.id }}>
-                  {t(`command.${command}`)}
-                </PartLink>
-              ))}
-            </Row>
-          ),
-          place: 'end',
-        },
-      }}
-    />
+    <>
+      <OpenedForm rows={[asset]} formsOf={() => scheduling} />
+      <OpenedForm rows={rows.nodes} formsOf={formsOf} />
+      <Table
+        title={t('equipment.tabs.runs')}
+        action={<FormLinks row={asset} forms={scheduling} />}
+        rows={rows}
+        empty={
+          <EmptyState icon="people" title={t('equipment.runs.none')}>
+            {t('equipment.runs.help')}
+          </EmptyState>
+        }
+        columns={{
+          title: {
+            label: t('common.name'),
+            value: 'title',
+            note: (run) => `${format.shortDay(run.start)}, ${format.span(run)}`,
+          },
+          status: {
+            label: t('funding.status'),
+            cell: ({ status }) => t(`equipment.runs.${status}`),
+            tone: ({ status }) => tones[status],
+            place: 'key',
+          },
+          own: firm && { label: firm.name, value: (run) => findOwnPart(visit, run)?.quantity },
+          joined: !firm && { label: t('equipment.runs.joined'), value: 'joined' },
+          capacity: { label: t('equipment.runs.capacity'), value: 'capacity' },
+          cost: { label: t('equipment.runs.estimate'), value: 'estimatedCost' },
+          actual: rows.nodes.some(({ cost }) => cost) && { label: t('funding.cost'), value: 'cost' },
+          actions: linksColumn(visit, rows.nodes, formsOf),
+        }}
+      />
+    </>
   );
 }

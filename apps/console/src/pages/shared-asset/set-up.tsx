@@ -1,17 +1,24 @@
 // How an asset is paid for and made ready, and what can be changed later.
-import { graphql, type ResultField } from '../../api/graphql';
-import { Card, Columns, Facts, Notice, Stack, Table } from '../../components';
-import { useVisit, VisitContext, type MemberVisit } from '../../visit';
+import { graphql } from '../../api/graphql';
+import { Card, CheckboxList, Columns, Notice, Stack, type Some } from '../../components';
+import { VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
-import { Contributors, Raised } from '../../parts/funding/raised';
+import { Contributors } from '../../parts/funding/contributors';
+import type { Suppliers } from '../../parts/funding/creditor';
+import { loadAdvancers } from '../../parts/funding/mending';
+import { Raised } from '../../parts/funding/raised';
 import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/steps';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { AssetSteps, isToBeBought, priceWaits, stepsBeforeService } from './steps';
-import { Prices } from './tariff';
+import { Prices } from './prices';
 import type { Asset } from './asset.query';
 import { Waiting } from '../../parts/tasks/due';
-import { nameColumn } from '../../parts/members/member-column';
+import { uniqBy } from 'es-toolkit';
+import { maySend } from '../../api/mutations';
+import { FormLinks, isOpened, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { loadPeople } from '../../parts/pickers/parties';
+import { joinWithCommas } from '../../texts/join';
 
 const suppliersDocument = graphql(`
   query SuppliersOfEquipment($search: String) {
@@ -33,20 +40,24 @@ export const suppliersFor = async (visit: MemberVisit) =>
   visit.firm ? undefined : (await visit.query(suppliersDocument, { search: searchedSupplier(visit) })).suppliers;
 
 /** The target, the pledges and the grants, with what the viewer can do about them. */
-async function fundingSection(visit: MemberVisit, asset: Asset) {
+export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers: Suppliers | undefined) {
   const { firm } = visit;
-  const funding = asset.fundings.at(-1);
   const needsMoney = isToBeBought(asset) && !isFunded(asset) && !priceWaits(asset);
   return (
     <>
       {firm && <Contribution firm={firm} action={asset} />}
-      {funding && <Raised funding={funding} />}
+      <Raised action={asset} />
       {!firm && (
         <VisitContext.Provider value={visit}>
-          <FundingSteps action={asset} members={await membersToPledgeFor(visit, asset)} needsMoney={needsMoney} />
+          <FundingSteps
+            action={asset}
+            members={await membersToPledgeFor(visit, asset)}
+            needsMoney={needsMoney}
+            suppliers={suppliers}
+          />
         </VisitContext.Provider>
       )}
-      <Contributors action={asset} />
+      <Contributors action={asset} advancers={await loadAdvancers(visit)} />
     </>
   );
 }
@@ -72,97 +83,46 @@ export async function setUpTab(visit: MemberVisit, asset: Asset) {
       )}
       <Waiting of={asset} />
       {!isMoneyFirst && ownSteps}
-      {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset)}
+      {asset.phase === 'ACQUIRED' ? <Prices asset={asset} /> : await fundingSection(visit, asset, suppliers?.nodes)}
       {isMoneyFirst && ownSteps}
     </>
   );
 }
 
-const ownershipDocument = graphql(`
-  query Ownership($id: ID!) {
-    sharedAsset(id: $id) {
-      owner {
-        kind
-        name
-        enterprise {
-          name
-        }
-      }
-      acquisition {
-        acquiredAt
-        lifeYears
-        price {
-          amount
-          currency
-        }
-        granted {
-          amount
-          currency
-        }
-      }
-      shareCapital {
-        shares
-        issued
-      }
-      shares {
-        shares
-        enterprise {
-          name
-        }
-      }
-    }
-  }
-`);
-
-/** Who paid for the asset, and who owns it. */
-export async function fundingTab(visit: MemberVisit, asset: Asset) {
-  const ownership = (await visit.query(ownershipDocument, { id: asset.id })).sharedAsset!;
-  return [<Ownership of={ownership} />, await fundingSection(visit, asset)];
-}
-
-function Ownership({ of }: { readonly of: ResultField<typeof ownershipDocument, 'sharedAsset'> }) {
-  const visit = useVisit();
+/** The prices, rules and custodians of an asset. */
+export async function settingsTab(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
-  const { owner, acquisition, shareCapital, shares } = of;
-  return (
-    <>
-      <Card title={t('equipment.ownership')}>
-        <Facts
-          of={[
-            [
-              t('equipment.owner'),
-              owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`),
-            ],
-            acquisition && [t('equipment.bought', { day: format.shortDay(acquisition.acquiredAt) }), acquisition.price],
-            acquisition?.granted && [
-              t('equipment.paidByGrants', acquisition.granted),
-              format.exact(acquisition.granted),
-            ],
-            acquisition && [t('equipment.lifeYears'), acquisition.lifeYears],
-            shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],
-          ]}
+  // The present custodians stay in the list, whatever else they are.
+  const people = isOpened(visit, 'nameCustodians') ? [...asset.custodians, ...(await loadPeople(visit))] : [];
+  const forms: Some<RowForm> = [
+    maySend(asset, 'nameCustodians') && {
+      ...mendingWords(visit, 'edit', t('equipment.custodian')),
+      mutation: 'nameCustodians',
+      values: { assetId: asset.id },
+      fields: (
+        <CheckboxList
+          name="custodians"
+          label={t('field.custodians')}
+          hint={t('equipment.custodianHelp')}
+          options={uniqBy(people, ({ id }) => id)}
+          ticked={asset.custodians}
         />
-      </Card>
-      <Table
-        id="shares"
-        name={t('common.shares')}
-        rows={shares}
-        empty={false}
-        columns={{
-          holder: nameColumn(visit),
-          shares: { label: t('common.shares'), value: 'shares', place: 'key' },
-        }}
-      />
-    </>
+      ),
+      submit: t('common.save'),
+    },
+  ];
+  return (
+    <Columns hasAside>
+      <Stack>
+        <Card title={t('equipment.custodian')} action={<FormLinks row={asset} forms={forms} />}>
+          <p>{joinWithCommas(...asset.custodians.map(format.name))}</p>
+        </Card>
+        <OpenedForm rows={[asset]} formsOf={() => forms} />
+        <AssetSteps asset={asset} also={['setTariff', 'declareHireBaseline', 'changeAccessRules', 'retireAsset']} />
+      </Stack>
+      <Stack>
+        <Prices asset={asset} />
+      </Stack>
+    </Columns>
   );
 }
-
-/** The prices and rules of an asset. */
-export const settingsTab = (_visit: MemberVisit, asset: Asset) => (
-  <Columns hasAside>
-    <Stack>
-      <AssetSteps asset={asset} also={['setTariff', 'declareHireBaseline', 'changeAccessRules', 'retireAsset']} />
-    </Stack>
-    <Prices asset={asset} />
-  </Columns>
-);

@@ -1,26 +1,15 @@
-// The meter, the maintenance and the damage of an asset.
+// The meter of an asset and its readings, beside its maintenance.
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import {
-  Badge,
-  Card,
-  Columns,
-  EmptyState,
-  Facts,
-  Figure,
-  Form,
-  Input,
-  LinkButton,
-  loadPage,
-  Row,
-  Stack,
-  Table,
-  Timeline,
-} from '../../components';
-import { PartLink } from '../../parts/funding/part-link';
+import { Card, Figure, Form, Input, loadPage, ReasonField, Table, type Some } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { maintenanceSection } from './maintenance';
+import { decidesOn } from './missed';
+import { correctableSince } from './uses';
 import type { AssetProps, Asset } from './asset.query';
 import { WhenField } from './exchanges';
-import { type MemberVisit, VisitContext } from '../../visit';
+import type { MemberVisit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 
 const readingsDocument = graphql(`
@@ -38,6 +27,7 @@ const readingsDocument = graphql(`
           reading
           booking {
             enterprise {
+              id
               name
             }
           }
@@ -47,44 +37,16 @@ const readingsDocument = graphql(`
   }
 `);
 
-const document = graphql(`
-  query Upkeep($id: ID!) {
-    sharedAsset(id: $id) {
-      maintenancePlan {
-        everyDays
-        everyUnits
-      }
-      maintenance(first: 10) {
-        nodes {
-          title
-          note
-          start
-          status
-        }
-      }
-      damages {
-        at
-        summary
-      }
-    }
-  }
-`);
-
-type Upkeep = ResultField<typeof document, 'sharedAsset'>;
-
 export async function upkeepTab(visit: MemberVisit, asset: Asset) {
-  const upkeep = (await visit.query(document, { id: asset.id })).sharedAsset!;
-  const maintenance = <Maintenance asset={asset} upkeep={upkeep} />;
+  const maintenance = await maintenanceSection(visit, asset);
   // The meter is null also for viewers who may not see it.
   if (!asset.meterUnit || asset.meter === null) return maintenance;
   return (
-    <Columns hasAside>
-      <Stack>
-        <Meter asset={asset} />
-        {await readings(visit, asset)}
-      </Stack>
-      <Stack>{maintenance}</Stack>
-    </Columns>
+    <>
+      <Meter asset={asset} />
+      {maintenance}
+      {await readings(visit, asset)}
+    </>
   );
 }
 
@@ -104,6 +66,26 @@ function Meter({ asset }: AssetProps) {
   );
 }
 
+type Reading = NonNullable<ResultField<typeof readingsDocument, 'sharedAsset'>['readings']>['nodes'][number];
+
+function correctionForm(visit: MemberVisit, asset: Asset, { id, at, reading, booking }: Reading): RowForm | false {
+  const { t, format } = visit;
+  const unit = asset.meterUnit ?? '';
+  // The reading from which later ones count is kept however old it is, unless a bill depends on it.
+  const isKept = at >= correctableSince(visit) || (!booking && reading === asset.meter);
+  if (!isKept || !decidesOn(visit, asset, booking ?? { enterprise: null })) return false;
+  const figure = {
+    label: t('equipment.meterReading', { unit }),
+    follows: booking ? t('funding.follows.reading') : undefined,
+  };
+  return {
+    ...mendingWords(visit, 'correct', format.dayAndTime(at)),
+    mutation: 'correctMeterReading',
+    values: { readingId: id },
+    fields: [<CorrectedInput name="reading" unit={unit} value={reading} {...figure} />, <ReasonField />],
+  };
+}
+
 async function readings(visit: MemberVisit, asset: Asset) {
   const { t, format } = visit;
   const { id, meterUnit } = asset;
@@ -111,89 +93,35 @@ async function readings(visit: MemberVisit, asset: Asset) {
     visit,
     async ({ first, after }) => (await visit.query(readingsDocument, { id, first, after })).sharedAsset?.readings,
   );
+  const formsOf = (reading: Reading): Some<RowForm> => [correctionForm(visit, asset, reading)];
   return (
-    <Table
-      title={t('equipment.readings')}
-      rows={rows}
-      download="readings"
-      fileUnit={meterUnit!}
-      columns={{
-        day: {
-          label: t('common.date'),
-          day: 'at',
-          cell: ({ at }) => format.shortDay(at),
-          note: ({ at }) => format.time(at),
-        },
-        occasion: {
-          label: t('equipment.occasion'),
-          value: ({ of }) => t(`equipment.occasions.${of}`),
-          note: ({ booking }) => booking?.enterprise?.name,
-        },
-        reading: {
-          label: t('equipment.meterReading', { unit: meterUnit! }),
-          value: ({ reading }) => Number(reading),
-          place: 'key',
-        },
-        actions: maySend(asset, 'recordMeterReading') && {
-          label: t('equipment.booking.actions'),
-          cell: (one) => (
-            <PartLink actionId={id} command="correctMeterReading" part={{ readingId: one.id }}>
-              {t('equipment.correct')}
-            </PartLink>
-          ),
-          place: 'end',
-        },
-      }}
-    />
-  );
-}
-
-function Maintenance({ asset, upkeep }: AssetProps & { readonly upkeep: Upkeep }) {
-  const visit = useAssetVisit();
-  const { t, format, linkTo } = visit;
-  const { maintenancePlan: plan, maintenance, damages } = upkeep;
-  const commands = (
-    ['scheduleMaintenance', 'completeMaintenance', 'setMaintenancePlan', 'reportDamage'] as const
-  ).filter((command) => maySend(asset, command));
-  const work = maintenance.nodes.map(({ title, note, start, status }) => ({
-    at: start,
-    text: (
-      <>
-        {title ?? t('equipment.costs.MAINTENANCE')}{' '}
-        <Badge tone={status === 'SCHEDULED' ? 'wait' : undefined}>{t(`equipment.work.${status}`)}</Badge>
-      </>
-    ),
-    note,
-  }));
-  const damage = (damages ?? [])
-    .slice(-10)
-    .map(({ at, summary }) => ({ at, text: t('equipment.conditions.DAMAGED'), note: summary }));
-  const entries = [...work, ...damage].sort((one, other) => other.at.localeCompare(one.at));
-  return (
-    <Card title={t('equipment.costs.MAINTENANCE')}>
-      {plan && (
-        <Facts
-          of={[
-            [t('equipment.everyDays'), plan.everyDays],
-            [
-              t('equipment.everyUnits'),
-              plan.everyUnits && `${format.number(plan.everyUnits)} ${asset.meterUnit ?? ''}`,
-            ],
-          ]}
-        />
-      )}
-      {entries.length > 0 ? (
-        <VisitContext.Provider value={visit}>
-          <Timeline entries={entries} />
-        </VisitContext.Provider>
-      ) : (
-        <EmptyState icon="settings" title={t('equipment.noMaintenance')} />
-      )}
-      <Row>
-        {commands.map((command) => (
-          <LinkButton href={linkTo('actions', asset.id, command)}>{t(`command.${command}`)}</LinkButton>
-        ))}
-      </Row>
-    </Card>
+    <>
+      <OpenedForm rows={rows.nodes} formsOf={formsOf} />
+      <Table
+        title={t('equipment.readings')}
+        rows={rows}
+        download="readings"
+        fileUnit={meterUnit!}
+        columns={{
+          day: {
+            label: t('common.date'),
+            day: 'at',
+            cell: ({ at }) => format.shortDay(at),
+            note: ({ at }) => format.time(at),
+          },
+          occasion: {
+            label: t('equipment.occasion'),
+            value: ({ of }) => t(`equipment.occasions.${of}`),
+            note: ({ booking }) => booking?.enterprise?.name,
+          },
+          reading: {
+            label: t('equipment.meterReading', { unit: meterUnit! }),
+            value: ({ reading }) => Number(reading),
+            place: 'key',
+          },
+          actions: linksColumn(visit, rows.nodes, formsOf),
+        }}
+      />
+    </>
   );
 }

@@ -1,7 +1,8 @@
 import { maySend } from '../../api/mutations';
-import { Card, Expected, Figure, Form, Input } from '../../components';
+import { Card, Figure, Form, Input } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
 import { counts, isWrittenOff, latestAmount, type Funded, type Pledge } from './query';
+import { Planned } from '../corrections/compared-figures';
 
 /** The member's contribution: the most that it may be until the funding is complete, and the exact amount afterwards. */
 export function Contribution({ firm, action }: { readonly firm: Firm; readonly action: Funded }) {
@@ -20,7 +21,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
         <Form
           mutation="pledge"
           values={values}
-          submit={t('funding.pledgeFor', { firm: firm.name })}
+          submit={ownPledge ? t('mend.correct') : t('funding.pledgeFor', { firm: firm.name })}
           look={ownPledge ? 'plain' : 'primary'}
         >
           <Input
@@ -28,20 +29,13 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
             hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
             currency={currency}
             value={ownPledge?.amount}
+            expected={null}
           />
-          {!ownPledge && (
-            <Expected
-              name="amount.amount"
-              label={t('funding.yourPledge')}
-              unit={currency}
-              figure={funding.target}
-              usualUpTo={Number(funding.target.amount)}
-            />
-          )}
+          <Planned name="amount" amount={funding.target} />
         </Form>
       )}
       {ownPledge && maySend(action, 'withdrawPledge') && (
-        <Form mutation="withdrawPledge" values={values} submit={t('funding.withdrawPledge')} look="danger" />
+        <Form mutation="withdrawPledge" values={values} submit={t('mend.withdraw')} look="danger" />
       )}
     </Card>
   );

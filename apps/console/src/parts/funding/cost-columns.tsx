@@ -1,7 +1,8 @@
-import type { Column } from '../../components';
+// What the tables of costs of assets and campaigns have in common.
+import { ReasonField, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
-import { PartLink } from './part-link';
+import { mendingWords, type RowForm } from '../corrections/row-forms';
 
 const tones = { COUNTED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
@@ -9,28 +10,40 @@ interface Cost {
   readonly id: string;
   readonly status: keyof typeof tones;
   readonly amount: Money;
+  readonly corrects: string | null;
 }
 
-/** The last columns of a table of costs. `voiding` is the command that voids one, if the viewer may send it. */
-export const costColumns = (
-  { t }: Visit,
-  actionId: string,
-  voiding: 'voidAssetCost' | 'voidCampaignCost' | false,
-): Record<string, Column<Cost> | false> => ({
+/** Leaves out the costs that a correction has replaced. The correction has their amount as `was`. */
+export function withoutReplaced<Entry extends Cost>(costs: readonly Entry[]) {
+  const amounts = new Map(costs.map(({ id, amount }) => [id, amount]));
+  const replaced = new Set(costs.flatMap(({ status, corrects }) => (status === 'COUNTED' ? corrects : [])));
+  return costs
+    .filter(({ id }) => !replaced.has(id))
+    .map((cost) => ({ ...cost, was: amounts.get(cost.corrects ?? '') }));
+}
+
+export const costColumns = ({
+  t,
+  format,
+}: Visit): Record<string, Column<Cost & { readonly was: Money | undefined }>> => ({
   status: {
     label: t('funding.status'),
     value: ({ status }) => t(`campaign.costStatuses.${status}`),
     tone: ({ status }) => tones[status],
+    note: ({ was }) => was && t('funding.inPlaceOf', { amount: format.money(was) }),
   },
   amount: { label: t('common.amount'), value: (cost) => cost.amount, place: 'key' },
-  actions: voiding && {
-    label: t('equipment.booking.actions'),
-    cell: ({ id: costId, status }) =>
-      status !== 'VOIDED' && (
-        <PartLink actionId={actionId} command={voiding} part={{ costId }}>
-          {t('funding.void')}
-        </PartLink>
-      ),
-    place: 'end',
-  },
+});
+
+export const withdrawalForm = (
+  visit: Visit,
+  mutation: 'voidAssetCost' | 'voidCampaignCost',
+  costId: string,
+  name: string,
+): RowForm => ({
+  ...mendingWords(visit, 'withdraw', name),
+  mutation,
+  note: visit.t('funding.withdrawCostHelp'),
+  values: { costId },
+  fields: <ReasonField />,
 });

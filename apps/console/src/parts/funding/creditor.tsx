@@ -1,12 +1,29 @@
 import { Input } from '../../components';
 import { useVisit } from '../../visit';
+import type { Named } from '../pickers/parties';
 
-export type Suppliers = readonly { readonly id: string; readonly name: string | null; readonly status: string }[];
+export type Suppliers = readonly (Named & { readonly status: string })[];
+
+interface SuppliersProps {
+  readonly suppliers: Suppliers | undefined;
+  /** The supplier of a cost that is corrected. It stays in the list, even if it is no longer active. */
+  readonly recorded?: Named | null | undefined;
+}
+
+const listActive = (suppliers: Suppliers = []) => suppliers.filter(({ status }) => status === 'ACTIVE');
 
 /** Asks which supplier is owed a cost. Without one, the association has paid it itself. */
-export function CreditorField({ suppliers = [] }: { readonly suppliers: Suppliers | undefined }) {
+export function CreditorField({ suppliers, recorded }: SuppliersProps) {
   const { t } = useVisit();
-  const active = suppliers.filter(({ status }) => status === 'ACTIVE');
-  if (active.length === 0) return null;
-  return <Input name="supplierId" label={t('common.owedTo')} options={active} blank={t('funding.noSupplier')} />;
+  const options = [...(recorded ? [recorded] : []), ...listActive(suppliers).filter(({ id }) => id !== recorded?.id)];
+  if (options.length === 0) return null;
+  const blank = t('funding.noSupplier');
+  return <Input name="supplierId" label={t('common.owedTo')} options={options} blank={blank} value={recorded?.id} />;
+}
+
+/** A grantor that is on the list of suppliers owes the grant on its account, and somebody can advance it. */
+export function GrantorField({ suppliers }: SuppliersProps) {
+  const { t } = useVisit();
+  const options = listActive(suppliers);
+  return options.length > 0 ? <Input name="grantorId" options={options} blank={t('funding.noSupplier')} /> : null;
 }

@@ -1,18 +1,19 @@
 import { defineForm } from '../../forms/define-form';
+import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
 
 export const fundingForms = [
-  defineForm('agreeOnSharing'),
+  defineForm('agreeOnSharing', { replacesRecord: true }),
   defineForm('bridgeGrant'),
   defineForm('cancelFunding'),
   defineForm('closeFunding'),
   defineForm('correctFundingTarget'),
-  defineForm('correctGrant'),
-  defineForm('correctPledge'),
+  defineForm('correctGrant', { questions: [showCorrection], replacesRecord: true }),
+  defineForm('correctPledge', { questions: [showCorrection] }),
   defineForm('moveFundingDeadline'),
   defineForm('openFunding'),
-  defineForm('pledge'),
+  defineForm('pledge', { questions: [askAboveTarget] }),
   defineForm('proposeDistribution'),
-  defineForm('recordGrant'),
+  defineForm('recordGrant', { questions: [askAboveTarget] }),
   defineForm('withdrawGrant'),
   defineForm('withdrawPledge'),
 ];

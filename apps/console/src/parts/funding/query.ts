@@ -1,6 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { isAboveZero } from '../money/amounts';
+import type { WithViewerActions } from './rights';
 
 /**
  * Money that members and others give for a joint action. A member pledges an `amount`. Once the target is reached, a part
@@ -24,6 +25,7 @@ export const fundingFields = graphql(`
       currency
     }
     pledges {
+      id
       status
       dueAt
       enterprise {
@@ -51,6 +53,14 @@ export const fundingFields = graphql(`
     grants {
       id
       grantor
+      goesBack
+      isPaid
+      party {
+        id
+      }
+      bridge {
+        id
+      }
       borne {
         amount
         currency
@@ -64,14 +74,14 @@ export const fundingFields = graphql(`
 `);
 
 export type Funding = ResultOf<typeof fundingFields>;
+export type Grant = Funding['grants'][number];
 export type Pledge = Funding['pledges'][number];
 
-/** The campaign or the asset that the money is for. */
-export interface Funded {
+/** The campaign, the asset or the consortium that the money is for. */
+export interface Funded extends WithViewerActions {
   readonly id: string;
   readonly currency: string;
   readonly fundings: readonly Funding[];
-  readonly viewerActions: readonly { readonly command: string; readonly refusal: object | null }[];
 }
 
 /**

@@ -5,6 +5,10 @@ import type { Named } from '../pickers/parties';
 import { NextSteps } from '../tasks/next-steps';
 import { membersByName } from '../pickers/members-by-name';
 import type { Funded } from './query';
+import { Planned } from '../corrections/compared-figures';
+import { GrantorField, type Suppliers } from './creditor';
+import { RepaymentField } from './mending';
+import { isOpened } from '../corrections/row-forms';
 
 /** Whether the latest funding has no outcome yet. */
 export const isOpen = ({ fundings }: Pick<Funded, 'fundings'>): boolean => fundings.at(-1)?.outcome === null;
@@ -22,15 +26,18 @@ interface FundingStepsProps {
   readonly members: readonly Named[];
   /** Whether asking for money is the next step. */
   readonly needsMoney: boolean;
+  readonly suppliers?: Suppliers | undefined;
   /** The target that is suggested. */
   readonly target?: string | undefined;
 }
 
 /** What officers do to raise money: set a target, enter pledges from paper and grants, and ask for payment. */
-export function FundingSteps({ action, members, needsMoney, target }: FundingStepsProps) {
-  const { t, format } = useVisit();
+export function FundingSteps({ action, members, needsMoney, target, suppliers }: FundingStepsProps) {
+  const visit = useVisit();
+  const { t, format } = visit;
   const { currency } = action;
-  const amount = <Input name="amount" currency={currency} />;
+  const planned = action.fundings.at(-1)?.target;
+  const amount = [<Input name="amount" currency={currency} />, planned && <Planned name="amount" amount={planned} />];
   const deadline = format.fieldInDays(14);
   const fields = {
     openFunding: (
@@ -51,13 +58,8 @@ export function FundingSteps({ action, members, needsMoney, target }: FundingSte
       <>
         <Input name="grantor" label={t('funding.grantor')} />
         {amount}
-        <Input
-          name="goesBack"
-          type="radio"
-          label={t('funding.goesBack')}
-          value="FIRST"
-          options={t.labels('funding.repayments', ['FIRST', 'ALIKE', 'NEVER'])}
-        />
+        <RepaymentField value="FIRST" />
+        <GrantorField suppliers={suppliers} />
         <Input name="evidence" label={t('funding.grantLetter')} />
       </>
     ),
@@ -66,7 +68,8 @@ export function FundingSteps({ action, members, needsMoney, target }: FundingSte
   const isRaising = isOpen(action);
   const next = { openFunding: needsMoney && may('openFunding'), closeFunding: isRaising && may('closeFunding') };
   const also = {
-    pledge: members.length > 0,
+    // The correction of a pledge has the same mutation, and its refusal would show in both forms.
+    pledge: members.length > 0 && !isOpened(visit, 'pledge'),
     recordGrant: may('recordGrant'),
     openFunding: !needsMoney && may('openFunding'),
   };

@@ -4,7 +4,7 @@ import { loadAll, type Connection } from '../../api/all';
 import { EmptyState, LinkButton, Table, type IconName } from '../../components';
 import type { PageContent } from '../../frame';
 import type { StageProgress } from './progress';
-import { mayPropose, type MemberVisit } from '../../visit';
+import { mayPropose, type MemberVisit, isStaff } from '../../visit';
 import { PeriodForm, readPeriod } from '../pickers/period';
 import { withHeader } from '../page-content';
 
@@ -13,6 +13,8 @@ interface Listed {
   readonly title: string;
   readonly stage: string;
   readonly isOver: boolean;
+  /** Set if it was called off before it bound anybody. Only officers see it then. */
+  readonly isCalledOff?: boolean;
   readonly openedAt?: string;
   readonly supplier?: string | null | undefined;
   readonly dueAt?: StageProgress['dueAt'];
@@ -44,7 +46,7 @@ export const jointActionList =
       visit,
       kind,
       icon,
-      all.map((one) => describe(one, visit)),
+      all.map((one) => describe(one, visit)).filter(({ isCalledOff }) => !isCalledOff || isStaff(visit)),
     );
   };
 

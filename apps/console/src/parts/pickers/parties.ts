@@ -64,7 +64,7 @@ export const loadActiveSuppliers = async (visit: MemberVisit): Promise<Named[]> 
   (await loadSuppliers(visit)).filter(({ status }) => status === 'ACTIVE');
 
 /** Officers, and the people who act for members. */
-async function people(visit: MemberVisit): Promise<Named[]> {
+export async function loadPeople(visit: MemberVisit): Promise<Named[]> {
   const officers: (Named | null)[] = [];
   const firms = await loadAll(async (after) => {
     const { association, enterprises } = await visit.query(peopleDocument, { after });
@@ -88,5 +88,5 @@ export const parties: Readonly<Record<string, (visit: MemberVisit) => Promise<Na
   grantorId: loadActiveSuppliers,
   supplierId: loadActiveSuppliers,
   partyId: async (visit) => [...(await loadMembers(visit)), ...(await loadActiveSuppliers(visit))],
-  custodians: people,
+  custodians: loadPeople,
 };

@@ -9,6 +9,7 @@ import { areValidAmounts } from '../../parts/amounts';
 import { notInOwnMatter } from '../../parts/another-person';
 import { memberCampaignCommand, campaignCommand, type CampaignRule } from './budget';
 import { refusal } from './refusals';
+import type { Campaign } from './state';
 
 export const ReportCampaignSales = memberCampaignCommand({
   type: 'ReportCampaignSales',

@@ -1,0 +1,103 @@
+// The running costs of an asset, with the forms that record and mend them.
+import { maySend } from '../../api/mutations';
+import { EmptyState, FoldedForm, Input, Table, type Some } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { isOpened, linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { costColumns, withdrawalForm, withoutReplaced } from '../../parts/funding/cost-columns';
+import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
+import { useVisit } from '../../visit';
+import type { AssetProps } from './asset.query';
+import { DayField } from './day-field';
+import type { Cost } from './finances.query';
+
+interface CostProps extends AssetProps {
+  readonly suppliers: Suppliers | undefined;
+}
+
+const statusOf = ({ voidedAt, awaitsApproval }: Cost) => (voidedAt ? 'VOIDED' : awaitsApproval ? 'WAITING' : 'COUNTED');
+
+export function Costs({ asset, costs, suppliers }: CostProps & { readonly costs: readonly Cost[] }) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const rows = withoutReplaced(costs.map((cost) => ({ ...cost, status: statusOf(cost) }) as const));
+  const formsOf = (cost: Cost): Some<RowForm> => {
+    if (cost.voidedAt || !maySend(asset, 'recordAssetCost')) return [];
+    const name = `${t(`equipment.costs.${cost.category}`)}, ${format.money(cost.amount)}`;
+    const values = { assetId: asset.id, corrects: cost.id };
+    const fields = <CostFields asset={asset} suppliers={suppliers} wrong={cost} />;
+    return [
+      {
+        ...mendingWords(visit, 'correct', name),
+        mutation: 'recordAssetCost',
+        values,
+        fields,
+        done: t('funding.costCorrected'),
+      },
+      withdrawalForm(visit, 'voidAssetCost', cost.id, name),
+    ];
+  };
+  return (
+    <>
+      <OpenedForm rows={rows} formsOf={formsOf} />
+      <Table
+        title={t('equipment.runningCosts')}
+        rows={rows}
+        hasSearch={rows.length > 10}
+        download="costs"
+        empty={<EmptyState icon="money" title={t('equipment.noCosts')} />}
+        columns={{
+          category: {
+            label: t('funding.cost'),
+            value: ({ category }) => t(`equipment.costs.${category}`),
+            note: ({ supplier }) => supplier?.name,
+          },
+          day: { label: t('common.date'), day: 'incurredAt' },
+          ...costColumns(visit),
+          actions: linksColumn(visit, rows, formsOf),
+        }}
+      />
+    </>
+  );
+}
+
+export function RecordCost({ asset, suppliers }: CostProps) {
+  const visit = useVisit();
+  const { t } = visit;
+  // A refused correction would show in this form too.
+  if (!maySend(asset, 'recordAssetCost') || isOpened(visit, 'recordAssetCost')) return null;
+  return (
+    <FoldedForm
+      title={t('equipment.recordCost')}
+      mutation="recordAssetCost"
+      values={{ assetId: asset.id }}
+      submit={t('step.recordCampaignCost.submit')}
+    >
+      <CostFields asset={asset} suppliers={suppliers} />
+    </FoldedForm>
+  );
+}
+
+function CostFields({ asset: { currency }, suppliers, wrong }: CostProps & { readonly wrong?: Cost }) {
+  const { t } = useVisit();
+  const categories = t.labels('equipment.costs', ['ENERGY', 'MAINTENANCE', 'OPERATOR', 'RENT', 'INSURANCE', 'OTHER']);
+  return (
+    <>
+      <Input name="category" label={t('common.type')} options={categories} value={wrong?.category} />
+      {wrong ? (
+        <CorrectedInput name="amount" currency={currency} value={wrong.amount} follows={t('funding.follows.cost')} />
+      ) : (
+        <Input name="amount" currency={currency} />
+      )}
+      <DayField recordedAt={wrong?.incurredAt} />
+      <Input
+        name="variable"
+        type="radio"
+        label={t('equipment.variable')}
+        value={String(wrong?.variable ?? true)}
+        options={{ true: t('equipment.isVariable'), false: t('equipment.isFixed') }}
+      />
+      <CreditorField suppliers={suppliers} recorded={wrong?.supplier} />
+      <Input name="evidence" label={t('funding.invoice')} />
+    </>
+  );
+}

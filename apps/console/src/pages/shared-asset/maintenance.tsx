@@ -1,0 +1,67 @@
+// The maintenance plan of an asset, what was done and is scheduled, and its damage.
+import { sortBy } from 'es-toolkit';
+import { Card, EmptyState, Facts, Table } from '../../components';
+import { FormLinks, linksColumn, OpenedForm } from '../../parts/corrections/row-forms';
+import type { MemberVisit } from '../../visit';
+import type { Asset } from './asset.query';
+import { damageForms, upkeepForms, workForms } from './maintenance-forms';
+import { upkeepDocument, type Upkeep } from './maintenance.query';
+
+/** The latest first. */
+function listEntries(visit: MemberVisit, asset: Asset, upkeep: Upkeep) {
+  const { t } = visit;
+  const work = upkeep.maintenance.nodes.map((entry) => ({
+    id: entry.id,
+    at: entry.completedAt ?? entry.start,
+    name: entry.title ?? t('equipment.costs.MAINTENANCE'),
+    note: entry.status === 'SCHEDULED' ? visit.format.span(entry) : entry.note,
+    status: t(`equipment.work.${entry.status}`),
+    isDue: entry.status === 'SCHEDULED',
+    forms: workForms(visit, asset, upkeep, entry),
+  }));
+  const damage = (upkeep.damages ?? []).slice(-30).map(({ id, at, summary }) => {
+    const status = t('equipment.conditions.DAMAGED');
+    const name = summary ?? status;
+    return { id, at, name, note: null, status, isDue: false, forms: damageForms(visit, asset, id, name) };
+  });
+  return sortBy([...work, ...damage], ['at']).toReversed();
+}
+
+export async function maintenanceSection(visit: MemberVisit, asset: Asset) {
+  const { t, format } = visit;
+  const upkeep = (await visit.query(upkeepDocument, { id: asset.id })).sharedAsset;
+  if (!upkeep) return null;
+  const { everyDays, everyUnits } = upkeep.maintenancePlan ?? {};
+  const [rows, forms] = [listEntries(visit, asset, upkeep), upkeepForms(visit, asset, upkeep)];
+  return (
+    <>
+      <Card title={t('equipment.costs.MAINTENANCE')}>
+        <Facts
+          of={[
+            [t('equipment.everyDays'), everyDays],
+            [t('equipment.everyUnits'), everyUnits && `${format.number(everyUnits)} ${asset.meterUnit ?? ''}`],
+          ]}
+        />
+        <FormLinks row={asset} forms={forms} />
+      </Card>
+      <OpenedForm rows={[{ id: asset.id, forms }, ...rows]} formsOf={(row) => row.forms} />
+      <Table
+        id="maintenance"
+        name={t('equipment.costs.MAINTENANCE')}
+        rows={rows}
+        empty={<EmptyState icon="settings" title={t('equipment.noMaintenance')} />}
+        columns={{
+          name: { label: t('common.name'), value: 'name', note: ({ note }) => note },
+          day: { label: t('common.date'), day: 'at', cell: ({ at }) => format.shortDay(at) },
+          status: {
+            label: t('funding.status'),
+            value: 'status',
+            tone: ({ isDue }) => (isDue ? 'wait' : undefined),
+            place: 'key',
+          },
+          actions: linksColumn(visit, rows, (row) => row.forms),
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,93 @@
+// What using an asset costs, and the hire price that this is compared with.
+import { maySend } from '../../api/mutations';
+import { Card, Facts, Hidden, Input, type Some } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import type { Money } from '../../texts/formatter';
+import { useVisit } from '../../visit';
+import type { Asset, AssetProps } from './asset.query';
+import { BasisInput, fees, findCurrent, memberRateInWords, rateInWords, type Per } from './tariff';
+
+type HirePrice = Asset['hireBaselines'][number];
+
+/** The price in force, and a later one that waits for a verifier. */
+function listHirePrices({ hireBaselines }: Asset): HirePrice[] {
+  const verified = hireBaselines.findLast(({ verifiedAt, isReplaced }) => verifiedAt && !isReplaced);
+  return hireBaselines.filter((hire) => hire === verified || (hire === hireBaselines.at(-1) && !hire.verifiedAt));
+}
+
+/** What use costs now, the price that comes next, and the price of hiring elsewhere. */
+export function Prices({ asset }: AssetProps) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  const [tariff, hirePrices] = [findCurrent(asset.tariffs, format.now), listHirePrices(asset)];
+  const rate = (amount: Money, per: Per) => rateInWords(visit, asset, amount, per);
+  const coming = asset.tariffs.filter(({ startsAt }) => startsAt > format.now);
+  const formsOf = (hire: HirePrice): Some<RowForm> => [
+    hire.verifiedAt &&
+      hire.basis === 'HIRE_RATE' &&
+      maySend(asset, 'declareHireBaseline') && {
+        ...mendingWords(visit, 'correct', t('equipment.prices.hire')),
+        mutation: 'declareHireBaseline',
+        values: { assetId: asset.id, corrects: hire.id },
+        fields: <HirePriceFields asset={asset} wrong={hire} />,
+      },
+  ];
+  const describeHire = (hire: HirePrice) => (
+    <>
+      {rate(hire.rate, hire.per)} {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
+      <FormLinks row={hire} forms={formsOf(hire)} />
+    </>
+  );
+  return (
+    <>
+      <Card title={t('equipment.prices.title')}>
+        <Facts
+          of={[
+            [t('equipment.prices.member'), memberRateInWords(visit, asset) ?? t('equipment.prices.free')],
+            tariff && asset.rules.nonMembers && [t('equipment.prices.nonMember'), rate(tariff.nonMember, tariff.basis)],
+            ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name]] as const),
+            ...coming.map(
+              ({ startsAt, member, basis }) =>
+                [t('equipment.priceFrom', { day: format.shortDay(startsAt) }), rate(member, basis)] as const,
+            ),
+            ...hirePrices.map(
+              (hire) =>
+                [
+                  t(hire.verifiedAt ? 'equipment.prices.hire' : 'equipment.prices.hireUnverified'),
+                  describeHire(hire),
+                ] as const,
+            ),
+          ]}
+        />
+      </Card>
+      <OpenedForm rows={hirePrices} formsOf={formsOf} />
+    </>
+  );
+}
+
+/** What hiring such an asset costs elsewhere. Members' savings are measured against it. */
+export function HirePriceFields({ asset, wrong }: AssetProps & { readonly wrong?: HirePrice }) {
+  const { t, format } = useVisit();
+  const { currency, tariffs } = asset;
+  const rate = { name: 'rate', label: t('equipment.hire.rate', { currency }), currency };
+  return (
+    <>
+      <Hidden values={{ basis: 'HIRE_RATE' }} />
+      {wrong ? (
+        <CorrectedInput {...rate} value={wrong.rate} follows={t('funding.follows.hirePrice')} />
+      ) : (
+        <Input {...rate} expected={tariffs.at(-1)?.member} required />
+      )}
+      <BasisInput name="per" asset={asset} value={wrong?.per} />
+      <Input name="source" label={t('equipment.hire.source')} value={wrong?.source} />
+      <Input name="quotedAt" day="start" label={t('equipment.hire.quotedAt')} value={wrong?.quotedAt ?? format.now} />
+      {wrong ? (
+        <EarlierPaper of={wrong.evidence} label={t('equipment.hire.quote')} />
+      ) : (
+        <Input name="evidence" label={t('equipment.hire.quote')} required />
+      )}
+    </>
+  );
+}

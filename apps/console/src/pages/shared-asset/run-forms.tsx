@@ -1,0 +1,141 @@
+// The forms that schedule, join, complete and mend a joint run.
+import { maySend } from '../../api/mutations';
+import { CheckboxList, Input, Row, type Some } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
+import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
+import { hasRightTo } from '../../parts/funding/rights';
+import { useVisit, type MemberVisit } from '../../visit';
+import type { Asset, AssetProps } from './asset.query';
+import { WhenField } from './exchanges';
+import type { Run } from './runs.query';
+import { SlotFields } from './slot-fields';
+
+export const findOwnPart = ({ firm }: MemberVisit, { parts }: Run) =>
+  firm && parts.find(({ enterprise }) => enterprise?.id === firm.id);
+
+export const scheduleForm = ({ t }: MemberVisit, asset: Asset): RowForm | false =>
+  maySend(asset, 'scheduleRun') && {
+    mutation: 'scheduleRun',
+    label: t('equipment.runs.schedule'),
+    title: t('equipment.runs.schedule'),
+    note: t('equipment.runs.help'),
+    values: { assetId: asset.id },
+    submit: t('common.save'),
+    fields: (
+      <>
+        <Input name="title" label={t('equipment.upkeep.work')} />
+        <SlotFields asset={asset} />
+        <Input name="joiningEndsAt" />
+        <Row>
+          <Input name="capacity" unitFrom="capacity.unit" />
+          <Input name="capacity.unit" size={8} />
+        </Row>
+        <Input name="minimum" hint={t('equipment.runs.minimumHelp')} unitFrom="capacity.unit" />
+        <Input
+          name="estimatedCost"
+          label={`${t('equipment.runs.estimate')} (${asset.currency})`}
+          currency={asset.currency}
+        />
+        <Input
+          name="sharing"
+          type="radio"
+          options={{ PROPORTIONAL: t('choice.PROPORTIONAL'), EQUAL: t('equipment.runs.equally') }}
+          required
+        />
+      </>
+    ),
+  };
+
+export function memberForms(visit: MemberVisit, asset: Asset, run: Run): Some<RowForm> {
+  const { t, firm } = visit;
+  if (!firm || run.status !== 'JOINING' || !maySend(asset, 'requestBooking')) return [];
+  const {
+    title,
+    capacity: { unit },
+  } = run;
+  const part = findOwnPart(visit, run);
+  const values = { runId: run.id, enterpriseId: firm.id };
+  const fields = (
+    <Input
+      name="quantity"
+      label={t('equipment.runs.quantity', { unit })}
+      unit={unit}
+      value={part?.quantity}
+      expected={null}
+    />
+  );
+  const words = part ? mendingWords(visit, 'correct', title) : { label: t('equipment.runs.join'), title };
+  return [
+    { ...words, mutation: 'joinRun', values, fields },
+    part && { ...mendingWords(visit, 'withdraw', title), mutation: 'leaveRun', values },
+  ];
+}
+
+export function officerForms(
+  visit: MemberVisit,
+  asset: Asset,
+  run: Run,
+  suppliers: Suppliers | undefined,
+): Some<RowForm> {
+  const { t, format } = visit;
+  const { title, status, start, cost } = run;
+  const values = { runId: run.id };
+  if (status === 'COMPLETED') {
+    const figure = { name: 'cost', currency: asset.currency };
+    // A cost that waits for approval is not shown yet.
+    const fields = cost ? (
+      <CorrectedInput {...figure} value={cost} follows={t('funding.follows.runCost')} />
+    ) : (
+      <Input {...figure} expected={run.estimatedCost} />
+    );
+    return [
+      maySend(asset, 'recordAssetCost') && {
+        ...mendingWords(visit, 'correct', title),
+        mutation: 'correctRunCost',
+        values,
+        fields,
+      },
+    ];
+  }
+  if (status === 'CANCELLED' || !hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED')) return [];
+  return [
+    status === 'READY' &&
+      start <= format.now && {
+        label: t('equipment.upkeep.markDone'),
+        title,
+        mutation: 'completeRun',
+        values,
+        fields: <CompletionFields asset={asset} run={run} suppliers={suppliers} />,
+      },
+    !asset.retiredAt && {
+      ...mendingWords(visit, 'moveDate', title),
+      mutation: 'moveRun',
+      note: t('equipment.runs.moveHelp'),
+      values,
+      fields: [<SlotFields asset={asset} slot={run} />, <Input name="joiningEndsAt" value={run.joiningEndsAt} />],
+    },
+    { ...mendingWords(visit, 'callOff', title), mutation: 'cancelRun', note: t('equipment.runs.callOffHelp'), values },
+  ];
+}
+
+interface CompletionProps extends AssetProps {
+  readonly run: Run;
+  readonly suppliers: Suppliers | undefined;
+}
+
+function CompletionFields({ asset, run: { estimatedCost, parts }, suppliers }: CompletionProps) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Input name="cost" hint={t('equipment.runs.costHelp')} currency={asset.currency} value={estimatedCost} />
+      <CreditorField suppliers={suppliers} />
+      <CheckboxList
+        name="absent"
+        label={t('field.absent')}
+        options={parts.flatMap(({ enterprise }) => enterprise ?? [])}
+      />
+      <WhenField asset={asset} />
+    </>
+  );
+}

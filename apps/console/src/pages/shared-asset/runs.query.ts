@@ -1,0 +1,50 @@
+import { graphql, type ResultField } from '../../api/graphql';
+
+export const runsDocument = graphql(`
+  query JointRuns($id: ID!, $first: Int!, $after: String) {
+    sharedAsset(id: $id) {
+      runs(first: $first, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          id
+          title
+          start
+          end
+          status
+          joiningEndsAt
+          cost {
+            amount
+            currency
+          }
+          capacity {
+            value
+            unit
+          }
+          joined {
+            value
+            unit
+          }
+          estimatedCost {
+            amount
+            currency
+          }
+          parts {
+            enterprise {
+              id
+              name
+            }
+            quantity {
+              value
+              unit
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+export type Run = ResultField<typeof runsDocument, 'sharedAsset'>['runs']['nodes'][number];

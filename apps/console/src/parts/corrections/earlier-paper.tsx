@@ -1,0 +1,46 @@
+// A correction cites the paper of the wrong record, unless the person attaches another one.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { Hidden, Input } from '../../components';
+import type { Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { useVisit } from '../../visit';
+
+export const earlierPaperFields = graphql(`
+  fragment EarlierPaperFields on Evidence {
+    path
+    uri
+    sha256
+  }
+`);
+
+interface EarlierPaperProps {
+  readonly of: ResultOf<typeof earlierPaperFields> | null | undefined;
+  readonly label?: string;
+  /** Set for a form that is only a button. It asks for a paper only if the earlier one can't be cited. */
+  readonly isHidden?: boolean;
+}
+
+/** The form's `evidence`. Its declaration needs the check `citeEarlierPaper`. */
+export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierPaperProps) {
+  const { t } = useVisit();
+  // People can cite only the papers that they may open.
+  if (!paper?.path || !paper.uri) return <Input name="evidence" {...field} />;
+  return (
+    <>
+      {!isHidden && <Input name="evidence" hint={t('mend.paperStays')} required={false} {...field} />}
+      <Hidden values={{ 'earlierPaper.uri': paper.uri, 'earlierPaper.sha256': paper.sha256 }} />
+    </>
+  );
+}
+
+export const citeEarlierPaper: Check = (form) => {
+  const hasPaper = [...form].some(
+    ([name, value]) => name.startsWith('evidence') && (typeof value === 'string' ? value : value.size),
+  );
+  for (const field of ['uri', 'sha256']) {
+    const earlier = readText(form, `earlierPaper.${field}`);
+    if (earlier && !hasPaper) form.set(`evidence.${field}`, earlier);
+  }
+  return form;
+};

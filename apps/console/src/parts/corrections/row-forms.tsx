@@ -1,0 +1,90 @@
+// Forms about one row, such as Correct and Withdraw. The row has links, and the address says which form is open.
+import type { ComponentChildren } from 'preact';
+import type { Mutation } from '../../api/mutations';
+import { Card, Form, present, Row, type Column, type MutationFormProps, type Some } from '../../components';
+import { useVisit, type Visit } from '../../visit';
+
+export interface RowForm {
+  readonly mutation: Mutation;
+  /** The text of its link. */
+  readonly label: string;
+  /** It names the row, since the form stands apart from it. */
+  readonly title: string;
+  readonly note?: string | undefined;
+  readonly values: NonNullable<MutationFormProps['values']>;
+  readonly fields?: ComponentChildren;
+  /** The text of its button, if that differs from the label. */
+  readonly submit?: string;
+  readonly done?: string;
+  readonly isDangerous?: boolean;
+}
+
+interface Identified {
+  readonly id: string;
+}
+
+/** The forms that the viewer may send about a row. */
+export type FormsOf<Entry> = (row: Entry) => Some<RowForm>;
+
+/** Whether the address opens this form for any row. Long lists of options are loaded only then. */
+export const isOpened = ({ address }: Visit, mutation: Mutation): boolean =>
+  address.searchParams.get('form') === mutation;
+
+function addressWith({ address }: Visit, opened: Readonly<Record<string, string>> = {}): string {
+  const kept = [...address.searchParams].filter(([name]) => name !== 'form' && name !== 'row');
+  const query = new URLSearchParams([...kept, ...Object.entries(opened)]);
+  return query.size > 0 ? `${address.pathname}?${query}` : address.pathname;
+}
+
+export function FormLinks({ row, forms }: { readonly row: Identified; readonly forms: Some<RowForm> }) {
+  const visit = useVisit();
+  const links = present(forms).map(({ mutation, label }) => (
+    <a href={`${addressWith(visit, { form: mutation, row: row.id })}#form`}>{label}</a>
+  ));
+  return links.length > 0 ? <Row>{links}</Row> : null;
+}
+
+/** The last column of a table, with the links. A table without any has none. */
+export const linksColumn = <Entry extends Identified>(
+  { t }: Visit,
+  rows: readonly Entry[],
+  formsOf: FormsOf<Entry>,
+): Column<Entry> | false =>
+  rows.some((row) => formsOf(row).some(Boolean)) && {
+    label: t('equipment.booking.actions'),
+    cell: (row) => <FormLinks row={row} forms={formsOf(row)} />,
+    place: 'end',
+  };
+
+interface OpenedFormProps<Entry> {
+  readonly rows: readonly Entry[];
+  readonly formsOf: FormsOf<Entry>;
+}
+
+/** The form that the address opens, if it is about one of these rows. */
+export function OpenedForm<Entry extends Identified>({ rows, formsOf }: OpenedFormProps<Entry>) {
+  const visit = useVisit();
+  const row = rows.find(({ id }) => id === visit.address.searchParams.get('row'));
+  const form = row && present(formsOf(row)).find(({ mutation }) => isOpened(visit, mutation));
+  if (!form) return null;
+  const { mutation, label, title, note, values, fields, submit = label, done, isDangerous } = form;
+  const back = addressWith(visit);
+  return (
+    <Card id="form" title={title} note={note}>
+      <Form {...{ mutation, values, submit, done }} then={back} cancel={back} look={isDangerous ? 'danger' : 'primary'}>
+        {fields}
+      </Form>
+    </Card>
+  );
+}
+
+/** The link and the title of a form with one of the usual ways to mend. `name` says what the row is. */
+export const mendingWords = (
+  { t }: Visit,
+  way: 'correct' | 'edit' | 'withdraw' | 'callOff' | 'moveDate',
+  name: string,
+) => ({
+  label: t(`mend.${way}`),
+  title: t('mend.title', { way: t(`mend.${way}`), name }),
+  isDangerous: way === 'withdraw' || way === 'callOff',
+});

@@ -1,0 +1,83 @@
+import { maySend } from '../../api/mutations';
+import { EmptyState, Table } from '../../components';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+import { linksColumn, OpenedForm } from '../corrections/row-forms';
+import type { Named } from '../pickers/parties';
+import { advanceForm, grantForms, pledgeForms } from './mending';
+import { counts, isWrittenOff, latestAmount, type Funded, type Funding } from './query';
+
+const statusTones = {
+  PLEDGED: undefined,
+  CALLED: 'wait',
+  RECEIVED: 'good',
+  RETURNED: undefined,
+  GRANT: undefined,
+  WRITTEN_OFF: undefined,
+} as const;
+
+/** `members` is null where even their number is hidden. */
+const hidesPledges = ({ members, pledges }: Funding): boolean =>
+  members === null || members > pledges.filter(({ status }) => status !== 'WITHDRAWN').length;
+
+interface ContributorsProps {
+  readonly action: Funded;
+  /** From `loadAdvancers`. */
+  readonly advancers: readonly Named[];
+}
+
+const listContributors = (visit: MemberVisit, { action, advancers }: ContributorsProps, funding: Funding) => [
+  ...funding.grants.map((grant) => ({
+    id: grant.id,
+    name: grant.grantor,
+    status: 'GRANT' as const,
+    pledged: grant.amount,
+    share: grant.borne ?? (funding.outcome ? grant.amount : undefined),
+    forms: [...grantForms(visit, action, funding, grant), advanceForm(visit, action, grant, advancers)],
+  })),
+  ...funding.pledges.filter(counts).map((pledge) => ({
+    id: pledge.id,
+    name: pledge.enterprise?.name,
+    status: (pledge.status === 'RECEIVED' && isWrittenOff(pledge)
+      ? 'WRITTEN_OFF'
+      : pledge.status) as keyof typeof statusTones,
+    pledged: pledge.amount,
+    share: pledge.called ? latestAmount(pledge) : undefined,
+    forms: pledgeForms(visit, action, funding, pledge),
+  })),
+];
+
+/** Who gives what, as far as the viewer may see it. Earlier attempts that raised money are included. */
+export function Contributors(props: ContributorsProps) {
+  const { action } = props;
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const fundings = action.fundings.filter((one) => one.outcome !== 'FAILED');
+  const rows = fundings.flatMap((funding) => listContributors(visit, props, funding));
+  const isPartial = fundings.some(hidesPledges);
+  const total = !isPartial || undefined;
+  return (
+    <>
+      <OpenedForm rows={rows} formsOf={({ forms }) => forms} />
+      <Table
+        id="contributors"
+        title={t('funding.contributors')}
+        note={isPartial && t('funding.othersHidden')}
+        rows={rows}
+        hasSearch={rows.length > 10}
+        download="contributors"
+        empty={maySend(action, 'recordGrant') && <EmptyState icon="people" title={t('funding.noPledges')} />}
+        columns={{
+          name: { label: t('funding.contributor'), value: format.name },
+          status: {
+            label: t('funding.status'),
+            value: (one) => t(`funding.statuses.${one.status}`),
+            tone: (one) => statusTones[one.status],
+          },
+          pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total, place: 'key' },
+          share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total },
+          actions: linksColumn(visit, rows, ({ forms }) => forms),
+        }}
+      />
+    </>
+  );
+}

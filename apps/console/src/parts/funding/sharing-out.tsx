@@ -1,0 +1,162 @@
+// How the surplus of a shared asset is shared, and what was shared so far.
+import { graphql, type ResultField } from '../../api/graphql';
+import { maySend } from '../../api/mutations';
+import { Card, Facts, FieldGroup, Input, showsNextRow, Table, type Some } from '../../components';
+import { useVisit, type MemberVisit } from '../../visit';
+import { FormLinks, linksColumn, mendingWords, OpenedForm, type RowForm } from '../corrections/row-forms';
+import type { Funded } from './query';
+import { hasRightTo } from './rights';
+
+const document = graphql(`
+  query SharingOut($id: ID!) {
+    sharedAsset(id: $id) {
+      sharingTerms {
+        rest
+        interest
+        reserves {
+          reserve
+          share
+          upTo {
+            amount
+            currency
+          }
+        }
+      }
+      distributions {
+        id
+        status
+        undoes
+        countedAt
+        surplus {
+          amount
+          currency
+        }
+      }
+    }
+  }
+`);
+
+type Sharing = ResultField<typeof document, 'sharedAsset'>;
+type Terms = Sharing['sharingTerms'];
+
+const mostReserves = 10;
+const tones = { PROPOSED: 'wait', APPROVED: 'good', REJECTED: undefined, TAKEN_BACK: undefined } as const;
+
+export async function sharingOut(visit: MemberVisit, action: Funded) {
+  const { t, format } = visit;
+  const sharing = (await visit.query(document, { id: action.id })).sharedAsset;
+  if (!sharing) return null;
+  const { rest, interest, reserves } = sharing.sharingTerms;
+  const forms = agreementForms(visit, action, sharing.sharingTerms);
+  return (
+    <>
+      <Card title={t('sharing.title')}>
+        <Facts
+          of={[
+            ...reserves.map(
+              ({ reserve, share }) => [reserve ?? t('sharing.freeReserve'), format.typedPercent(share)] as const,
+            ),
+            [t('sharing.interest'), interest && format.typedPercent(interest)],
+            [t('field.rest'), t(`code.${rest}`)],
+          ]}
+        />
+        <FormLinks row={action} forms={forms} />
+      </Card>
+      <OpenedForm rows={[action]} formsOf={() => forms} />
+      <Distributions action={action} distributions={sharing.distributions} />
+    </>
+  );
+}
+
+const agreementForms = (visit: MemberVisit, action: Funded, terms: Terms): Some<RowForm> => [
+  maySend(action, 'agreeOnSharing') && {
+    ...mendingWords(visit, 'edit', visit.t('sharing.title')),
+    mutation: 'agreeOnSharing',
+    note: visit.t('sharing.help'),
+    values: { actionId: action.id },
+    fields: <TermsFields terms={terms} currency={action.currency} />,
+    submit: visit.t('common.save'),
+  },
+  maySend(action, 'proposeDistribution') && {
+    mutation: 'proposeDistribution',
+    label: visit.t('sharing.propose'),
+    title: visit.t('sharing.propose'),
+    note: visit.t('sharing.proposeHelp'),
+    values: { actionId: action.id },
+    submit: visit.t('common.sendForApproval'),
+  },
+];
+
+function TermsFields({
+  terms: { rest, interest, reserves },
+  currency,
+}: {
+  readonly terms: Terms;
+  readonly currency: string;
+}) {
+  const { t } = useVisit();
+  const rows = Array.from({ length: Math.min(mostReserves, reserves.length + 3) }, (_, place) => reserves[place]);
+  return (
+    <>
+      {rows.map((row, place) => (
+        <FieldGroup label={t('sharing.reserve', { number: place + 1 })}>
+          <Input
+            name={`reserves.${place}.share`}
+            label={t('sharing.reserveShare')}
+            value={row?.share}
+            placeholder={showsNextRow}
+          />
+          <Input name={`reserves.${place}.reserve`} label={t('sharing.reserveName')} value={row?.reserve} />
+          <Input
+            name={`reserves.${place}.upTo`}
+            label={t('sharing.reserveLimit', { currency })}
+            currency={currency}
+            value={row?.upTo}
+            expected={null}
+          />
+        </FieldGroup>
+      ))}
+      <Input name="interest" label={t('sharing.interest')} hint={t('sharing.interestHelp')} value={interest} />
+      <Input name="rest" options={t.labels('code', ['USE', 'SHARES', 'EQUAL', 'KEPT'])} value={rest} />
+    </>
+  );
+}
+
+function Distributions({ action, distributions }: { readonly action: Funded } & Pick<Sharing, 'distributions'>) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  // A distribution that takes another one back shows in that one's status.
+  const rows = distributions.filter(({ undoes }) => !undoes).toReversed();
+  const latest = rows.find(({ status }) => status === 'APPROVED');
+  const mayUndo = hasRightTo(action, 'proposeDistribution', 'NO_SURPLUS', 'NOBODY_TO_SHARE', 'TOO_MANY_PARTS');
+  const formsOf = (row: (typeof rows)[number]): Some<RowForm> => [
+    mayUndo &&
+      row === latest && {
+        ...mendingWords(visit, 'withdraw', t('sharing.ofDay', { day: format.shortDay(row.countedAt) })),
+        mutation: 'proposeDistribution',
+        note: t('sharing.withdrawHelp'),
+        values: { actionId: action.id, undoes: row.id },
+      },
+  ];
+  return (
+    <>
+      <OpenedForm rows={rows} formsOf={formsOf} />
+      <Table
+        id="distributions"
+        title={t('sharing.distributions')}
+        rows={rows}
+        empty={false}
+        columns={{
+          day: { label: t('common.date'), day: 'countedAt' },
+          status: {
+            label: t('funding.status'),
+            value: ({ status }) => t(`sharing.statuses.${status}`),
+            tone: ({ status }) => tones[status],
+          },
+          surplus: { label: t('common.amount'), value: 'surplus', place: 'key' },
+          actions: linksColumn(visit, rows, formsOf),
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+// The chapters of an asset's life in which entries are corrected, moved and withdrawn.
+import * as commands from '@jointly/domain';
+import {
+  custodian,
+  etb,
+  idIn,
+  january,
+  kg,
+  memberId,
+  paper,
+  price,
+  verifier,
+  type AssetStory,
+} from '@jointly/domain/testing';
+import { daysAfter } from '@jointly/kernel';
+
+/** Wrong entries are corrected or withdrawn, and planned times are moved. No figure of January changes by it. */
+export function mended(story: AssetStory): void {
+  const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('6000'), source: 'Adama hire', evidence: paper } as const;
+  const [corrects = ''] = story.asset.baselines.keys();
+  const declared = story.does(commands.DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00'), corrects });
+  story.does(commands.VerifyHireBaseline, { baselineId: idIn(declared, 'baselineId') }, verifier);
+
+  const damageId = idIn(story.does(commands.ReportDamage, { summary: 'A dent' }, custodian), 'damageId');
+  story.does(commands.WithdrawDamageReport, { damageId }, custodian);
+  story.does(commands.IssueShare, { enterpriseId: memberId(3), shares: 5 });
+  story.does(commands.WithdrawShare, { enterpriseId: memberId(3), shares: 5 });
+
+  const [start, end] = [january(31, '07:00'), january(31, '09:00')];
+  const inFebruary = (day: number) => ({ start: daysAfter(start, day), end: daysAfter(end, day) });
+  const maintenanceId = idIn(
+    story.does(commands.ScheduleMaintenance, { title: 'Oil change', ...inFebruary(2) }),
+    'maintenanceId',
+  );
+  story.does(commands.MoveMaintenance, { maintenanceId, ...inFebruary(3) });
+  story.does(commands.CompleteMaintenance, { maintenanceId }, custodian);
+  story.does(commands.WithdrawMaintenanceRecord, { maintenanceId }, custodian);
+
+  const runTimes = (day: number) => ({ ...inFebruary(day), joiningEndsAt: inFebruary(day).start });
+  const terms = { title: 'Pressing day', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;
+  const runId = idIn(story.does(commands.ScheduleRun, { ...terms, ...runTimes(4) }), 'runId');
+  story.does(commands.MoveRun, { runId, ...runTimes(5) });
+}
+
+/** A hire price, a price and the cost of a run are withdrawn while they wait for a second person. */
+export function withdrawn(story: AssetStory): void {
+  const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('60'), source: 'Adama hire', evidence: paper } as const;
+  const declared = story.does(commands.DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00') });
+  story.does(commands.RejectHireBaseline, { baselineId: idIn(declared, 'baselineId') });
+  story.does(commands.RecordAcquisition, { price: etb(60_000), salvage: etb(0), lifeYears: 10 });
+  story.does(commands.RejectAssetPrice, {});
+  const runId = story.asset.runs.findKey(({ completed }) => completed !== undefined) ?? '';
+  story.does(commands.CorrectRunCost, { runId, cost: etb(9_000) });
+  story.does(commands.RejectRunCost, { runId });
+}

@@ -1,0 +1,105 @@
+import { proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found } from '../../scenes/village';
+import { send, signIn } from '../driver';
+import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
+
+test('Mistakes in a campaign and its funding are mended from their rows', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by, members, clusterId } = village;
+  const [coordinator, treasurer, member] = await signIn(server, village, [
+    by.coordinator,
+    by.treasurer,
+    members[0]!.by,
+  ]);
+
+  async function raising(title: string) {
+    const opening = { clusterId, title, purpose: 'To find buyers.', salesRule: 'Ordered there.' };
+    const { campaignId } = await by.coordinator.does('openCampaign', opening, 'campaignId');
+    const budget = {
+      campaignId,
+      lines: [{ name: 'Stands', amount: birr('2400'), alone: birr('1500') }],
+      assetIds: [],
+      evidence,
+    };
+    await by.treasurer.does('decide', verdict(await by.coordinator.does('proposeCampaignBudget', budget, proposals)));
+    await by.coordinator.does('openFunding', {
+      actionId: campaignId,
+      target: birr('2400'),
+      closesAt: '2026-01-19T21:00:00Z',
+    });
+    return { actionId: campaignId as string, address: `${server.url}/village/campaigns/${campaignId}` };
+  }
+  const { actionId, address } = await raising('Fair of Adama');
+
+  await step('a pledge above the target is asked about, and its correction is not', async () => {
+    await shows(member, address, 'Your pledge');
+    await member.getByLabel('Amount').fill('10,000');
+    await member.getByRole('button', { name: 'Pledge for Presser 0' }).click();
+    expect(await member.getByRole('alert').innerText()).toContain('more than the whole target of 2,400 ETB');
+    await member.getByLabel('Yes, this amount is right').check();
+    await send(member, 'Pledge for Presser 0');
+    await send(member, 'Correct', { Amount: '1,000' });
+    await shows(coordinator, address, '1,000.00');
+  });
+
+  await step('the last day is shown as that day, and moves', async () => {
+    await follow(coordinator, 'Move date');
+    expect(await openedForm(coordinator).getByLabel('Last day to pledge').inputValue()).toBe('2026-01-19');
+    expect(await submit(coordinator, { 'Last day to pledge': '2026-01-22' })).toBe('');
+    await shows(member, address, 'Closes 22 January');
+  });
+
+  await step('a grant and a pledge are corrected after the call, and the contributions follow', async () => {
+    await send(coordinator, 'Record grant', { Grantor: 'Town hall', Amount: '400' });
+    await members[1]!.by.does('pledge', { actionId, enterpriseId: members[1]!.enterpriseId, amount: birr('1000') });
+    await by.coordinator.does('closeFunding', { actionId });
+    await shows(coordinator, address, 'Target reached');
+    await openInRow(coordinator, 'Town hall', 'Correct');
+    expect(await correct(coordinator, { Amount: '600' })).toContain('200 ETB more');
+    await shows(treasurer, address, 'All members pay together');
+    await approve(treasurer, address);
+    await shows(member, address, /Your share is due[^]*900\.00/);
+
+    await openInRow(coordinator, 'Presser 1', 'Correct');
+    await correct(coordinator, { Amount: '2,000' });
+    await approve(treasurer, address);
+    await shows(member, address, /Your share is due[^]*600\.00/);
+  });
+
+  await step('a cost is corrected after the end with its paper, and everybody’s share follows', async () => {
+    await coordinator.goto(address);
+    await send(coordinator, 'Record cost', { Amount: '1,800' });
+    await send(coordinator, 'End campaign');
+    await openInRow(coordinator, 'Recorded', 'Correct');
+    expect(await openedForm(coordinator).locator('input[type=file][required]').count()).toBe(0);
+    expect(await correct(coordinator, { Amount: '180' })).toContain('1,620 ETB less');
+    await shows(coordinator, address, 'In place of 1,800.00 ETB');
+    await shows(member, address, /Your final share[^]*\b60\.00/);
+    expect(await member.getByRole('link', { name: /^(Correct|Withdraw|Call off|More actions)$/ }).count()).toBe(0);
+  });
+
+  await step('a price alone that is corrected after spending is marked', async () => {
+    await coordinator
+      .locator('section', { hasText: 'Price alone' })
+      .getByRole('link', { name: 'Correct' })
+      .first()
+      .click();
+    expect(await submit(coordinator, { 'Price alone': '1,400' })).toBe('');
+    await approve(treasurer, address);
+    await shows(member, address, 'Corrected after spending');
+  });
+
+  await step('a campaign that is called off leaves the members’ list and tasks', async () => {
+    const twice = await raising('Fair of Hawassa');
+    await shows(member, `${server.url}/village`, 'Fair of Hawassa');
+    await coordinator.goto(twice.address);
+    await follow(coordinator, 'Call off');
+    expect(await submit(coordinator, { Why: 'Entered by mistake.' })).toBe('');
+    for (const list of ['', '/campaigns']) await shows(member, `${server.url}/village${list}`, /^(?![^]*Hawassa)/);
+    await shows(coordinator, `${server.url}/village/campaigns`, 'Fair of Hawassa');
+  });
+});
