@@ -144,6 +144,8 @@ test('A bank’s list in the console', async () => {
 
   await step('is complemented by a transfer from cash to the bank, which a second person can reject', async () => {
     await treasurer.goto(`${server.url}/village/money/transfer`);
+    await treasurer.locator('[name=from]').selectOption('CASH');
+    await treasurer.locator('[name=to]').selectOption('BANK');
     await send(treasurer, 'Record a transfer', { Amount: '300', Reason: 'Slip 1' });
     const entry = coordinator.getByRole('row').filter({ hasText: '−300.00 in cash, +300.00 in the bank' });
     const entries = () => coordinator.goto(`${server.url}/village/money/confirm`).then(() => entry.count());

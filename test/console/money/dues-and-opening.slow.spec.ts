@@ -107,10 +107,10 @@ test('A treasurer who starts to keep the books here', async () => {
     };
     expect(await repeat()).toMatch(/nobody to charge.*Already charged for this period/);
     await openRun();
-    await treasurer.locator('summary', { hasText: 'Take back' }).click();
-    await treasurer.getByLabel('What to take back').selectOption('Presser 1');
-    await send(treasurer, 'Take back', { Reason: 'Honorary member' });
-    await approve('Take back these entries?');
+    await treasurer.locator('summary', { hasText: 'Withdraw' }).click();
+    await treasurer.getByLabel('What to withdraw').selectOption('Presser 1');
+    await send(treasurer, 'Withdraw', { Reason: 'Honorary member' });
+    await approve('Correct or withdraw these entries?');
     await booked({ 'revenue:dues': -200, 'revenue:joining_fees': -50 });
     expect(await repeat()).toMatch(/1 of 2 members will be charged/);
   });
@@ -271,8 +271,8 @@ test('A treasurer who starts to keep the books here', async () => {
     for (const { id } of (await by.treasurer.ask('{ proposals { id } }')).proposals)
       await by.treasurer.does('decide', { decisions: [{ proposalId: id, verdict: 'FOR' }] });
     await openTask(treasurer, 'Take back “Dues 2027” of Presser 1');
-    await send(treasurer, 'Take back');
-    await approve('Take back these entries?');
+    await send(treasurer, 'Withdraw');
+    await approve('Correct or withdraw these entries?');
     await booked({ 'revenue:dues': -500 });
     await open(treasurer, 'tasks');
     expect(await text(treasurer)).not.toContain('Take back');

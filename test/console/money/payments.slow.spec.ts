@@ -100,10 +100,10 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
 
   await step('reverses a write-off on an earlier day, and the bill is open again', async () => {
     await open(treasurer, 'money/payments');
-    await row(treasurer, 'Moved away').getByRole('link').click();
-    await treasurer.getByText('Reverse this entry').click();
+    await row(treasurer, 'Moved away').getByRole('link').first().click();
+    await treasurer.locator('summary', { hasText: 'Withdraw' }).click();
     await treasurer.getByLabel('Something changed').check();
-    await send(treasurer, 'Reverse 50.00 ETB', { Reason: 'Came back', 'Day, if it was no mistake': '2026-06-03' });
+    await send(treasurer, 'Withdraw this entry', { Reason: 'Came back', 'Day, if it was no mistake': '2026-06-03' });
     await approve([false]);
     await open(treasurer, 'money/payments');
     expect(await words(treasurer, 'Came back')).toMatch(/3 Jun 50\.00/);
@@ -113,6 +113,8 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
 
   await step('records a transfer with its day, and keeps what was typed if the day is in the future', async () => {
     await open(treasurer, 'money/transfer');
+    await treasurer.locator('[name=from]').selectOption('CASH');
+    await treasurer.locator('[name=to]').selectOption('BANK');
     const typed = { Amount: '20', Reason: 'Slip 5521', 'Date in the books': '2027-01-01' };
     for (const [label, value] of Object.entries(typed)) await treasurer.getByLabel(label).fill(value);
     await treasurer.getByRole('button', { name: 'Record a transfer' }).click();
@@ -152,10 +154,7 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     await moveClock(server, '2027-01-04T08:00:00Z');
     [treasurer, coordinator, member] = await signInAll();
     await open(treasurer, 'money/payments');
-    await row(treasurer, 'V-7')
-      .filter({ hasText: /00\s*$/ })
-      .getByRole('link')
-      .click();
+    await row(treasurer, 'V-7').getByRole('link', { name: 'Correct' }).click();
     await send(treasurer, 'Save the correction', { Amount: '100' });
     await open(coordinator, 'money/confirm');
     await row(coordinator, 'Takes back: Expense, 1,000.00').getByRole('checkbox').check();
@@ -221,7 +220,7 @@ test('A treasurer with two bills of 50.00 and a supplier’s invoice of 100.00',
     await treasurer.locator('[name="paidAt.start"]').fill('2027-01-02');
     expect(await alertAfter('Record an expense')).toMatch(/may be recorded already: .*700\.00/);
     await openBill('pay', 'Landlord');
-    await treasurer.getByText('Correct this entry').click();
+    await treasurer.getByRole('link', { name: 'Correct' }).click();
     await treasurer.locator('[name="amount.amount"]').fill('70');
     await send(treasurer, 'Save the correction');
     await approveRow('Landlord');

@@ -214,10 +214,10 @@ test('A coordinator and a treasurer, with nobody else', async () => {
   await step('get no task to refund a payment while its reversal awaits approval', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
     await treasurer.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('link', { name: 'Receipt' }).click();
-    await treasurer.getByRole('link', { name: 'Reverse this payment' }).click();
+    await treasurer.getByRole('link', { name: 'Withdraw this payment' }).click();
     await treasurer.locator('details[open]').getByLabel('Reason').fill('It was 16,000.');
     await treasurer.getByLabel('It was a mistake').check();
-    await treasurer.getByRole('button', { name: 'Reverse 17,000.00 ETB' }).click();
+    await treasurer.getByRole('button', { name: 'Withdraw this payment' }).click();
     expect(treasurer.url()).toMatch(/money/);
     expect(await isAsked(treasurer, 'refund')).toBe(false);
     await openTask(coordinator, 'Approve 1 payment reversal');
@@ -260,9 +260,9 @@ test('A coordinator and a treasurer, with nobody else', async () => {
   await step('take back a payment that was entered wrongly', async () => {
     await treasurer.goto(`${server.url}/village/money/payments`);
     await treasurer.getByRole('link', { name: 'Presser 0' }).click();
-    await treasurer.getByText('Reverse this payment').click();
+    await treasurer.locator('summary', { hasText: 'Withdraw' }).click();
     await treasurer.getByLabel('It was a mistake').check();
-    await send(treasurer, 'Reverse 24,000.00 ETB', { Reason: 'It was another amount.' });
+    await send(treasurer, 'Withdraw this payment', { Reason: 'It was another amount.' });
     await openTask(coordinator, 'Approve 1 payment reversal');
     await coordinator.getByRole('row').filter({ hasText: 'Reversal' }).getByRole('checkbox').check();
     await send(coordinator, 'Approve selected');

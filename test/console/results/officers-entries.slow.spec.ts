@@ -51,7 +51,10 @@ test('Officers of an association with a machine', async () => {
     const payments = `{ accountItems(first: 1, partyId: "${member.enterpriseId}", kinds: [PAYMENT_IN]) { nodes { id } } }`;
     await treasurer.goto(`${home}/money/items/${(await by.treasurer.ask(payments)).accountItems.nodes[0].id}?reverse`);
     await treasurer.getByRole('radio', { name: /mistake/ }).check();
-    await send(treasurer, 'Reverse 90.00 ETB', { Reason: 'It was another member’s.', 'New due date': '2026-03-25' });
+    await send(treasurer, 'Withdraw this payment', {
+      Reason: 'It was another member’s.',
+      'New due date': '2026-03-25',
+    });
     await cashier.goto(`${home}/money/confirm`);
     expect(await cashier.getByRole('main').innerText()).toMatch(/25 Mar/);
     await by.cashier.does('decide', verdict(await by.cashier.ask(`{ ${proposals} }`)));

@@ -1,16 +1,16 @@
 // Accounts, payments, dues, years and disputes.
-import { by, final, gap, sentAgain, type Area } from '../ways';
+import { by, final, sentAgain, type Area } from '../ways';
 
 export const money: Area = {
-  EnterPayment: by('ReverseItem'),
-  EnterTransfer: gap('A transfer has no form that corrects or withdraws it.'),
+  EnterPayment: by('EnterPayment', 'ReverseItem'),
+  EnterTransfer: by('EnterTransfer', 'ReverseItem'),
   EnterExpense: by('ReverseItem'),
   EnterIncome: by('ReverseItem'),
-  EnterIncomeOrExpense: by('ReverseItem'),
-  WriteOff: by('ReverseItem'),
+  EnterIncomeOrExpense: by('EnterIncomeOrExpense', 'ReverseItem'),
+  WriteOff: by('WriteOff', 'ReverseItem'),
   ReverseItem: by('EnterPayment', 'EnterIncomeOrExpense', 'WriteOff'),
   AddPaymentEvidence: by('ReverseItem'),
-  ReportPayment: by('WithdrawPaymentNotice'),
+  ReportPayment: by('ReportPayment', 'WithdrawPaymentNotice'),
   WithdrawPaymentNotice: by('ReportPayment'),
   DismissPaymentNotice: by('ReportPayment', 'EnterPayment'),
 

@@ -36,6 +36,12 @@ export const associationMoves: Moves = {
     const ofMember = play.dice.maybe({ partyId: play.dice.pick(members) });
     play.officer(domain.ReverseBatch, { batchId: created(chargeDues(play), 'batchId'), reason, ...ofMember });
   },
+  'dues are charged, and one line is corrected': (play) => {
+    const run = chargeDues(play);
+    const { itemId, party } = play.dice.pick((run.events[0]?.data['lines'] ?? []) as domain.BatchLine[]);
+    const line = { batchId: created(run, 'batchId'), itemId, ...(party && { partyId: party.id }) };
+    play.officer(domain.ReverseBatch, { ...line, amount: etb(play.dice.pick([7, 700])), reason });
+  },
   'dues are charged': chargeDues,
   'a training is charged': (play) => {
     const charge = { title: 'Training', account: 'revenue:services', amount: etb(40), ...period(play) };

@@ -58,6 +58,16 @@ export const paymentMoves: Moves = {
     const dueAgain = play.dice.maybe({ dueAt: play.inDays(10) });
     play.officer(domain.ReverseItem, { ...naming(anyItem(play, 'PAYMENT')), reason, ...dueAgain });
   },
+  'a payment is corrected': (play) => {
+    const { whose, itemId: replaces, minor } = anyItem(play, 'PAYMENT');
+    const amount = money(Math.ceil(Math.abs(minor) * play.dice.pick([0.1, 1.1])), 'ETB');
+    enter(play, { ...whose, amount, direction: minor > 0 ? 'OUT' : 'IN', replaces });
+  },
+  'a payment moves to another member': (play) => {
+    const { whose, itemId: replaces, minor } = anyItem(play, 'PAYMENT');
+    if (minor < 0 && !whose.book)
+      payIn(play, play.dice.pick(members), -minor / 100, { replaces, formerParty: whose.party });
+  },
   'a wrong amount is paid': (play) => {
     const debt = anyDebt(play);
     pay(play, debt, { amount: money(Math.ceil(debt.open * play.dice.pick([0.5, 0.999, 1.001, 10])), 'ETB') });

@@ -950,6 +950,7 @@ export const forms = {
     { name: 'from', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
     { name: 'leftOutRows', type: 'String' },
     { name: 'reason', type: 'String', isRequired: true },
+    { name: 'replaces', type: 'ID' },
     { name: 'to', type: 'OwnAccount', isRequired: true, codes: OwnAccount },
   ] as Fields,
   eraseEntry: [
@@ -1621,6 +1622,7 @@ export const forms = {
   reportPayment: [
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'isCorrection', type: 'Boolean' },
     { name: 'itemId', type: 'ID', isRequired: true },
     { name: 'paidAt', type: 'DateTime', isRequired: true },
     { name: 'reference', type: 'String' },
@@ -1664,7 +1666,9 @@ export const forms = {
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   reverseBatch: [
+    { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
     { name: 'batchId', type: 'ID', isRequired: true },
+    { name: 'itemId', type: 'ID' },
     { name: 'partyId', type: 'ID' },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
@@ -1914,9 +1918,11 @@ export const forms = {
     { name: 'shares', type: 'Int', isRequired: true },
   ] as Fields,
   writeOff: [
+    { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
     { name: 'beforeDue', type: 'Boolean' },
     { name: 'datedAt', type: 'DateTime' },
     { name: 'itemId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
+    { name: 'replaces', type: 'ID' },
   ] as Fields,
 };

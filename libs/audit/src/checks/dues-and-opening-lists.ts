@@ -1,4 +1,5 @@
 // Checks runs of dues and opening lists against what was approved.
+import { isEqual } from 'es-toolkit';
 import { canonicalJson, type DataOfType, type RecordedEvent } from '@jointly/kernel';
 import { asDebit, isJointAction, type AccountEvent, type BatchEvent, type BatchLine } from '@jointly/domain';
 import type { Invariant } from './check';
@@ -23,6 +24,7 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
   const proposed = new Map<string, DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>>();
   const approved = new Map<string, BatchLine>();
   const reversed = new Set<string>();
+  const replacements = new Map<string, BatchLine | undefined>();
   const charges = new Map<string, readonly Charge[]>();
   const chargeKey = ({ stream }: RecordedEvent, { kind, party }: BatchLine): string => `${stream} ${kind} ${party?.id}`;
 
@@ -32,6 +34,17 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
     if (!batch) return [];
     if (canonicalJson(batch.lines) !== canonicalJson(lines)) return ['it approves other lines than were proposed'];
     return 'rates' in batch ? lines.flatMap((line) => chargeFaults(event, line, batch)) : [];
+  }
+
+  function reversalFaults(event: RecordedEvent, data: DataOf<'BatchReversed'>): string[] {
+    const { batchId, reversalId, lines, replacement } = data;
+    for (const { itemId } of lines) reversed.add(itemId);
+    if (!replacement) return [];
+    approved.set(replacement.itemId, replacement);
+    if (replacements.has(reversalId) && !isEqual(replacements.get(reversalId), replacement))
+      return ['it approves another correction than was proposed'];
+    const batch = proposed.get(batchId);
+    return batch && 'rates' in batch ? chargeFaults(event, replacement, batch) : [];
   }
 
   function chargeFaults(event: RecordedEvent, line: BatchLine, run: DataOf<'DuesProposed'>): string[] {
@@ -59,7 +72,8 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
     const { type, data } = event;
     if (type === 'DuesProposed' || type === 'ChargesProposed' || type === 'OpeningListProposed')
       proposed.set(data.batchId, data);
-    if (type === 'BatchReversed') for (const { itemId } of data.lines) reversed.add(itemId);
+    if (type === 'BatchReversalProposed') replacements.set(data.reversalId, data.replacement);
+    if (type === 'BatchReversed') return reversalFaults(event, data);
     if (type === 'BatchApproved') return approvalFaults(event, data);
     return type === 'ItemPosted' ? postingFaults(data) : [];
   };

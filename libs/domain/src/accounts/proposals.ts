@@ -1,16 +1,18 @@
 import { categoryOfAccount, classOfAccount } from './chart';
 import type { AccountEvent } from './events';
+import { findItem, type AccountState } from './state/account';
 import { categoryCodeField } from './years/categories';
-import { ifSet, subtractMoney, type DataOfType } from '@jointly/kernel';
+import { ifSet, money, subtractMoney, type DataOfType } from '@jointly/kernel';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../framework/proposals';
 
 type Entry = DataOfType<AccountEvent, 'ItemEntered'>;
+type Figures = Pick<Entry, 'party' | 'kind' | 'undoes' | 'amount' | 'against' | 'to' | 'action' | 'categoryName'>;
 
 /**
  * The accounts of a transfer, as `enterTransfer` names them. The reversal of a transfer moves the money back. Transfers
  * of joint actions also change accounts that have no such name, so theirs are left out.
  */
-function transferAccounts({ amount, against, to, action }: Entry): { readonly from?: string; readonly to?: string } {
+function transferAccounts({ amount, against, to, action }: Figures): { readonly from?: string; readonly to?: string } {
   if (against === undefined || to === undefined || action || categoryOfAccount(to)) return {};
   const [from, target] = amount.minor > 0 ? [against, to] : [to, against];
   return { from: from.toUpperCase(), to: target.toUpperCase() };
@@ -20,7 +22,7 @@ function transferAccounts({ amount, against, to, action }: Entry): { readonly fr
  * An income or an expense of the book itself is a transfer between its money and the account of a category. If it is
  * not paid yet, it is a bill or a claim.
  */
-function describeOwnEntry({ kind, amount, against = 'bank', to = against }: Entry) {
+function describeOwnEntry({ kind, amount, against = 'bank', to = against }: Figures) {
   if (!categoryOfAccount(to)) return undefined;
   const category = categoryCodeField(to);
   if (kind === 'OBLIGATION') return { kind: amount.minor > 0 ? 'CLAIM' : 'BILL', ...category };
@@ -49,8 +51,33 @@ function exchangeResult({ amount, settledAmount = amount }: Entry) {
 const partyOfProposal = ({ kind, id }: Entry['party']) =>
   kind !== 'BOOK' && { [kind === 'MEMBER' ? 'enterpriseId' : 'supplierId']: id };
 
+function valuesOfEntry(entry: Figures) {
+  const { kind, undoes, amount, against = 'bank' } = entry;
+  const payment = kind === 'PAYMENT' && { direction: amount.minor > 0 ? 'OUT' : 'IN', through: against.toUpperCase() };
+  const own = describeOwnEntry(entry);
+  return {
+    party: entry.party.kind === 'BOOK' ? undefined : entry.party,
+    ...own,
+    ...(entry.categoryName && { incomeCategory: undefined, expenseCategory: undefined }),
+    kind: undoes ? 'REVERSAL' : (own?.kind ?? kind),
+    amount: absoluteAmount(amount),
+    ...payment,
+    ...transferAccounts(entry),
+  };
+}
+
+/** The values of the wrong entry that a correction replaces. */
+function valuesOfReplaced({ party, replaces, movedFrom, amount, categoryName }: Entry, state: AccountState) {
+  if (movedFrom) return { ...valuesOfEntry({ ...movedFrom, kind: 'PAYMENT' }), paidAt: movedFrom.paidAt };
+  const wrong = findItem(state, replaces);
+  if (!wrong) return {};
+  const { paidAt, datedAt, payer, foreignAmount } = wrong;
+  const figures = { ...wrong, party, amount: money(wrong.minor, amount.currency), ...ifSet({ categoryName }) };
+  return { ...valuesOfEntry(figures), ...(paidAt ? { paidAt } : { datedAt }), payer, foreignAmount };
+}
+
 /** What a second person decides on in an account. */
-export const accountProposals: ProposalsOf<AccountEvent> = {
+export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
   opened: {
     ItemEntered: (entry) => {
       const { party, book, itemId: id, amount, paidAt, kind, action } = entry;
@@ -69,6 +96,7 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
           ...ifSet({ book }),
           itemId: id,
           ...(kind === 'PAYMENT' && action && { advanceFor: action }),
+          ...ifSet({ formerParty: entry.movedFrom?.party }),
         },
       };
     },
@@ -85,26 +113,9 @@ export const accountProposals: ProposalsOf<AccountEvent> = {
   },
   changes: {
     ItemEntered: {
-      leftOut: ['partyId', 'counterpart', 'against', 'to', 'takesUp'],
-      adds: (entry) => {
-        const { kind, undoes, amount, against = 'bank' } = entry;
-        const payment = kind === 'PAYMENT' && {
-          direction: amount.minor > 0 ? 'OUT' : 'IN',
-          through: against.toUpperCase(),
-        };
-        const party = entry.party.kind === 'BOOK' ? undefined : entry.party;
-        const own = describeOwnEntry(entry);
-        return {
-          party,
-          ...own,
-          ...(entry.categoryName && { incomeCategory: undefined, expenseCategory: undefined }),
-          kind: undoes ? 'REVERSAL' : (own?.kind ?? kind),
-          amount: absoluteAmount(amount),
-          ...payment,
-          ...exchangeResult(entry),
-          ...transferAccounts(entry),
-        };
-      },
+      leftOut: ['partyId', 'counterpart', 'against', 'to', 'takesUp', 'movedFrom'],
+      adds: (entry) => ({ ...valuesOfEntry(entry), ...exchangeResult(entry) }),
+      before: valuesOfReplaced,
     },
     PaymentEvidenceAdded: { leftOut: ['partyId'] },
   },

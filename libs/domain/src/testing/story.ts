@@ -165,13 +165,22 @@ export class Story<IdField extends string = never> {
 
   /** The other treasurer confirms an entry. */
   confirm(entered: Answer): Answer {
-    const { kind, action: advanceFor } = entered.events.at(-1)!.data as {
+    const {
+      kind,
+      action: advanceFor,
+      movedFrom,
+    } = entered.events.at(-1)!.data as {
+      movedFrom?: { party: AccountParty };
       kind: string;
       action?: { kind: string; id: string };
     };
     // Whoever confirms a payment for a joint action names that action, so that its limits are checked.
     const advance = kind === 'PAYMENT' && advanceFor && { advanceFor };
-    return this.world.ask(ConfirmItem, { ...itemIn(entered), ...advance }, secondTreasurer);
+    return this.world.ask(
+      ConfirmItem,
+      { ...itemIn(entered), ...advance, ...(movedFrom && { formerParty: movedFrom.party }) },
+      secondTreasurer,
+    );
   }
 
   reject(entered: Answer): Answer {

@@ -184,6 +184,7 @@ export const itemShape = defineDocument(
     status: described(itemStatusSchema, 'Whether it counts.'),
     disputeId: nullable(idSchema, 'The open dispute about it. Until the dispute is over, the item is not overdue.'),
     undoesId: nullable(idSchema, 'The item that it takes back.'),
+    correctionId: optional(idSchema, 'The latest entry that was made to replace it. Its status says whether it did.'),
     settlesId: nullable(
       idSchema,
       'For a payment or a write-off: the item that it was entered for. Null if none was named.',

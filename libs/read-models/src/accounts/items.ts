@@ -69,12 +69,13 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
     settlesId: meantFor,
     furtherBillIds: alsoFor,
     ...ifSet({ takesUp, countedAt: countsFrom, replacesId: replaces }),
-    // A correction keeps the paper of the wrong entry.
-    ...(replaces && ifSet({ evidence: tables.items.getOrThrow(replaces).evidence })),
+    // A correction keeps the paper of the wrong entry, unless that is another party's.
+    ...(replaces && !event.data.movedFrom && ifSet({ evidence: tables.items.getOrThrow(replaces).evidence })),
     reference,
     reason,
     ...ifSet({ evidence }),
   });
+  if (replaces) tables.items.update(replaces, { correctionId: itemId });
 }
 
 /** An item takes effect when it is posted. */

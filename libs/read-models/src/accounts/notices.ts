@@ -19,7 +19,9 @@ function changeNotice(event: Recorded<NoticeEvent>, tables: AccountTables, chang
 
 export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
   PaymentReported: (event, tables) => {
-    const { itemId, amount, paidAt, through, pauseEndsAt = null } = event.data;
+    const { itemId, amount, paidAt, through, isCorrection } = event.data;
+    const corrected = isCorrection && tables.items.getOrThrow(itemId).paymentNotice;
+    const pauseEndsAt = event.data.pauseEndsAt ?? corrected?.pauseEndsAt ?? null;
     const { reference = null, evidence } = dataWithSealPlaces(event);
     const paymentNotice: Notice = {
       status: 'OPEN',

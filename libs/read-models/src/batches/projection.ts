@@ -1,6 +1,6 @@
 // Computes the read model of dues and opening lists from their events.
-import { batchCategory, totalOfLines, type BatchEvent } from '@jointly/domain';
-import { sealedAt, subtractMoney } from '@jointly/kernel';
+import { asDebit, batchCategory, totalOfLines, type BatchEvent, type BatchLine } from '@jointly/domain';
+import { money, sealedAt } from '@jointly/kernel';
 import {
   defineProjection,
   documents,
@@ -9,7 +9,7 @@ import {
   type Writers,
   type Change,
 } from '@jointly/projections';
-import { omit, pick } from 'es-toolkit';
+import { omit, pick, sumBy } from 'es-toolkit';
 import { listed, applyFold, withSealPlaces, type FoldsInto } from '../documents';
 import { proposalOn } from '../proposals';
 import type { BatchDocument, BatchLineDocument } from './documents';
@@ -48,6 +48,13 @@ function addBatch(
 const update = (event: Recorded<BatchEvent>, { batches }: Tables, change: Change<BatchDocument>): void =>
   batches.update(event.data.batchId, change);
 
+/** The line as taken back, followed by the one that corrects it. */
+function takeBack(line: BatchLineDocument, replacement: BatchLine | undefined): BatchLineDocument[] {
+  const reversed = { ...line, isReversed: true };
+  if (!replacement) return [reversed];
+  return [reversed, { ...line, itemId: replacement.itemId, amount: replacement.amount }];
+}
+
 /** No proposal to reverse the batch waits any longer. */
 const noReversal = { proposalId: null, reasonToReverse: undefined };
 
@@ -82,12 +89,16 @@ const folds: FoldsInto<Tables, BatchEvent> = {
   BatchReversed: (event, tables) => {
     const reversed = new Set(event.data.lines.map(({ itemId }) => itemId));
     const before = tables.lines.getOrThrow(event.data.batchId).lines;
-    const lines = before.map((line) => (reversed.has(line.itemId) ? { ...line, isReversed: true } : line));
+    const { replacement } = event.data;
+    const lines = before.flatMap((line) => (reversed.has(line.itemId) ? takeBack(line, replacement) : line));
     tables.lines.put(event.data.batchId, { lines });
     update(event, tables, ({ total, reasonToReverse }) => ({
       ...noReversal,
       status: lines.every(({ isReversed }) => isReversed) ? 'REVERSED' : 'APPROVED',
-      total: subtractMoney(total, totalOfLines(event.data.lines)),
+      total: money(
+        sumBy(lines, (line) => (line.isReversed ? 0 : asDebit(line))),
+        total.currency,
+      ),
       reason: reasonToReverse!,
     }));
   },

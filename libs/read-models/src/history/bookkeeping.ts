@@ -39,6 +39,5 @@ const consequences = new Set([
 const reversesReplacedEntry = ({ data }: RecordedEvent): boolean => /^item_[^_]+_0$/.test(data['itemId'] as string);
 
 export const isBookkeeping = (event: RecordedEvent): boolean =>
-  event.metadata.actor === systemActor
-    ? !decidedByPeople.has(event.type)
-    : consequences.has(event.type) && !reversesReplacedEntry(event);
+  !reversesReplacedEntry(event) &&
+  (event.metadata.actor === systemActor ? !decidedByPeople.has(event.type) : consequences.has(event.type));

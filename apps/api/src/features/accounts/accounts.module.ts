@@ -47,6 +47,7 @@ import { itemsShownTo } from './item.queries';
     'furtherBill',
     'repeats',
     'replaces',
+    'correction',
   ],
   query: entityQuery([accounts], itemsShownTo),
 })

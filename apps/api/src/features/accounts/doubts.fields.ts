@@ -17,6 +17,7 @@ import { requireAssociation } from '../../core/queries/states';
 import { BookArgs, toStoredBook } from './book.args';
 import { keepsBook, requireBookkeeper } from './book-rights';
 import { findDoubts, parseAmount, toEntry, type MovingItem } from './doubts';
+import { itemsShownTo } from './item.queries';
 
 const doubtsShape = defineDocument('EntryDoubts', 'What speaks against an entry. None of it prevents the entry.', {
   repeatsId: nullable(
@@ -54,6 +55,9 @@ class EntryArgs extends BookArgs {
 
   @OptionalArg(Boolean, 'True for a bill or a claim that is not paid yet.')
   isUnpaid?: boolean | null;
+
+  @OptionalArg(ID, 'The wrong entry that it corrects. It is no repeat of that one, and gives back its money.')
+  replacesId?: string | null;
 }
 
 export const entryDoubts = defineField('Query', 'entryDoubts', {
@@ -66,8 +70,10 @@ export const entryDoubts = defineField('Query', 'entryDoubts', {
     await requireBookkeeper(viewer, args.book);
     const amount = parseAmount(args.amount, await requireAssociation(models), 'amount');
     const minor = args.direction === 'IN' ? amount.minor : -amount.minor;
+    const [wrong] = args.replacesId ? await itemsShownTo(viewer, [args.replacesId], models) : [];
+    const replacesId = wrong?.id;
     const moved = args.isUnpaid ? {} : { [args.through?.toLowerCase() ?? 'bank']: minor };
-    return findDoubts({ ...args, ...amount, bookId: toStoredBook(args.book), minor, moved }, models);
+    return findDoubts({ ...args, ...amount, replacesId, bookId: toStoredBook(args.book), minor, moved }, models);
   },
 });
 

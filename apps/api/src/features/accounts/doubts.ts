@@ -65,9 +65,14 @@ export async function findDoubts(entry: Entry, models: ReadModels) {
   const bills = day && categoryAccount ? await accounts.billsLike(entry, categoryAccount) : [];
   // Money with the amount and the category of an unpaid bill may be its payment, whatever its day.
   const isAlike = (item: MovingItem) => (isUnpaid(item) && !isUnpaid(entry)) || isRepeat(entry, toEntry(item, models));
-  const repeated = [...payments, ...bills].find((item) => item.id !== replacesId && isAlike(item));
+  const [wrong] = (replacesId ? await accounts.itemsById([replacesId]) : []) as MovingItem[];
+  // What the wrong entry was like was asked about when that was entered.
+  const wasAsked = (item: MovingItem) =>
+    wrong?.partyId === item.partyId &&
+    wrong.amount.minor === item.amount.minor &&
+    isRepeat(toEntry(wrong, models), toEntry(item, models));
+  const repeated = [...payments, ...bills].find((item) => item.id !== replacesId && isAlike(item) && !wasAsked(item));
   // A bank account can be overdrawn. A correction gives back what it replaces.
-  const [wrong] = (replacesId ? await accounts.itemsById([replacesId]) : []) as Partial<MovingItem>[];
   const changeOf = (name: string) => (moved[name] ?? 0) - (wrong?.moved?.[name] ?? 0);
   const till = ['cash', 'mobile'].find((name) => changeOf(name) < 0);
   const left = till ? (await accounts.heldBefore(entry, till)) + changeOf(till) : 0;

@@ -1,5 +1,6 @@
 import { Type } from '@sinclair/typebox';
 import { Value } from '@sinclair/typebox/value';
+import { omit } from 'es-toolkit';
 import { MalformedCommand } from '@jointly/event-store';
 import {
   categoryAccountSchema,
@@ -39,12 +40,13 @@ import { listChoicesSchema } from '../../core/fields/list-choices';
 import type { FieldRequest } from '../../core/fields/resolver';
 import { EvidenceFiles } from '../papers/evidence-files.service';
 import { evidenceAccess } from '../papers/evidence.fields';
+import { withFormerParty } from './former-party.queries';
 import { areListed, type ListedPayment } from './listed-payments.queries';
 import { otherBook, type Paid } from './other-book.queries';
 import { partyOfBill } from './party-of-bill.queries';
 
-/** The server finds the counterpart of a payment. */
-const { counterpart: _found, ...paymentFields } = EnterPayment.input.properties;
+/** The server finds the counterpart of a payment, and the party of the one that it corrects. */
+const paymentFields = omit(EnterPayment.input.properties, ['counterpart', 'formerParty']);
 
 const payment = named(
   'Payment',
@@ -76,7 +78,7 @@ const enterPayment: MutationHandler = async (work, data) => {
   const party =
     paid.party.kind === 'BOOK' && Value.Check(idSchema, paid.book) ? await work.ask(partyOfBill, paid) : paid.party;
   const { counterpart, waitingId: itemId } = (await work.ask(otherBook, { ...paid, party })) ?? {};
-  const entry = { ...data, party, ...ifSet({ counterpart }) };
+  const entry = await withFormerParty(work, { ...data, party, ...ifSet({ counterpart }) }, party.id);
   if (!itemId) return work.send(EnterPayment, entry);
   return allOrNothing(async ({ send }) => {
     await send(RejectItem, { party, ...ifSet({ book: paid.book }), itemId, reason: 'It was entered by hand.' });

@@ -1,6 +1,14 @@
 // Runs of dues and opening lists, for people who keep the book.
 import { addTo, money, moneySchema } from '@jointly/kernel';
-import { accounts, batches, batchLineShape, batchShape, wholeList, type BatchDocument } from '@jointly/read-models';
+import {
+  accounts,
+  batches,
+  batchLineShape,
+  batchShape,
+  itemShape,
+  wholeList,
+  type BatchDocument,
+} from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { defineField } from '../../core/fields/define-field';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -27,6 +35,19 @@ export const linesOfBatch = defineField(batchShape, 'lines', {
   cost: 500,
   waitsFor: [batches, accounts],
   answer: (_viewer, { id }, models) => models.batches.lines(id),
+});
+
+export const lineOfItem = defineField(itemShape, 'batchLine', {
+  description: 'The line of a batch that it is. Null for other items, and for people who do not keep the book.',
+  type: batchLineShape,
+  nullable: true,
+  cost: 100,
+  waitsFor: [batches, accounts],
+  async answer(viewer, { id }, models) {
+    const [item] = await models.accounts.itemsById([id]);
+    if (!item?.batchId || !(await keepsBook(viewer, item.bookId))) return null;
+    return (await models.batches.lines(item.batchId)).find(({ itemId }) => itemId === id) ?? null;
+  },
 });
 
 /** In minor units. A list of runs reads the open items once. */

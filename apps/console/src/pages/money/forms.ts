@@ -1,6 +1,7 @@
 import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
 import { resolveTypedParties } from './bank/payments';
+import { fitPaymentToParty, keepRecordedMoment, keepRecordedPaper } from './correct/checks';
 import { dateMistakeLikeItsEntry } from './items/item-forms';
 import { askAboutIncomeOrExpense, askAboutPayment, askAboutTransfer } from './payments/doubts';
 import { askAboutDate } from './payments/late-entry';
@@ -8,17 +9,22 @@ import { askAboutAmount } from './payments/owed';
 import { askAboutCountInBank } from './payments/own-entries';
 import { requireNoteOnDoubts } from './year/close';
 
+const keepRecorded = [keepRecordedMoment, keepRecordedPaper];
+
 export const moneyForms = [
   defineForm('addDisputeStatement'),
   defineForm('addPaymentEvidence'),
   defineForm('closeYear', { checks: [requireNoteOnDoubts] }),
   defineForm('dismissPaymentNotice'),
-  defineForm('enterIncomeOrExpense', { questions: [askAboutIncomeOrExpense, askAboutCountInBank] }),
+  defineForm('enterIncomeOrExpense', {
+    checks: keepRecorded,
+    questions: [askAboutIncomeOrExpense, askAboutCountInBank],
+  }),
   defineForm('enterPayments', {
-    checks: [requireShown, resolveTypedParties],
+    checks: [requireShown, resolveTypedParties, ...keepRecorded, fitPaymentToParty],
     questions: [askAboutPayment, askAboutAmount, askAboutDate],
   }),
-  defineForm('enterTransfer', { questions: [askAboutTransfer] }),
+  defineForm('enterTransfer', { checks: keepRecorded, questions: [askAboutTransfer] }),
   defineForm('openDispute'),
   defineForm('proposeCharges'),
   defineForm('proposeDisputeOutcome'),
@@ -27,7 +33,7 @@ export const moneyForms = [
   defineForm('proposePaymentAccount'),
   defineForm('reopenYear'),
   defineForm('replaceMemberInvoice'),
-  defineForm('reportPayment'),
+  defineForm('reportPayment', { checks: [keepRecordedPaper] }),
   defineForm('reverseBatch'),
   defineForm('reverseItem', { checks: [dateMistakeLikeItsEntry] }),
   defineForm('setAccountNumbers'),
@@ -36,5 +42,5 @@ export const moneyForms = [
   defineForm('setSellerDetails'),
   defineForm('withdrawDispute'),
   defineForm('withdrawPaymentNotice'),
-  defineForm('writeOff'),
+  defineForm('writeOff', { checks: [keepRecordedMoment] }),
 ];

@@ -1,14 +1,18 @@
-import { firmShown } from '../../visit';
+import { firmShown, type MemberVisit } from '../../visit';
 import { account } from './account/account';
 import { batchPage } from './dues-and-opening-lists/batch';
 import { books } from './books';
 import { confirm } from './payments/confirm';
+import { correctionPage } from './correct';
 import { itemPage } from './items/item';
 import { route, needsId } from '../../page';
 
+const itemOrCorrection = (visit: MemberVisit, id: string, part?: string) =>
+  (part === 'correct' ? correctionPage : itemPage)(visit, id);
+
 /** `/money`: a member's account or, for people who keep them, the books. A consortium's are at `/money/<its id>`. */
 export const money = route(
-  { confirm, items: needsId(itemPage), batches: needsId(batchPage) },
+  { confirm, items: needsId(itemOrCorrection), batches: needsId(batchPage) },
   (visit, part?: string, rest?: string) => {
     if (part?.startsWith('consortium_')) return books(visit, part, rest);
     const firm = firmShown(visit);

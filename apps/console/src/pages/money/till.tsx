@@ -10,9 +10,15 @@ interface TillProps {
 }
 
 /** Asks where money is kept. Without it, the API books a payment into the bank. */
-export function TillField({ name, label, value = 'BANK' }: TillProps) {
+export function TillField({ name, label, value = 'BANK', ...attributes }: TillProps) {
   const { t } = useVisit();
   return (
-    <Field name={name} label={label ?? t('money.till.label')} options={t.labels('money.till', tills)} value={value} />
+    <Field
+      name={name}
+      label={label ?? t('money.till.label')}
+      options={t.labels('money.till', tills)}
+      value={value}
+      {...attributes}
+    />
   );
 }

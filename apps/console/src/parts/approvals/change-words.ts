@@ -110,10 +110,14 @@ function withArticle(visit: Visit, row: readonly Value[]): Value[] {
 /** "Payment received in cash" stands for the kind, the direction and the account of an entry. */
 function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Change[] {
   const parts = ['kind', 'direction', 'through'].map((name) => changes.find(({ field }) => field === name));
-  const text = t.optional(`change.entry.${parts.map((one) => one?.after[0]?.text).join('_')}`);
   const [kind] = parts;
-  if (!kind || !text) return changes;
-  const name: Change = { ...kind, field: 'entry', after: [{ ...kind.after[0]!, field: 'entry', type: 'TEXT', text }] };
+  const nameOf = (side: 'before' | 'after'): Value[] => {
+    const text = t.optional(`change.entry.${parts.map((one) => one?.[side][0]?.text).join('_')}`);
+    const value = kind?.[side][0];
+    return value && text ? [{ ...value, field: 'entry', type: 'TEXT', text }] : [];
+  };
+  if (!kind || nameOf('after').length === 0) return changes;
+  const name: Change = { ...kind, field: 'entry', before: nameOf('before'), after: nameOf('after') };
   return [name, ...changes.filter((one) => !parts.includes(one))];
 }
 

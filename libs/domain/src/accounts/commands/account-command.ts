@@ -29,7 +29,7 @@ import { everMandated, type EnterpriseState } from '../../parties/enterprise/sta
 import type { SupplierState } from '../../parties/supplier/state';
 import type { SharingOutState } from '../../sharing-out/state';
 import type { AccountEvent, Party, WholeAction } from '../events';
-import type { AccountState, Whose } from '../state/account';
+import { findItem, type AccountState, type Whose } from '../state/account';
 import type { PaymentInput, OnItem } from './entries';
 
 /** The party that pays or is paid. */
@@ -39,6 +39,9 @@ export type PartyLookups = AssociationLookups & {
   readonly advanced?: StreamState<{ readonly status: string }>;
   /** All income and costs of that joint action. */
   readonly pool?: StreamState<SharingOutState>;
+  /** For a correction that moves a payment: the party for which it was entered, and its account. */
+  readonly formerParty?: StreamState<EnterpriseState | SupplierState | AssociationState>;
+  readonly formerAccount?: StreamState<AccountState>;
 };
 
 const payingPartySchema = enumSchema('PayingParty', 'Whose account it is.', {
@@ -75,16 +78,21 @@ const partyStreams: Readonly<Record<Party['kind'], (association: AssociationId, 
   BOOK: associationStream,
 };
 
-interface Advancing extends OfParty {
+interface WithOthers extends OfParty {
   readonly advanceFor?: WholeAction;
+  readonly formerParty?: Party;
 }
 
-const withParty = ({ association, data }: Command<Advancing>) => ({
+const withParty = ({ association, data }: Command<WithOthers>) => ({
   ...withAssociation({ association, data }),
   party: partyStreams[data.party.kind](association, data.party.id),
   ...(data.advanceFor && {
     advanced: streamId(data.advanceFor.kind, association, data.advanceFor.id),
     pool: sharingOutStream(association, data.advanceFor.id),
+  }),
+  ...(data.formerParty && {
+    formerParty: partyStreams[data.formerParty.kind](association, data.formerParty.id),
+    formerAccount: accountStream(association, data.formerParty.id, bookOfCommand(data)),
   }),
 });
 
@@ -121,7 +129,10 @@ const isNotOwnAccount: AccountRule<Partial<PaymentInput & OnItem>> = (command, a
   const others = listOfficers(known, now).filter(
     (officer) => !hasInterest(known, officer) && !keepsAccount({ ...command, actor: officer }, account, known),
   );
-  return isProvedReceipt && others.length < 2 ? undefined : refusal('OWN_PAYMENT');
+  // A correction also reverses what it replaces, so that has to be money that came in too.
+  const wrong = findItem(account, (entry ?? data).replaces);
+  const replacesOnlyReceipt = !wrong || (wrong.kind === 'PAYMENT' && wrong.minor < 0 && !wrong.undoes);
+  return isProvedReceipt && replacesOnlyReceipt && others.length < 2 ? undefined : refusal('OWN_PAYMENT');
 };
 
 /**
@@ -137,6 +148,16 @@ const keepsAccount: Policy<OfParty, unknown, PartyLookups> = (command, state, kn
     (owner.state.officers.size > 0 || command.data.party.id !== command.data.book) &&
     owner.state.officers.count(({ office }, id) => office !== 'BOARD' && !hasInterest(known, id)) < 2;
   return needsHelp && !isBookkeeper(command, state, ofAssociation) ? undefined : isBookkeeper(command, state, known);
+};
+
+/** Moving a payment away from an account takes the same rights as reversing it there. */
+const mayChangeFormerAccount: Policy<WithOthers, unknown, PartyLookups> = (command, state, known) => {
+  const { formerParty: party } = command.data;
+  if (!party || !known.formerParty) return undefined;
+  const there = { ...command, data: { ...command.data, party } };
+  const knownThere = { ...known, party: known.formerParty };
+  const refused = keepsAccount(there, state, knownThere) ?? partyExists(there, state, knownThere);
+  return refused ?? (hasInterest(knownThere, command.actor) ? refusal('OWN_PAYMENT') : undefined);
 };
 
 /** A rule about the account. */
@@ -155,5 +176,5 @@ export const { command: accountCommand, approval: accountApproval } = commandsIn
   stream: accountOfCommand,
   lookups: withParty,
   input: (fields) => objectSchema({ ...ofParty, ...fields }),
-  allowed: [keepsAccount, isNotClusterAgent, partyExists, isNotOwnAccount],
+  allowed: [keepsAccount, isNotClusterAgent, partyExists, isNotOwnAccount, mayChangeFormerAccount],
 });

@@ -1,19 +1,17 @@
 // Officers enter write-offs and reversals. Each has an effect once a second person confirms it.
 import { Type } from '@sinclair/typebox';
-import { accept, described, ifSet, money, optional, type Instant } from '@jointly/kernel';
+import { accept, described, ifSet, money, moneySchema, optional, type Instant, type Money } from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch, refusal } from '../../framework/refusals';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
-import { isJointAction } from '../chart';
-import { ItemEntered } from '../events';
 import { buildReversal } from '../rules/postings';
-import { currentDueDate, reversibleAmount, findItem, type AccountState } from '../state/account';
+import { currentDueDate, findItem, type AccountState } from '../state/account';
 import { isOnHold } from '../state/continued-bills';
 import { dateField, dateRefusal } from '../state/dates';
-import { paymentOfDifference } from '../state/item-ids';
 import { accountCommand, type AccountRule } from './account-command';
-import { newItemId, type OnItem } from './entries';
+import { entryAmountRefusal, newItemId, type OnItem } from './entries';
+import { canReplace, onceReplaced, refusalToReverse, replacesField, withoutReplaced } from './replacing';
 
 const isDatedAfterItem: AccountRule<OnItem & { readonly datedAt?: Instant }> = ({ data, now }, state) =>
   dateRefusal(data.datedAt, now, findItem(state, data.itemId)?.datedAt);
@@ -37,6 +35,14 @@ const isOverdue: AccountRule<OnItem & { readonly beforeDue?: boolean }> = ({ dat
     : refusal('NOT_OVERDUE', { due: due.slice(0, 10) });
 };
 
+const isPartOfOpen: AccountRule<OnItem & { readonly amount?: Money }> = ({ data }, state, { association }) => {
+  const { amount, itemId } = data;
+  if (!amount) return undefined;
+  const open = money(findItem(state, itemId)?.open ?? 0, amount.currency);
+  const invalid = entryAmountRefusal(association.state, amount);
+  return invalid ?? (amount.minor > open.minor ? refusal('ABOVE_OPEN', { open }) : undefined);
+};
+
 export const WriteOff = accountCommand({
   type: 'WriteOff',
   description:
@@ -45,14 +51,24 @@ export const WriteOff = accountCommand({
     itemId: described(idSchema, 'The debt, or the lost advance, to write off.'),
     reason: described(reasonSchema, 'Why it will not be paid.'),
     beforeDue: optional(Type.Boolean(), 'True to write it off although it is not due yet.'),
+    amount: optional(moneySchema, 'The part that is written off. Absent for all that is open.'),
     ...dateField,
+    ...replacesField,
   },
-  rules: [isOverdue, isDatedAfterItem],
-  decide: ({ id, now, data: { itemId: meantFor, reason, datedAt } }, state) => {
-    const { whose, items, currency } = requireExisting(state);
+  rules: [canReplace, onceReplaced(isOverdue), onceReplaced(isPartOfOpen), isDatedAfterItem],
+  decide: ({ id, now, data }, state) => {
+    const { itemId: meantFor, reason, datedAt, replaces } = data;
+    const { whose, items, currency } = requireExisting(withoutReplaced(state, data, now));
     const { minor, open, action, bound, kind } = getOrThrow(items, meantFor);
-    const amount = money(-Math.sign(minor) * open, currency);
-    const item = { itemId: newItemId(id), kind: 'WRITE_OFF' as const, amount, meantFor, reason };
+    const amount = money(-Math.sign(minor) * (data.amount?.minor ?? open), currency);
+    const item = {
+      itemId: newItemId(id),
+      kind: 'WRITE_OFF' as const,
+      amount,
+      meantFor,
+      reason,
+      ...ifSet({ replaces }),
+    };
     const dated = correctionDateField(state, meantFor, now, datedAt);
     // A lost advance becomes a cost of its joint action. Other losses are the book's.
     const isAdvance = kind === 'PAYMENT' && action;
@@ -60,25 +76,6 @@ export const WriteOff = accountCommand({
     return accept({ type: 'ItemEntered', data: { ...whose, partyId: whose.party.id, ...item, ...copied, ...dated } });
   },
 });
-
-/** An item that a joint action posted can be corrected only through the joint action, so that both always agree. */
-function refusalToReverse(state: AccountState, id: string) {
-  const item = findItem(state, id);
-  if (!item) return noSuch('item', 'itemId');
-  if (paymentOfDifference(item.itemId)) return refusal('PART_OF_PAYMENT');
-  // The book's own bills and claims have no `action`.
-  const isPostedElsewhere =
-    item.action && (item.kind === 'OBLIGATION' || (item.kind === 'TRANSFER' && !isJointAction(item.action)));
-  return isPostedElsewhere ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, id);
-}
-
-export const replacesField = { replaces: ItemEntered.schema.properties.replaces };
-
-export const canReplace = ({ data: { replaces } }: { data: { readonly replaces?: string } }, state: AccountState) =>
-  replaces === undefined ? undefined : refusalToReverse(state, replaces);
-
-export const reversalRefusal = (state: AccountState, id: string) =>
-  reversibleAmount(requireExisting(state).items, id) === 0 ? refusal('ALREADY_REVERSED') : undefined;
 
 export const ReverseItem = accountCommand({
   type: 'ReverseItem',

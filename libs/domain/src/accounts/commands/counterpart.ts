@@ -2,14 +2,16 @@
 // counterpart in the other, where one officer confirms it. The same holds for its reversals.
 import { Type, type Static } from '@sinclair/typebox';
 import { accept, days, defineCommand, ifSet, millisecondsBetween, negateMoney, type Instant } from '@jointly/kernel';
-import { defineProcessManager } from '../../framework/process-manager';
+import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { accountStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
-import { ItemEntered, type AccountEvent } from '../events';
+import { ItemEntered, type AccountEvent, type Posting } from '../events';
 import { effectsOfRejection } from '../rules/effects';
 import { buildReversal } from '../rules/postings';
 import { findItem, openAccount, type AccountState, type OpenAccount } from '../state/account';
+import { replacedReversalId } from '../state/item-ids';
 import { allItems } from '../state/items';
+import { ReverseMovedPayment } from './replacing';
 
 const suffix = '_other';
 
@@ -72,16 +74,26 @@ export const EnterCounterpart = defineCommand<Static<typeof input>, AccountState
   },
 });
 
+function enterCounterpart(posting: Posting): Reaction[] {
+  const { counterpart, party, book, itemId, undoes, amount, against, paidAt, datedAt } = posting;
+  if (!counterpart) return [];
+  const data = {
+    ...counterpart,
+    counterpart: { party, ...ifSet({ book }) },
+    itemId: counterpartId(itemId),
+    amount: negateMoney(amount),
+    ...ifSet({ undoes: undoes && counterpartId(undoes), against, paidAt, datedAt }),
+  };
+  return [{ type: EnterCounterpart.type, data }];
+}
+
+function reverseMovedPayment({ movedFrom, book, itemId }: Posting): Reaction[] {
+  if (!movedFrom) return [];
+  const data = { party: movedFrom.party, ...ifSet({ book }), itemId: replacedReversalId(itemId) };
+  return [{ type: ReverseMovedPayment.type, data: { ...data, undoes: movedFrom.itemId } }];
+}
+
+/** What a posting changes on other accounts. */
 export const counterpartProcess = defineProcessManager<AccountEvent>('counterparts', {
-  ItemPosted: ({ data: { counterpart, party, book, itemId, undoes, amount, against, paidAt, datedAt } }) => {
-    if (!counterpart) return [];
-    const data = {
-      ...counterpart,
-      counterpart: { party, ...ifSet({ book }) },
-      itemId: counterpartId(itemId),
-      amount: negateMoney(amount),
-      ...ifSet({ undoes: undoes && counterpartId(undoes), against, paidAt, datedAt }),
-    };
-    return [{ type: EnterCounterpart.type, data }];
-  },
+  ItemPosted: ({ data }) => [...enterCounterpart(data), ...reverseMovedPayment(data)],
 });

@@ -3,16 +3,17 @@ import { money, subtractMoney, type Money } from '@jointly/kernel';
 import { spendingRefusal } from '../../book-owner/spending';
 import { refusal } from '../../framework/refusals';
 import type { Party, WholeAction } from '../events/schemas';
-import { findItem, type AccountState } from '../state/account';
+import { findItem, isOfAction, type AccountState } from '../state/account';
 import { totalAdvanced, freeCredit } from '../state/balances';
 import type { AccountRule, PartyLookups } from './account-command';
 import type { PaymentInput } from './entries';
 import { settledForeignAmount } from './foreign-payment';
+import { withoutReplaced } from './replacing';
 
 /** Money that came in is always accepted. */
-export const isCovered: AccountRule<PaymentInput> = ({ data }, state, known) => {
+export const isCovered: AccountRule<PaymentInput> = ({ data, now }, state, known) => {
   if (data.direction === 'IN') return undefined;
-  const amount = settledForeignAmount(state, data) ?? data.amount;
+  const amount = settledForeignAmount(withoutReplaced(state, data, now), data) ?? data.amount;
   return coverRefusal(state, { ...data, amount, action: data.advanceFor }, known);
 };
 
@@ -35,13 +36,17 @@ export function coverRefusal(
   { amount, party, payer, action, replaces }: PaidOut,
   known: PartyLookups,
 ) {
+  const wrong = findItem(state, replaces);
   if (action) {
-    const total = money(totalAdvanced(state, action) + advancedToOthers(known, party) + amount.minor, amount.currency);
+    const replaced = wrong && wrong.minor > 0 && isOfAction(wrong, action) ? wrong.left : 0;
+    const total = money(
+      totalAdvanced(state, action) - replaced + advancedToOthers(known, party) + amount.minor,
+      amount.currency,
+    );
     // Only consortia have a limit for this.
     return spendingRefusal(known, { on: action.id, total });
   }
   // What a wrong payment had settled is owed again.
-  const wrong = findItem(state, replaces);
   const owedAgain = wrong && wrong.minor > 0 ? wrong.left - wrong.open : 0;
   const credit = money(
     state.status === 'OPEN' ? Math.max(0, freeCredit(state, payer) + owedAgain) : 0,

@@ -1,4 +1,5 @@
 // A second person confirms or rejects an entry on an account. Only then does it count.
+import { isEqual } from 'es-toolkit';
 import { accept, optional, described, type Refusal } from '@jointly/kernel';
 import { getRules, byInterestedOfficer } from '../../authority';
 import type { Proposed } from '../../framework/approval';
@@ -6,19 +7,19 @@ import { requireExisting } from '../../framework/existing';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { refusal, noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
-import type { WholeAction } from '../events';
+import type { Party, WholeAction } from '../events';
 import { postEntry } from '../rules/confirmed-items';
 import { effectsOfRejection } from '../rules/effects';
 import { Postings } from '../rules/postings';
 import { findItem, type AccountState, type Entered } from '../state/account';
 import { isOnHold } from '../state/continued-bills';
 import { accountApproval, type AccountRule, hasInterest } from './account-command';
-import { reversalRefusal } from './correcting';
 import { coverRefusal } from './cover';
 import { jointActionSchema } from './enter-payment';
 import type { OnItem } from './entries';
 import { aboveBillRefusal } from './foreign-payment';
 import { loanItems } from './loan';
+import { accountOfReplaced, formerPartyField, reversalRefusal, withoutReplaced } from './replacing';
 
 const getEntry = (state: AccountState, id: string): Entered => getOrThrow(requireExisting(state).entered, id);
 
@@ -32,19 +33,24 @@ function findEntry(account: AccountState, { itemId }: OnItem): Proposed | Refusa
 
 interface Confirming extends OnItem {
   readonly advanceFor?: WholeAction;
+  readonly formerParty?: Party;
 }
 
+/** Otherwise the rights would be checked for another account than the one that loses the payment. */
+const namesFormerParty: AccountRule<Confirming> = ({ data: { itemId, formerParty } }, state) =>
+  isEqual(getEntry(state, itemId).movedFrom?.party, formerParty) ? undefined : noSuch('payment', 'formerParty');
+
 /** Something that was possible when it was entered may no longer be possible. */
-const isStillPossible: AccountRule<Confirming> = ({ data: { itemId, party, advanceFor } }, state, known) => {
+const isStillPossible: AccountRule<Confirming> = ({ now, data: { itemId, party, advanceFor } }, state, known) => {
   const entry = getEntry(state, itemId);
   const { kind, amount, action, undoes, replaces = undoes, meantFor: billId, settledAmount } = entry;
-  const isReversed = replaces === undefined ? undefined : reversalRefusal(state, replaces);
+  const isReversed = replaces === undefined ? undefined : reversalRefusal(accountOfReplaced(state, known), replaces);
   if (isReversed || undoes) return isReversed;
   if (kind === 'WRITE_OFF' && isOnHold(requireExisting(state).items, findItem(state, billId)))
     return refusal('ITEM_DISPUTED');
   const isPaidOut = kind === 'PAYMENT' && amount.minor >= 0;
   if (!isPaidOut) return undefined;
-  if (settledAmount) return aboveBillRefusal(state, billId!, settledAmount.minor);
+  if (settledAmount) return aboveBillRefusal(withoutReplaced(state, entry, now), billId!, settledAmount.minor);
   // `known.owner` is the consortium in whose book the account is, if any. What it may spend on a joint action includes
   // its advances to other parties. They are looked up by `advanceFor`, so this must name the joint action of the entry.
   if (known.owner && action?.id !== advanceFor?.id) return noSuch('advance', 'advanceFor');
@@ -66,8 +72,9 @@ export const [ConfirmItem, RejectItem] = accountApproval({
         jointActionSchema,
         'The joint action that it is an advance for. If a consortium pays it, advances to others for that joint action count too.',
       ),
+      ...formerPartyField,
     },
-    rules: [isStillPossible],
+    rules: [namesFormerParty, isStillPossible],
     decide: ({ actor, now, data }, state, known) => {
       const { association } = known;
       const entry = getEntry(state, data.itemId);

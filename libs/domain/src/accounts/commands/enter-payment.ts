@@ -1,4 +1,5 @@
 // Officers enter payments. Each has an effect once a second person confirms it.
+import { omit } from 'es-toolkit';
 import { accept, ifSet, money, moneySchema, named, optional, described, enumSchema } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
@@ -10,11 +11,19 @@ import { ItemEntered } from '../events';
 import { fieldsFromNotices } from '../notices/taking-up';
 import { findItem, type Item } from '../state/account';
 import { accountCommand, paidPartySchema, partyAndBook, type AccountRule } from './account-command';
-import { canReplace, replacesField } from './correcting';
 import { isCovered } from './cover';
 import { isValidAmount, isPaidAlready, newItemId, statementFields, type PaymentInput } from './entries';
 import { fitsForeignBill, foreignFields, settledForeignAmount } from './foreign-payment';
 import { hasTermsOfLoan, loanFields } from './loan';
+import {
+  accountOfReplaced,
+  canReplacePayment,
+  formerPartyField,
+  movedFromField,
+  onceReplaced,
+  replacesField,
+  withoutReplaced,
+} from './replacing';
 
 export const paymentDirectionSchema = enumSchema('PaymentDirection', 'The direction of the money.', {
   IN: 'To the association: a member pays what it owes, or a supplier refunds.',
@@ -104,23 +113,26 @@ export const EnterPayment = accountCommand({
     ),
     counterpart: ItemEntered.schema.properties.counterpart,
     ...replacesField,
+    ...formerPartyField,
     ...loanFields,
     ...statementFields,
   },
+  foundByServer: ['formerParty'],
   rules: [
     isValidAmount,
     isPaidAlready,
-    canReplace,
+    canReplacePayment,
     isForActionInSameBook,
     namesPayableItems,
     hasTermsOfLoan,
-    fitsForeignBill,
+    onceReplaced(fitsForeignBill),
     isCovered,
   ],
-  decide: ({ id, now, data }, state) => {
+  decide: ({ id, now, data }, state, known) => {
     const { obligationId: meantFor, furtherObligationIds: alsoFor = [], advanceFor: action, ...paid } = data;
-    const { direction, amount, through = 'BANK', ...payment } = paid;
-    const settledAmount = settledForeignAmount(state, data);
+    const { direction, amount, through = 'BANK', ...payment } = omit(paid, ['formerParty']);
+    const wrong = findItem(accountOfReplaced(state, known), data.replaces);
+    const settledAmount = settledForeignAmount(withoutReplaced(state, data, now), data);
     // An item is below zero if it is in the party's favour.
     const minor = direction === 'IN' ? -amount.minor : amount.minor;
     const entered = {
@@ -134,7 +146,8 @@ export const EnterPayment = accountCommand({
       ...ifSet({ meantFor }),
       ...(alsoFor.length > 0 && { alsoFor }),
       ...ifSet({ settledAmount }),
-      ...fieldsFromNotices(data, state, now),
+      ...fieldsFromNotices(data, state, now, wrong),
+      ...movedFromField(known, wrong),
       // A `bound` payment is reserved for its joint action.
       ...(action && { action, bound: true as const }),
     };

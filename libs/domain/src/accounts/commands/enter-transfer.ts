@@ -23,6 +23,7 @@ import type { AccountState } from '../state/account';
 import { dateField, dateRefusal } from '../state/dates';
 import { allItems } from '../state/items';
 import { isValidAmount, newItemId, statementFields } from './entries';
+import { canReplace, onceReplaced, replacesField } from './replacing';
 
 const ownAccountSchema = enumSchema('OwnAccount', 'An account of the book itself.', {
   BANK: 'The money in the bank.',
@@ -47,6 +48,7 @@ const transfer = objectSchema({
   ...bookField,
   ...dateField,
   ...statementFields,
+  ...replacesField,
   evidence: optional(evidenceSchema, 'The bank statement or the slip.'),
 });
 type Transfer = Static<typeof transfer>;
@@ -97,7 +99,8 @@ export const EnterTransfer = defineCommand<Transfer, AccountState, AssociationLo
     isToAnotherAccount,
     keepsMoneyOfConsortium,
     mayRepay,
-    repaysWhatIsOwed,
+    canReplace,
+    onceReplaced(repaysWhatIsOwed),
   ],
   decide: ({ id, data: { from, to, ...entered } }) => {
     const { book: partyId = associationBook } = entered;

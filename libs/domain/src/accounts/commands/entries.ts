@@ -51,4 +51,5 @@ export interface PaymentInput {
   readonly payer?: Party;
   readonly paidAt: Instant;
   readonly evidence?: object;
+  readonly replaces?: string;
 }

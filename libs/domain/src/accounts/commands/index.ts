@@ -9,5 +9,6 @@ export * from './free-advances';
 export * from './own-entries';
 export * from './post-obligation';
 export * from './post-transfer';
+export { ReverseMovedPayment } from './replacing';
 export * from './waiver';
 export * from '../notices/commands';

@@ -42,8 +42,8 @@ import {
 import type { AccountEvent } from '../events';
 import type { AccountState } from '../state/account';
 import { categoryExists, categoryNameField, withCategories, type CategoryLookups } from '../years/categories';
-import { canReplace, replacesField } from './correcting';
 import { newItemId, isValidAmount, isPaidAlready, statementFields } from './entries';
+import { canReplace, replacesField } from './replacing';
 
 const entryFields = {
   amount: described(moneySchema, 'The sum of money, with the decimals of its currency.'),

@@ -1,14 +1,26 @@
 // What all commands on batches have in common: they are for people who keep the book.
-import { ifSet, newId, partId, type Command, type CommandId, type Policy, type StreamState } from '@jointly/kernel';
+import {
+  described,
+  ifSet,
+  newId,
+  optional,
+  partId,
+  type Command,
+  type CommandId,
+  type Policy,
+  type StreamState,
+} from '@jointly/kernel';
 import { mayKeepBooks, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
+import { getOrThrow } from '../../framework/get-or-throw';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
-import { objectSchema } from '../../framework/schemas';
+import { noSuch } from '../../framework/refusals';
+import { idSchema, objectSchema } from '../../framework/schemas';
 import { associationBook, enterpriseStream, ownedId } from '../../framework/streams';
 import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
 import type { BatchEvent, BatchLine } from './events';
 import { refusal } from './refusals';
-import { batchStream, type Batches } from './state';
+import { batchStream, type Batch, type Batches } from './state';
 
 /** A command that is about one member only names it as `partyId`. The approval of a credit for some names `favouredIds`. */
 type InBook = { readonly book?: string; readonly partyId?: string; readonly favouredIds?: readonly string[] };
@@ -55,3 +67,17 @@ export function newBatch(command: CommandId, book: string | undefined, lines: re
   const numbered = lines.map((line, place) => ({ ...line, itemId: partId('entry', batchId, `${place}`) }));
   return { batchId, ...ifSet({ book }), lines: numbered };
 }
+
+export const batchId = described(idSchema, 'The run of dues, or the opening list.');
+export const partyId = optional(idSchema, 'The member or supplier whose lines are taken back. Absent for all lines.');
+
+export interface OnBatch {
+  readonly batchId: string;
+  readonly reversalId?: string;
+  readonly partyId?: string;
+}
+
+const notFound = noSuch('run of dues or opening list', 'batchId');
+export const getBatch = ({ batches }: Batches, data: OnBatch): Batch => getOrThrow(batches, data.batchId);
+
+export const exists: BatchRule<OnBatch> = ({ data }, { batches }) => (batches.has(data.batchId) ? undefined : notFound);

@@ -122,6 +122,8 @@ const postings = {
   account: optional(categoryAccountSchema, 'For other charges than dues, and for credits: their category.'),
 };
 
+const replacement = optional(lineSchema, 'For a correction: the line that takes the place of the only one in `lines`.');
+
 const ownerId = described(idSchema, 'The owner of the book, as the subject of the encrypted fields.');
 
 export const DuesProposed = defineEvent(
@@ -165,6 +167,7 @@ export const BatchReversalProposed = defineEvent(
   {
     ...postings,
     reversalId: idSchema,
+    replacement,
     partyId: described(idSchema, 'The only party whose lines are taken back, or else the owner of the book.'),
     reason: personal(reasonSchema, 'partyId'),
   },
@@ -173,7 +176,7 @@ export const BatchReversalProposed = defineEvent(
 export const BatchReversed = defineEvent(
   'BatchReversed',
   'A second person approved that these lines of a batch are taken back. What was paid for them becomes credit.',
-  { ...postings, reversalId: idSchema },
+  { ...postings, reversalId: idSchema, replacement },
 );
 
 export type BatchEvent = EventOf<typeof import('./events')>;

@@ -3,6 +3,7 @@ export * from './charges';
 export * from './deciding';
 export * from './dues';
 export * from './events';
-export * from './opening';
+export { ProposeOpeningList } from './opening';
+export * from './reversing';
 export { batchCategory, batchStream, type Batches } from './state';
 export * from './totals';

@@ -4,13 +4,14 @@ import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import { collectEvents } from '../../framework/collect';
 import { ProposeCharges } from './charges';
-import { ApproveBatch, RejectBatch, ReverseBatch } from './deciding';
+import { ApproveBatch, RejectBatch } from './deciding';
 import { ProposeDues } from './dues';
 import * as batchEvents from './events';
 import type { BatchEvent } from './events';
 import { ProposeOpeningList } from './opening';
 import { batchProposals } from './proposals';
 import { batchRefusals } from './refusals';
+import { ReverseBatch } from './reversing';
 import { batchSettlementProcess } from './settlement';
 import { batchCategory, evolveBatches, noBatches, type Batches } from './state';
 

@@ -11,6 +11,7 @@ import {
   optional,
   type Refusal,
 } from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
 import { spendingRefusal } from '../../book-owner/spending';
 import { firstRefusalIn } from '../../framework/first-refusal';
 import { bookOfCommand } from '../../framework/lookups';
@@ -63,7 +64,7 @@ const hasValidLines: BatchRule<List> = ({ data: { lines } }, _state, { associati
   firstRefusalIn(lines, (line, place) => lineRefusal(line, `lines.${place}`, association.state));
 
 /** Only runs of dues have a period. */
-const isOpeningList = ({ period }: Batch): boolean => !period;
+export const isOpeningList = ({ period }: Batch): boolean => !period;
 
 /** Lines with the same key are the same thing. A book has one opening balance for each place of money. */
 const duplicateKey = (line: Omit<BatchLine, 'itemId'>): string => {
@@ -85,13 +86,15 @@ const isDebtToPay = ({ kind, amount }: Pick<BatchLine, 'kind' | 'amount'>): bool
  * What a party is owed can be paid out without further limit, and an overdraft lowers the money in the books. So both
  * are spending, for which the officers of a consortium have a limit.
  */
-const mayOwe: BatchRule<List> = ({ data: { lines } }, state, known) => {
-  const debts = [...listLines(state, isOpeningList), ...lines].filter(isDebtToPay);
-  const byParty = groupBy(debts, ({ party }) => party?.id ?? 'bank');
+export function debtsRefusal(lines: readonly Omit<BatchLine, 'itemId'>[], known: AssociationLookups) {
+  const byParty = groupBy(lines.filter(isDebtToPay), ({ party }) => party?.id ?? 'bank');
   return [...byParty.values()]
     .map((owed) => spendingRefusal(known, { total: absoluteAmount(totalOfLines(owed)) }))
     .find(Boolean);
-};
+}
+
+const mayOwe: BatchRule<List> = ({ data: { lines } }, state, known) =>
+  debtsRefusal([...listLines(state, isOpeningList), ...lines], known);
 
 export const ProposeOpeningList = batchCommand({
   type: 'ProposeOpeningList',

@@ -1,5 +1,5 @@
 import { partition, sum } from 'es-toolkit';
-import { ifSet, money, type Money } from '@jointly/kernel';
+import { ifSet, money, subtractMoney, type Money } from '@jointly/kernel';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { associationBook } from '../../framework/streams';
 import { editedRowsShown } from '../../lists/edited-rows';
@@ -32,6 +32,11 @@ const totalAndLines = ({ title, lines }: Listed) => ({
   entries: lines.map(({ party, kind, amount, dueAt, document }) => ({ party, kind, amount, dueAt, document })),
 });
 
+function describeCorrection({ lines: [wrong] }: Listed, { party, kind, amount, dueAt, document }: BatchLine) {
+  const changedBy = wrong && subtractMoney(amount, wrong.amount);
+  return { party, kind, document, amount, changedBy, ...ifSet({ dueAt }) };
+}
+
 type Run = Listed & Pick<BatchPostings, 'datedAt'> & Omit<DuesTerms, 'rates'>;
 
 const changesOfRun = {
@@ -54,9 +59,10 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
       return batchProposal(isCredit ? 'CREDITS' : 'CHARGES', run, another ? several : { partyId: party!.id });
     },
     OpeningListProposed: (list) => batchProposal('OPENING_LIST', list),
-    BatchReversalProposed: ({ reversalId, partyId, ...batch }) => {
+    BatchReversalProposed: ({ reversalId, partyId, replacement, ...batch }) => {
       const whose = partyId !== (batch.book ?? associationBook) && { partyId };
-      return { ...batchProposal('BATCH_REVERSAL', batch, { reversalId, ...whose }), id: reversalId };
+      const listed = replacement ? { ...batch, lines: [replacement] } : batch;
+      return { ...batchProposal('BATCH_REVERSAL', listed, { reversalId, ...whose }), id: reversalId };
     },
   },
   changes: {
@@ -70,7 +76,12 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
       leftOut: ['lines', 'ownerId', 'editedRows'],
       adds: (list) => ({ editedRows: editedRowsShown(list.editedRows), ...totalAndLines(list) }),
     },
-    BatchReversalProposed: { leftOut: ['lines', 'partyId', 'account'], adds: totalAndLines },
+    BatchReversalProposed: {
+      leftOut: ['lines', 'partyId', 'account', 'replacement'],
+      adds: ({ replacement, ...batch }) =>
+        replacement ? describeCorrection(batch, replacement) : totalAndLines(batch),
+      before: ({ replacement, lines }) => (replacement ? { amount: lines[0]?.amount } : {}),
+    },
   },
   approved: { BatchApproved: 'batchId', BatchReversed: 'reversalId' },
   rejected: { BatchRejected: ({ batchId, reversalId = batchId }) => reversalId },

@@ -9,11 +9,15 @@ export const batchRefusals = {
     'isRepeated',
   ],
   OPENED_ALREADY: [
-    'Line {line} is in an earlier opening list already. Remove the line, or take that list back first.',
+    'Line {line} is in an earlier opening list already. Remove the line here, and correct it in that list.',
     'lines',
   ],
   TOO_MANY_CHARGES: 'One run can have {most} charges at most. Charge one cluster or class of members at a time.',
-  REVERSAL_WAITS: ['A reversal is proposed already. Another person has to approve or reject it first.', 'ASK_SOMEBODY'],
+  SAME_AMOUNT: ['The line has this amount already. Enter the right amount.', 'amount'],
+  REVERSAL_WAITS: [
+    'A correction or withdrawal is proposed already. Another person has to approve or reject it first.',
+    'ASK_SOMEBODY',
+  ],
   NOTHING_TO_TAKE_BACK: 'There is nothing to take back. It was not approved, or it was taken back already.',
 } as const satisfies RefusalTable;
 

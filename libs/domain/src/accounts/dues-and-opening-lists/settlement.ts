@@ -26,7 +26,8 @@ const isOnPartyAccount = ({ kind }: BatchLine): boolean => /^(opening|revenue)/.
 /** Only an opening list has no title. */
 const asAction = ({ batchId: id, title }: BatchPostings): Action => ({ kind: title ? duesKind : openingKind, id });
 
-function postLine(batch: BatchPostings, line: BatchLine): Reaction[] {
+/** @param replaces the item of the wrong line that this one corrects */
+function postLine(batch: BatchPostings, line: BatchLine, replaces?: string): Reaction[] {
   const { itemId, kind, party, amount, dueAt = batch.dueAt, document } = line;
   const item = {
     itemId,
@@ -35,8 +36,9 @@ function postLine(batch: BatchPostings, line: BatchLine): Reaction[] {
     amount: money(asDebit(line), amount.currency),
   };
   if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
-  const names = ifSet({ purpose: batch.title, document });
-  return postDebt(party!, { ...item, ...names, against: batch.account ?? accounts[kind], dueAt });
+  const names = ifSet({ purpose: batch.title, document, replaces });
+  const corrects = replaces !== undefined && item.amount.minor > 0 && { corrects: true as const };
+  return postDebt(party!, { ...item, ...names, ...corrects, against: batch.account ?? accounts[kind], dueAt });
 }
 
 function reverseLine(batch: BatchPostings, line: BatchLine): Reaction[] {
@@ -61,6 +63,11 @@ function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1):
   return postTransfer({ ...item, amount: money(sign * minor, currency), ...intoReserve });
 }
 
+const postReplacement = (batch: BatchPostings, line: BatchLine): Reaction[] => [
+  ...postLine(batch, line, batch.lines[0]?.itemId),
+  ...moveRestToReserve({ ...batch, lines: [line] }, line.itemId, 1),
+];
+
 export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountEvent>('batch-settlement', {
   BatchApproved: ({ data }) => [
     ...data.lines.flatMap((line) => postLine(data, line)),
@@ -69,6 +76,7 @@ export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountE
   BatchReversed: ({ data }) => [
     ...data.lines.flatMap((line) => reverseLine(data, line)),
     ...moveRestToReserve(data, data.reversalId, -1),
+    ...(data.replacement ? postReplacement(data, data.replacement) : []),
   ],
   // A dispute that changes an opening item changes what the list left.
   ItemPosted: ({ data }) => {

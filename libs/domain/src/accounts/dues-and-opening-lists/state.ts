@@ -36,6 +36,7 @@ interface Reversal {
   readonly proposedBy: PersonId;
   readonly partyId: string;
   readonly lines: BatchLine[];
+  readonly replacement?: BatchLine | undefined;
 }
 
 export interface Batches {
@@ -77,13 +78,18 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
     withChangedBatch(state, batchId, ({ postings }) =>
       reversalId === undefined ? { postings: { ...postings, lines: [] } } : { reversal: undefined },
     ),
-  BatchReversalProposed: (state, { data: { batchId, reversalId, partyId, lines }, metadata }) =>
-    withChangedBatch(state, batchId, () => ({ reversal: { reversalId, proposedBy: metadata.actor, partyId, lines } })),
+  BatchReversalProposed: (state, { data: { batchId, reversalId, partyId, lines, replacement }, metadata }) =>
+    withChangedBatch(state, batchId, () => ({
+      reversal: { reversalId, proposedBy: metadata.actor, partyId, lines, replacement },
+    })),
   BatchReversed: (state, { data }) => {
     const reversed = new Set(data.lines.map(({ itemId }) => itemId));
     return withChangedBatch(state, data.batchId, ({ postings }) => ({
       reversal: undefined,
-      postings: { ...postings, lines: postings.lines.filter(({ itemId }) => !reversed.has(itemId)) },
+      postings: {
+        ...postings,
+        lines: postings.lines.flatMap((line) => (reversed.has(line.itemId) ? (data.replacement ?? []) : line)),
+      },
     }));
   },
 });

@@ -64,6 +64,16 @@ const item = {
   ),
   payer: optional(partySchema, 'Who paid for the party, such as a guarantor. The payer keeps what is not needed.'),
   counterpart: optional(objectSchema(ofAccount), 'For a payment between two books: its account in the other book.'),
+  movedFrom: optional(
+    objectSchema({
+      party: partySchema,
+      itemId: idSchema,
+      amount: moneySchema,
+      paidAt: optional(instantSchema),
+      against: optional(ledgerAccountSchema),
+    }),
+    'The payment on another party’s account that this one corrects. It is reversed once this one is posted.',
+  ),
   foreignAmount: optional(moneySchema, 'For a bill or a payment in another currency: its amount in that currency.'),
   paidAt: optional(instantSchema, 'When the payment was made.'),
   countsFrom: optional(
@@ -95,7 +105,7 @@ export const ItemEntered = defineEvent(
     alsoFor: optional(listSchema(idSchema, 50), 'The items that it pays next.'),
     replaces: optional(
       idSchema,
-      'A wrong entry of the same party that this one corrects. On approval, that one is reversed with its own date.',
+      'A wrong entry that this one corrects. On approval, that one is reversed with its own date. Only a payment can be of another party.',
     ),
     takesUp: optional(listSchema(idSchema, 51), 'The bills whose notices of payment it answers.'),
     settledAmount: optional(moneySchema, 'What `foreignAmount` settles of the bill, at the rate of the bill.'),

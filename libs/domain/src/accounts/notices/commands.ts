@@ -1,4 +1,5 @@
 // A member reports a payment or takes the notice back, and an officer dismisses it.
+import { Type } from '@sinclair/typebox';
 import { accept, daysAfter, described, moneySchema, optional, type Policy } from '@jointly/kernel';
 import type { MemberLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
@@ -54,7 +55,8 @@ const isOpenBill: Rule = ({ data }, account) => {
   return bill && bill.minor > 0 && bill.open > 0 ? undefined : noSuch('open bill', 'itemId');
 };
 
-const noNoticeWaits: Rule = ({ data, now }, account) => {
+const noNoticeWaits: Rule<{ readonly isCorrection?: boolean }> = ({ data, now }, account) => {
+  if (data.isCorrection) return hasOpenNotice({ data }, account);
   const { notices, entered } = requireExisting(account);
   const isEntered = entered.has(notices?.get(data.itemId)?.takenUpBy ?? '');
   const open = openNotice(account, data.itemId);
@@ -77,14 +79,15 @@ export const ReportPayment = delegateCommand({
       evidenceSchema,
       'A photo of the receipt or bank slip. Without it, the notice lapses after 14 days.',
     ),
+    isCorrection: optional(Type.Boolean(), 'True to replace the notice that waits. It then counts as given now.'),
   },
   rules: [isOpenBill, noNoticeWaits, isValidAmount, isPaidAlready],
-  decide: ({ data, now }, account) => {
+  decide: ({ data: { isCorrection, ...data }, now }, account) => {
     const isFirst = !requireExisting(account).notices?.has(data.itemId);
     const pause = isFirst && { pauseEndsAt: daysAfter(now, daysOfPause) };
     return accept({
       type: 'PaymentReported',
-      data: { ...data, ...partyAndBook(data), partyId: data.party.id, ...pause },
+      data: { ...data, ...partyAndBook(data), partyId: data.party.id, ...pause, ...(isCorrection && { isCorrection }) },
     });
   },
 });

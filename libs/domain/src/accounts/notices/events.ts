@@ -1,6 +1,6 @@
 // A member says that it has paid a bill. Such a notice books nothing.
 import { defineEvent, described, enumSchema, optional, personal } from '@jointly/kernel';
-import { amountSchema, idSchema, instantSchema, nameSchema, reasonSchema } from '../../framework/schemas';
+import { amountSchema, idSchema, instantSchema, nameSchema, optionalFlag, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 import { ofAccount } from '../events/schemas';
 
@@ -23,6 +23,7 @@ export const PaymentReported = defineEvent(
     through: paymentMethodSchema,
     reference: optional(personal(nameSchema, 'partyId')),
     evidence: optional(evidenceAbout('partyId')),
+    isCorrection: optionalFlag('It takes the place of the notice that waits, and keeps its pause.'),
     pauseEndsAt: optional(instantSchema, 'When reminders start again. Only the first notice of a bill pauses them.'),
   },
 );

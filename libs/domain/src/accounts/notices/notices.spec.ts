@@ -39,6 +39,15 @@ describe('A member’s notice that it has paid', () => {
     expect(reports().events[0]!.data).not.toHaveProperty('pauseEndsAt');
   });
 
+  it('is corrected in one step while it waits', () => {
+    const { story, paidAt, reports, entry } = owing();
+    const correction = { ...bill, amount: money(60_00, 'ETB'), paidAt, through: 'CASH', isCorrection: true } as const;
+    expect(story.tries(ReportPayment, correction, delegate).refusal?.code).toBe('NOT_FOUND');
+    reports();
+    story.does(ReportPayment, correction, delegate);
+    expect(entry(60_00).events[0]?.data).toMatchObject({ takesUp: ['bill'] });
+  });
+
   it('is refused without a mandate, for a paid bill, without an amount, and while an earlier notice waits', () => {
     const { story, reports } = owing();
     story.pay(member, 40_00, { obligationId: 'other' });

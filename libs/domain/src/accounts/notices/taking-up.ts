@@ -2,7 +2,7 @@
 import { uniq } from 'es-toolkit';
 import { daysAfter, daysBefore, sumMinor, type Instant } from '@jointly/kernel';
 import type { PaymentInput } from '../commands/entries';
-import { findItem, type AccountState, type Notice } from '../state/account';
+import type { AccountState, Item, Notice } from '../state/account';
 
 /** A notice without a receipt is believed for 14 days. Otherwise a member could report first and pay whenever it likes. */
 export const isLapsedNotice = (
@@ -37,19 +37,20 @@ const mostBills = 50;
 /** Without evidence, anybody could enter any date. So the payment counts at most this long before it became known. */
 const daysWithoutEvidence = 7;
 
+/** A correction may count as early as the wrong entry did, however late that was approved. */
+function knownSince({ paidAt, countsFrom = paidAt, postedAt }: Item, now: Instant): Instant {
+  const times = [postedAt ?? now, daysAfter(countsFrom ?? now, daysWithoutEvidence)];
+  return times.sort()[0] ?? now;
+}
+
 /**
  * The fields of an entry that depend on what was known of the payment before: from notices that have not lapsed, or from
  * the wrong entry that it replaces. Either dates a payment only if it was about that much.
  */
-export function fieldsFromNotices(
-  payment: PaymentInput & { readonly replaces?: string },
-  account: AccountState,
-  now: Instant,
-) {
+export function fieldsFromNotices(payment: PaymentInput, account: AccountState, now: Instant, wrong?: Item) {
   const notices = noticesAnsweredBy(payment, account);
   const believed = notices.filter((notice) => !isLapsedNotice(notice, now));
-  const { minor = 0, postedAt = now } = findItem(account, payment.replaces) ?? {};
-  const enteredAt = -minor >= payment.amount.minor ? postedAt : now;
+  const enteredAt = wrong && -wrong.minor >= payment.amount.minor ? knownSince(wrong, now) : now;
   const times = believed.map(({ reportedAt }) => reportedAt).sort();
   const knownAt = sumMinor(believed) >= payment.amount.minor ? times.at(-1)! : enteredAt;
   const { party, direction, paidAt, payer, evidence } = payment;

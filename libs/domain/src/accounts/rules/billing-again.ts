@@ -3,7 +3,7 @@
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import { daysAfter, ifSet, money, sumMinor, type Instant } from '@jointly/kernel';
 import type { NewItem } from '../events';
-import { currentDueDate, type Item, type OpenAccount } from '../state/account';
+import { currentDueDate, findItem, type Item, type OpenAccount } from '../state/account';
 import { debtIdOf, findDisputedBill, firstBill, partsOfBill } from '../state/continued-bills';
 import { billPartId, cancellationId, isChangeByDispute, obligationIdOf, redatingId } from '../state/item-ids';
 import { decisionsOnBill, missingReduction } from './decided-amounts';
@@ -108,8 +108,16 @@ function continuableBills({ items }: OpenAccount, obligation: Obligation): Item[
   return bills.filter((bill) => debtIds.includes(debtIdOf(items, bill)));
 }
 
+/** A corrected line of a batch stays one item. It counts for no member's reliability, so an increase is not due anew. */
+function inPlaceOf({ items }: OpenAccount, line: Item, debt: NewItem): NewItem {
+  const continues = { billId: line.itemId, minor: Math.min(line.minor, debt.amount.minor) };
+  return { ...debt, ...ifSet({ dueAt: currentDueDate(items, line) }), ...(line.minor > 0 && { continues }) };
+}
+
 /** The items to post for a new debt: one for each earlier bill that it continues, and one for the rest. */
 export function itemsOfDebt(account: OpenAccount, obligation: Obligation, debt: NewItem, now: Instant): NewItem[] {
+  const replaced = findItem(account, obligation.replaces);
+  if (replaced) return [inPlaceOf(account, replaced, debt)];
   // The terms of a purchase say when a prepayment is due.
   if (!debt.observed || !obligation.corrects || isPrepayment(debt.itemId)) return [debt];
   const reductionOf = (bill: Item, available: number) => comingReduction(account, obligation, bill, available);

@@ -4,7 +4,8 @@ import type { Money } from '@jointly/kernel';
 import type { NewItem } from '../events';
 import { findItem, reversalChain, type Entered } from '../state/account';
 import { partsOfBill } from '../state/continued-bills';
-import { differenceId, numberedId } from '../state/item-ids';
+import { differenceId, replacedReversalId } from '../state/item-ids';
+import type { PostingOptions } from './effects';
 import { findExchangeDifference } from './exchange-difference';
 import { Postings, buildReversal } from './postings';
 import { findSmallDifference } from './small-difference';
@@ -23,10 +24,9 @@ export function postEntry(postings: Postings, entry: Entered, smallDifferenceLim
   if (item.undoes !== undefined) return postReversal(postings, item, item.undoes);
 
   const { meantFor: firstBill, alsoFor: furtherBills = [], replaces } = entry;
-  if (replaces) {
-    const reversal = buildReversal(postings.account, numberedId(item.itemId, 0), replaces);
-    postReversal(postings, { ...reversal, datedAt: findItem(postings.account, replaces)!.datedAt! }, replaces);
-  }
+  // Other credit must not take the bills that the wrong entry had settled before the right one does.
+  if (replaces && !item.movedFrom)
+    reverseReplaced(postings, replacedReversalId(item.itemId), replaces, { isFollowed: true });
   const named = firstBill === undefined ? [] : [firstBill, ...furtherBills];
   const bills = item.kind === 'PAYMENT' ? named.flatMap((id) => partsOfBill(postings.account.items, id)) : named;
   const exchangeDifference = findExchangeDifference(entry);
@@ -56,10 +56,16 @@ function postWithExchangeDifference(
   }
 }
 
+/** Reverses a wrong entry with its own date. */
+export function reverseReplaced(postings: Postings, itemId: string, wrongId: string, options?: PostingOptions): void {
+  const reversal = buildReversal(postings.account, itemId, wrongId);
+  postReversal(postings, { ...reversal, datedAt: findItem(postings.account, wrongId)!.datedAt! }, wrongId, options);
+}
+
 /** Reverses an item, and with it the difference that came with it, if any. */
-function postReversal(postings: Postings, reversal: NewItem, reversedId: string): void {
+function postReversal(postings: Postings, reversal: NewItem, reversedId: string, options?: PostingOptions): void {
   const { account } = postings;
-  if (!account.items.has(differenceId(reversedId))) return postings.post(reversal);
+  if (!account.items.has(differenceId(reversedId))) return postings.post(reversal, [], options);
   const differenceReversal = {
     ...buildReversal(account, differenceId(reversal.itemId), differenceId(reversedId)),
     datedAt: reversal.datedAt!,
@@ -69,5 +75,5 @@ function postReversal(postings: Postings, reversal: NewItem, reversedId: string)
   const restoresPayment = earlierReversals % 2 === 1;
   // The difference is restored before its payment and taken back after it, so that the payment finds its old matches.
   const inOrder = restoresPayment ? [differenceReversal, reversal] : [reversal, differenceReversal];
-  for (const item of inOrder) postings.post(item);
+  for (const item of inOrder) postings.post(item, [], options);
 }

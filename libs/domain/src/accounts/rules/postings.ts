@@ -4,7 +4,7 @@ import { ifSet, money, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { AccountEvent, NewItem } from '../events';
 import { withPosting, reversibleAmount, type OpenAccount } from '../state/account';
-import { computePosting } from './effects';
+import { computePosting, type PostingOptions } from './effects';
 
 /** Posts items one after the other. Each finds the account as the earlier ones left it. */
 export class Postings {
@@ -22,13 +22,14 @@ export class Postings {
   ) {}
 
   /** @param settlesFirst the ids of the items that it is matched with before all others */
-  post(item: NewItem, settlesFirst: readonly string[] = [], { isSwap = false } = {}): void {
+  post(item: NewItem, settlesFirst: readonly string[] = [], options: PostingOptions = {}): void {
     if (this.matchesOnce) this.postLatest?.(true);
     const before = this.account;
     const details = item.document === undefined ? this.details : omit(this.details, ['document', 'formerDocuments']);
     const place = this.events.length;
     this.postLatest = (isFollowed) => {
-      const posting = computePosting(before, { ...item, ...details }, this.now, settlesFirst, { isSwap, isFollowed });
+      const how = { isFollowed, ...options };
+      const posting = computePosting(before, { ...item, ...details }, this.now, settlesFirst, how);
       this.account = withPosting(before, posting);
       this.events[place] = { type: 'ItemPosted', data: posting };
     };

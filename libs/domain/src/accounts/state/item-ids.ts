@@ -36,6 +36,9 @@ export const loanSettlementId = (loanId: string): string => `${loanId}_loan`;
 /** The id of an item that follows from another, such as an instalment of a loan. */
 export const numberedId = (firstId: string, number: number): string => `${firstId}_${number}`;
 
+/** The id of the item that reverses the wrong entry which this one replaces. */
+export const replacedReversalId = (entryId: string): string => numberedId(entryId, 0);
+
 /** The id of the obligation that posted an item, which may have posted several. */
 export const obligationIdOf = (itemId: string): string => wholeBillId(itemId).replace(/_\d{1,3}$/, '');
 

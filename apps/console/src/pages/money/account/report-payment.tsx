@@ -3,6 +3,7 @@ import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../component
 import type { Money } from '../../../texts/formatter';
 import { useVisit } from '../../../visit';
 import type { PaymentNotice } from './notice.query';
+import { writePaper } from '../correct/checks';
 import { TillField } from '../till';
 
 interface Bill {
@@ -35,16 +36,37 @@ function OfBill(bill: Bill) {
     <>
       <Notice tone={hasFailed ? 'bad' : 'wait'}>{t(`money.notice.status.${notice.status}`, values)}</Notice>
       {hasFailed && <ReportForm {...bill} />}
+      {notice.status === 'OPEN' && <CorrectForm itemId={itemId} notice={notice} />}
       {notice.status === 'OPEN' && (
         <Form
           mutation="withdrawPaymentNotice"
           values={{ itemId }}
-          submit={t('money.notice.withdraw')}
+          submit={t('mend.withdraw')}
           done={t('money.notice.withdrawn')}
           look="plain"
         />
       )}
     </>
+  );
+}
+
+function CorrectForm({ itemId, notice }: { readonly itemId: string; readonly notice: PaymentNotice }) {
+  const { t } = useVisit();
+  const { amount, paidAt, through, reference, evidence } = notice;
+  return (
+    <FoldedForm
+      mutation="reportPayment"
+      title={t('mend.correct')}
+      values={{ itemId, isCorrection: 'true', recordedPaper: writePaper(evidence) }}
+      submit={t('money.correct.submit')}
+      done={t('money.notice.doneAgain')}
+    >
+      <Input name="amount" currency={amount.currency} value={amount} expected={null} size={14} />
+      <Input name="paidAt" day="start" value={paidAt} />
+      <TillField name="through" value={through} />
+      <Input name="reference" label={t('money.referenceIfAny')} value={reference} size={24} />
+      <Input name="evidence" label={t('money.evidence.receipt')} hint={evidence && t('money.correct.keepsPaper')} />
+    </FoldedForm>
   );
 }
 

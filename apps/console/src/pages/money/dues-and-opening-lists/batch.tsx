@@ -7,6 +7,7 @@ import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
 import { loadBook, withQuery, type Book } from '../book';
+import { CorrectButton, mayChangeAccount } from '../correct/offer';
 import { DueBadge } from '../items/item-words';
 import { BatchBadge, batchFields, describePeriod } from './batch.query';
 import { withHeader } from '../../../parts/page-content';
@@ -144,8 +145,11 @@ function Totals({ batch: { dues, total, open } }: Props) {
 
 const isOpen = ({ item }: Line): boolean => isAboveZero(item?.open);
 
-function Lines({ batch: { lines, status, dues } }: Props) {
-  const { t, format, linkTo } = useMemberVisit();
+function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
+  const offerCorrection = ({ item, party, isReversed }: Line) =>
+    item && !isReversed && mayChangeAccount(visit, book, party) && <CorrectButton itemId={item.id} />;
   const statusOf = (line: Line) => {
     if (line.isReversed) return <Badge>{t('batch.status.REVERSED')}</Badge>;
     if (isOpen(line)) return <DueBadge of={line.item!} />;
@@ -178,6 +182,9 @@ function Lines({ batch: { lines, status, dues } }: Props) {
           place: 'brief',
         },
         status: isApproved && { label: t('common.status'), cell: statusOf, place: 'end' },
+        correct: isApproved &&
+          book.mayRecord &&
+          !proposal && { label: t('mend.correct'), cell: offerCorrection, place: 'end' },
       }}
     />
   );
@@ -205,8 +212,8 @@ function TakeBack({
     <Card>
       <FoldedForm
         mutation="reverseBatch"
-        title={t('batch.takeBack')}
-        submit={t('batch.takeBack')}
+        title={t('mend.withdraw')}
+        submit={t('mend.withdraw')}
         look="danger"
         isOpen={Boolean(leaverId)}
         values={{ batchId: id }}

@@ -24,7 +24,7 @@ export function ForeignPayForm({ open, ...props }: ItemProps & { readonly open: 
         />
       ) : (
         <>
-          <Input name={`${name}.currency`} value="USD" size={4} required />
+          <Input name={`${name}.currency`} size={4} required />
           <Input name={`${name}.amount`} label={t('change.field.foreignAmount')} size={14} required />
         </>
       )}

@@ -97,8 +97,8 @@ export function ReverseForm({ book, item }: ItemProps) {
   return (
     <FoldedForm
       mutation="reverseItem"
-      title={t(item.paidAt ? 'money.reversal.title' : 'money.reversal.ofEntry')}
-      submit={t('money.reversal.submit', { amount })}
+      title={t('mend.withdraw')}
+      submit={t(item.paidAt ? 'money.reversal.title' : 'money.reversal.ofEntry')}
       look="danger"
       isOpen={address.searchParams.has('reverse')}
       values={{ itemId: item.id }}
@@ -115,6 +115,25 @@ export function ReverseForm({ book, item }: ItemProps) {
       {reopensDebts(item) && (
         <Input name="dueAt" day="end" label={t('money.reversal.dueAt')} hint={t('money.reversal.dueAtHelp')} />
       )}
+      <Input name="reason" />
+    </FoldedForm>
+  );
+}
+
+/** Withdraws one line of dues or of an opening list. */
+export function WithdrawLineForm({ item, then, partyId }: ItemProps & { readonly partyId: string | undefined }) {
+  const { t } = useVisit();
+  return (
+    <FoldedForm
+      mutation="reverseBatch"
+      title={t('mend.withdraw')}
+      submit={t('money.reversal.ofEntry')}
+      look="danger"
+      values={{ batchId: item.batch?.id, itemId: item.id, partyId }}
+      then={then}
+      done={t('batch.takenBack')}
+    >
+      <p>{t('batch.takeBackHelp')}</p>
       <Input name="reason" />
     </FoldedForm>
   );

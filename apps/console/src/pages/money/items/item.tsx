@@ -1,5 +1,4 @@
 // One bill, payment or correction, with what can be done about it.
-import type { ComponentChildren } from 'preact';
 import { graphql } from '../../../api/graphql';
 import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
@@ -7,12 +6,12 @@ import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, withQuery } from '../book';
+import { CorrectButton, mayChangeAccount, mayCorrect } from '../correct/offer';
 import { CheckNotice } from './check-notice';
-import { correctedFields, CorrectForm } from './correct-form';
 import { differenceFields, factsOfDifference } from './difference';
 import { describeDays } from '../../../parts/money/entry-name';
 import { CurrencyOfPayment, ForeignPayForm } from './foreign-payment';
-import { PayForm, ReverseForm, WriteOffForm, type ItemProps } from './item-forms';
+import { PayForm, ReverseForm, WithdrawLineForm, WriteOffForm, type ItemProps } from './item-forms';
 import { DueBadge, findFlaw, hasReceipt, isCredit, getItemWords } from './item-words';
 import { EvidenceForm } from './evidence-form';
 import { itemFields } from './items.query';
@@ -29,7 +28,11 @@ const document = graphql(
         __typename
         ... on AccountItem {
           ...ItemFields
-          ...CorrectedFields
+          batchLine {
+            party {
+              id
+            }
+          }
           paymentReference
           countedAt
           fromAccount
@@ -64,7 +67,7 @@ const document = graphql(
       }
     }
   `,
-  [itemFields, correctedFields, differenceFields, noticeFields],
+  [itemFields, differenceFields, noticeFields],
 );
 
 export async function itemPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -81,8 +84,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const nameOf = (account: string | null) =>
     account &&
     (t.optional(`money.till.${account.toUpperCase()}`) ?? t.optional(`money.transfer.${account.toUpperCase()}`));
-  const isOwnBill = item.categoryAccount && item.dueAt && !item.action;
-  const canBeCorrected = node.through ? !node.foreignAmount && /^(PAYMENT|INCOME|EXPENSE)/.test(item.kind) : isOwnBill;
+  const isCorrected = item.correction?.status === 'ENTERED';
   const props = { book, item, then: back[0] };
   return withHeader(
     {
@@ -99,6 +101,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
           {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
         </Notice>
       ))}
+      {isCorrected && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
       <Card>
         <Facts
           of={[
@@ -120,10 +123,8 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       {book.mayRecord && !flaw && node.countedAt && item.status === 'POSTED' && (
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />
       )}
-      {book.mayRecord && !flaw && (
-        <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen}>
-          {canBeCorrected && <CorrectForm {...props} of={node} />}
-        </Forms>
+      {book.mayRecord && !flaw && !isCorrected && (
+        <Forms {...props} waiting={waiting} foreignOpen={node.foreignOpen} line={node.batchLine} />
       )}
     </>,
   );
@@ -155,17 +156,17 @@ function Papers({ book, item }: ItemProps) {
 }
 
 interface FormsProps extends ItemProps {
-  /** The form that corrects it. */
-  readonly children: ComponentChildren;
+  /** The line of dues or of an opening list that it is. */
+  readonly line: { readonly party: { readonly id: string } | null } | null;
   readonly waiting: readonly Waiting[];
   /** What is open of a bill in another currency, in that currency. */
   readonly foreignOpen: Money | null;
 }
 
 /** Nothing is offered twice: a payment only for what no waiting entry covers, and a correction only if none waits. */
-function Forms({ waiting, foreignOpen, children, ...props }: FormsProps) {
+function Forms({ waiting, foreignOpen, line, ...props }: FormsProps) {
   const visit = useMemberVisit();
-  const { item } = props;
+  const { book, item } = props;
   // A waiting payment in another currency is taken to cover all that is open.
   const uncovered = waiting.reduce(
     (open, { amount, foreignAmount }) => less(open, foreignAmount ? open : amount.amount),
@@ -193,13 +194,16 @@ function Forms({ waiting, foreignOpen, children, ...props }: FormsProps) {
         ))}
       {isForeign && <ForeignPayForm {...props} open={foreignOpen} />}
       {mayBeForeign && <CurrencyOfPayment {...props} isForeign={isForeign} />}
-      {waiting.length === 0 && (canBeWrittenOff || canBeReversed) && (
-        <Card>
-          {canBeWrittenOff && <WriteOffForm {...props} />}
-          {children}
-          {canBeReversed && <ReverseForm {...props} />}
-        </Card>
-      )}
+      {waiting.length === 0 &&
+        mayChangeAccount(visit, book, item.party) &&
+        (canBeWrittenOff || canBeReversed || line) && (
+          <Card>
+            {(canBeReversed || line) && mayCorrect(visit, book, item) && <CorrectButton itemId={item.id} />}
+            {canBeWrittenOff && <WriteOffForm {...props} />}
+            {line && <WithdrawLineForm {...props} partyId={line.party?.id} />}
+            {canBeReversed && <ReverseForm {...props} />}
+          </Card>
+        )}
     </>
   );
 }

@@ -53,6 +53,9 @@ export const itemFields = graphql(`
     dispute {
       id
     }
+    correction {
+      status
+    }
     undoes {
       id
     }

@@ -17,6 +17,7 @@ import { lastMomentBefore } from '../../../texts/moments';
 import { useMemberVisit, isDownload, type MemberVisit } from '../../../visit';
 import { BookHeader, type Book } from '../book';
 import { DueBadge, dueInWords, isCredit, getPartyName, getItemWords } from '../items/item-words';
+import { offerCorrection } from '../correct/offer';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { waitingFor, loadWaiting } from '../items/waiting';
 import { balanceFields, BalanceStat } from '../../../parts/money/balance';
@@ -165,6 +166,11 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
             {t('money.submitPayment')}
           </LinkButton>
         ),
+      place: 'end',
+    },
+    correct: book.mayRecord && {
+      label: t('mend.correct'),
+      cell: (row) => offerCorrection(visit, book, row),
       place: 'end',
     },
   };

@@ -57,6 +57,7 @@ const document = graphql(
       $paper: String
       $account: String
       $isUnpaid: Boolean
+      $replacesId: ID
     ) {
       entryDoubts(
         book: $book
@@ -69,6 +70,7 @@ const document = graphql(
         paper: $paper
         categoryAccount: $account
         isUnpaid: $isUnpaid
+        replacesId: $replacesId
       ) {
         ...DoubtFields
       }
@@ -116,7 +118,7 @@ async function askAboutEntry(form: FormData, visit: MemberVisit, at: string, isI
   const read = (name: string) => readText(form, at + name) || null;
   const amount = format.read(read('amount.amount') ?? '', { currency: read('amount.currency') ?? '' });
   // The API says what is wrong with an unclear amount. The rows of a bank's list are compared in its preview.
-  if (typeof amount !== 'string' || !amount || read('replaces')) return [];
+  if (typeof amount !== 'string' || !amount) return [];
   const file = form.get(`${at}evidence`);
   const asked = {
     book: read('book'),
@@ -128,6 +130,7 @@ async function askAboutEntry(form: FormData, visit: MemberVisit, at: string, isI
     reference: read('reference'),
     account: read('account'),
     isUnpaid: form.has('isUnpaid'),
+    replacesId: read('replaces'),
     paper:
       file instanceof File && file.size > 0
         ? createHash('sha256')
@@ -144,6 +147,8 @@ async function askAboutEntry(form: FormData, visit: MemberVisit, at: string, isI
 
 export const askAboutPayment: Ask = (form, visit) =>
   askAboutEntry(form, visit, 'payments.0.', form.get('payments.0.direction') === 'IN');
-export const askAboutTransfer: Ask = (form, visit) => askAboutEntry(form, visit, '', false);
+/** The API is told only where the money is from. It would take a corrected transfer into the cash box for one that is gone. */
+export const askAboutTransfer: Ask = (form, visit) =>
+  form.has('replaces') && /^(CASH|MOBILE)$/.test(readText(form, 'to')) ? [] : askAboutEntry(form, visit, '', false);
 export const askAboutIncomeOrExpense: Ask = (form, visit) =>
   askAboutEntry(form, visit, '', readText(form, 'account').startsWith('expense') === form.has('isRefund'));

@@ -5,6 +5,7 @@ import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { withQuery, type Book } from '../book';
+import { offerCorrection } from '../correct/offer';
 import { findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
 import { noReference } from './pay';
@@ -79,7 +80,8 @@ export function WaitingEntries({ book, rows }: { book: Book; rows: readonly Item
 }
 
 const isAmong = (kinds: readonly string[], { kind }: Item): boolean => kinds.includes(kind);
-const getReference = ({ reference }: Pick<Item, 'reference'>) => (reference === noReference ? undefined : reference);
+export const getReference = ({ reference }: Pick<Item, 'reference'>) =>
+  reference === noReference ? undefined : reference;
 
 /** An expense from a bank's list has the bank's text as both. */
 export const getTexts = (item: Pick<Item, 'reference' | 'reason'>) => uniq([getReference(item), item.reason]);
@@ -107,6 +109,11 @@ function buildColumns(visit: MemberVisit, book: Book, all: readonly Item[]): Tab
       place: 'key',
     },
     status: { label: t('common.status'), cell: (item) => showStatus(visit, item), place: 'end' },
+    correct: book.mayRecord && {
+      label: t('mend.correct'),
+      cell: (item) => offerCorrection(visit, book, item),
+      place: 'end',
+    },
   };
 }
 

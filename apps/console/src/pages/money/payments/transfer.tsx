@@ -6,11 +6,16 @@ import { formPage } from '../../../parts/page-content';
 import { AccountingDate } from './pay';
 import { tills } from '../till';
 
+export const listTransferAccounts = ({ t }: MemberVisit) => ({
+  ...t.labels('money.till', tills),
+  ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const),
+});
+
 export function transfer(visit: MemberVisit, book: Book) {
   const { t } = visit;
   const { currency } = book;
   const title = t('money.forms.transfer.title');
-  const accounts = { ...t.labels('money.till', tills), ...t.labels('money.transfer', ['LOAN', 'EQUITY'] as const) };
+  const accounts = listTransferAccounts(visit);
   return formPage(
     { back: book.back, title, note: t('money.forms.transfer.help') },
     <Form
@@ -22,8 +27,8 @@ export function transfer(visit: MemberVisit, book: Book) {
       done={t('money.forms.transfer.done')}
     >
       <Input name="amount" currency={currency} size={14} />
-      <Input name="from" label={t('money.transfer.from')} options={accounts} value="CASH" />
-      <Input name="to" label={t('money.transfer.to')} options={accounts} value="BANK" />
+      <Input name="from" label={t('money.transfer.from')} options={accounts} blank="" required />
+      <Input name="to" label={t('money.transfer.to')} options={accounts} blank="" required />
       <Input name="reason" />
       <AccountingDate />
     </Form>,

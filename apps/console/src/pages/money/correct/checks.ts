@@ -1,0 +1,44 @@
+// Completes the form of a correction with what the person left as it was.
+import type { Check } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+
+/** The form has only the day. If that is the same, the entry keeps its time of day. */
+export const keepRecordedMoment: Check = (form, { format }) => {
+  const [name, moment = ''] = readText(form, 'recordedDay').split(' ');
+  if (!name || Number.isNaN(Date.parse(moment)) || readText(form, `${name}.start`) !== format.field(moment))
+    return form;
+  return withFields(form, { [`${name}.start`]: undefined, [name]: moment });
+};
+
+/** The value of the field `recordedPaper`. */
+export const writePaper = (paper: { readonly uri: string | null; readonly sha256: string } | null | undefined) =>
+  paper?.uri ? `${paper.sha256} ${paper.uri}` : undefined;
+
+/** Without a new attachment, the correction has that of the wrong entry. */
+export const keepRecordedPaper: Check = (form) => {
+  const [sha256, ...uri] = readText(form, 'recordedPaper').split(' ');
+  const name = form.has('payments.0.replaces') ? 'payments.0.evidence' : 'evidence';
+  const hasNewPaper = form.getAll(name).some((file) => typeof file !== 'string' && file.size > 0);
+  if (!sha256 || hasNewPaper) return form;
+  return withFields(form, { [name]: undefined, [`${name}.sha256`]: sha256, [`${name}.uri`]: uri.join(' ') });
+};
+
+/** A payment that moves to another party names none of the first one's bills. */
+export const fitPaymentToParty: Check = (form) => {
+  const [recordedId, id] = [readText(form, 'recordedPartyId'), readText(form, 'payments.0.party.id')];
+  if (!recordedId || id === recordedId) return form;
+  const kind = id.startsWith('enterprise_') ? 'MEMBER' : id.startsWith('supplier_') ? 'SUPPLIER' : 'BOOK';
+  const bills = [...form.keys()].filter((name) => /obligationId/i.test(name));
+  return withFields(form, {
+    ...Object.fromEntries(bills.map((name) => [name, undefined])),
+    'payments.0.party.kind': kind,
+  });
+};
+
+/** A copy, since a refused form is shown as it was sent. Undefined removes a field. */
+function withFields(form: FormData, fields: Readonly<Record<string, string | undefined>>): FormData {
+  const copy = new FormData();
+  for (const [name, value] of form) if (!Object.hasOwn(fields, name)) copy.append(name, value);
+  for (const [name, value] of Object.entries(fields)) if (value !== undefined) copy.set(name, value);
+  return copy;
+}

@@ -1,0 +1,113 @@
+// What all forms that correct an entry share: the amount, the day, the paper, and the list of what will change.
+import { Facts, Hidden, Input, MutationForm, Notice, PaperLink, Row, LinkButton } from '../../../components';
+import type { MutationFormProps } from '../../../components/form';
+import { readText } from '../../../forms/form-text';
+import { isZero, less, plus } from '../../../parts/money/amounts';
+import type { Money } from '../../../texts/formatter';
+import { useMemberVisit, VisitContext } from '../../../visit';
+import { writePaper } from './checks';
+
+/** The figures that an entry's amount raises (1) or lowers (-1), by the values of its fields. */
+type Affects = (valueOf: (name: string) => string) => readonly (readonly [label: string, sign: number])[];
+
+interface Recorded {
+  /** What the names of the entry's fields begin with. */
+  readonly at?: string;
+  readonly amount: Money;
+  /** The name of the field of the day, and the recorded moment. */
+  readonly day?: readonly [name: string, moment: string] | undefined;
+  /** The recorded values of the other fields that `affects` reads. */
+  readonly choices?: Readonly<Record<string, string>>;
+  readonly affects: Affects;
+}
+
+interface CorrectionProps extends Recorded, Pick<MutationFormProps, 'mutation' | 'values' | 'children'> {
+  readonly then: string;
+  /** Null if the entry has none, and absent if it can have none. */
+  readonly paper?: { readonly uri: string | null; readonly sha256: string; readonly path: string | null } | null;
+}
+
+const previewButtonId = 'preview';
+
+/** With the script, a field with these attributes updates the list of what will change. */
+export const previewed = { 'data-now': previewButtonId };
+
+export function CorrectionForm({ mutation, values, then, paper, children, ...recorded }: CorrectionProps) {
+  const visit = useMemberVisit();
+  const { t, form } = visit;
+  const { at = '', amount, day } = recorded;
+  // The fields of a preview keep what was typed, as those of a refused form do.
+  const refused = form?.has('ask') ? { form, reasons: [] } : visit.refused;
+  const buttons = (
+    <Row>
+      <button class="primary">{t('money.correct.submit')}</button>
+      <button id={previewButtonId} name="ask" value="changes" formNoValidate>
+        {t('money.correct.preview')}
+      </button>
+      <LinkButton href={then} look="quiet">
+        {t('common.cancel')}
+      </LinkButton>
+    </Row>
+  );
+  return (
+    <VisitContext.Provider value={{ ...visit, refused }}>
+      <MutationForm class="form" {...{ mutation, then, buttons }} values={values ?? {}} done={t('money.correct.done')}>
+        <Input
+          name={`${at}amount`}
+          currency={amount.currency}
+          value={amount}
+          expected={null}
+          size={14}
+          required
+          {...previewed}
+        />
+        {day && <Input name={day[0]} day="start" label={t('common.date')} value={day[1]} required {...previewed} />}
+        {children}
+        {paper?.path && <PaperLink href={paper.path}>{t('common.viewPaper')}</PaperLink>}
+        {paper !== undefined && (
+          <Input
+            name={`${at}evidence`}
+            label={t('money.evidence.receipt')}
+            hint={paper && t('money.correct.keepsPaper')}
+          />
+        )}
+        <Hidden values={{ recordedDay: day?.join(' '), recordedPaper: writePaper(paper) }} />
+        {refused && <WhatChanges form={refused.form} {...recorded} />}
+      </MutationForm>
+    </VisitContext.Provider>
+  );
+}
+
+/** The differences between the recorded entry and the typed one, by their labels. */
+function listDifferences({ amount, choices = {}, affects }: Recorded, typedAmount: string, form: FormData) {
+  const differences = new Map<string, string>();
+  const add = (label: string, sign: number, figure: string) =>
+    differences.set(label, (sign > 0 ? plus : less)(differences.get(label) ?? '0', figure));
+  for (const [label, sign] of affects((name) => choices[name] ?? '')) add(label, -sign, amount.amount);
+  for (const [label, sign] of affects((name) => readText(form, name))) add(label, sign, typedAmount);
+  return [...differences].filter(([, difference]) => !isZero({ amount: difference }));
+}
+
+function WhatChanges({ form, ...recorded }: Recorded & { readonly form: FormData }) {
+  const { t, format } = useMemberVisit();
+  const { at = '', amount, day } = recorded;
+  const typedAmount = format.read(readText(form, `${at}amount.amount`), amount);
+  if (typeof typedAmount !== 'string' || !typedAmount) return null;
+  const lines = listDifferences(recorded, typedAmount, form).map(([label, difference]): [string, string] => {
+    const size = format.money({ ...amount, amount: difference.replace('-', '') });
+    return [label, t(difference.startsWith('-') ? 'money.correct.less' : 'money.correct.more', { amount: size })];
+  });
+  const typedDay = day && format.moment(readText(form, `${day[0]}.start`), 'start');
+  if (day && typeof typedDay === 'string' && typedDay && format.field(typedDay) !== format.field(day[1]))
+    lines.push([
+      t('common.date'),
+      t('money.correct.otherDay', { day: format.day(typedDay), before: format.day(day[1]) }),
+    ]);
+  if (lines.length === 0) return <Notice>{t('money.correct.noFigureChanges')}</Notice>;
+  return (
+    <section aria-live="polite">
+      <b>{t('money.correct.changes')}</b>
+      <Facts of={lines} />
+    </section>
+  );
+}

@@ -1,0 +1,108 @@
+// Corrects income, an expense, a transfer, a write-off, or a line of dues or of an opening list.
+import { Input } from '../../../components';
+import type { MemberVisit } from '../../../visit';
+import { listCategories } from '../categories';
+import { listTransferAccounts } from '../payments/transfer';
+import { TillField } from '../till';
+import { ownDate, type CorrectedProps } from './correct.query';
+import { CorrectionForm, previewed } from './correction-form';
+
+export function correctOwnEntry(visit: MemberVisit, { book, item }: CorrectedProps) {
+  const { t } = visit;
+  const { id: replaces, categoryAccount, party, dueAt, through } = item;
+  const account = categoryAccount ?? '';
+  // A bill in the party's favour is money that goes out, and a payment in its favour is money that came in.
+  const isIn = (item.inFavourOf === 'PARTY') === Boolean(through);
+  const isRefund = account.startsWith('expense') === isIn;
+  const unpaid = !through && { isUnpaid: 'true', supplierId: party?.id, dueAt: dueAt ?? undefined };
+  const categories = { [account]: book.nameCategory(account), ...listCategories(visit, book, account.slice(0, 7)) };
+  return (
+    <CorrectionForm
+      mutation="enterIncomeOrExpense"
+      values={{ book: book.consortium, replaces, isRefund: isRefund ? 'true' : undefined, ...unpaid }}
+      then={book.linkTo()}
+      amount={item.amount}
+      day={['paidAt', ownDate(item)]}
+      paper={item.evidence}
+      choices={{ account, through: through ?? '' }}
+      affects={(valueOf) => [
+        [categories[valueOf('account')] ?? '', isRefund ? -1 : 1],
+        through
+          ? [t.optional(`money.till.${valueOf('through')}`) ?? '', isIn ? 1 : -1]
+          : [t(isIn ? 'money.tabs.receivables' : 'money.tabs.payables'), 1],
+      ]}
+    >
+      {through && <TillField name="through" label={t('money.transfer.account')} value={through} {...previewed} />}
+      <Input name="account" label={t('money.category')} options={categories} value={account} {...previewed} />
+      <Input name="reason" label={t('money.own.purpose')} value={item.reason} />
+      <Input name="reference" label={t('money.own.voucher')} value={item.reference} size={24} />
+    </CorrectionForm>
+  );
+}
+
+export function correctTransfer(visit: MemberVisit, { book, item }: CorrectedProps) {
+  const { t } = visit;
+  const [from = '', to = ''] = [item.fromAccount, item.toAccount].map((account) => account?.toUpperCase());
+  // The API also takes accounts that the form for a new transfer does not offer.
+  const recorded = Object.fromEntries([from, to].map((account) => [account, t.optional(`code.${account}`) ?? account]));
+  const accounts: Readonly<Record<string, string>> = { ...recorded, ...listTransferAccounts(visit) };
+  // These are sources of money: they grow with a transfer from them.
+  const signOf = (account: string) => (['RESERVE', 'LOAN', 'EQUITY', 'TAX'].includes(account) ? -1 : 1);
+  return (
+    <CorrectionForm
+      mutation="enterTransfer"
+      values={{ book: book.consortium, replaces: item.id }}
+      then={book.linkTo()}
+      amount={item.amount}
+      day={['datedAt', ownDate(item)]}
+      paper={item.evidence}
+      choices={{ from, to }}
+      affects={(valueOf) => [
+        [accounts[valueOf('from')] ?? '', -signOf(valueOf('from'))],
+        [accounts[valueOf('to')] ?? '', signOf(valueOf('to'))],
+      ]}
+    >
+      <Input name="from" label={t('money.transfer.from')} options={accounts} value={from} {...previewed} />
+      <Input name="to" label={t('money.transfer.to')} options={accounts} value={to} {...previewed} />
+      <Input name="reason" value={item.reason} />
+    </CorrectionForm>
+  );
+}
+
+export function correctWriteOff({ t, format }: MemberVisit, { book, item }: CorrectedProps) {
+  const stillOpen = t(item.inFavourOf === 'PARTY' ? 'money.tabs.receivables' : 'money.tabs.payables');
+  return (
+    <CorrectionForm
+      mutation="writeOff"
+      values={{ itemId: item.settles?.id, replaces: item.id, beforeDue: 'true' }}
+      then={book.linkTo()}
+      amount={item.amount}
+      // The write-off of next year's dues has their date, which nobody can enter yet.
+      day={ownDate(item) <= format.now ? ['datedAt', ownDate(item)] : undefined}
+      affects={() => [
+        [t('money.entryKinds.WRITE_OFF'), 1],
+        [stillOpen, -1],
+      ]}
+    >
+      <Input name="reason" value={item.reason} />
+    </CorrectionForm>
+  );
+}
+
+export function correctBatchLine({ t, format, linkTo }: MemberVisit, { item }: CorrectedProps) {
+  const { batch, batchLine } = item;
+  if (!batch || !batchLine) return undefined;
+  const { kind, party, amount } = batchLine;
+  const label = [t(`code.kind.${kind}`), ...(party ? [format.name(party)] : [])].join(', ');
+  return (
+    <CorrectionForm
+      mutation="reverseBatch"
+      values={{ batchId: batch.id, itemId: item.id, partyId: party?.id }}
+      then={linkTo('money', 'batches', batch.id)}
+      amount={amount}
+      affects={() => [[label, 1]]}
+    >
+      <Input name="reason" />
+    </CorrectionForm>
+  );
+}

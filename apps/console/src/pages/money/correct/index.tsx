@@ -1,0 +1,36 @@
+// The page that corrects one entry. One approval reverses the wrong entry and books the right one.
+import { Notice } from '../../../components';
+import type { PageContent } from '../../../frame';
+import { formPage } from '../../../parts/page-content';
+import { joinWithCommas } from '../../../texts/join';
+import type { MemberVisit } from '../../../visit';
+import { loadBook } from '../book';
+import { findFlaw, getItemWords } from '../items/item-words';
+import { correctedDocument } from './correct.query';
+import { correctBatchLine, correctOwnEntry, correctTransfer, correctWriteOff } from './entries';
+import { findCorrection, mayChangeAccount, mayCorrect } from './offer';
+import { correctPayment } from './payment';
+
+const forms = {
+  payment: correctPayment,
+  ownEntry: correctOwnEntry,
+  transfer: correctTransfer,
+  writeOff: correctWriteOff,
+  batchLine: correctBatchLine,
+};
+
+export async function correctionPage(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, format, linkTo } = visit;
+  const { node: item } = await visit.query(correctedDocument, { id });
+  if (item?.__typename !== 'AccountItem') return undefined;
+  const book = await loadBook(visit, item.book?.id);
+  const correction = findCorrection(item);
+  if (!correction || !mayChangeAccount(visit, book, item.party)) return undefined;
+  const { name, kind } = getItemWords(visit, book, item);
+  const recorded = joinWithCommas(name, name !== kind && kind, format.money(item.amount));
+  const header = { back: [linkTo('money', 'items', id), name] as const, title: t('money.correct.title') };
+  if (!mayCorrect(visit, book, item))
+    return formPage(header, <Notice tone="wait">{t(findFlaw(item)?.key ?? 'money.correct.waits')}</Notice>);
+  const form = await forms[correction](visit, { book, item });
+  return form && formPage({ ...header, note: `${recorded}. ${t('money.correct.help')}` }, form);
+}

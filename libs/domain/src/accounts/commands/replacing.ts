@@ -1,0 +1,98 @@
+// An entry can replace a wrong one. One approval reverses the wrong entry with its own date, and posts the right one.
+import { accept, defineCommand, ifSet, money, optional, type Command, type Instant } from '@jointly/kernel';
+import type { Static } from '@sinclair/typebox';
+import { requireExisting } from '../../framework/existing';
+import { noSuch, refusal } from '../../framework/refusals';
+import { idSchema, objectSchema } from '../../framework/schemas';
+import { accountStream } from '../../framework/streams';
+import { systemOnly } from '../../framework/system-only';
+import { isJointAction } from '../chart';
+import { ItemEntered, ofAccount, partySchema, type AccountEvent, type Party } from '../events';
+import { reverseReplaced } from '../rules/confirmed-items';
+import { Postings } from '../rules/postings';
+import { findItem, noAccount, reversibleAmount, type AccountState, type Item } from '../state/account';
+import { paymentOfDifference } from '../state/item-ids';
+import type { AccountRule, PartyLookups } from './account-command';
+
+export const reversalRefusal = (state: AccountState, id: string) =>
+  reversibleAmount(requireExisting(state).items, id) === 0 ? refusal('ALREADY_REVERSED') : undefined;
+
+/** An item that a joint action posted can be corrected only through the joint action, so that both always agree. */
+export function refusalToReverse(state: AccountState, id: string) {
+  const item = findItem(state, id);
+  if (!item) return noSuch('item', 'itemId');
+  if (paymentOfDifference(item.itemId)) return refusal('PART_OF_PAYMENT');
+  // The book's own bills and claims have no `action`.
+  const isPostedElsewhere =
+    item.action && (item.kind === 'OBLIGATION' || (item.kind === 'TRANSFER' && !isJointAction(item.action)));
+  return isPostedElsewhere ? refusal('CORRECTED_ELSEWHERE') : reversalRefusal(state, id);
+}
+
+interface Replacing {
+  readonly replaces?: string | undefined;
+  readonly formerParty?: Party;
+}
+
+export const replacesField = { replaces: ItemEntered.schema.properties.replaces };
+
+export const formerPartyField = {
+  formerParty: optional(partySchema, 'The party of the payment that is replaced, if that is another one.'),
+};
+
+export const canReplace = ({ data: { replaces } }: { readonly data: Replacing }, state: AccountState) =>
+  replaces === undefined ? undefined : refusalToReverse(state, replaces);
+
+/** The account that has the wrong entry. */
+export const accountOfReplaced = (state: AccountState, { formerAccount }: PartyLookups): AccountState =>
+  formerAccount?.state ?? state;
+
+/** Only a payment can move to another party. */
+export const canReplacePayment: AccountRule<Replacing> = (command, state, known) => {
+  const { replaces, formerParty, party } = command.data;
+  const wrong = findItem(known.formerAccount?.state ?? noAccount, replaces);
+  const canMove = wrong?.kind === 'PAYMENT' && wrong.undoes === undefined && formerParty?.id !== party.id;
+  return formerParty && !canMove ? noSuch('payment', 'replaces') : canReplace(command, accountOfReplaced(state, known));
+};
+
+/** What a payment for another party records of the wrong one. */
+export function movedFromField({ formerAccount }: PartyLookups, wrong: Item | undefined) {
+  if (!formerAccount || !wrong) return {};
+  const { whose, currency } = requireExisting(formerAccount.state);
+  const { itemId, minor, paidAt, against } = wrong;
+  return { movedFrom: { party: whose.party, itemId, amount: money(minor, currency), ...ifSet({ paidAt, against }) } };
+}
+
+/** The account as it will be once the wrong entry on it is reversed. The right entry is judged by this. */
+export function withoutReplaced(state: AccountState, { replaces }: Replacing, now: Instant): AccountState {
+  if (state.status === 'ABSENT' || replaces === undefined || !findItem(state, replaces)?.left) return state;
+  const postings = new Postings(state, now);
+  reverseReplaced(postings, 'trial', replaces, { isFollowed: true });
+  return postings.account;
+}
+
+/** Lets a rule judge the account without the wrong entry. */
+export const onceReplaced =
+  <Data, Known, Result>(rule: (command: Command<Data>, state: AccountState, known: Known) => Result) =>
+  (command: Command<Data>, state: AccountState, known: Known): Result =>
+    rule(command, withoutReplaced(state, command.data as Replacing, command.now), known);
+
+const input = objectSchema({ ...ofAccount, itemId: idSchema, undoes: idSchema });
+
+export const ReverseMovedPayment = defineCommand<
+  Static<typeof input>,
+  AccountState,
+  Record<never, never>,
+  AccountEvent
+>({
+  type: 'ReverseMovedPayment',
+  description: 'The system reverses a payment on the wrong account, once two people have entered it on the right one.',
+  input,
+  policies: [systemOnly],
+  stream: ({ association, data }) => accountStream(association, data.party.id, data.book),
+  decide: ({ now, data: { itemId, undoes } }, state) => {
+    if (state.status === 'ABSENT' || findItem(state, itemId) || !findItem(state, undoes)?.left) return accept();
+    const postings = new Postings(state, now);
+    reverseReplaced(postings, itemId, undoes);
+    return accept(...postings.events);
+  },
+});

@@ -1,0 +1,102 @@
+// Withdraws lines of an approved batch, or corrects the amount of one. Both take two people.
+import {
+  accept,
+  described,
+  inputRefusal,
+  moneySchema,
+  newId,
+  optional,
+  partId,
+  refuse,
+  type Money,
+  type Refusal,
+} from '@jointly/kernel';
+import type { AssociationLookups } from '../../authority';
+import { spendingRefusal } from '../../book-owner/spending';
+import { bookOfCommand } from '../../framework/lookups';
+import { absoluteAmount } from '../../framework/proposals';
+import { idSchema, reasonSchema } from '../../framework/schemas';
+import { entryAmountRefusal } from '../commands/entries';
+import {
+  batchCommand,
+  batchId,
+  exists,
+  getBatch,
+  isNotOwnAccount,
+  partyId,
+  type BatchRule,
+  type OnBatch,
+} from './batch-command';
+import type { BatchLine } from './events';
+import { debtsRefusal, isOpeningList } from './opening';
+import { refusal } from './refusals';
+import { listLines, type Batch, type Batches } from './state';
+import { totalOfLines } from './totals';
+
+interface Reversing extends OnBatch {
+  readonly itemId?: string;
+  readonly amount?: Money;
+}
+
+/** One line is found only with its party, since the rights depend on that. */
+const linesToReverse = (state: Batches, data: Reversing) =>
+  getBatch(state, data).postings.lines.filter(({ party, itemId }) =>
+    data.itemId === undefined
+      ? data.partyId === undefined || party?.id === data.partyId
+      : itemId === data.itemId && party?.id === data.partyId,
+  );
+
+const canBeReversed: BatchRule<Reversing> = ({ data }, state) => {
+  const { isApproved, reversal } = getBatch(state, data);
+  if (reversal) return refusal('REVERSAL_WAITS');
+  return isApproved && linesToReverse(state, data).length > 0 ? undefined : refusal('NOTHING_TO_TAKE_BACK');
+};
+
+const hasValidAmount: BatchRule<Reversing> = ({ data }, state, { association }) => {
+  const { amount, itemId } = data;
+  const [line] = linesToReverse(state, data);
+  if (!amount || !line) return undefined;
+  if (itemId === undefined) return inputRefusal('itemId', 'must be given with an amount');
+  const invalid = entryAmountRefusal(association.state, line.kind === 'BANK' ? absoluteAmount(amount) : amount);
+  return invalid ?? (amount.minor === line.amount.minor ? refusal('SAME_AMOUNT') : undefined);
+};
+
+/** The right amount has to keep the limits that held for the batch. */
+function limitRefusal(
+  state: Batches,
+  batch: Batch,
+  [wrong, right]: readonly [BatchLine, BatchLine],
+  known: AssociationLookups,
+): Refusal | undefined {
+  const corrected = (lines: readonly BatchLine[]) => lines.map((line) => (line === wrong ? right : line));
+  if (isOpeningList(batch)) return debtsRefusal(corrected(listLines(state, isOpeningList)), known);
+  const total = absoluteAmount(totalOfLines(corrected(batch.postings.lines)));
+  return right.kind === 'PAYABLE' ? spendingRefusal(known, { total }) : undefined;
+}
+
+export const ReverseBatch = batchCommand({
+  type: 'ReverseBatch',
+  description:
+    'A treasurer or coordinator withdraws a run of dues or an opening list: all of it, the lines of one party, or one line. Once another person approves, the lines are reversed on their own accounting date, and what was paid for them becomes credit. With `amount`, the same approval posts the line again with that amount, and with its due date and its payments.',
+  fields: {
+    batchId,
+    partyId,
+    itemId: optional(idSchema, 'The only line that is taken back. If it names a party, `partyId` must name it too.'),
+    amount: optional(moneySchema, 'The right amount of that line. Absent if the line is only taken back.'),
+    reason: described(reasonSchema, 'What was wrong.'),
+  },
+  rules: [exists, isNotOwnAccount, canBeReversed, hasValidAmount],
+  decide: ({ id, data }, state, known) => {
+    const { reason, amount, partyId: whose = bookOfCommand(data) } = data;
+    const batch = getBatch(state, data);
+    const lines = linesToReverse(state, data);
+    const reversal = { ...batch.postings, reversalId: newId('reversal', id), partyId: whose, reason, lines };
+    const [wrong] = lines;
+    if (!amount || !wrong) return accept({ type: 'BatchReversalProposed', data: reversal });
+    const replacement = { ...wrong, itemId: partId('entry', reversal.reversalId, 'line'), amount };
+    const overspent = limitRefusal(state, batch, [wrong, replacement], known);
+    return overspent
+      ? refuse(overspent)
+      : accept({ type: 'BatchReversalProposed', data: { ...reversal, replacement } });
+  },
+});
