@@ -43,7 +43,7 @@ export function listUnplayed(plays: readonly Play[]): string[] {
   return allAggregates
     .flatMap(({ category, commands }) => (leftOut.includes(category) ? [] : commands))
     .filter(({ type }) => !counts[type] && !leftOut.includes(type))
-    .map(({ type }) => `${type}: ${refusals.get(type) ?? 'No move sends it, or it records nothing.'}`);
+    .map(({ type }) => `${type}: ${refusals.get(type)?.message ?? 'No move sends it, or it records nothing.'}`);
 }
 
 /** The names that are left out, although they are played or not in the catalogue. */

@@ -1,4 +1,4 @@
-// Folds the log of a play into the read model that results come from.
+// Folds the log of a play into the real read models.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,25 +8,43 @@ import { addUpResults, type ResultLine, type ResultRow } from '@jointly/indicato
 import { registry } from '@jointly/installation';
 import { createSealer, deriveSecrets } from '@jointly/privacy';
 import { MemoryKeyStore } from '@jointly/privacy/testing';
-import { AnswerCache, openReadModel, rebuildProjections } from '@jointly/projections';
+import { AnswerCache, openReadModel, rebuildProjections, type AnyProjection } from '@jointly/projections';
 import { facts, IndicatorQueries, Reader, ResultQueries, type ReadModels } from '@jointly/read-models';
 import { appendLog } from './data-directory';
 
 export type Figures = Pick<ReadModels, 'results' | 'indicators'>;
 
-export async function withFigures<Answer>(world: World, look: (figures: Figures) => Promise<Answer>): Promise<Answer> {
+type OpenReader = <Model extends AnyProjection>(model: Model) => Reader<Model>;
+
+export async function withReadModels<Answer>(
+  world: World,
+  projections: readonly AnyProjection[],
+  look: (open: OpenReader) => Promise<Answer>,
+): Promise<Answer> {
   const directory = mkdtempSync(join(tmpdir(), 'simulation-'));
   const feed = openMemoryEventStore({ clock: 'controlled' });
   await appendLog(world, feed, createSealer(new MemoryKeyStore(), deriveSecrets(Buffer.alloc(32, 1))));
-  await rebuildProjections({ feed, registry, directory, projections: [facts] });
-  const file = openReadModel(directory, facts);
-  const reader = new Reader(facts, file, testAssociation, new AnswerCache({ position: () => 0n }));
+  await rebuildProjections({ feed, registry, directory, projections });
+  const files: { destroy(): Promise<void> }[] = [];
   try {
-    return await look({ results: new ResultQueries(reader), indicators: new IndicatorQueries(reader) });
+    return await look((model) => {
+      const file = openReadModel(directory, model);
+      files.push(file);
+      // TypeScript can't follow which tables belong to which read model.
+      return new Reader(model, file as never, testAssociation, new AnswerCache({ position: () => 0n }));
+    });
   } finally {
-    await file.destroy();
+    for (const file of files) await file.destroy();
     rmSync(directory, { recursive: true });
   }
 }
+
+export const figuresIn = (reader: Reader<typeof facts>): Figures => ({
+  results: new ResultQueries(reader),
+  indicators: new IndicatorQueries(reader),
+});
+
+export const withFigures = <Answer>(world: World, look: (figures: Figures) => Promise<Answer>): Promise<Answer> =>
+  withReadModels(world, [facts], (open) => look(figuresIn(open(facts))));
 
 export const rowOf = (lines: readonly ResultLine[]): ResultRow => addUpResults(lines, 'ETB');

@@ -3,7 +3,7 @@ import { allProposals, lookUp, type Proposal } from '@jointly/domain';
 import { decidingCommand, delegateOf, paper, type Answer } from '@jointly/domain/testing';
 import { days, later } from '@jointly/kernel';
 import type { AnyCommandDefinition, CommandDefinition, DomainEvent, EnterpriseId } from '@jointly/kernel';
-import type { Instant, PersonId, StreamState } from '@jointly/kernel';
+import type { Instant, PersonId, Refusal, StreamState } from '@jointly/kernel';
 import { Dice, NothingToDo } from './dice';
 import { found, officers } from './founding';
 import type { SimulatedWorld } from './simulated-world';
@@ -19,6 +19,15 @@ export interface Deed {
   readonly data: unknown;
 }
 
+/** Sends a command from the people for whom it was meant, with this input. */
+export type Send = (data: unknown, manner?: Manner) => Answer;
+
+/** Takes the place of the next command of a type. */
+export interface Interception {
+  readonly type: string;
+  readonly instead: (data: unknown, send: Send) => Answer;
+}
+
 type Lookups = Record<string, StreamState>;
 
 /** An association while a history is played. Any command may be refused, which is a part of the play. */
@@ -31,8 +40,10 @@ export class Play {
   /** What nobody has decided on yet. */
   readonly waiting: Proposal[] = [];
   /** Why each type of command was last refused. */
-  readonly refusals = new Map<string, string>();
+  readonly refusals = new Map<string, Refusal>();
   dice = new Dice(0);
+  /** Law 4 makes its mistake through this. */
+  interception: Interception | undefined;
   private manner: Manner = 'plainly';
 
   constructor(
@@ -83,7 +94,7 @@ export class Play {
     data: NoInfer<Data>,
     occurredAt?: Instant,
   ): Answer {
-    return this.inManner(() => this.send(definition, data, officers, occurredAt));
+    return this.intercept(definition, data, (sent) => this.send(definition, sent, officers, occurredAt));
   }
 
   /** The member's delegate sends the command, or an officer records it from a paper. */
@@ -95,7 +106,7 @@ export class Play {
       const recorded = this.officer(definition, { ...data, evidence: paper });
       if (!recorded.refusal) return recorded;
     }
-    return this.inManner(() => this.send(definition, data, [delegateOf(data.enterpriseId)]));
+    return this.intercept(definition, data, (sent) => this.send(definition, sent, [delegateOf(sent.enterpriseId)]));
   }
 
   /** These people try in turn, until the command is accepted. */
@@ -109,21 +120,25 @@ export class Play {
         return answer;
       }
       if (!['NOT_PERMITTED', 'CDA_IS_IMPARTIAL'].includes(answer.refusal.code) || !this.refusals.has(type))
-        this.refusals.set(type, answer.refusal.message);
+        this.refusals.set(type, answer.refusal);
     }
     return answer;
   }
 
   /** @returns whether somebody could decide so */
   decide(proposal: Proposal, verdict: 'approve' | 'reject'): boolean {
-    const type = proposal[verdict];
-    const { definition, input } = decidingCommand(type, proposal);
-    const reason = 'reason' in definition.input.properties && !('said' in input) && { reason: 'I have checked it.' };
     const delegates = proposal.enterpriseId ? [delegateOf(proposal.enterpriseId)] : [];
     const sinceEvent = this.world.log.length;
-    const { refusal } = this.send(definition, { ...reason, ...input }, [...officers, ...delegates]);
+    const { refusal } = this.sendStep(proposal[verdict], proposal, [...officers, ...delegates]);
     for (const next of this.proposalsSince(sinceEvent)) this.decide(next, verdict);
     return !refusal;
+  }
+
+  /** The person who entered what waits takes it back. @returns whether that was accepted */
+  withdraw(proposal: Proposal): boolean {
+    const opening = this.world.log.findLast((event) => lookUp(allProposals.opened, event)?.id === proposal.id);
+    const proposer = proposal.proposedById ?? opening?.metadata.actor;
+    return proposer !== undefined && !this.sendStep(proposal.withdraw ?? proposal.reject, proposal, [proposer]).refusal;
   }
 
   /** The values of a field in the events of a joint action, the latest first. */
@@ -135,6 +150,20 @@ export class Play {
   /** One of these values. @throws NothingToDo */
   anyId<Id extends string = string>(actionId: string, field: string): Id {
     return this.dice.pick(this.ids<Id>(actionId, field));
+  }
+
+  private sendStep(type: string, proposal: Proposal, people: readonly PersonId[]): Answer {
+    const { definition, input } = decidingCommand(type, proposal);
+    const reason = 'reason' in definition.input.properties && !('said' in input) && { reason: 'I have checked it.' };
+    return this.send(definition, { ...reason, ...input }, people);
+  }
+
+  private intercept<Data>({ type }: AnyCommandDefinition, data: Data, sendOnce: (data: Data) => Answer): Answer {
+    const send: Send = (sent, manner) => this.inManner(() => sendOnce(sent as Data), manner);
+    const { interception } = this;
+    if (interception?.type !== type) return send(data);
+    this.interception = undefined;
+    return interception.instead(data, send);
   }
 
   private inManner(send: () => Answer, manner = this.manner): Answer {

@@ -25,7 +25,7 @@ export const selling: Area = {
   AgreeToShareTransfer: gap('The seller can’t withdraw its agreement before the consortium decides.'),
   LeaveConsortium: by('LeaveConsortium.stays', 'SignStatutes'),
   RecordRelation: sentAgain(),
-  RecordGuaranteedDebt: sentAgain(),
+  RecordGuaranteedDebt: gap('A debt that was entered too low can’t be corrected, since a debt may only fall.'),
   CallGuarantee: gap('A creditor’s claim with a wrong amount can’t be corrected.'),
   CallMeeting: gap('A meeting’s date can’t be moved. It has to be cancelled.'),
   CancelMeeting: by('CallMeeting'),

@@ -2,6 +2,8 @@ import { besideThePoint } from './beside-the-point';
 import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
 import { requireSame, type Law } from './law';
+import { mendedMistake } from './mended-mistake';
+import { noDeadEnd } from './no-dead-end';
 import { partsAddUp } from './parts-add-up';
 import { pocket } from './pocket';
 
@@ -18,5 +20,14 @@ const startingOver: Law = {
   },
 };
 
-export const laws: readonly Law[] = [pocket, partsAddUp, ...besideThePoint, enteredAgain, startingOver, everyReader];
+export const laws: readonly Law[] = [
+  pocket,
+  partsAddUp,
+  ...besideThePoint,
+  enteredAgain,
+  mendedMistake,
+  noDeadEnd,
+  startingOver,
+  everyReader,
+];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

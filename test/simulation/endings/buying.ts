@@ -1,0 +1,70 @@
+import * as domain from '@jointly/domain';
+import { etb, kg, paper, supplierId, testAssociation } from '@jointly/domain/testing';
+import { purchase } from '../moves/purchase';
+import { purchaseOf } from '../moves/purchase-settling';
+import { round } from '../moves/round';
+import { invoiceAndBill, receive, roundOf } from '../moves/round-settling';
+import type { Play } from '../play';
+import { reason, type Ending } from './ending';
+
+function settlePurchase(play: Play, purchaseId: string): void {
+  for (const [deliveryId, { quantity, inspection }] of purchaseOf(play, purchaseId).deliveries)
+    if (!inspection)
+      play.officer(domain.InspectDelivery, { purchaseId, deliveryId, accepted: quantity, rejected: kg(0) });
+  play.officer(domain.DeclareDeliveryComplete, { purchaseId });
+  const { invoices } = purchaseOf(play, purchaseId);
+  const invoice = { supplierId, number: `last-${play.world.log.length}`, evidence: paper };
+  if (invoices.every(({ voided }) => Boolean(voided)))
+    play.officer(domain.RecordInvoice, { purchaseId, ...invoice, lines: [{ kind: 'GOODS', amount: etb(240) }] });
+  play.officer(domain.AbsorbExcessCost, { purchaseId, asLoss: true });
+}
+
+export const purchaseEnding: Ending = {
+  course: purchase,
+  findUnfinished(play, purchaseId) {
+    const state = purchaseOf(play, purchaseId);
+    return state.status === 'UNDERWAY' ? `its phase is ${domain.phaseOf(state)}` : undefined;
+  },
+  proceed: settlePurchase,
+  callOff: (play, purchaseId) => play.officer(domain.CancelBulkPurchase, { purchaseId, reason }),
+};
+
+function awaitsInvoice(play: Play, roundId: string): boolean {
+  const state = roundOf(play, roundId);
+  const stream = domain.priceListStream(testAssociation, state.priceListId);
+  return domain.awaitsInvoice(state, play.world.state<domain.SupplierPriceList>(stream).articles);
+}
+
+/** Officers follow the advice of a refused billing. */
+function billRound(play: Play, roundId: string): void {
+  const { refusal } = play.officer(domain.BillRound, { roundId, isBeforeInvoice: true });
+  const code = refusal && play.refusals.get(domain.BillRound.type)?.code;
+  if (code === 'INVOICE_ABOVE_RECEIPT')
+    for (const invoiceId of play.ids(roundId, 'invoiceId'))
+      play.officer(domain.VoidRoundInvoice, { roundId, invoiceId, reason });
+  if (code === 'MORE_THAN_RECEIVED')
+    for (const { enterpriseId } of domain.takersIn(roundOf(play, roundId))) {
+      const members = [{ enterpriseId, lines: [{ article: 'FLOUR', quantity: '0' }] }];
+      play.officer(domain.RecordRoundHandOut, { roundId, members, evidence: paper });
+    }
+}
+
+function settleRound(play: Play, roundId: string): void {
+  if (roundOf(play, roundId).status === 'ORDERED') receive(play, roundId);
+  if (!roundOf(play, roundId).receipt) return;
+  billRound(play, roundId);
+  if (awaitsInvoice(play, roundId)) invoiceAndBill(play, roundId);
+}
+
+export const roundEnding: Ending = {
+  course: round,
+  findUnfinished(play, roundId) {
+    const state = roundOf(play, roundId);
+    if (domain.isCalledOff(state)) return undefined;
+    if (!state.receipt) return `its phase is ${state.status}`;
+    if (awaitsInvoice(play, roundId)) return 'an invoice is awaited';
+    return state.isUnbilled ? 'members are not billed' : undefined;
+  },
+  proceed: settleRound,
+  callOff: (play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason }),
+};

@@ -1,0 +1,24 @@
+import { listDebts } from '../books';
+import type { Course } from '../moves/course';
+import { pay } from '../moves/payments';
+import type { Play } from '../play';
+
+export const reason = 'Nobody needs it any more.';
+
+/** How people bring a kind of joint action to its end, wherever it stands. */
+export interface Ending {
+  readonly course: Course;
+  /** @returns what is still going on, or undefined if the joint action is over */
+  readonly findUnfinished: (play: Play, actionId: string) => string | undefined;
+  /** Takes the steps that are due now. */
+  readonly proceed: (play: Play, actionId: string) => unknown;
+  readonly callOff: (play: Play, actionId: string) => unknown;
+}
+
+/** Money is received before it is paid out. A payment can settle other debts too, so each is looked up again. */
+export function payDebts(play: Play): void {
+  for (const { itemId, whose } of listDebts(play.world).toSorted((left, right) => right.minor - left.minor)) {
+    const debt = listDebts(play.world).find((item) => item.itemId === itemId && item.whose.party.id === whose.party.id);
+    if (debt) pay(play, debt);
+  }
+}

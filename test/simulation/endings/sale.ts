@@ -1,0 +1,36 @@
+import { sumBy } from 'es-toolkit';
+import * as domain from '@jointly/domain';
+import { kg, paper, testAssociation } from '@jointly/domain/testing';
+import { sale } from '../moves/sale';
+import type { Play } from '../play';
+import { reason, type Ending } from './ending';
+
+export const saleOf = ({ world }: Play, saleId: string): domain.Sale =>
+  world.state(domain.jointSaleStream(testAssociation, saleId));
+
+function sendRest(play: Play, saleId: string): void {
+  const { deliveries, lots } = saleOf(play, saleId);
+  const sent = [...lots.values()].flatMap((lot) => lot.deliveries.map(({ deliveryId }) => deliveryId));
+  const rest = [...deliveries.keys()].flatMap((deliveryId) => (sent.includes(deliveryId) ? [] : { deliveryId }));
+  if (rest.length > 0) play.officer(domain.SendSaleLot, { saleId, reference: 'Last waybill', deliveries: rest });
+}
+
+function settle(play: Play, saleId: string): void {
+  play.officer(domain.CloseSaleDeliveries, { saleId });
+  sendRest(play, saleId);
+  for (const [lotId, { result, deliveries }] of saleOf(play, saleId).lots) {
+    const accepted = kg(sumBy(deliveries, ({ quantity }) => Number(quantity.value)));
+    if (!result) play.officer(domain.RecordSaleLotResult, { saleId, lotId, accepted, evidence: paper });
+  }
+  play.officer(domain.ShareSaleProceeds, { saleId });
+}
+
+export const saleEnding: Ending = {
+  course: sale,
+  findUnfinished(play, saleId) {
+    const phase = domain.salePhase(saleOf(play, saleId));
+    return phase === 'CLOSED' || phase === 'CANCELLED' ? undefined : `its phase is ${phase}`;
+  },
+  proceed: settle,
+  callOff: (play, saleId) => play.officer(domain.CancelJointSale, { saleId, reason }),
+};

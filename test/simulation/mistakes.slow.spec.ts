@@ -1,0 +1,25 @@
+import { requireNoTrace } from './laws/mended-mistake';
+import { mistakes } from './mistakes';
+import { listVariants } from './mistakes/erring';
+import { Play } from './play';
+
+// The first variant is the latest one. Histories with other seeds play the rest.
+const cases = Object.entries(mistakes).flatMap(([name, mistake]) =>
+  listVariants(mistake)
+    .slice(0, 1)
+    .map((variant) => [name, variant] as const),
+);
+
+describe('A mistake leaves no trace in the figures', () => {
+  it.each(cases)('if %s, %s', async (name, variant) => {
+    expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(true);
+  });
+
+  it.each([
+    ['a shop price is wrong', 'sent again while it waits'],
+    ['a payment has a wrong amount, and is reversed', 'withdrawn while it waits'],
+    ['a payment has a wrong amount, and is reversed', 'entered twice'],
+  ] as const)('if %s, %s', async (name, variant) => {
+    expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(true);
+  });
+});

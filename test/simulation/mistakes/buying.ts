@@ -1,0 +1,90 @@
+import * as domain from '@jointly/domain';
+import { basketLines, etb, kg, price } from '@jointly/domain/testing';
+import { addMoney } from '@jointly/kernel';
+import { billMembers } from '../moves/entering-again';
+import { purchase } from '../moves/purchase';
+import { round } from '../moves/round';
+import { courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
+import type { Episode, Mistakes } from './mistake';
+
+const inPurchase = (detour?: string): Episode => ({ act: courseOf(purchase, detour), catchUp: billMembers });
+const inRound = (detour?: string): Episode => ({ act: courseOf(round, detour), catchUp: billMembers });
+
+export const purchaseMistakes: Mistakes = {
+  'a demand has a wrong quantity': mistakeIn(domain.RegisterDemand, {
+    episode: inPurchase(),
+    spoil: wrongQuantity,
+    isReliedOn: true,
+  }),
+  'a demand is entered for the wrong member': mistakeIn(domain.RegisterDemand, {
+    episode: inPurchase(),
+    spoil: wrongMember,
+    withdraw: ({ play, wrong: { purchaseId, enterpriseId } }) =>
+      play.member(domain.WithdrawFromPurchase, { purchaseId, enterpriseId, reason }),
+    isReliedOn: true,
+    isOnePerMember: true,
+  }),
+  'a shop price is wrong': mistakeIn(domain.DeclareBaseline, {
+    episode: inPurchase(),
+    spoil: (_right, factor) => ({ schedule: [{ from: '0', unitPrice: price(String(12 * factor)) }] }),
+    isReliedOn: true,
+  }),
+  'a commitment has a wrong quantity': mistakeIn(domain.MakeCommitment, {
+    episode: inPurchase(),
+    spoil: wrongQuantity,
+    isReliedOn: true,
+  }),
+  'an inspection rejects good goods': mistakeIn(domain.InspectDelivery, {
+    episode: inPurchase(),
+    spoil: ({ accepted, rejected }) => ({
+      accepted: kg(Number(accepted.value) - 10),
+      rejected: kg(Number(rejected.value) + 10),
+      rejectionReason: 'QUALITY' as const,
+    }),
+    withdraw: ({ play, wrong: { purchaseId, deliveryId } }) =>
+      play.officer(domain.WithdrawInspection, { purchaseId, deliveryId, reason }),
+    isReliedOn: true,
+  }),
+  'an invoice has a wrong amount': mistakeIn(domain.RecordInvoice, {
+    episode: inPurchase(),
+    spoil: ({ lines }, factor) => ({ lines: lines.map((line) => ({ ...line, ...wrongAmount(line, factor) })) }),
+    withdraw: ({ play, wrong: { purchaseId }, recorded }) =>
+      play.officer(domain.VoidInvoice, { purchaseId, invoiceId: recorded('invoiceId'), reason }),
+  }),
+  'a hand-out has wrong quantities': mistakeIn(domain.RecordHandOut, {
+    episode: inPurchase('members took other quantities'),
+    spoil: ({ members }, factor) => ({
+      members: members.map((taken) => ({ ...taken, ...wrongQuantity(taken, factor) })),
+    }),
+  }),
+};
+
+export const roundMistakes: Mistakes = {
+  'a basket has a wrong quantity': mistakeIn(domain.SetBasket, {
+    episode: inRound(),
+    spoil: () => ({ lines: basketLines({ FLOUR: 500, SALT: 1 }) }),
+    isReliedOn: true,
+  }),
+  'a basket is filled for the wrong member': mistakeIn(domain.SetBasket, {
+    episode: inRound(),
+    spoil: wrongMember,
+    withdraw: ({ play, wrong }) => play.member(domain.SetBasket, { ...wrong, lines: [] }),
+    isReliedOn: true,
+    isOnePerMember: true,
+  }),
+  'a receipt has a wrong count': mistakeIn(domain.RecordRoundReceipt, {
+    episode: inRound(),
+    spoil: () => ({ lines: [{ article: 'FLOUR', quantity: '3' }] }),
+    isReliedOn: true,
+  }),
+  'a round’s invoice has too much freight': mistakeIn(domain.RecordRoundInvoice, {
+    episode: inRound(),
+    spoil: ({ freight = etb(0), total }) => ({ freight: addMoney(freight, etb(5)), total: addMoney(total, etb(5)) }),
+    withdraw: ({ play, wrong: { roundId }, recorded }) =>
+      play.officer(domain.VoidRoundInvoice, { roundId, invoiceId: recorded('invoiceId'), reason }),
+  }),
+  'returned empties are miscounted': mistakeIn(domain.RecordRoundEmpties, {
+    episode: inRound('a member returns empties'),
+    spoil: (_right, factor) => ({ lines: [{ article: 'OIL', quantity: String(Math.ceil(4 * factor)) }] }),
+  }),
+};

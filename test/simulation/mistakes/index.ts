@@ -1,0 +1,15 @@
+import { purchaseMistakes, roundMistakes } from './buying';
+import { campaignMistakes, machineMistakes } from './funded';
+import type { Mistakes } from './mistake';
+import { moneyMistakes } from './money';
+import { consortiumMistakes, saleMistakes } from './selling';
+
+export const mistakes: Mistakes = {
+  ...moneyMistakes,
+  ...purchaseMistakes,
+  ...roundMistakes,
+  ...machineMistakes,
+  ...campaignMistakes,
+  ...saleMistakes,
+  ...consortiumMistakes,
+};

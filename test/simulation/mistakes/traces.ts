@@ -1,0 +1,43 @@
+// The figures in which a mended mistake must leave no trace.
+import { uniq } from 'es-toolkit';
+import { addTo } from '@jointly/kernel';
+import { AccountQueries, accounts, facts } from '@jointly/read-models';
+import { listItems } from '../books';
+import { figuresIn, withReadModels, type Figures } from '../figures';
+import { members } from '../founding';
+import type { Play } from '../play';
+
+async function readResults({ results, indicators }: Figures): Promise<Map<string, number>> {
+  const figures = new Map<string, number>();
+  for (const { action, enterprise, amounts } of await results.lines()) {
+    const { deeds, ...sums } = amounts;
+    for (const [name, amount] of Object.entries(sums)) addTo(figures, `${action.id} ${enterprise} ${name}`, amount);
+    if (deeds) figures.set(`${action.id} ${enterprise} took part`, 1);
+  }
+  for (const id of members)
+    figures.set(`${id} reliability`, Number((await indicators.reliability(id)).figure.expected));
+  return figures;
+}
+
+/** Exception: a machine is written down on the day of a correction, so its value and its costs are compared as a sum. */
+const joinWriteDowns = (account: string): string => account.replace(/^(asset|cost):sharedAsset:/, 'asset and cost:');
+
+async function readBooks({ world }: Play, queries: AccountQueries): Promise<Map<string, number>> {
+  const figures = new Map<string, number>();
+  for (const book of uniq([undefined, ...listItems(world).map(({ whose }) => whose.book)])) {
+    const name = book ?? 'association';
+    const { moneyIn, moneyOut } = await queries.cashBookTotals(book ? { book } : {});
+    figures.set(`${name} money in`, moneyIn).set(`${name} money out`, moneyOut);
+    for (const { account, balance } of await queries.balances(book ? { book } : {}))
+      addTo(figures, `${name} ${joinWriteDowns(account)} balance`, balance.minor);
+  }
+  return figures;
+}
+
+/** Balances, money in and out, results, participation and reliability. Zeros are left out. */
+export const readAllFigures = (play: Play): Promise<[name: string, figure: number][]> =>
+  withReadModels(play.world, [facts, accounts], async (open) => {
+    const results = await readResults(figuresIn(open(facts)));
+    const books = await readBooks(play, new AccountQueries(open(accounts)));
+    return [...books, ...results].filter(([, figure]) => figure !== 0);
+  });
