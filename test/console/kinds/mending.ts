@@ -22,7 +22,7 @@ export async function submit(page: Page, fields: Record<string, string> = {}): P
   const form = openedForm(page);
   for (const [label, value] of Object.entries(fields)) await form.getByLabel(label).first().fill(value);
   for (const file of await form.locator('input[type=file][required]').all()) await file.setInputFiles(paper);
-  await form.getByRole('button').first().click();
+  await form.locator('button').first().click();
   return (await page.getByRole('alert').allTextContents()).join();
 }
 

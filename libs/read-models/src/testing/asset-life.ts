@@ -15,7 +15,7 @@ import {
   verifier,
 } from '@jointly/domain/testing';
 import type { World } from '@jointly/domain/testing';
-import { mended, withdrawn } from './asset-mendings';
+import { mended, rejected } from './asset-mendings';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 const slot = (day: number, from: string, until: string) => ({ start: january(day, from), end: january(day, until) });
@@ -47,7 +47,7 @@ export const chapters: readonly ((story: AssetStory) => void)[] = [
   shared,
   invoicedMonthly,
   mended,
-  withdrawn,
+  rejected,
   (story) => story.does(commands.RetireAsset, { reason: 'Worn out.' }),
 ];
 

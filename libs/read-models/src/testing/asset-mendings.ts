@@ -1,4 +1,4 @@
-// The chapters of an asset's life in which entries are corrected, moved and withdrawn.
+// The chapters of an asset's life in which entries are corrected, moved, withdrawn and rejected.
 import * as commands from '@jointly/domain';
 import {
   custodian,
@@ -9,6 +9,7 @@ import {
   memberId,
   paper,
   price,
+  treasurer,
   verifier,
   type AssetStory,
 } from '@jointly/domain/testing';
@@ -42,14 +43,14 @@ export function mended(story: AssetStory): void {
   story.does(commands.MoveRun, { runId, ...runTimes(5) });
 }
 
-/** A hire price, a price and the cost of a run are withdrawn while they wait for a second person. */
-export function withdrawn(story: AssetStory): void {
+/** A hire price, a price and the cost of a run are rejected while they wait for a second person. */
+export function rejected(story: AssetStory): void {
   const hire = { basis: 'HIRE_RATE', per: 'HOUR', rate: price('60'), source: 'Adama hire', evidence: paper } as const;
   const declared = story.does(commands.DeclareHireBaseline, { ...hire, quotedAt: january(1, '08:00') });
-  story.does(commands.RejectHireBaseline, { baselineId: idIn(declared, 'baselineId') });
+  story.does(commands.RejectHireBaseline, { baselineId: idIn(declared, 'baselineId') }, verifier);
   story.does(commands.RecordAcquisition, { price: etb(60_000), salvage: etb(0), lifeYears: 10 });
-  story.does(commands.RejectAssetPrice, {});
+  story.does(commands.RejectAssetPrice, {}, treasurer);
   const runId = story.asset.runs.findKey(({ completed }) => completed !== undefined) ?? '';
   story.does(commands.CorrectRunCost, { runId, cost: etb(9_000) });
-  story.does(commands.RejectRunCost, { runId });
+  story.does(commands.RejectRunCost, { runId }, treasurer);
 }
