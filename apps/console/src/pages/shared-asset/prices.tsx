@@ -83,7 +83,7 @@ export function HirePriceFields({ asset, wrong }: AssetProps & { readonly wrong?
       <BasisInput name="per" asset={asset} value={wrong?.per} />
       <Input name="source" label={t('equipment.hire.source')} value={wrong?.source} />
       <Input name="quotedAt" day="start" label={t('equipment.hire.quotedAt')} value={wrong?.quotedAt ?? format.now} />
-      {wrong ? (
+      {wrong?.evidence?.path ? (
         <EarlierPaper of={wrong.evidence} label={t('equipment.hire.quote')} />
       ) : (
         <Input name="evidence" label={t('equipment.hire.quote')} required />
