@@ -61,7 +61,7 @@ export interface News {
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
-    | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'BOOKING_LOST' | 'BOOKING_MISSED')
+    | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'DEADLINE_MOVED' | 'BOOKING_LOST' | 'BOOKING_MISSED')
     | ('FUNDING_MOVED' | 'RUN_MOVED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, a payment was made, or a booking was to begin. */

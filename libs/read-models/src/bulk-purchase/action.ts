@@ -52,7 +52,7 @@ export function toAction(
     phaseSince,
     threshold: { quantity: terms.minimumQuantity, members: terms.minimumMembers },
     packSize: packSizeOf(purchase) ?? null,
-    collection: purchase.collection ?? null,
+    collection: purchase.collection ?? null, deliveryAt: purchase.deliveryAt ?? null,
     demanded: volume(demandPool(purchase)),
     committed: volume(committed),
     // All participants see the same coarse step, so that it reveals no member's quantity.

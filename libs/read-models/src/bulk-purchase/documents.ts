@@ -85,7 +85,8 @@ export const bulkPurchaseShape = defineDocument('BulkPurchase', 'A bulk purchase
     'Members take whole multiples of this quantity: the packages of the terms and, after the award, those of the supplier. Null if there are none.',
   ),
   collection: nullable(nameSchema, 'Where and when members collect the latest delivery. Null if nobody has said so.'),
-  demanded: memberTotal(volume, 'What members intend to buy under the current terms. It binds nobody.'),
+  deliveryAt: nullable(instantSchema, 'When the ordered goods are expected. Null if nobody has said so.'),
+demanded: memberTotal(volume, 'What members intend to buy under the current terms. It binds nobody.'),
   committed: memberTotal(volume, 'What members have committed to.'),
   gap: memberTotal(volume, 'What is missing to reach the threshold. Zero if it is met.'),
 });
@@ -116,6 +117,8 @@ const baseline = defineDocument(
     ),
     declaredById: described(idSchema, 'The person who declared it.'),
     verifiedById: nullable(idSchema, 'The person who verified it.'),
+correctsId: optional(idSchema, 'The verified baseline that it replaces, or will once it is verified.'),
+isAfterOffer: optional(Type.Boolean(), 'True if it was corrected when an offer was known already.'),
   },
 );
 
@@ -125,7 +128,7 @@ const offer = defineDocument('Offer', 'A supplier’s offer on the pooled quanti
   ...bidTimes,
   expired: described(
     Type.Boolean(),
-    'Whether it is not valid: it expired before it was awarded, the supplier will not deliver, or it is a bid on paper that nobody has confirmed.',
+    'Whether it is not valid: it expired before it was awarded, it was corrected, the supplier will not deliver, or it is a bid on paper that nobody has confirmed.',
   ),
   evidence: described(evidence, 'The offer as it was received.'),
   paper: optional(evidence, 'The signed offer that came with a sealed bid, if there was one.'),
@@ -168,6 +171,7 @@ const delivery = defineDocument('Delivery', 'Goods that arrived, all or a part o
   reference: optional(nameSchema, 'The number of the delivery note.'),
   evidence: optional(evidence, 'The delivery note. Null if none was attached.'),
   recordedAt: described(instantSchema, 'When it arrived.'),
+ originalId: optional(idSchema, 'For a corrected delivery: the id that it had first.'),
   inspection: nullable(inspection, 'Null until it is inspected.'),
 });
 
@@ -228,6 +232,9 @@ export const purchaseDetailsShape = defineDocument('BulkPurchase', 'A bulk purch
 /** The details of a purchase. `ActionDocument` has its title and phase, and `ParticipantDocument` a member's part. */
 export interface PurchaseDocument extends ListedDocumentOf<typeof purchaseDetailsShape> {
   readonly disclosure: Disclosure;
+ /** When each date was last moved. */
+ readonly movedAt?: Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'deliveryAt', Instant>>;
+ 
   readonly openedBy: PersonId;
   readonly phaseSince: Instant;
 }
@@ -266,6 +273,7 @@ const allocation = defineDocument('Allocation', 'A member’s part of the costs,
 
 const prepayment = defineDocument('Prepayment', 'What a member pays before the goods are ordered.', {
   amount: described(moneySchema, 'The whole sum to pay before the order, including what is paid already.'),
+ dueAt: optional(instantSchema, 'When the member’s latest bill for it is due. A moved deadline does not change this.'),
   settled: described(Type.Boolean(), 'Whether it is paid in full.'),
 });
 

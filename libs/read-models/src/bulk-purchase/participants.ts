@@ -1,6 +1,6 @@
 // Keeps each member's own part of a purchase up to date: invitation, demand, commitment and costs.
 import type { BulkPurchaseEvent, BulkPurchaseState, Consent, Purchase } from '@jointly/domain';
-import { money, type EnterpriseId, type EventMetadata } from '@jointly/kernel';
+import { money, type EnterpriseId, type EventMetadata, ifSet } from '@jointly/kernel';
 import { withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { changeFolds, withChangesWhere, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
@@ -76,8 +76,11 @@ export function updatePrepayment(
   const requestedMinor = prepayments.get(enterpriseId, 0);
   // What a member has to pay before the order is one of its charges.
   const settled = charges.every((charge) => charge.settled || charge.enterpriseId !== enterpriseId);
-  const prepayment = requestedMinor > 0 ? { amount: money(requestedMinor, currency), settled } : null;
-  updateParticipant(event, tables, { prepayment });
+  const newDueAt = event.type === 'PrepaymentChanged' ? event.data.dueAt : undefined;
+updateParticipant(event, tables, ({ prepayment }) => {
+ const due = ifSet({ dueAt: newDueAt ?? prepayment?.dueAt });
+ return { prepayment: requestedMinor > 0 ? { amount: money(requestedMinor, currency), settled, ...due } : null };
+});
 }
 
 /** Notes whether the member's quantity is that of a hand-out. */

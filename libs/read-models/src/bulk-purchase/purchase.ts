@@ -1,5 +1,6 @@
 // Keeps the part of a purchase that all members share up to date: offers, award, deliveries and invoices.
-import type { BulkPurchaseEvent } from '@jointly/domain';
+import { mapValues, pick } from 'es-toolkit';
+import { type BulkPurchaseEvent, termsWithDates } from '@jointly/domain';
 import { ifSet, parseStreamId } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
 import {
@@ -35,6 +36,24 @@ const setExpired =
     offers: withChangesWhere(offers, { id: data.offerId }, { expired }),
   });
 
+function withDelivery(event: EventOfType<'DeliveryRecorded'>, { deliveries, acceptedQuantity }: PurchaseDocument) {
+  const { deliveryId: id, quantity, reference, evidence, corrects, keepsInspection, arrivedAt } = dataWithSealPlaces(event);
+  const corrected = deliveries.find((delivery) => delivery.id === corrects);
+  const delivery = {
+    id,
+    quantity,
+    ...ifSet({ reference, evidence: evidence ?? corrected?.evidence, originalId: corrected?.originalId ?? corrects }),
+    recordedAt: arrivedAt ?? event.occurredAt,
+    inspection: keepsInspection ? (corrected?.inspection ?? null) : null,
+  };
+  const listed = corrected ? deliveries.with(deliveries.indexOf(corrected), delivery) : [...deliveries, delivery];
+  return {
+    deliveries: listed.filter((entry) => entry.quantity.value !== '0'),
+    // This is the total of all deliveries. It is unknown until the new one has been inspected too.
+    acceptedQuantity: keepsInspection ? acceptedQuantity : null,
+  };
+}
+
 const changeInvoice =
   (change: Partial<Invoice>) =>
   ({ data }: EventOfType<`Invoice${'Approved' | 'Questioned' | 'Voided'}`>, { invoices }: PurchaseDocument) => ({
@@ -58,22 +77,31 @@ export const purchaseFolds = {
     }));
   },
   ...changeFolds(update)({
-    TermsChanged: ({ data }) => ({ terms: data.terms }),
+    TermsChanged: ({ data, occurredAt }, { terms, movedAt }) => ({ terms: data.terms,
+ ...(data.keepsAnswers && data.terms.demandClosesAt !== terms.demandClosesAt && { movedAt: { ...movedAt, demandClosesAt: occurredAt } }),
+}),
+PurchaseDatesMoved: ({ data, occurredAt }, { terms, movedAt }) => {
+ const moved = pick(data, ['demandClosesAt', 'commitmentsCloseAt', 'deliveryAt']);
+ return { terms: termsWithDates(terms, data), movedAt: { ...movedAt, ...mapValues(moved, () => occurredAt) } };
+},
     BaselineDeclared: (event, { baselines }) => {
-      const { baselineId: id, ...declared } = dataWithSealPlaces(event);
+      const { baselineId: id, corrects: correctsId, ...declared } = dataWithSealPlaces(event);
       const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
-      return { baselines: [...baselines, { id, ...declared, ...status }] };
+      return { baselines: [...baselines, { id, ...declared, ...ifSet({ correctsId }), ...status }] };
     },
     BaselineVerified: (event, { baselines }) => {
       const verification = { status: 'VERIFIED', verifiedById: event.metadata.actor } as const;
-      return {
-        baselines: withChangesWhere(baselines, { id: event.data.baselineId }, verification),
-      };
+      const standing = baselines.filter(({ id }) => id !== event.data.corrects);
+ return { baselines: withChangesWhere(standing, { id: event.data.baselineId }, verification) };
     },
     BaselineRejected: ({ data }, { baselines }) => ({
       baselines: baselines.filter(({ id }) => id !== data.baselineId),
     }),
-    OfferRecorded: withOffer,
+    OfferRecorded: (event, purchase) => {
+ const { corrects: id = '' } = event.data;
+ const offers = withChangesWhere(purchase.offers, { id }, { expired: true });
+ return { ...withOffer(event, { ...purchase, offers }), ...(purchase.award?.offerId === id && { award: null }) };
+},
     PaperBidEntered: withOffer,
     PaperBidConfirmed: setExpired(false),
     OfferExpired: setExpired(true),
@@ -104,16 +132,7 @@ export const purchaseFolds = {
     PurchaseConfirmed: ({ data }) => ({ confirmation: data }),
     PurchaseFailed: ({ data }) => ({ endReason: data.reason }),
     BulkPurchaseCancelled: ({ data }) => ({ endReason: data.reason }),
-    DeliveryRecorded: (event, { deliveries }) => {
-      const { deliveryId: id, quantity, reference, evidence } = dataWithSealPlaces(event);
-      const note = ifSet({ reference, evidence });
-      const delivery = { id, quantity, ...note, recordedAt: event.occurredAt };
-      return {
-        deliveries: [...deliveries, { ...delivery, inspection: null }],
-        // This is the total of all deliveries. It is unknown until the new one has been inspected too.
-        acceptedQuantity: null,
-      };
-    },
+    DeliveryRecorded: withDelivery,
     DeliveryInspected: (event, { deliveries }) => ({
       deliveries: withChangesWhere(
         deliveries,

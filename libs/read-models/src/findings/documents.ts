@@ -7,7 +7,8 @@ import { defineDocument, id, sealedText, type DocumentOf } from '../document';
 export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is worth a look. None is an accusation.', {
   SPLIT_PURCHASES: 'Purchases or rounds of like goods, close in time, pass a limit that each stays below.',
   HIGH_BASELINE: 'A baseline is far above earlier baselines, or above prices paid for the same goods.',
-  SINGLE_OFFER: 'Awards were proposed with an offer of only one supplier. One finding has all of that supplier.',
+  LATE_BASELINE: 'A baseline was corrected when an offer was known already.',
+SINGLE_OFFER: 'Awards were proposed with an offer of only one supplier. One finding has all of that supplier.',
   NOT_CHEAPEST: 'An award was proposed for an offer that was not the cheapest.',
   IDENTICAL_PRICES: 'Two suppliers offered the same price.',
   SHORT_BIDDING: 'Suppliers had very little time to bid.',
@@ -62,7 +63,7 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
   subject: optional(Type.String(), 'The goods, or the name of the association’s rule. Null for other rules.'),
   amount: optional(moneySchema, 'The total. For NOT_CHEAPEST, how much more the offer costs. Null if there is none.'),
   limit: optional(moneySchema, 'The limit that split purchases pass together. Null for other rules.'),
-  price: optional(unitPriceSchema, 'The highest price per unit of a high baseline. Null for other rules.'),
+  price: optional(unitPriceSchema, 'The highest price per unit of a high or corrected baseline. Null for other rules.'),
   usualPrice: optional(unitPriceSchema, 'The price per unit that it is compared with. Null for other rules.'),
   count: figure('The number of purchases, payments, write-offs and excuses, uses of a paper, or approvals.'),
   outOf: figure('The number of all purchases, write-offs and excuses, or approvals in the same period.'),

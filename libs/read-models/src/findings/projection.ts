@@ -25,7 +25,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

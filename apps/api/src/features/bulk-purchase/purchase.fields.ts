@@ -1,27 +1,8 @@
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
-import { idsOf, indexBy, type EnterpriseId } from '@jointly/kernel';
-import {
-  bulkPurchasePhase,
-  compareOffers,
-  offerComparisonShape,
-  orderPrices as orderPricesOf,
-  orderPriceShape,
-  type BulkPurchasePhase,
-  type OfferComparison,
-  type OrderPrice,
-} from '@jointly/domain';
-import {
-  bulkPurchases,
-  bulkPurchaseShape,
-  directory,
-  participantShape,
-  purchaseDetailsShape,
-  wholeList,
-  type ActionDocument,
-  type ParticipantDocument,
-  type PurchaseDocument,
-} from '@jointly/read-models';
+import { idsOf, indexBy, type EnterpriseId, described, moneySchema } from '@jointly/kernel';
+import { bulkPurchasePhase, compareOffers, offerComparisonShape, orderPrices as orderPricesOf, orderPriceShape, type BulkPurchasePhase, type OfferComparison, type OrderPrice, costKindSchema, uninvoicedLines } from '@jointly/domain';
+import { bulkPurchases, bulkPurchaseShape, directory, participantShape, purchaseDetailsShape, wholeList, type ActionDocument, type ParticipantDocument, type PurchaseDocument, defineDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
@@ -186,6 +167,23 @@ export const orderPrices = defineField(bulkPurchaseShape, 'orderPrices', {
     if (state.status === 'ABSENT') return null;
     const { seesMembers } = await viewer.withRightsIn(id);
     return seesMembers || state.disclosure === 'OPEN' ? orderPricesOf(state) : null;
+  },
+});
+
+const uninvoicedShape = defineDocument('UninvoicedCost', 'What the awarded supplier has still to invoice of one kind of cost.', {
+  kind: described(costKindSchema, 'The kind of cost, such as goods or freight.'),
+  amount: described(moneySchema, 'The amount without tax.'),
+});
+
+export const uninvoiced = defineField(bulkPurchaseShape, 'uninvoiced', {
+  description:
+    'What was agreed for the accepted goods, or for the ordered ones until then, less the awarded supplier’s invoices. Empty before the order, and if the viewer may not see totals.',
+  type: [uninvoicedShape],
+  cost: 100,
+  waitsFor,
+  async answer(viewer, { id }, models) {
+    const state = await loadPurchase(id, models);
+    return state.status !== 'ABSENT' && seesTotals(await viewer.withRightsIn(id), state) ? uninvoicedLines(state) : [];
   },
 });
 

@@ -17,8 +17,8 @@ import type { FoundNews } from '../joint-actions/news';
 import { newsOfFundings, newsOfFundingDeadlines } from './news/fundings';
 import { newsOfMeetings } from './news/meetings';
 import { newsOfSales } from './news/sales';
-import { newsOfPurchases } from './news/purchases';
-import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRounds } from './news/rounds';
+import { newsOfMovedDates, newsOfPurchases } from './news/purchases';
+import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRoundDeadlines, newsOfRounds } from './news/rounds';
 import { newsOfBookings, newsOfRuns } from './news/bookings';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
@@ -47,8 +47,7 @@ const joinKey = (...parts: readonly (string | false | null | undefined)[]): stri
 /** Orders by phone come first, since silence makes them binding and a short message names only the first things. */
 const newsFinders = [
   newsOfPhoneOrders,
-  newsOfPurchases,
-  newsOfOrders,
+  newsOfPurchases, newsOfMovedDates, newsOfOrders, newsOfRoundDeadlines,
   newsOfSales,
   newsOfFundings,
   newsOfFundingDeadlines,

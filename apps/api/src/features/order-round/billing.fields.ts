@@ -1,14 +1,7 @@
 // The figures of a round's billing.
+import { uniq } from 'es-toolkit';
 import { Type } from '@sinclair/typebox';
-import {
-  agreedInvoice,
-  billsIn,
-  borneIn,
-  netAmountOf,
-  standingInvoice,
-  type Articles,
-  type Round,
-} from '@jointly/domain';
+import { agreedInvoice, billsIn, borneIn, netAmountOf, standingInvoice, type Articles, type Round, billDifferences, memberIdSchema } from '@jointly/domain';
 import { oncePerState, described, moneySchema } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -63,5 +56,34 @@ export const billing = defineField(orderRoundShape, 'billing', {
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     return viewer.seesTotals && round.receipt ? billingFigures(round, articles) : null;
+  },
+});
+
+const differenceShape = defineDocument('BillDifference', 'How the next billing changes the bill of one member.', {
+  enterpriseId: memberIdSchema,
+  before: described(moneySchema, 'What the member has been billed so far, with tax.'),
+  after: described(moneySchema, 'What its bill should be, with tax.'),
+  difference: described(moneySchema, 'What it is billed on top. Negative for a credit note.'),
+  articles: described(Type.Array(Type.String()), 'The names of the articles and other lines that change.'),
+});
+
+const listDifferences = oncePerState((round: Round, articles: Articles) =>
+  billDifferences(round, articles).map(({ enterpriseId, before, after, lines }) => ({
+    enterpriseId,
+    ...asMoney({ before: before.total, after: after.total, difference: after.total - before.total }, round.currency),
+    articles: uniq(lines.flatMap(({ name }) => name ?? [])),
+  })),
+);
+
+export const billingDifferences = defineField(orderRoundShape, 'billDifferences', {
+  description:
+    'What `billRound` would change for each member. Empty before the first billing, and if the viewer may not see all members’ bills.',
+  type: [differenceShape],
+  cost: 3_000,
+  waitsFor: [],
+  async answer(viewer, { id }, models) {
+    const { round, articles } = await loadRound(id, models);
+    const isCorrection = round.billing !== undefined && round.isUnbilled;
+    return isCorrection && (viewer.seesMembers || round.disclosure === 'OPEN') ? listDifferences(round, articles) : [];
   },
 });

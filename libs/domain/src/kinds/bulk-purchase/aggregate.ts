@@ -16,7 +16,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
   commands: [
     ...collectCommands(commands, [
       'OpenBulkPurchase',
-      'ChangeTerms',
+      'ChangeTerms', 'MovePurchaseDates',
       'InviteEnterprises',
       'DeclineInvitation',
       'RegisterDemand',

@@ -5,9 +5,10 @@ import { withoutFacts, type FactTable, type FactWithoutAction } from '../../fram
 import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../parts/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
-import { memberCostWith } from './state/evolve/settlement';
+import { memberCostWith, memberCostOf } from './state/evolve/settlement';
 import type { Purchase } from './state/purchase';
 import { factIds } from '../../parts/fact-ids';
+import { withVerifiedBaseline } from './state/evolve/baseline';
 
 /**
  * The facts that follow from each event of a bulk purchase. The indicators are computed from facts. The opening has
@@ -22,10 +23,11 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   DemandRegistered: (before, event) => [...joinedFacts(before, event.data.enterpriseId), intendedFact(before, event)],
   DemandRevised: (before, event) => [intendedFact(before, event)],
   DemandWithdrawn: (before, event) => [intendedFact(before, event)],
-  BaselineVerified: (_before, { data }) => {
-    const { baselineId: baseline, basis } = data;
-    return [purchaseFact(data, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] })];
-  },
+  BaselineVerified: (before, event) => {
+ const { baselineId: baseline, basis, corrects } = event.data;
+ const locked = purchaseFact(before, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] });
+ return [locked, ...(corrects === undefined ? [] : restatedSavingFacts(before, withVerifiedBaseline(before, event)))];
+},
   CommitmentMade: committedFacts,
   CommitmentWithdrawn: endedCommitmentFacts,
   CommitmentReleased: endedCommitmentFacts,
@@ -44,7 +46,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   BulkPurchaseCancelled: calledOffFacts,
   ...withoutFacts(
     'BulkPurchaseOpened',
-    'TermsChanged',
+    'TermsChanged', 'PurchaseDatesMoved',
     'TitleCorrected',
     'TextEdited',
     'DemandClosed',
@@ -188,10 +190,37 @@ function tieFacts(before: Purchase, { data }: RecordedBulkPurchaseEvent<'CostsAl
 function realisedFacts(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'MemberCostAllocated'>): NewFact[] {
   const { cost, includesGoods } = memberCostWith(purchase, data);
   if (!includesGoods) return [];
-  const shared = purchase.invoices.filter(({ allocationId }) => allocationId !== undefined);
-  return shared.some(({ lines }) => lines.some(({ kind }) => kind === 'GOODS'))
+  return sharesGoods(purchase)
     ? savingFacts(purchase, 'REALISED', data.enterpriseId, data.acceptedQuantity, cost)
     : zeroSavingFacts(purchase, data.enterpriseId, 'REALISED');
+}
+
+const sharesGoods = ({ invoices }: Purchase): boolean =>
+  invoices.some(({ allocationId, lines }) => allocationId !== undefined && lines.some(({ kind }) => kind === 'GOODS'));
+
+/** Every saving so far, against a corrected baseline. A member for which it has no price any more saves nothing by it. */
+function restatedSavingFacts(before: Purchase, after: Purchase): NewFact[] {
+  return [...after.commitments.filter(({ released }) => !released)].flatMap(([enterprise, commitment]) => {
+    const hasLostPrice = commitment.baselines.length < getOrThrow(before.commitments, enterprise).baselines.length;
+    return listSavingStages(after, enterprise).flatMap(([stage, quantity, cost]) => [
+      ...(hasLostPrice ? zeroSavingFacts(before, enterprise, stage) : []),
+      ...savingFacts(after, stage, enterprise, quantity, cost),
+    ]);
+  });
+}
+
+/** The stages that a member's saving has reached, each with its quantity and its cost. */
+function listSavingStages(purchase: Purchase, enterprise: EnterpriseId): (readonly [SavingStage, Quantity, Money])[] {
+  const { quantity, estimatedCost } = getOrThrow(purchase.commitments, enterprise);
+  const share = purchase.confirmation?.shares.get(enterprise);
+  const { cost, includesGoods, invoicedQuantity } = memberCostOf(purchase, enterprise);
+  const received = purchase.accepted?.get(enterprise) ?? { ...quantity, value: invoicedQuantity };
+  const isRealised = includesGoods && sharesGoods(purchase) && received.value !== '0';
+  return [
+    ['ESTIMATED', quantity, estimatedCost],
+    ...(share ? [['CONTRACTED', share.quantity, share.cost] as const] : []),
+    ...(isRealised ? [['REALISED', received, cost] as const] : []),
+  ];
 }
 
 /** The member's prepayments for this purchase are billed. The accounts of early releases don't record that. */

@@ -1,5 +1,5 @@
 export { bulkPurchase } from './aggregate';
-export * from './rules/baseline';
+export * from './state/baseline';
 export * from './commands';
 export * from './events';
 export * from './facts';
@@ -17,5 +17,6 @@ export { awardedOffer, committedPool, demandPool } from './rules/pool';
 export { landedPrice, type Pool } from './rules/pricing';
 export * from './tender/bid';
 export * from './tender/events';
-export { isOpeningAgreed, areBidsSealed } from './tender/rules';
-export type { Tender } from './tender/tender';
+export { isOpeningAgreed, areBidsSealed, type Tender } from './tender/tender';
+export { uninvoicedLines } from './rules/contract';
+export { termsWithDates } from './state/evolve/terms';

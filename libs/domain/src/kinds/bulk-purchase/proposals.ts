@@ -6,6 +6,7 @@ import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { handOutEffects, quantitiesBefore } from './hand-out/rules';
 import { agreedAndInvoiced } from './rules/contract';
 import type { Purchase, Offer } from './state/purchase';
+import { type Correcting } from './rules/purchase';
 
 type InvoiceData = Pick<
   RecordedBulkPurchaseEvent<'InvoiceApproved'>['data'],
@@ -29,6 +30,16 @@ function comparedWithAgreement({ supplierId }: InvoiceData, purchase: Purchase):
   const [agreed, invoiced] = [sums.agreed.round().toNumber(), sums.invoiced.toNumber()];
   const amount = (minor: number) => money(minor, purchase.currency);
   return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
+}
+
+function correctedPrices({ corrects = '' }: Correcting, { baselines }: Purchase): Values {
+  const { schedule, memberPrices } = baselines.get(corrects) ?? {};
+  return { schedule, memberPrices };
+}
+
+function correctedFigures({ corrects = '' }: Correcting, { invoices }: Purchase): Values {
+  const { number, total } = invoices.get(corrects) ?? {};
+  return { number, total };
 }
 
 /** A purchase has one waiting hand-out at most. Recording it again replaces it. */
@@ -105,8 +116,9 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...presentContacts(id) })) }),
     },
     PaperBidEntered: { leftOut: ['termsVersion', 'paper'] },
+BaselineDeclared: { leftOut: ['corrects'], before: correctedPrices },
     HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
-    InvoiceRecorded: { effects: comparedWithAgreement },
+    InvoiceRecorded: { leftOut: ['corrects'], effects: comparedWithAgreement, before: correctedFigures },
     InvoiceQuestioned: {
       leftOut: ['recordedBy'],
       effects: (invoice, purchase) => {
@@ -138,6 +150,8 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   },
   lapsed: {
     OfferExpired: 'offerId',
+// The award of a corrected offer is proposed again.
+OfferRecorded: 'corrects',
     // The accepted quantity may change.
     DeliveryRecorded: handOutProposalId,
     InspectionWithdrawn: handOutProposalId,

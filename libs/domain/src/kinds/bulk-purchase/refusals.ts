@@ -24,7 +24,8 @@ export const purchaseRefusals = {
   NOT_INVITED: ['The enterprise is not invited to this purchase. Ask a coordinator.', 'enterpriseId', 'ASK_SOMEBODY'],
 
   DEMAND_CLOSED: ['The demand is closed. The member can commit to a quantity once the award is approved.', 'WAIT'],
-  DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
+  DEMAND_IS_FIXED: ['Demand can’t open again, because bids or an award build on it. Move the deadline for commitments instead: invited members can commit without a demand.', 'demandClosesAt'],
+DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
   DEMAND_STANDS: [
     'The enterprise takes part already. It can change or withdraw its demand while demand is open, decline once an offer is awarded, and withdraw its commitment until the deadline.',
     'enterpriseId',
@@ -36,11 +37,11 @@ export const purchaseRefusals = {
 
   NAMED_TWICE: 'An enterprise is listed twice. Give one price for each enterprise.',
   BASIS_TAKEN: [
-    'A baseline with the basis {basis} is verified already. Use that one, or ask a verifier to reject it first.',
+    'A baseline with the basis {basis} is verified already. Use that one, or correct it.',
     'baselineId',
     'REFRESH',
   ],
-  BASELINES_ARE_FIXED: 'Baselines can’t change any more, because an offer has been recorded.',
+  BASELINES_ARE_FIXED: 'No baseline can be added or removed any more, because an offer has been recorded. A verified one can be corrected.',
   NO_BASELINE: [
     'No baseline is verified yet. Ask a verifier to verify one before you record an offer.',
     'ASK_SOMEBODY',
@@ -71,7 +72,7 @@ export const purchaseRefusals = {
     'Another offer costs less, with freight and all charges. Choose that one, or say why you choose this one.',
     'reason',
   ],
-  ALREADY_AWARDED: 'An offer has been awarded already. No second one can be awarded, and the terms can’t change.',
+  ALREADY_AWARDED: 'An offer has been awarded already, so no second one can be. Of the terms, only the dates can move and the minimum can fall.',
   MEMBERS_ARE_COMMITTED:
     'Members are committed under these terms, so the terms can’t change. Award another offer, or cancel the purchase and open a new one.',
   NOT_AWARDED: ['No award is approved, and none waits for a decision. Wait until an award is proposed.', 'WAIT'],
@@ -102,7 +103,7 @@ export const purchaseRefusals = {
   ALREADY_CONFIRMED: 'This purchase is confirmed already.',
 
   GOODS_ACCEPTED:
-    'The purchase can’t be cancelled, because goods are accepted or invoiced. If the inspection or the invoice is wrong, take back the inspection and void the invoice first.',
+    'The purchase can’t be cancelled, because goods are accepted or invoiced. If the inspection or the invoice is wrong, withdraw it first.',
   NOT_ORDERED: 'Nothing has been ordered yet. Confirm the purchase first.',
   ABOVE_ACCEPTED: [
     'Together, members can take at most {most}. Members that are not listed count with their planned part. Check the quantities.',
@@ -114,12 +115,13 @@ export const purchaseRefusals = {
   ],
   ABOVE_TOLERANCE: ['This delivery would exceed the order and its tolerance. Check the quantity.', 'quantity'],
   ALREADY_INSPECTED: [
-    'This delivery is inspected already. An inspector can take the inspection back.',
+    'This delivery is inspected already. An inspector can correct the inspection.',
     'deliveryId',
     'REFRESH',
   ],
   NOT_INSPECTED: ['This delivery is not inspected yet. Inspect it first.', 'deliveryId', 'REFRESH'],
-  REASON_NEEDED: ['Say why goods were rejected.', 'rejectionReason'],
+  DELIVERY_ACCEPTED: ['Goods of this delivery were accepted, so it can’t be withdrawn. Ask an inspector to record that nothing was accepted.', 'ASK_SOMEBODY'],
+REASON_NEEDED: ['Say why goods were rejected.', 'rejectionReason'],
   UNINSPECTED_DELIVERY: ['A delivery is not inspected yet. Ask an inspector to inspect it first.', 'ASK_SOMEBODY'],
   DELIVERY_COMPLETE: 'The delivery is complete already. If more goods arrive, record them.',
   DELIVERY_INCOMPLETE: 'The delivery is not complete. Complete it before you hand out goods or share costs.',

@@ -18,7 +18,10 @@ import { memberCostOf } from './state/evolve/settlement';
 import type { Purchase } from './state/purchase';
 
 export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
-  DeliveryCompleted: (_before, { occurredAt }, purchase) => {
+  BaselineVerified: (_before, { data, occurredAt }, purchase) =>
+ data.corrects === undefined ? [] : [...purchase.memberCosts.keys()].map((member) => compareBill(purchase, member, billedQuantity(purchase, member), occurredAt)),
+
+DeliveryCompleted: (_before, { occurredAt }, purchase) => {
     const arrivals = listArrivals(purchase);
     const at = arrivals.length > 0 ? arrivals.reduce(latest) : occurredAt;
     return [{ fact: 'happened', action: actionOf(purchase), at }];
@@ -27,11 +30,9 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
   MemberDeliveryShared: (_before, { data: { enterpriseId: enterprise, quantity }, occurredAt }, purchase) => {
     const times = quantity.value === '0' ? [] : listArrivals(purchase);
     const tookPart: ResultFact = { fact: 'tookPart', action: actionOf(purchase), enterprise, times };
-    const { billings, invoicedQuantity } = memberCostOf(purchase, enterprise);
-    if (billings.length === 0) return [tookPart];
+    if (memberCostOf(purchase, enterprise).billings.length === 0) return [tookPart];
     // Until the member is billed again, only goods count that it both got and was billed for.
-    const counted = quantityOf(Decimal.min(quantity.value, invoicedQuantity), quantity.unit);
-    return [tookPart, compareBill(purchase, enterprise, counted, occurredAt)];
+    return [tookPart, compareBill(purchase, enterprise, billedQuantity(purchase, enterprise), occurredAt)];
   },
 
   MemberCostAllocated: (_before, { data, occurredAt }, purchase) => [
@@ -50,6 +51,13 @@ const prepaidFact = (purchase: Purchase, enterprise: EnterpriseId): ResultFact =
   enterprise,
   minor: purchase.prepayments.get(enterprise, 0),
 });
+
+/** The goods that a member both got and was billed for. Early releases issued no invoices that state a quantity. */
+function billedQuantity(purchase: Purchase, enterprise: EnterpriseId): Quantity {
+  const { billings, invoicedQuantity } = memberCostOf(purchase, enterprise);
+  const received = purchase.accepted?.get(enterprise)?.value ?? invoicedQuantity;
+  return quantityOf(Decimal.min(received, billings.length > 0 ? invoicedQuantity : received), purchase.item.unit);
+}
 
 /** When goods arrived of which some were accepted. */
 const listArrivals = ({ deliveries }: Purchase): Instant[] =>

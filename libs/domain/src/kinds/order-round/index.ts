@@ -5,7 +5,7 @@ export { ProposeSupplyTerms } from './agreement/propose';
 export * from './agreement/state';
 export { basketRefusal, SetBasket } from './commands/basket';
 export * from './commands/bill';
-export * from './commands/deciding-invoices';
+export { ApproveRoundInvoice, VoidRoundInvoice } from './commands/deciding-invoices';
 export * from './commands/empties';
 export * from './commands/goods';
 export * from './commands/hand-out';
@@ -20,7 +20,7 @@ export { basketLineSchema, basketLinesSchema, frozenFields, roundFields, type Ba
 export * from './price-list/article';
 export * from './price-list/price-list';
 export { refusal as roundRefusal } from './refusals';
-export { billsIn, borneIn } from './rules/billing';
+export { billDifferences, billsIn, borneIn } from './rules/billing';
 export * from './rules/invoice';
 export * from './rules/order';
 export * from './rules/quantities';

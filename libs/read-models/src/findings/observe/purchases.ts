@@ -37,15 +37,20 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
   switch (event.type) {
     case 'BaselineDeclared':
       return { baselines: [...known.baselines, ...toBaseline(event, step)] };
-    case 'BaselineRejected':
+    case 'BaselineVerified':
+ return withoutCorrectedBaseline(event, known);
+case 'BaselineRejected':
       return { baselines: known.baselines.filter(({ baselineId }) => baselineId !== event.data.baselineId) };
     case 'InvitationApproved':
       return { bidding: { ...step, closesAt: state.tender!.closesAt } };
     case 'InvitationWithdrawn':
       return { bidding: undefined };
     case 'OfferRecorded':
-    case 'PaperBidConfirmed':
-      return { offers: [...known.offers, { ...step, offerId: event.data.offerId, supplierId: event.data.supplierId }] };
+case 'PaperBidConfirmed': {
+ const { offerId, supplierId, corrects } = { corrects: undefined, ...event.data };
+ const offers = [...known.offers.filter((offer) => offer.offerId !== corrects), { ...step, offerId, supplierId }];
+ return { offers, award: known.award?.offerId === corrects ? undefined : known.award };
+}
     case 'AwardProposed':
       return { award: toAward(event, known, state, tables) };
     case 'AwardRejected':
@@ -67,7 +72,15 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
 function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
   const prices = [...(data.schedule ?? []), ...(data.memberPrices ?? [])].map(({ unitPrice }) => unitPrice);
   const price = maxBy(prices, (one) => Number(one.amount));
-  return price ? [{ ...step, baselineId: data.baselineId, price }] : [];
+  return price ? [{ ...step, baselineId: data.baselineId, price, ...ifSet({ isAfterOffer: data.isAfterOffer }) }] : []; }
+
+function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineVerified'>, known: Purchase) {
+  const { baselines, lateBaselines = [] } = known;
+  const before = baselines.find(({ baselineId }) => baselineId === data.corrects);
+  const after = baselines.find(({ baselineId }) => baselineId === data.baselineId);
+  if (!before || !after) return undefined;
+  const late = after.isAfterOffer && { lateBaselines: [...lateBaselines, { before, after }] };
+  return { baselines: baselines.filter((baseline) => baseline !== before), ...late };
 }
 
 function toAward(

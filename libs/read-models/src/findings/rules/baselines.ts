@@ -64,3 +64,15 @@ export const highBaseline: Rule = (observed) => {
   const keyOf = ({ goods, unit, price }: Price) => [sameGoods(goods), sameGoods(unit), price.currency].join('/');
   return [...groupBy(listPrices(observed), keyOf).values()].flatMap(findHighBaselines);
 };
+
+export const lateBaseline: Rule = (observed) =>
+  standingPurchases(observed).flatMap(({ lateBaselines = [], ...purchase }) =>
+    lateBaselines.map(({ before, after }) => ({
+      key: after.sequence,
+      steps: [before, after],
+      parts: [toPart({ ...purchase, ...after })],
+      subject: purchase.goods,
+      price: after.price,
+      usualPrice: before.price,
+    })),
+  );

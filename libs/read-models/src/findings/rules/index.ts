@@ -1,7 +1,7 @@
 import { partId } from '@jointly/kernel';
 import type { Finding, FindingRule } from '../documents';
 import { mostSteps, type Observed } from '../observed';
-import { highBaseline } from './baselines';
+import { highBaseline, lateBaseline } from './baselines';
 import { dominantSupplier, foundAtAward, shortBidding, singleOffer } from './competition';
 import { rulePutBack, sameApprovers } from './controls';
 import { paperReused } from './papers';
@@ -13,6 +13,7 @@ import { splitPurchases } from './split';
 const rules: Readonly<Record<FindingRule, Rule>> = {
   SPLIT_PURCHASES: splitPurchases,
   HIGH_BASELINE: highBaseline,
+ LATE_BASELINE: lateBaseline,
   SINGLE_OFFER: singleOffer,
   NOT_CHEAPEST: foundAtAward,
   IDENTICAL_PRICES: foundAtAward,

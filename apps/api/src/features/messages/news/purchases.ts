@@ -23,6 +23,32 @@ export const newsOfPurchases: FindNews = async (member, models) => {
   });
 };
 
+/** Members that have yet to answer learn a moved deadline from their task. The others are told here. */
+export const newsOfMovedDates: FindNews = async (member, models) => {
+  const { entries } = await models.bulkPurchases.actions(wholeList, { phases: movablePhases });
+  return flatMapAsync(entries, async (action): Promise<FoundNews[]> => {
+    const { movedAt = {} } = (await models.bulkPurchases.purchase(action.id)) ?? {};
+if (!isRecent(movedAt[comingDates[action.phase as keyof typeof comingDates]] ?? null, models)) return [];
+    const part = await models.bulkPurchases.participant(action.id, member);
+    const news = part && findMovedDate(part, action);
+    return news ? [{ subjectId: action.id, title: action.title, ...news }] : [];
+  });
+};
+
+/** The date that members wait for in each phase. */
+const comingDates = { OPEN: 'demandClosesAt', AWARDED: 'commitmentsCloseAt', COMMITTING: 'commitmentsCloseAt', ORDERED: 'deliveryAt', DELIVERING: 'deliveryAt' } as const;
+const movablePhases = Object.keys(comingDates) as (keyof typeof comingDates)[];
+
+/** The date that concerns the member now. It is the version of the news, so that each date is told once. */
+function findMovedDate({ demand, commitment }: ParticipantDocument, action: ActionDocument) {
+  const { phase, termsVersion, demandClosesAt, commitmentsCloseAt, deliveryAt } = action;
+  const deadline = (dueAt: string) => ({ became: 'DEADLINE_MOVED', dueAt, version: dueAt }) as const;
+  if (phase === 'OPEN') return demand?.termsVersion === termsVersion ? deadline(demandClosesAt) : undefined;
+  if (commitment?.status !== 'BINDING') return undefined;
+  if (phase === 'AWARDED' || phase === 'COMMITTING') return deadline(commitmentsCloseAt);
+  return deliveryAt && ({ became: 'COLLECTION_CHANGED', at: deliveryAt, version: deliveryAt } as const);
+}
+
 /** Goods are announced once they have passed the inspection, so that nobody comes for goods that are sent back. */
 async function newsFor(part: ParticipantDocument, action: ActionDocument, models: ReadModels): Promise<FoundNews[]> {
   const { id: subjectId, title, item, collection: place, phase, phaseSince } = action;
@@ -34,7 +60,7 @@ async function newsFor(part: ParticipantDocument, action: ActionDocument, models
   const ordered = commitment!.quantity;
   const found: FoundNews[] = [];
   if (isNew && gets?.value !== '0')
-    found.push({ ...about, became: 'ARRIVED', version: lastAccepted.id, at: lastAccepted.recordedAt, place });
+    found.push({ ...about, became: 'ARRIVED', version: lastAccepted.originalId ?? lastAccepted.id, at: lastAccepted.recordedAt, place });
   // After a hand-out no cut is reported, since the member was there and knows what it took.
   const isCut = gets !== null && !isHandedOut && new Decimal(gets.value).lt(ordered.value);
   if (isCut && (isNew || (phase === 'SETTLING' && isRecent(phaseSince, models))))

@@ -39,6 +39,14 @@ export const newsOfCollection: FindNews = async (enterpriseId, models) =>
     },
   );
 
+/** Members without a basket learn a moved deadline from their task. */
+export const newsOfRoundDeadlines: FindNews = async (enterpriseId, models) =>
+  (await findRoundsOf(enterpriseId, models)).flatMap(({ id: subjectId, title, phase, closesAt, deadlineMovedAt = null }) =>
+    phase === 'OPEN' && isRecent(deadlineMovedAt, models)
+      ? { subjectId, title, became: 'DEADLINE_MOVED', dueAt: closesAt, version: closesAt }
+      : [],
+  );
+
 export const newsOfRounds: FindNews = async (member, models) => {
   const rounds = await findRoundsOf(member, models);
   const recent = rounds.filter((one) => isRecent(one.receivedAt ?? one.orderedAt, models));

@@ -1,7 +1,7 @@
 // The events that open a purchase and change its terms.
 import { defineEvent, optional } from '@jointly/kernel';
 import { frozenDisclosure, frozenFee } from '../../../parties/association/rules';
-import { currencySchema, idSchema, nameSchema } from '../../../framework/schemas';
+import { currencySchema, idSchema, nameSchema, optionalFlag, instantSchema } from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
 import { termsSchema, termsVersionSchema } from './schemas';
 
@@ -26,6 +26,24 @@ export const BulkPurchaseOpened = defineEvent(
 
 export const TermsChanged = defineEvent(
   'TermsChanged',
-  'A coordinator changed the terms. Demand is open again, and members that stated a demand have to consent to the new version.',
-  { purchaseId: idSchema, terms: termsSchema, termsVersion: termsVersionSchema },
+  'A coordinator changed the terms. Demand is open again unless an offer is awarded. Members that stated a demand have to consent to the new version, unless their answers are kept.',
+  { purchaseId: idSchema, terms: termsSchema, termsVersion: termsVersionSchema,
+    keepsAnswers: optionalFlag('Nothing is to the members’ disadvantage. The version stays, and so do demands and offers.'), },
+);
+
+/** The dates that can move, in the command and the event. */
+export const movedDates = {
+  demandClosesAt: optional(instantSchema, 'The new deadline for members to say how much they want.'),
+  commitmentsCloseAt: optional(instantSchema, 'The new deadline for members to commit or to withdraw a commitment.'),
+  deliveryAt: optional(instantSchema, 'When the ordered goods are now expected.'),
+};
+
+export const PurchaseDatesMoved = defineEvent(
+  'PurchaseDatesMoved',
+  'A coordinator moved dates of the purchase. Demands, offers and commitments stay. What a moved deadline had closed is open again.',
+  {
+    purchaseId: idSchema,
+    ...movedDates,
+    prepaymentDueAt: optional(instantSchema, 'The new last day to pay before the order. Issued bills keep their dates.'),
+  },
 );

@@ -2,7 +2,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { Decimal, moneySchema, named, optional, quantityOf, quantitySchema, described } from '@jointly/kernel';
 import { amountAt, pricePerUnit, unitPriceSchema, type UnitPrice } from '../../../framework/price';
 import { idSchema, objectSchema } from '../../../framework/schemas';
-import { knownPriceAlone } from './baseline';
+import { knownPriceAlone } from '../state/baseline';
 import { toMoney } from './bounds';
 import { demandPool, openOffers, currentDemands } from './pool';
 import { canBeOrdered, landedPrice, landedTotal } from './pricing';

@@ -1,28 +1,41 @@
 // Compares a supplier's invoices with what was agreed.
-import { Decimal, money, quantityToDecimal, sumDecimalsBy } from '@jointly/kernel';
+import { Decimal, money, quantityToDecimal, sumDecimalsBy, groupBy, type Money } from '@jointly/kernel';
 import { exactAmount } from '../../../framework/price';
 import { atRate } from '../state/exchange';
 import type { Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';
 import { unitPriceAt } from '../../../parts/tiers';
 import { totalAccepted } from './sharing';
-import { netOfAll } from './tax';
+import { type CostKind, type InvoiceLine } from '../events/schemas';
 
-/**
- * What was agreed with the awarded supplier, and what it invoiced, in minor units. The agreed amount is the price of the
- * accepted goods, or of the ordered ones while more are expected, with the charges in the offer.
- */
-export function agreedAndInvoiced(purchase: Purchase): { readonly agreed: Decimal; readonly invoiced: Decimal } {
-  const { confirmation, accepted, invoices, item } = purchase;
-  const { supplierId, tiers, charges } = awardedOffer(purchase)!;
+/** The price of the accepted goods, or of the ordered ones while more are expected, and the charges in the offer. */
+function agreedLines(purchase: Purchase): { readonly kind: CostKind; readonly minor: Decimal }[] {
+  const { confirmation, accepted, item } = purchase;
+  const { tiers, charges } = awardedOffer(purchase)!;
   const ordered = quantityToDecimal(confirmation!.quantity);
   const value = (accepted ? totalAccepted(purchase) : ordered).toFixed();
   const goods = exactAmount(unitPriceAt(tiers, ordered)!, { value, unit: item.unit });
-  const valid = [...invoices.values()].filter((invoice) => !invoice.voided && invoice.supplierId === supplierId);
-  return {
-    agreed: Decimal.sum(goods, ...charges.map(({ amount }) => amount.minor)),
-    invoiced: sumDecimalsBy(valid, ({ lines }) => netOfAll(lines, purchase.currency).minor),
-  };
+  return [{ kind: 'GOODS', minor: goods }, ...charges.map(({ kind, amount }) => ({ kind, minor: new Decimal(amount.minor) }))];
+}
+
+const invoicedLines = ({ invoices, confirmation }: Purchase): InvoiceLine[] =>
+  [...invoices.values()]
+    .filter(({ voided, supplierId }) => !voided && supplierId === confirmation?.supplierId)
+    .flatMap(({ lines }) => lines);
+
+/** What was agreed with the awarded supplier, and what it invoiced, in minor units without tax. */
+export const agreedAndInvoiced = (purchase: Purchase): { readonly agreed: Decimal; readonly invoiced: Decimal } => ({
+  agreed: sumDecimalsBy(agreedLines(purchase), ({ minor }) => minor),
+  invoiced: sumDecimalsBy(invoicedLines(purchase), ({ amount }) => amount.minor),
+});
+
+/** What the awarded supplier has still to invoice, for each kind of cost, without tax. */
+export function uninvoicedLines(purchase: Purchase): { readonly kind: CostKind; readonly amount: Money }[] {
+  if (!purchase.confirmation || isInvoicedInFull(purchase)) return [];
+  const invoiced = invoicedLines(purchase).map(({ kind, amount }) => ({ kind, minor: new Decimal(-amount.minor) }));
+  return [...groupBy([...agreedLines(purchase), ...invoiced], ({ kind }) => kind)]
+    .map(([kind, lines]) => ({ kind, amount: money(sumDecimalsBy(lines, ({ minor }) => minor).round().toNumber(), purchase.currency) }))
+    .filter(({ amount }) => amount.minor > 0);
 }
 
 /**

@@ -92,3 +92,11 @@ export function scheduleRefusal(purchase: Purchase, tiers: readonly Tier[], fiel
   }
   return undefined;
 }
+
+/** The input of a command that records something, or corrects an earlier record. */
+export interface Correcting {
+  readonly corrects?: string;
+}
+
+/** For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined. */
+export const correctedId = ({ ...data }: Correcting): string | undefined => data.corrects;

@@ -20,7 +20,7 @@ import {
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { amountAt, amountRoundedDown, pricePerUnit, unitPriceSchema } from '../../../framework/price';
 import { idSchema, instantSchema, objectSchema } from '../../../framework/schemas';
-import { knownPriceAlone } from './baseline';
+import { knownPriceAlone } from '../state/baseline';
 import { amountRefusal, highestCostAlone, highestTotal, toMoney } from './bounds';
 import { inWholePacks, smallestStep, memberQuantityRefusal } from './packs';
 import { committedPool, openOffers, quotedPool, smallestPool } from './pool';

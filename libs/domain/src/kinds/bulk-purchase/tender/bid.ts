@@ -4,8 +4,7 @@ import { isAnOffer } from '../commands/awarding/award';
 import { refusal } from '../refusals';
 import type { Purchase } from '../state/purchase';
 import { bidSchema, takesBids, type Bid } from './commands';
-import { areBidsSealed } from './rules';
-import type { Tender } from './tender';
+import { type Tender, areBidsSealed } from './tender';
 
 /** Why a bid comes too late; undefined until the deadline, unless the purchase is over. */
 export function latenessOf({ status }: Purchase, tender: Tender, now: Instant): Refusal | undefined {

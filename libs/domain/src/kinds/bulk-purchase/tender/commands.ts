@@ -30,8 +30,8 @@ import { refusal } from '../refusals';
 import { hasDemand, type PurchaseRule } from '../rules/purchase';
 import type { Purchase } from '../state/purchase';
 import { answerFields, invitationFields, mostSuppliers } from './events';
-import { isOpeningAgreed, canBeOpened, areBidsSealed, noOpenedBids, bidsAreNotSealed, tenderNotFound } from './rules';
-import type { Tender } from './tender';
+import { canBeOpened, noOpenedBids, bidsAreNotSealed, tenderNotFound } from './rules';
+import { type Tender, isOpeningAgreed, areBidsSealed } from './tender';
 
 type SuppliersLookups = AssociationLookups & Readonly<Record<`supplier:${string}`, StreamState<SupplierState>>>;
 

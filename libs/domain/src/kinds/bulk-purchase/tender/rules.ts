@@ -5,14 +5,7 @@ import { demandPool, openOffers } from '../rules/pool';
 import { landedTotal } from '../rules/pricing';
 import type { PurchaseRule } from '../rules/purchase';
 import { inPurchaseCurrency, type Priced } from '../state/exchange';
-import type { Tender } from './tender';
-
-/** Whether two people have agreed to open the bids. */
-export const isOpeningAgreed = (tender: Tender | undefined): boolean => (tender?.openedByIds.length ?? 0) > 1;
-
-/** Whether the bids have yet to be opened, or some of them are not on record yet. */
-export const areBidsSealed = (tender: Tender | undefined): tender is Tender =>
-  tender !== undefined && !(isOpeningAgreed(tender) && tender.supplierIds.every((id) => tender.opened.includes(id)));
+import { areBidsSealed } from './tender';
 
 export const bidsAreNotSealed: PurchaseRule = ({ tender }) =>
   areBidsSealed(tender) ? refusal('BIDS_ARE_SEALED', { until: tender.closesAt }) : undefined;

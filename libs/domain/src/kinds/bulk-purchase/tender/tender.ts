@@ -24,3 +24,10 @@ export interface Tender extends Invitation {
   /** The suppliers whose bid, or the lack of one, is on record. */
   readonly opened: readonly string[];
 }
+
+/** Whether two people have agreed to open the bids. */
+export const isOpeningAgreed = (tender: Tender | undefined): boolean => (tender?.openedByIds.length ?? 0) > 1;
+
+/** Whether the bids have yet to be opened, or some of them are not on record yet. */
+export const areBidsSealed = (tender: Tender | undefined): tender is Tender =>
+  tender !== undefined && !(isOpeningAgreed(tender) && tender.supplierIds.every((id) => tender.opened.includes(id)));

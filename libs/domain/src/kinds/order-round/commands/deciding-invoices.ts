@@ -16,7 +16,7 @@ const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.'
 type OnInvoice = RoundRule<{ readonly invoiceId: string }>;
 
 const noInvoice = noSuch('invoice', 'invoiceId');
-const findInvoice = ({ invoices }: Round, id: string) => invoices.find(({ owed }) => owed.invoiceId === id);
+export const findInvoice = ({ invoices }: Round, id: string) => invoices.find(({ owed }) => owed.invoiceId === id);
 
 const isProposedByAnother: OnInvoice = (round, { actor, data }) => {
   const found = findInvoice(round, data.invoiceId);
@@ -56,15 +56,19 @@ const isNotReliedOn: OnInvoice = (round, { data: { invoiceId } }, known) => {
   return isReliedOn ? refusal('RELIED_ON') : undefined;
 };
 
+export const canBeVoided: OnInvoice = (...asked) => isTheLastInvoice(...asked) ?? isNotReliedOn(...asked);
+
 export const VoidRoundInvoice = roundCommand({
   type: 'VoidRoundInvoice',
   description:
     'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing. One person is enough: no money leaves, and the paper stays on record.',
   fields: { ...anInvoice, reason: objectionSchema },
   allowed: mayVoidInvoice(findInvoice),
-  rules: [isTheLastInvoice, isNotReliedOn, isNotBusy],
-  decide: ({ data }, round) => {
-    const { owed, approval } = findInvoice(round, data.invoiceId)!;
-    return accept({ type: 'RoundInvoiceVoided', data: { ...owed, ...data, wasOwed: approval !== 'AWAITED' } });
-  },
+  rules: [canBeVoided, isNotBusy],
+  decide: ({ data }, round) => accept(invoiceVoidedEvent(round, data.invoiceId, data.reason)),
 });
+
+export function invoiceVoidedEvent(round: Round, invoiceId: string, reason: string) {
+  const { owed, approval } = findInvoice(round, invoiceId)!;
+  return { type: 'RoundInvoiceVoided' as const, data: { ...owed, reason, wasOwed: approval !== 'AWAITED' } };
+}

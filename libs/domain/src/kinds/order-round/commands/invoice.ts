@@ -57,7 +57,7 @@ import {
 } from '../rules/invoice';
 import { amountBeyondOrder, approvalGrounds, excessIn, hasPlainInvoice } from '../rules/invoice-approval';
 import { sharedLinesOf } from '../rules/shared-lines';
-import { withPaper, type Round } from '../state';
+import { withPaper, type Round, withoutPaper } from '../state';
 import {
   decimalsRefusal,
   isNotBusy,
@@ -68,6 +68,9 @@ import {
   type RoundLookups,
   type RoundRule,
 } from './round-command';
+import { type RoundEvent } from '../events';
+import { canBeVoided, findInvoice, invoiceVoidedEvent } from './deciding-invoices';
+import { replacedReason } from '../../../framework/approval';
 
 const restatedSchema = named(
   'RestatedLine',
@@ -87,6 +90,7 @@ const invoice = {
   supplierId: optional(idSchema, 'Who has sent it, such as a driver. Absent for the round’s supplier.'),
   number: described(nameSchema, 'The number of the invoice or credit note.'),
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
+ corrects: optional(idSchema, 'A paper that was entered wrongly. It is voided. Its dates stay unless new ones are given.'),
   lines: described(
     Type.Array(restatedSchema, { maxItems: articleLimits.inList, default: [] }),
     'The lines that differ from the received quantity that is not invoiced yet, the agreed price or the listed rate of tax. For another supplier: all lines. For a credit note: those that it changes.',
@@ -122,6 +126,22 @@ function readPaper(round: Round, articles: Articles, data: Input) {
 export const noInvoiceWaits: RoundRule = ({ invoices }) =>
   invoices.at(-1)?.approval === 'AWAITED' ? refusal('INVOICE_WAITS') : undefined;
 
+const canBeCorrected: InvoiceRule = (round, command, known) => {
+  // For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined.
+  const { corrects: invoiceId } = { ...command.data };
+  const refused = invoiceId === undefined ? undefined : canBeVoided(round, { ...command, data: { invoiceId } }, known);
+  return refused && { ...refused, field: 'corrects' };
+};
+
+/** A paper is judged in the round without the one that it corrects. */
+const withoutCorrected = (round: Round, { ...data }: Input): Round =>
+  data.corrects === undefined ? round : withoutPaper(round, data.corrects);
+
+const afterVoiding =
+  (rule: InvoiceRule): InvoiceRule =>
+  (round, command, known) =>
+    rule(withoutCorrected(round, command.data), command, known);
+
 const hasKnownSender: InvoiceRule = (round, command, known) => {
   const { credits, supplierId = round.supplierId } = command.data;
   if (credits !== undefined) return findCredited(round, command.data) ? undefined : noSuch('invoice', 'credits');
@@ -132,7 +152,9 @@ const hasKnownSender: InvoiceRule = (round, command, known) => {
 const hasNewNumber: InvoiceRule = (round, { data }, known) => {
   const recorded = round.invoices.map(({ owed }) => owed).filter((one) => one.supplierId === senderOf(round, data));
   const isPart = data.isPart && recorded.every(({ number }) => number !== data.number);
-  return isPart ? undefined : usedNumberRefusal(data.number, recorded, known);
+ const corrected = findInvoice(round, data.corrects ?? '')?.owed;
+ const keepsNumber = corrected?.number === data.number && corrected.supplierId === senderOf(round, data);
+ return isPart || keepsNumber ? undefined : usedNumberRefusal(data.number, recorded, known);
 };
 
 const hasValidFreeLines: InvoiceRule = (round, { data }) =>
@@ -187,7 +209,7 @@ function passesCeiling({ terms }: Round, more: number, now: Instant, { agreement
 export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   type: 'RecordRoundInvoice',
   description:
-    'A treasurer records an invoice or a credit note for a round, from any supplier. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, or if the papers ask for more than was agreed or than the ceiling allows. It takes two people unless it matches what two people agreed.',
+    'A treasurer records an invoice or a credit note for a round, from any supplier, or corrects one. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, or if the papers ask for more than was agreed or than the ceiling allows. It takes two people unless it matches what two people agreed.',
   fields: invoice,
   lookups: withRound,
   lookupsOf: (round, association, data = {}) => ({
@@ -199,23 +221,18 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   rules: [
     isReceived,
     isNotBusy,
-    noInvoiceWaits,
-    hasKnownSender,
-    hasNewNumber,
-    hasValidFreeLines,
-    hasValidFigures,
-    totalMatchesLines,
-  ],
-  decide: ({ id, now, actor: recorder, data }, round, known) => {
+    canBeCorrected, ...[noInvoiceWaits, hasKnownSender].map(afterVoiding), hasNewNumber, ...[hasValidFreeLines, hasValidFigures, totalMatchesLines].map(afterVoiding), ],
+  decide: ({ id, now, actor: recorder, data }, present, known) => {
+ const round = withoutCorrected(present, data);
+ const corrected = findInvoice(present, data.corrects ?? '');
     const [{ agreementId, terms, receipt, salesTax }, articles] = [round, articlesOf(known)];
     const amount = (minor: number) => money(minor, round.currency);
     const { credited, before, after, gross } = readPaper(round, articles, data);
     // The amounts of a credit note are negative.
     const total = gross < 0 ? 0 - data.total.minor : data.total.minor;
     const owed: Owed = {
-      invoicedAt: now,
-      dueAt: dueByTerms(terms.payment, receipt!.receivedAt, now),
-      ...omit(data, ['lines', 'freight', 'freeLines', 'isPart', 'evidence']),
+      invoicedAt: corrected?.owed.invoicedAt ?? now, dueAt: corrected?.owed.dueAt ?? dueByTerms(terms.payment, receipt!.receivedAt, now),
+      ...omit(data, ['lines', 'freight', 'freeLines', 'isPart', 'evidence', 'corrects']),
       invoiceId: newRoundInvoiceId(id),
       supplierId: senderOf(round, data),
       total: amount(total),
@@ -232,8 +249,8 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
       agreed: amount(netAmountOf(agreedInvoice(round, articles))),
       ...(!hasPlainInvoice(next) && { excess: amount(excessIn(next, articles)) }),
       ...(more !== 0 && { agreementId, beyondOrder: amount(more) }),
-      grounds: approvalGrounds(next, articles, { recorder, tolerance, credited, exceedsCeiling }),
+      grounds: approvalGrounds(next, articles, { recorder, tolerance, credited, exceedsCeiling, correctsApproved: corrected?.approval === 'GIVEN' }),
     };
-    return accept({ type: 'RoundInvoiceRecorded', data: { ...owed, ...figures, evidence: data.evidence } });
+    return accept<RoundEvent>(...(corrected ? [invoiceVoidedEvent(present, corrected.owed.invoiceId, replacedReason)] : []), { type: 'RoundInvoiceRecorded', data: { ...owed, ...figures, evidence: data.evidence } });
   },
 });

@@ -65,6 +65,14 @@ export function billsIn(round: Round, articles: Articles) {
   return { weights, invoiceWeights, bills, sums: bills.reduce((sum, { sums }) => addSums(sum, sums), noSums) };
 }
 
+/** The members whose bill is not what they were billed, with the lines that would correct it. */
+export const billDifferences = (round: Round, articles: Articles) =>
+  billsIn(round, articles).bills.flatMap(({ enterpriseId, lines, sums }) => {
+    const billed = round.bills.get(enterpriseId);
+    const correcting = correctingLines(billed?.lines ?? [], lines);
+    return correcting.length > 0 ? [{ enterpriseId, before: billed?.sums ?? noSums, after: sums, lines: correcting }] : [];
+  });
+
 /** What suppliers get, and the part of it that members don't pay. Tax that is paid back is on neither side. */
 export function borneIn(round: Round, articles: Articles, { goods, freight, other = 0, tax }: Sums) {
   const [invoice, isTaxCost] = [awaitedInvoice(round, articles), round.salesTax === undefined];

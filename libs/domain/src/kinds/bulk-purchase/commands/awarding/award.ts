@@ -1,26 +1,14 @@
-// Suppliers' offers, and the award of one of them, which other people approve.
+// What makes an offer valid, and the award of one, which other people approve.
 import { accept, newIdOf, optional, described, type Money, type Refusal } from '@jointly/kernel';
-import {
-  isNotClusterAgent,
-  requiresRole,
-  supplierIsActive,
-  getRules,
-  coordinatorsOnly,
-  type AssociationLookups,
-  type SupplierLookups,
-  type PolicyOn,
-} from '../../../../authority';
+import { isNotClusterAgent, requiresRole, getRules, coordinatorsOnly, type AssociationLookups } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
-import { replacedReason } from '../../../../framework/approval';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
-import { withSupplier } from '../../../../framework/lookups';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
 import { hasNoConflict } from '../../../../parts/conflict';
-import { evidenceSchema } from '../../../../parts/evidence';
 import { quantityRefusal } from '../../../../parts/item';
-import { offerFields, type BulkPurchaseEvent } from '../../events';
+import { offerFields } from '../../events';
 import type { OfferCharge } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal, highestTotal, toMoney } from '../../rules/bounds';
@@ -30,7 +18,7 @@ import { landedTotal } from '../../rules/pricing';
 import { positiveAmountRefusal, scheduleRefusal, hasDemand, type PurchaseRule } from '../../rules/purchase';
 import { inPurchaseCurrency, offerCurrency } from '../../state/exchange';
 import type { Purchase } from '../../state/purchase';
-import { areBidsSealed, needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
+import { bidsAreNotSealed } from '../../tender/rules';
 import { purchaseCommand, purchaseApproval } from '../purchase-command';
 
 type OfferInput = Omit<FieldValues<typeof offerFields>, 'supplierId'>;
@@ -71,57 +59,10 @@ const chargeRefusal = (purchase: Purchase, { kind, amount }: OfferCharge, field:
     ? refusal('GOODS_ARE_NO_CHARGE', { field: `${field}.kind` })
     : positiveAmountRefusal(purchase, amount, `${field}.amount`);
 
-/**
- * A cluster development agent (CDA) may record offers. It has to be impartial, so it neither proposes nor approves
- * awards.
- */
-const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[] = [
-  requiresRole('COORDINATOR', 'CDA'),
-  supplierIsActive,
-];
-
-/** Rejects the supplier's bids on paper that still wait for confirmation. */
-const replacedBids = (
-  { purchaseId, offers }: Pick<Purchase, 'purchaseId' | 'offers'>,
-  { supplierId }: { readonly supplierId: string },
-): BulkPurchaseEvent[] =>
-  [...offers.values()]
-    .filter((offer) => offer.enteredBy !== undefined && offer.supplierId === supplierId)
-    .map(({ offerId }) => ({
-      type: 'PaperBidRejected',
-      data: { purchaseId, offerId, supplierId, reason: replacedReason },
-    }));
-
-export const RecordOffer = purchaseCommand({
-  type: 'RecordOffer',
-  description:
-    'A coordinator records a supplier’s offer on the pooled quantity. When sealed bids are opened, it is a bid on paper, which another person has to confirm. One person is enough: prices count only once another person approves them.',
-  fields: { ...offerFields, evidence: described(evidenceSchema, 'The offer as it was received.') },
-  lookups: withSupplier,
-  allowed: mayRecordOffers,
-  rules: [
-    hasNoConflict,
-    demandIsClosed,
-    hasDemand,
-    baselineIsVerified,
-    nothingAwarded,
-    undercutsNoKnownBid,
-    isAnOffer,
-    // Above the association's limit, an offer has to be a sealed bid.
-    needsNoSealedBid,
-  ],
-  decide: ({ id, data, now }, { termsVersion, tender, ...purchase }) => {
-    const offer = { offerId: newOfferId(id), ...data, termsVersion };
-    return areBidsSealed(tender)
-      ? accept(...replacedBids(purchase, data), { type: 'PaperBidEntered', data: { ...offer, receivedAt: now } })
-      : accept({ type: 'OfferRecorded', data: offer });
-  },
-});
-
 const isValidOffer: PurchaseRule<{ readonly offerId: string }> = (purchase, { data }) =>
   offerRefusal(purchase, data.offerId);
 
-function offerRefusal({ offers, termsVersion }: Purchase, offerId: string): Refusal | undefined {
+export function offerRefusal({ offers, termsVersion }: Purchase, offerId: string): Refusal | undefined {
   const offer = offers.get(offerId);
   if (!offer) return noSuch('offer', 'offerId');
   if (offer.termsVersion !== termsVersion) return refusal('OFFER_VOID');

@@ -1,19 +1,20 @@
 // Baselines say what members would pay alone. Savings are measured against them.
-import { accept, daysBefore, optional, described, type EnterpriseId, type Refusal, recordAs } from '@jointly/kernel';
+import { accept, daysBefore, optional, described, type EnterpriseId, type Refusal, recordAs, ifSet, inputRefusal } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { idSchema, nonEmptyListSchema, objectionSchema, type FieldValues } from '../../../../framework/schemas';
-import { isMemberBasis } from '../../rules/baseline';
+import { isMemberBasis } from '../../state/baseline';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { replacedReason } from '../../../../framework/approval';
 import { baselineFields, type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { currencyRefusal, scheduleRefusal, type PurchaseRule } from '../../rules/purchase';
+import { currencyRefusal, scheduleRefusal, type PurchaseRule, correctedId, isNotCalledOff, isUnderway } from '../../rules/purchase';
 import { memberPriceSchema } from '../../events/schemas';
 import type { Baseline, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 import { isDeclaredByAnother, isQuotedAlready, newBaselineId, oldestDays } from '../../../../parts/baseline';
+import { noSuch } from '../../../../framework/refusals';
 
 const declaration = {
   ...baselineFields,
@@ -22,11 +23,27 @@ const declaration = {
     'The price that each member paid, if the basis is what members paid.',
   ),
   evidence: described(evidenceSchema, 'The quote or list.'),
+ corrects: optional(idSchema, 'A baseline with a wrong figure. A verified one counts until its correction is verified.'),
 };
 type Declaration = FieldValues<typeof declaration>;
 
 /** A person who has seen an offer could choose a baseline that makes it look good. */
 const noOfferYet: PurchaseRule = ({ offers }) => (offers.isEmpty() ? undefined : refusal('BASELINES_ARE_FIXED'));
+
+/** The verified baseline that a declaration corrects. If it names a correction that still waits, it takes its place. */
+function findVerified({ baselines }: Purchase, named = ''): string | undefined {
+  const baseline = baselines.get(named);
+  return baseline?.status === 'VERIFIED' ? named : baseline?.corrects;
+}
+
+/** The correction of a verified baseline is possible at any time, but it keeps the basis. */
+const isInTime: PurchaseRule<Declaration> = (purchase, command, known) => {
+  const corrects = correctedId(command.data);
+  if (corrects !== undefined && !purchase.baselines.has(corrects)) return noSuch('baseline', 'corrects');
+  const verified = purchase.baselines.get(findVerified(purchase, corrects) ?? '');
+  if (!verified) return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
+  return verified.basis === command.data.basis ? undefined : inputRefusal('basis', 'must be that of the corrected baseline');
+};
 
 /** Prices change, so a reliable comparison needs a price from the time of the purchase. */
 const isRecentEnough: PurchaseRule<Declaration> = ({ openedAt }, { data: { basis, quotedAt } }) => {
@@ -59,28 +76,38 @@ function memberPricesRefusal(purchase: Purchase, { basis, schedule, memberPrices
 export const DeclareBaseline = purchaseCommand({
   type: 'DeclareBaseline',
   description:
-    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded. It replaces a baseline of the same basis that still waits. It takes two people.',
-  fields: declaration,
+    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded. It replaces a baseline of the same basis that still waits. A verified one can be corrected at any time, and a correction after an offer is marked. It takes two people.', fields: declaration,
   allowed: [requiresRole('COORDINATOR', 'CDA')],
-  rules: [noOfferYet, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
-  decide: ({ id, data }, { purchaseId, baselines }) => {
-    const replaced = baselines.filter(({ status, basis }) => status === 'DECLARED' && basis === data.basis);
+  rules: [isNotCalledOff, isInTime, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
+  allowedWhenClosed: true,
+  decide: ({ id, data: { corrects: named, ...data } }, purchase) => {
+    const corrects = findVerified(purchase, named);
+    const correction = corrects !== undefined && { corrects, ...(!purchase.offers.isEmpty() && { isAfterOffer: true as const }) };
     return accept<BulkPurchaseEvent>(
-      ...[...replaced.keys()].map((baselineId) => ({
-        type: 'BaselineRejected' as const,
-        data: { purchaseId, baselineId, reason: replacedReason },
-      })),
-      { type: 'BaselineDeclared', data: { baselineId: newBaselineId(id), ...data } },
+      ...replacedEvents(purchase, data.basis, named),
+      { type: 'BaselineDeclared', data: { baselineId: newBaselineId(id), ...data, ...correction } },
     );
   },
 });
+
+/** Ends the waiting baselines that a new one replaces: the one that it names, and any of its basis. */
+const replacedEvents = ({ purchaseId, baselines }: Purchase, newBasis: string, named?: string): BulkPurchaseEvent[] =>
+  [...baselines]
+    .filter(([id, { status, basis }]) => status === 'DECLARED' && (id === named || basis === newBasis))
+    .map(([baselineId]) => ({ type: 'BaselineRejected', data: { purchaseId, baselineId, reason: replacedReason } }));
+
+/** Once there is an offer, only a correction that waits can be verified. */
+const isOpenToDecision: PurchaseRule<{ readonly baselineId: string }> = (purchase, command, known) =>
+  purchase.baselines.get(command.data.baselineId)?.corrects === undefined
+    ? (isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known))
+    : isNotCalledOff(purchase, command, known);
 
 const oneBaseline = { baselineId: described(idSchema, 'The baseline.') };
 
 /** Savings are stored by basis. Two baselines with the same basis would give two different savings. */
 const isTheOnlyOneOfItsBasis: PurchaseRule<{ readonly baselineId: string }> = ({ baselines }, { data }) => {
-  const { basis } = getOrThrow(baselines, data.baselineId);
-  return baselines.some((other) => other.status === 'VERIFIED' && other.basis === basis)
+  const { basis, corrects } = getOrThrow(baselines, data.baselineId);
+ return baselines.some((other, id) => id !== corrects && other.status === 'VERIFIED' && other.basis === basis)
     ? refusal('BASIS_TAKEN', { basis })
     : undefined;
 };
@@ -92,9 +119,12 @@ export const VerifyBaseline = purchaseCommand({
   isStep: true,
   fields: oneBaseline,
   allowed: [requiresRole('VERIFIER')],
-  rules: [noOfferYet, isDeclaredByAnother(({ status }: Baseline) => status === 'VERIFIED'), isTheOnlyOneOfItsBasis],
-  decide: ({ data }, { baselines }) =>
-    accept({ type: 'BaselineVerified', data: { ...data, basis: getOrThrow(baselines, data.baselineId).basis } }),
+  allowedWhenClosed: true,
+ rules: [isOpenToDecision, isDeclaredByAnother(({ status }: Baseline) => status === 'VERIFIED'), isTheOnlyOneOfItsBasis],
+  decide: ({ data }, { baselines }) => {
+ const { basis, corrects } = getOrThrow(baselines, data.baselineId);
+ return accept({ type: 'BaselineVerified', data: { ...data, basis, ...ifSet({ corrects }) } });
+},
 });
 
 /** A baseline that waits can always be rejected. A verified one can be, until an offer is recorded. */
@@ -115,6 +145,7 @@ export const RejectBaseline = purchaseCommand({
     const baseline = baselines.get(baselineId);
     return baseline?.status === 'DECLARED' ? baseline.declaredBy : undefined;
   },
-  rules: [canBeRejected],
+  rules: [isNotCalledOff, canBeRejected],
+  allowedWhenClosed: true,
   decide: recordAs('BaselineRejected'),
 });

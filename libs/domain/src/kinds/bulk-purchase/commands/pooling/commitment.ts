@@ -3,7 +3,7 @@ import { accept, quantityToDecimal, type EnterpriseId, type Money, type Quantity
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
 import { requiresMembership } from '../../../../authority';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
-import { frozenBaselines } from '../../rules/baseline';
+import { frozenBaselines } from '../../state/baseline';
 import { amountRefusal, highestCostAlone, highestTotal, toMoney } from '../../rules/bounds';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { memberQuantityRefusal } from '../../rules/packs';

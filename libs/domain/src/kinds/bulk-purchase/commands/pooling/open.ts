@@ -1,4 +1,4 @@
-// Opens a purchase and changes its terms.
+// Opens a purchase.
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
@@ -24,12 +24,9 @@ import { bulkPurchaseStream, ownedId } from '../../../../framework/streams';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { daysToAnswer } from '../../rules/prepayment';
-import { isAboutTermsInForce, type PurchaseRule } from '../../rules/purchase';
 import { itemSchema, quantityRefusal, type Item } from '../../../../parts/item';
-import { bidsAreNotSealed } from '../../tender/rules';
-import { termsSchema, termsVersionSchema, type Terms } from '../../events/schemas';
+import { termsSchema, type Terms } from '../../events/schemas';
 import type { BulkPurchaseState } from '../../state/purchase';
-import { purchaseCommand } from '../purchase-command';
 
 const opening = objectSchema({
   ...actionFields,
@@ -70,35 +67,8 @@ export function openedEvent(id: CommandId, { book, ...data }: Opening, { associa
   return { type: 'BulkPurchaseOpened' as const, data: purchase };
 }
 
-const change = {
-  termsVersion: described(termsVersionSchema, 'The version that is being changed.'),
-  terms: described(termsSchema, 'All terms, in their new version.'),
-};
-
-const noAwardYet: PurchaseRule = ({ award }) => (award ? refusal('ALREADY_AWARDED') : undefined);
-
-/** If an award was withdrawn, the members stay committed. */
-const nobodyIsCommitted: PurchaseRule = ({ commitments }) =>
-  commitments.isEmpty() ? undefined : refusal('MEMBERS_ARE_COMMITTED');
-
-export const ChangeTerms = purchaseCommand({
-  type: 'ChangeTerms',
-  description:
-    'A coordinator changes the terms before an award. Demand opens again, and members that stated a demand have to consent to the new terms. One person is enough: it binds no member that does not agree.',
-  fields: change,
-  allowed: [requiresRole('COORDINATOR')],
-  rules: [
-    isAboutTermsInForce,
-    noAwardYet,
-    nobodyIsCommitted,
-    bidsAreNotSealed,
-    ({ item }, { data, now }) => termsRefusal(item, data.terms, now),
-  ],
-  decide: ({ data }) => accept({ type: 'TermsChanged', data: { ...data, termsVersion: data.termsVersion + 1 } }),
-});
-
 /** Members pay after commitments close. If some do not and the price rises, the others need time to answer. */
-function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }: Terms): Refusal | undefined {
+export function prepaymentRefusal({ prepayment, commitmentsCloseAt, confirmationDays }: Terms): Refusal | undefined {
   if (!prepayment) return undefined;
   const latestDueAt = daysAfter(commitmentsCloseAt, confirmationDays - daysToAnswer);
   const isInTime = prepayment.dueAt >= commitmentsCloseAt && prepayment.dueAt < latestDueAt;

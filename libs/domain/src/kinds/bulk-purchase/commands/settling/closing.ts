@@ -6,16 +6,16 @@ import {
   withCausingAccount,
   type CausingAccountLookups,
 } from '../../../../accounts/commands/causing-account';
-import { requiresRole } from '../../../../authority';
+import { requiresRole, type AssociationLookups, type PolicyOn } from '../../../../authority';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { systemOnly } from '../../../../framework/system-only';
 import type { BulkPurchaseEvent } from '../../events';
 import { closingEvents } from '../../rules/closing';
 import { refusal } from '../../refusals';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
-import { totalAccepted } from '../../rules/sharing';
-import { withSettlement } from '../../state/evolve/settlement';
+import { withSettlement, hasAcceptedGoods } from '../../state/evolve/settlement';
 import { purchaseCommand } from '../purchase-command';
+import { type Purchase } from '../../state/purchase';
 
 /** Ignores items that are neither a charge nor an invoice of the purchase. Repeating it changes nothing. */
 export const RecordSettlement = purchaseCommand({
@@ -41,16 +41,23 @@ export const RecordSettlement = purchaseCommand({
 });
 
 const nothingIsOwed: PurchaseRule = (purchase) =>
-  totalAccepted(purchase).isZero() && purchase.invoices.every(({ voided }) => voided === true)
+  !purchase.deliveries.some(hasAcceptedGoods) && purchase.invoices.every(({ voided }) => voided === true)
     ? undefined
     : refusal('GOODS_ACCEPTED');
+
+/** The commission may open a purchase, so it may call off its own while no member is committed. */
+const mayCallOff: PolicyOn<AssociationLookups> = (command, state, known) => {
+  const { openedBy, commitments } = state as Partial<Purchase>;
+  const isOwnAndBindsNobody = openedBy === command.actor && commitments?.isEmpty();
+  return (isOwnAndBindsNobody ? requiresRole('COORDINATOR', 'COMMISSION') : requiresRole('COORDINATOR'))(command, state, known);
+};
 
 export const CancelBulkPurchase = purchaseCommand({
   type: 'CancelBulkPurchase',
   description:
-    'A coordinator cancels a purchase before any goods are accepted. If the goods are ordered already, the order has to be cancelled too. One person is enough: nobody owes more because of it.',
+    'A coordinator cancels a purchase before any goods are accepted. Whoever opened it can do so while no member is committed. If the goods are ordered already, the order has to be cancelled too. One person is enough: nobody owes more because of it.',
   fields: { reason: described(reasonSchema, 'Why the purchase is cancelled.') },
-  allowed: [requiresRole('COORDINATOR')],
+  allowed: [mayCallOff],
   rules: [nothingIsOwed, everyMemberIsRecorded],
   decide: ({ data }, { confirmation }) => {
     const order = confirmation && { supplierId: confirmation.supplierId };

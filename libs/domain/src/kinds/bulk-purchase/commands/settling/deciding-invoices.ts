@@ -67,19 +67,24 @@ export const ApproveInvoice = purchaseCommand({
 const isNotCredited: PurchaseRule<OnInvoice> = ({ invoices }, { data }) =>
   findCreditNotes(invoices, data.invoiceId).length > 0 ? refusal('CREDITED') : undefined;
 
+export const canBeVoided: PurchaseRule<OnInvoice> = (...asked) =>
+  invoiceStands(...asked) ?? isNotCredited(...asked) ?? everyMemberIsRecorded(...asked);
+
 export const VoidInvoice = purchaseCommand({
   type: 'VoidInvoice',
   description:
     'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one. One person is enough: no money leaves, and the paper stays on record.',
   fields: { ...anInvoice, reason: objectionSchema },
   allowed: mayVoidInvoice(({ invoices }: Purchase, id) => invoices.get(id)),
-  rules: [invoiceStands, isNotCredited, everyMemberIsRecorded],
+  rules: [canBeVoided],
   allowedWhenClosed: true,
-  decide: ({ data }, { invoices }) => {
-    const invoice = getOrThrow(invoices, data.invoiceId);
-    const owed = pick(invoice, ['supplierId', 'total', 'recovered', 'invoicedAt']);
-    // An invoice that nobody had approved was never owed to the supplier.
-    const neverOwed = invoice.approval === 'AWAITED' && { awaitsApproval: true as const };
-    return accept({ type: 'InvoiceVoided', data: { ...data, ...owed, ...neverOwed } });
-  },
+  decide: ({ data }, purchase) => accept(invoiceVoidedEvent(purchase, data.invoiceId, data.reason)),
 });
+
+export function invoiceVoidedEvent({ purchaseId, invoices }: Purchase, invoiceId: string, reason: string) {
+  const invoice = getOrThrow(invoices, invoiceId);
+  const owed = pick(invoice, ['supplierId', 'total', 'recovered', 'invoicedAt']);
+  // An invoice that nobody had approved was never owed to the supplier.
+  const neverOwed = invoice.approval === 'AWAITED' && { awaitsApproval: true as const };
+  return { type: 'InvoiceVoided' as const, data: { purchaseId, invoiceId, reason, ...owed, ...neverOwed } };
+}

@@ -1,17 +1,6 @@
 // Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
 import { sumBy } from 'es-toolkit';
-import {
-  accept,
-  daysAfter,
-  Decimal,
-  money,
-  newIdOf,
-  optional,
-  described,
-  subtractMoney,
-  sumDecimalsBy,
-  type Money,
-} from '@jointly/kernel';
+import { accept, daysAfter, Decimal, money, newIdOf, optional, described, subtractMoney, sumDecimalsBy, type Money, ifSet } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -43,11 +32,16 @@ import { isAboveContract } from '../../rules/contract';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { dueByOffer } from '../../rules/due-date';
 import { convertedInvoice, invoiceCurrency } from '../../rules/foreign-invoice';
-import { isOrdered, positiveAmountRefusal, type PurchaseRule } from '../../rules/purchase';
+import { isOrdered, positiveAmountRefusal, type PurchaseRule, correctedId, type Correcting } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
 import { withTotal, grossOfAll, netOfAll, outputTax, allowedRounding } from '../../rules/tax';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
+import { type AssociationRules } from '../../../../parties/association/rules';
+import { type BulkPurchaseEvent } from '../../events';
+import { withInvoice } from '../../state/evolve/settlement';
+import { canBeVoided, invoiceVoidedEvent } from './deciding-invoices';
+import { replacedReason } from '../../../../framework/approval';
 
 const invoice = {
   supplierId: described(
@@ -56,6 +50,7 @@ const invoice = {
   ),
   number: described(nameSchema, 'The number that the supplier printed on it. A supplier uses each only once.'),
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
+ corrects: optional(idSchema, 'An invoice or credit note that was entered wrongly. It is voided, and members are billed again. Its dates stay unless new ones are given.'),
   lines: described(
     nonEmptyListSchema(newInvoiceLineSchema, 50),
     'Its lines. If the awarded offer is in another currency, they can all be in that one, and count at the offer’s rate.',
@@ -81,8 +76,21 @@ const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase,
     ? noSuch('supplier', 'supplierId')
     : undefined;
 
-const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = ({ invoices }, { data }, known) =>
-  usedNumberRefusal(data.number, invoices.filter(({ supplierId }) => supplierId === data.supplierId).values(), known);
+const canBeCorrected: PurchaseRule<InvoiceInput> = (purchase, command, known) => {
+  const invoiceId = correctedId(command.data);
+  const refused = invoiceId === undefined ? undefined : canBeVoided(purchase, { ...command, data: { invoiceId } }, known);
+  return refused && { ...refused, field: 'corrects' };
+};
+
+/** The purchase in which the invoice is judged: without the one that it corrects. */
+const withoutCorrected = (purchase: Purchase, { corrects }: Correcting): Purchase =>
+  corrects === undefined ? purchase : withInvoice(purchase, corrects, { voided: true });
+
+const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = ({ invoices }, { data }, known) => {
+  const ofSupplier = invoices.filter(({ supplierId }) => supplierId === data.supplierId);
+  const keepsNumber = data.number === ofSupplier.get(data.corrects ?? '')?.number;
+  return keepsNumber ? undefined : usedNumberRefusal(data.number, ofSupplier.values(), known);
+};
 
 const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { data }) =>
   data.supplierId === purchase.confirmation!.supplierId || data.lines.every(({ kind }) => kind !== 'GOODS')
@@ -91,8 +99,7 @@ const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { dat
 
 /** A credit note must name a valid invoice of its supplier. All credit notes together must not exceed that invoice. */
 const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
-  const { invoices } = purchase;
-  const data = convertedInvoice(purchase, command.data);
+  const { invoices } = withoutCorrected(purchase, command.data); const data = convertedInvoice(purchase, command.data);
   if (data.credits === undefined) return undefined;
   const original = invoices.get(data.credits);
   if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
@@ -129,7 +136,7 @@ const hasNotTooManyLines: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
 
 /** The total of all valid invoices of the purchase must stay a valid amount. */
 const isWithinBounds: PurchaseRule<InvoiceInput> = (purchase, { data }) => {
-  const others = [...purchase.invoices.values()].filter(({ voided }) => !voided);
+  const others = [...withoutCorrected(purchase, data).invoices.values()].filter(({ voided }) => !voided);
   const { lines } = convertedInvoice(purchase, data);
   const amounts = [...lines.map(({ amount }) => amount), ...others.map(({ total }) => total)];
   return amountRefusal(
@@ -156,7 +163,7 @@ const awaitsApproval = (purchase: Purchase, supplierId: string, net: Money, tole
 export const RecordInvoice = purchaseCommand({
   type: 'RecordInvoice',
   description:
-    'A treasurer records a supplier’s invoice or credit note. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it. It takes two people unless it matches what two people agreed.',
+    'A treasurer records a supplier’s invoice or credit note, or corrects one. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it. It takes two people unless it matches what two people agreed.',
   fields: invoice,
   lookups: ({ association, data }) => ({
     ...withSupplier({ association, data }),
@@ -164,8 +171,7 @@ export const RecordInvoice = purchaseCommand({
   }),
   allowed: mayRecordInvoices,
   rules: [
-    isOrdered,
-    supplierIsKnown,
+    isOrdered, canBeCorrected, supplierIsKnown,
     isNotRecorded,
     goodsAreFromAwardedSupplier,
     isNotInFuture,
@@ -176,30 +182,36 @@ export const RecordInvoice = purchaseCommand({
     fitsCreditedInvoice,
   ],
   allowedWhenClosed: true,
-  decide: ({ id, now, data: stated }, purchase, { association }) => {
-    const data = convertedInvoice(purchase, stated);
+  decide: ({ id, now, data }, present, { association }) => {
     const rules = getRules(association);
-    const { paymentDueDays, invoiceTolerance } = rules;
-    const sign = data.credits === undefined ? 1 : -1;
-    const { currency } = purchase;
-    const signed = (amount: Money): Money => money(sign * amount.minor, amount.currency);
-    const unrounded = data.lines.map((line, index) => ({
-      lineId: `line_${index + 1}`,
-      ...line,
-      amount: signed(line.amount),
-    }));
-    const lines = data.total ? withTotal(unrounded, signed(data.total)) : unrounded;
-    const [total, net] = [grossOfAll(lines, currency), netOfAll(lines, currency)];
-    const tax = subtractMoney(total, net);
-    // An association that adds tax to its members' charges gets the tax on its invoices back.
-    const getsTaxBack = outputTax(purchase, rules) !== undefined;
-    const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
-    const dueAt = data.dueAt ?? dueByOffer(purchase, data.supplierId, now) ?? daysAfter(now, paymentDueDays);
-    const waits = awaitsApproval(purchase, data.supplierId, net, invoiceTolerance) && {
-      awaitsApproval: true as const,
-    };
-    const foreign = data.foreignAmount && { foreignAmount: signed(data.foreignAmount) };
-    const recorded = { ...data, ...foreign, ...waits, invoiceId: newInvoiceId(id), lines, total, ...recovered, dueAt };
-    return accept({ type: 'InvoiceRecorded', data: recorded });
+    const purchase = withoutCorrected(present, data);
+    const corrected = present.invoices.get(data.corrects ?? '');
+    const amounts = recordedAmounts(purchase, data, rules);
+    const invoicedAt = data.invoicedAt ?? corrected?.invoicedAt;
+    const dueAt = data.dueAt ?? corrected?.dueAt ?? dueByOffer(purchase, data.supplierId, now) ?? daysAfter(now, rules.paymentDueDays);
+    const net = netOfAll(amounts.lines, purchase.currency);
+    // What two people approved is corrected by two people.
+    const waits = (net.minor > 0 && corrected?.approval === 'GIVEN') || awaitsApproval(purchase, data.supplierId, net, rules.invoiceTolerance);
+    const recorded = { ...data, ...amounts, ...ifSet({ invoicedAt }), dueAt, invoiceId: newInvoiceId(id) };
+    return accept<BulkPurchaseEvent>(
+      ...(data.corrects === undefined ? [] : [invoiceVoidedEvent(present, data.corrects, replacedReason)]),
+      { type: 'InvoiceRecorded', data: { ...recorded, ...(waits && { awaitsApproval: true }) } },
+    );
   },
 });
+
+/** The lines and totals in the purchase's currency. Those of a credit note are negative. */
+function recordedAmounts(purchase: Purchase, stated: InvoiceInput, rules: AssociationRules) {
+  const data = convertedInvoice(purchase, stated);
+  const sign = data.credits === undefined ? 1 : -1;
+  const signed = (amount: Money): Money => money(sign * amount.minor, amount.currency);
+  const unrounded = data.lines.map((line, index) => ({ lineId: `line_${index + 1}`, ...line, amount: signed(line.amount) }));
+  const lines = data.total ? withTotal(unrounded, signed(data.total)) : unrounded;
+  const total = grossOfAll(lines, purchase.currency);
+  const tax = subtractMoney(total, netOfAll(lines, purchase.currency));
+  // An association that adds tax to its members' charges gets the tax on its invoices back.
+  const getsTaxBack = outputTax(purchase, rules) !== undefined;
+  const recovered = getsTaxBack && tax.minor !== 0 && { recovered: tax };
+  const foreign = data.foreignAmount && { foreignAmount: signed(data.foreignAmount) };
+  return { lines, total, ...recovered, ...foreign };
+}

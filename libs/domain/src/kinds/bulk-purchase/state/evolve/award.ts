@@ -6,6 +6,7 @@ import { inPurchaseCurrency, offerCurrency } from '../exchange';
 import { withBidOnRecord } from '../../tender/state';
 import type { BulkPurchaseState, Offer, Purchase } from '../purchase';
 import type * as awardEvents from '../../events/award';
+import { withVerifiedBaseline } from './baseline';
 
 type Recorded = EventOf<typeof awardEvents> & { readonly type: 'OfferRecorded' };
 
@@ -24,20 +25,26 @@ const withExpired = (purchase: Purchase, { offerId }: { readonly offerId: string
   offers: updateOrThrow(purchase.offers, offerId, { expired, enteredBy: undefined }),
 });
 
+/** The purchase without an offer that is corrected, and without the award of that offer. */
+function withoutOffer(purchase: Purchase, offerId: string | undefined): Purchase {
+  if (offerId === undefined) return purchase;
+  const { award, ...unawarded } = purchase;
+  return withExpired(award?.offerId === offerId ? unawarded : purchase, { offerId }, true);
+}
+
+export const withRecordedOffer = (purchase: Purchase, { corrects, ...offer }: Recorded['data']): Purchase =>
+  withOffer(withoutOffer(purchase, corrects), offer, { expired: false });
+
 export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents>> = {
   BaselineDeclared: (purchase, { data, metadata }) => {
-    const { baselineId, basis, schedule = [], memberPrices = [] } = data;
+    const { baselineId, basis, schedule = [], memberPrices = [], corrects } = data;
     const baseline = { basis, schedule, memberPrices, declaredBy: metadata.actor, status: 'DECLARED' as const };
-    return { ...purchase, baselines: purchase.baselines.set(baselineId, baseline) };
+    return { ...purchase, baselines: purchase.baselines.set(baselineId, { ...baseline, ...ifSet({ corrects }) }) };
   },
-  BaselineVerified: (purchase, { data }) => ({
-    ...purchase,
-    baselines: updateOrThrow(purchase.baselines, data.baselineId, { status: 'VERIFIED' }),
-  }),
+  BaselineVerified: withVerifiedBaseline,
   BaselineRejected: (purchase, { data }) => ({ ...purchase, baselines: purchase.baselines.delete(data.baselineId) }),
   // Bids count as sealed until each invited supplier's bid, or the lack of one, is in the log.
-  OfferRecorded: (purchase, { data }) =>
-    withBidOnRecord(withOffer(purchase, data, { expired: false }), data.supplierId),
+  OfferRecorded: (purchase, { data }) => withBidOnRecord(withRecordedOffer(purchase, data), data.supplierId),
   // A bid on paper is stored as `expired`, so that it can't be chosen until another person has confirmed it.
   PaperBidEntered: (purchase, { data, metadata }) =>
     withOffer(purchase, data, { expired: true, enteredBy: metadata.actor }),

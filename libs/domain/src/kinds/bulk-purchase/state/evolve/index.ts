@@ -14,6 +14,7 @@ import { demandFolds } from './demand';
 import { handOutFolds } from './hand-out';
 import { settlementFolds } from './settlement';
 import { withCorrectedTitle, withEditedText } from '../../../../parts/title';
+import { withMovedDates, withTerms } from './terms';
 
 export const evolveBulkPurchase = withUnconfirmedCommands(
   (state: BulkPurchaseState, event: RecordedEvent<BulkPurchaseEvent>): Purchase => {
@@ -61,13 +62,8 @@ function withContinuation(purchase: Purchase, { type, data, recordedAt }: Record
 /** How each event type changes a purchase. */
 const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   BulkPurchaseOpened: { creates: opened },
-  TermsChanged: (purchase, { data: { terms, termsVersion } }) => ({
-    ...purchase,
-    terms,
-    termsVersion,
-    demandClosed: false,
-    progress: noProgress,
-  }),
+  TermsChanged: withTerms,
+  PurchaseDatesMoved: withMovedDates,
   TitleCorrected: withCorrectedTitle,
   TextEdited: withEditedText,
   PoolProgressTold: withToldProgress,
@@ -79,11 +75,11 @@ const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   ...handOutFolds,
 });
 
-function opened({ data, occurredAt, recordedAt, eventId }: RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>): Purchase {
+function opened({ data, occurredAt, recordedAt, eventId, metadata }: RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>): Purchase {
   return {
     ...data,
     openedAt: occurredAt,
-    openedIn: eventId,
+    openedIn: eventId, openedBy: metadata.actor,
     movedAt: recordedAt,
     newerInvoices: [],
     status: 'UNDERWAY',

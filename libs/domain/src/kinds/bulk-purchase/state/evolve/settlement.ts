@@ -1,27 +1,19 @@
 // How a purchase changes from the delivery to the last payment. `withPendingEvents` notes how many events about single
 // members will follow, and `withoutOnePending` that one of them was recorded.
 import { Map } from 'immutable';
-import { addMoney, Decimal, ifSet, money, type EventOf, type EnterpriseId } from '@jointly/kernel';
+import { addMoney, Decimal, ifSet, money, type EventOf, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import type { RecordedBulkPurchaseEvent } from '../../events';
-import type { BulkPurchaseState, Invoice, MemberCost, Purchase } from '../purchase';
+import { type BulkPurchaseState, type Invoice, type MemberCost, type Purchase, type Delivery } from '../purchase';
 import type * as settlementEvents from '../../events/settlement';
 import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 
 export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
-  DeliveryRecorded: (purchase, { data, metadata, occurredAt: arrivedAt }) => {
-    const delivery = { arrivedAt, quantity: data.quantity, recordedBy: metadata.actor };
-    const { collection } = data;
-    const deliveries = purchase.deliveries.set(data.deliveryId, delivery);
-    return { ...withoutAcceptedGoods(purchase), ...(collection && { collection }), deliveries };
-  },
-  DeliveryInspected: (purchase, { data: { deliveryId, accepted, rejected } }) => ({
-    ...purchase,
-    deliveries: updateOrThrow(purchase.deliveries, deliveryId, { inspection: { accepted, rejected } }),
-  }),
+  DeliveryRecorded: (purchase, { data, metadata, occurredAt }) => withDelivery(purchase, data, metadata.actor, occurredAt),
+  DeliveryInspected: (purchase, { data }) => withInspection(purchase, data),
   InspectionWithdrawn: (purchase, { data: { deliveryId } }) => {
     const { inspection: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
     return { ...withoutAcceptedGoods(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
@@ -43,7 +35,7 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
       recordedBy: metadata.actor,
       // An amount for the association's own reserve counts as paid when it is recorded.
       settled: supplierId === associationBook,
-      ...ifSet({ recovered, foreignAmount: data.foreignAmount, invoicedAt: data.invoicedAt, credits }),
+      ...ifSet({ recovered, foreignAmount: data.foreignAmount, invoicedAt: data.invoicedAt, credits, corrects: data.corrects }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
     return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
@@ -92,6 +84,25 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   BulkPurchaseCancelled: (purchase) => ({ ...purchase, status: 'CANCELLED' }),
 };
 
+type DataOf<Type extends 'DeliveryRecorded' | 'DeliveryInspected'> = RecordedBulkPurchaseEvent<Type>['data'];
+
+export const hasAcceptedGoods = ({ inspection, wasAccepted }: Delivery): boolean =>
+  wasAccepted === true || (inspection !== undefined && inspection.accepted.value !== '0');
+
+export function withDelivery(purchase: Purchase, data: DataOf<'DeliveryRecorded'>, recordedBy: PersonId, occurredAt: Instant): Purchase {
+  const { deliveryId, quantity, collection, corrects = '', keepsInspection, arrivedAt = occurredAt } = data;
+  const corrected = purchase.deliveries.get(corrects);
+  const inherited = keepsInspection ? corrected : corrected && hasAcceptedGoods(corrected) && { wasAccepted: true as const };
+  const others = purchase.deliveries.delete(corrects);
+  const deliveries = quantity.value === '0' ? others : others.set(deliveryId, { ...inherited, arrivedAt, quantity, recordedBy });
+  return { ...(keepsInspection ? purchase : withoutAcceptedGoods(purchase)), ...(collection && { collection }), deliveries };
+}
+
+export function withInspection(purchase: Purchase, { deliveryId, accepted, rejected }: DataOf<'DeliveryInspected'>): Purchase {
+  const { wasAccepted: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
+  return { ...purchase, deliveries: purchase.deliveries.set(deliveryId, { ...delivery, inspection: { accepted, rejected } }) };
+}
+
 /** The members' quantities are unknown while more goods may have to be inspected. A waiting hand-out lapses. */
 export const withoutAcceptedGoods = ({
   accepted: _accepted,
@@ -100,7 +111,7 @@ export const withoutAcceptedGoods = ({
   ...purchase
 }: Purchase): Purchase => purchase;
 
-const withInvoice = (purchase: Purchase, id: string, change: Partial<Invoice>): Purchase => ({
+export const withInvoice = (purchase: Purchase, id: string, change: Partial<Invoice>): Purchase => ({
   ...purchase,
   invoices: updateOrThrow(purchase.invoices, id, change),
 });

@@ -5,7 +5,7 @@ import type { UnitPrice } from '../../../framework/price';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { unitPriceAt } from '../../../parts/tiers';
 import type { FrozenBaseline } from '../events/schemas';
-import type { Baseline, Purchase } from '../state/purchase';
+import type { Baseline, Purchase } from './purchase';
 
 /** Whether the basis has a price for each member instead of one price list. */
 export const isMemberBasis = (basis: BaselineBasis): boolean => basis === 'LAST_PAID' || basis === 'WEIGHTED_AVG';

@@ -1,0 +1,82 @@
+import { days, later } from '@jointly/kernel';
+import { committee, idIn, memberId, morning, paper, PurchaseStory, supplierId, verifier } from '../../../../testing';
+import { ApproveAward, ConfirmPurchase, DeclareBaseline, RecordOffer, RejectBaseline, VerifyBaseline } from '..';
+
+const prices = (story: PurchaseStory, amount: string) => [{ from: '0', unitPrice: story.price(amount) }];
+
+describe('correcting a baseline', () => {
+  const declaration = (story: PurchaseStory, amount: string) => ({
+    basis: 'STANDALONE' as const,
+    schedule: prices(story, amount),
+    source: 'The shop',
+    quotedAt: morning,
+    evidence: paper,
+  });
+  const correct = (story: PurchaseStory, amount: string, corrects = story.purchase.baselines.findKey(() => true) ?? '') =>
+    story.does(DeclareBaseline, { ...declaration(story, amount), corrects });
+  const frozenPrice = ({ purchase }: PurchaseStory) => purchase.commitments.get(memberId(1))?.baselines[0]?.unitPrice.amount;
+
+  it('replaces a verified one once another person has verified the correction, also in commitments', () => {
+    const story = new PurchaseStory().charge();
+    const baselineId = idIn(correct(story, '120'), 'baselineId');
+    expect(frozenPrice(story)).toBe('100');
+    story.does(VerifyBaseline, { baselineId }, verifier);
+    expect([frozenPrice(story), [...story.purchase.baselines.keys()]]).toEqual(['120', [baselineId]]);
+  });
+
+  it('is marked only after an offer', () => {
+    expect(correct(new PurchaseStory().close().baseline(), '120').events[0]?.data).not.toHaveProperty('isAfterOffer');
+    expect(correct(new PurchaseStory().award(), '120').events[0]?.data).toHaveProperty('isAfterOffer', true);
+  });
+
+  it('leaves one correction waiting, however often it is corrected', () => {
+    const story = new PurchaseStory().award();
+    const [originalId] = story.purchase.baselines.keys();
+    correct(story, '130', idIn(correct(story, '120'), 'baselineId'));
+    const baselineId = idIn(correct(story, '140', originalId), 'baselineId');
+    expect([...story.purchase.baselines.keys()].sort()).toEqual([originalId, baselineId].sort());
+  });
+
+  it('keeps the verified one if the correction is rejected', () => {
+    const story = new PurchaseStory().award();
+    const { baselines } = story.purchase;
+    story.does(RejectBaseline, { baselineId: idIn(correct(story, '120'), 'baselineId'), reason: 'No.' }, verifier);
+    expect([...story.purchase.baselines]).toEqual([...baselines]);
+  });
+
+  it('adds no other basis after an offer', () => {
+    const story = new PurchaseStory().award();
+    const [corrects = ''] = story.purchase.baselines.keys();
+    const benchmark = { ...declaration(story, '120'), basis: 'BENCHMARK' as const };
+    expect(story.tries(DeclareBaseline, { ...benchmark, corrects }).refusal?.field).toBe('basis');
+    expect(story.tries(DeclareBaseline, benchmark).refusal?.code).toBe('BASELINES_ARE_FIXED');
+  });
+});
+
+describe('correcting an offer', () => {
+  function correct(story: PurchaseStory, amount: string) {
+    const corrects = story.purchase.offers.findKey(({ expired }) => !expired) ?? '';
+    const expiresAt = later(morning, days(20));
+    return story.tries(RecordOffer, { supplierId, tiers: prices(story, amount), charges: [], expiresAt, evidence: paper, corrects });
+  }
+
+  it('leaves only the corrected offer valid', () => {
+    const story = new PurchaseStory().close().baseline();
+    story.offer();
+    const offerId = idIn(correct(story, '80'), 'offerId');
+    expect([...story.purchase.offers.filter(({ expired }) => !expired).keys()]).toEqual([offerId]);
+  });
+
+  it('has the award approved again, and keeps the commitments', () => {
+    const story = new PurchaseStory().commit();
+    correct(story, '80');
+    expect(story.tries(ConfirmPurchase, {}).refusal?.code).toBe('NO_AWARD');
+    story.does(ApproveAward, {}, committee);
+    story.does(ConfirmPurchase, {});
+    expect(story.purchase.confirmation?.landedCost).toEqual(story.money(48_000_00));
+  });
+
+  it('is refused after the order', () => {
+    expect(correct(new PurchaseStory().order(), '80').refusal?.code).toBe('ALREADY_CONFIRMED');
+  });
+});

@@ -1,0 +1,88 @@
+// Records a supplier's offer, or corrects one.
+import { accept, optional, described, firstRefusal, type Command } from '@jointly/kernel';
+import { requiresRole, supplierIsActive, coordinatorsOnly, type AssociationLookups, type SupplierLookups, type PolicyOn } from '../../../../authority';
+import { spendingRefusal } from '../../../../book-owner/spending';
+import { withSupplier } from '../../../../framework/lookups';
+import { idSchema } from '../../../../framework/schemas';
+import { hasNoConflict } from '../../../../parts/conflict';
+import { evidenceSchema } from '../../../../parts/evidence';
+import { offerFields, type BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { isBestOffer } from '../../rules/compare-offers';
+import { awardedOffer } from '../../rules/pool';
+import { hasDemand, type PurchaseRule, correctedId, type Correcting } from '../../rules/purchase';
+import type { Purchase } from '../../state/purchase';
+import { needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
+import { purchaseCommand } from '../purchase-command';
+import { withRecordedOffer } from '../../state/evolve/award';
+import { awardProposedEvent, awardValue, baselineIsVerified, demandIsClosed, isAnOffer, newOfferId, nothingAwarded, offerRefusal } from './award';
+import { areBidsSealed } from '../../tender/tender';
+import { replacedReason } from '../../../../framework/approval';
+
+/**
+ * A cluster development agent (CDA) may record offers. It has to be impartial, so it neither proposes nor approves
+ * awards.
+ */
+const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[] = [
+  requiresRole('COORDINATOR', 'CDA'),
+  supplierIsActive,
+];
+
+/** An offer can be corrected until the order, unless another one has the approved award. */
+const canBeRecorded: PurchaseRule<Correcting> = (purchase, command, known) => {
+  const corrects = correctedId(command.data);
+  if (corrects === undefined) return nothingAwarded(purchase, command, known);
+  if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
+  if ((awardedOffer(purchase)?.offerId ?? corrects) !== corrects) return refusal('ALREADY_AWARDED');
+  const refused = offerRefusal(purchase, corrects);
+  return refused ? { ...refused, field: 'corrects' } : bidsAreNotSealed(purchase, command, known);
+};
+
+/** A corrected offer is proposed again if its award would need no new reason, and the actor may propose it. */
+function proposedAgainEvents(purchase: Purchase, offerId: string, command: Command<unknown>, known: AssociationLookups) {
+  const total = awardValue(purchase, offerId);
+  const refused =
+    firstRefusal(coordinatorsOnly, command, purchase, known) ?? spendingRefusal(known, { on: purchase.purchaseId, total });
+  return !refused && isBestOffer(purchase, offerId) ? [awardProposedEvent(purchase, offerId, known)] : [];
+}
+
+/** Rejects the supplier's bids on paper that still wait for confirmation. */
+const replacedBids = ({ purchaseId, offers }: Purchase, supplierId: string): BulkPurchaseEvent[] =>
+  [...offers.values()]
+    .filter((offer) => offer.enteredBy !== undefined && offer.supplierId === supplierId)
+    .map(({ offerId }) => ({ type: 'PaperBidRejected', data: { purchaseId, offerId, supplierId, reason: replacedReason } }));
+
+export const RecordOffer = purchaseCommand({
+  type: 'RecordOffer',
+  description:
+    'A coordinator records a supplier’s offer on the pooled quantity, or corrects one. When sealed bids are opened, it is a bid on paper, which another person has to confirm. One person is enough: prices count only once another person approves them.',
+  fields: {
+    ...offerFields,
+    evidence: described(evidenceSchema, 'The offer as it was received.'),
+    corrects: optional(idSchema, 'An offer that was entered wrongly. If it was awarded, the award has to be approved again. Commitments stay.'),
+  },
+  lookups: withSupplier,
+  allowed: mayRecordOffers,
+  rules: [
+    hasNoConflict,
+    demandIsClosed,
+    hasDemand,
+    baselineIsVerified,
+    canBeRecorded,
+    undercutsNoKnownBid,
+    isAnOffer,
+    // Above the association's limit, an offer has to be a sealed bid.
+    needsNoSealedBid,
+  ],
+  decide: (command, purchase, known) => {
+    const { id, data, now } = command;
+    const { termsVersion, tender, award } = purchase;
+    const offer = { offerId: newOfferId(id), ...data, termsVersion };
+    if (areBidsSealed(tender)) return accept(...replacedBids(purchase, data.supplierId), { type: 'PaperBidEntered', data: { ...offer, receivedAt: now } });
+    const wasAwarded = award !== undefined && award.offerId === data.corrects;
+    return accept<BulkPurchaseEvent>(
+      { type: 'OfferRecorded', data: offer },
+      ...(wasAwarded ? proposedAgainEvents(withRecordedOffer(purchase, offer), offer.offerId, command, known) : []),
+    );
+  },
+});

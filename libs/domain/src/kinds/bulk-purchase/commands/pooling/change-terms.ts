@@ -1,0 +1,71 @@
+// Changes the terms of a purchase. Members answer again only if the change is to their disadvantage.
+import { isEqual, omit } from 'es-toolkit';
+import { accept, Decimal, described } from '@jointly/kernel';
+import { requiresRole } from '../../../../authority';
+import { quantityRefusal } from '../../../../parts/item';
+import { termsSchema, termsVersionSchema, type Terms } from '../../events/schemas';
+import { refusal } from '../../refusals';
+import { isAboutTermsInForce, type PurchaseRule } from '../../rules/purchase';
+import { isDemandFixed } from '../../state/evolve/terms';
+import { bidsAreNotSealed } from '../../tender/rules';
+import { purchaseCommand } from '../purchase-command';
+import { termsRefusal } from './open';
+
+const minimums = ['minimumQuantity', 'minimumMembers'] as const;
+
+const raisesMinimum = (before: Terms, after: Terms): boolean =>
+  new Decimal(after.minimumQuantity.value).gt(before.minimumQuantity.value) ||
+  after.minimumMembers > before.minimumMembers;
+
+function asksForMoreAhead({ prepayment: before }: Terms, { prepayment: after }: Terms): boolean {
+  if (!before || !after) return after !== undefined;
+  const endsWaiver = before.waivedForGoodRecord === true && !after.waivedForGoodRecord;
+  return endsWaiver || new Decimal(after.share).gt(before.share) || after.dueAt < before.dueAt;
+}
+
+/** Deadlines are no disadvantage, since a demand binds nobody. A change of any term that is not named here is one. */
+function isToDisadvantage(before: Terms, after: Terms): boolean {
+  const otherTerms = (terms: Terms) =>
+    omit(terms, [...minimums, 'prepayment', 'confirmationDays', 'demandClosesAt', 'commitmentsCloseAt']);
+  return (
+    raisesMinimum(before, after) ||
+    asksForMoreAhead(before, after) ||
+    after.confirmationDays > before.confirmationDays ||
+    !isEqual(otherTerms(before), otherTerms(after))
+  );
+}
+
+const onlyLowersMinimum = (before: Terms, after: Terms): boolean =>
+  raisesMinimum(after, before) &&
+  !raisesMinimum(before, after) &&
+  isEqual(omit(before, minimums), omit(after, minimums));
+
+/** Once others build on the terms, only the minimum can fall. Members' maximum prices still protect them. */
+const areChangeable: PurchaseRule<{ readonly terms: Terms }> = (purchase, command, known) => {
+  const { award, commitments, item, thresholdMet } = purchase;
+  if (thresholdMet !== undefined) return refusal('COMMITMENTS_CLOSED');
+  const { terms } = command.data;
+  if (!isDemandFixed(purchase)) return termsRefusal(item, terms, command.now);
+  if (onlyLowersMinimum(purchase.terms, terms))
+    return quantityRefusal(purchase, terms.minimumQuantity, 'terms.minimumQuantity');
+  if (award) return refusal('ALREADY_AWARDED');
+  return commitments.isEmpty() ? bidsAreNotSealed(purchase, command, known) : refusal('MEMBERS_ARE_COMMITTED');
+};
+
+export const ChangeTerms = purchaseCommand({
+  type: 'ChangeTerms',
+  description:
+    'A coordinator changes the terms before an award, and demand opens again. Members that stated a demand have to consent only if the change is to their disadvantage. After an award, only the minimum can be lowered. One person is enough: it binds no member that does not agree.',
+  fields: {
+    termsVersion: described(termsVersionSchema, 'The version that is being changed.'),
+    terms: described(termsSchema, 'All terms, in their new version.'),
+  },
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [isAboutTermsInForce, areChangeable],
+  decide: ({ data }, { terms }) => {
+    const effect = isToDisadvantage(terms, data.terms)
+      ? { termsVersion: data.termsVersion + 1 }
+      : { keepsAnswers: true as const };
+    return accept({ type: 'TermsChanged', data: { ...data, ...effect } });
+  },
+});

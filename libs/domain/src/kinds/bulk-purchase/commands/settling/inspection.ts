@@ -1,0 +1,108 @@
+// Another person inspects what arrived, and can correct or withdraw the inspection.
+import { Type } from '@sinclair/typebox';
+import { accept, optional, quantityToDecimal, described, type Quantity } from '@jointly/kernel';
+import { requiresRole } from '../../../../authority';
+import { secondPersonRefusal, replacedReason } from '../../../../framework/approval';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { noSuch } from '../../../../framework/refusals';
+import { idSchema, reasonSchema } from '../../../../framework/schemas';
+import { quantityRefusal } from '../../../../parts/item';
+import { inspectionFields, type BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { closingEvents } from '../../rules/closing';
+import { sumQuantities } from '../../rules/pricing';
+import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule, isUnderway } from '../../rules/purchase';
+import { withoutAcceptedGoods, withInspection } from '../../state/evolve/settlement';
+import type { Purchase } from '../../state/purchase';
+import { purchaseCommand } from '../purchase-command';
+import { deliveryCompletedEvents, isAllInspected } from './delivery';
+
+interface InspectionInput {
+  readonly deliveryId: string;
+  readonly accepted: Quantity;
+  readonly rejected: Quantity;
+  readonly rejectionReason?: string; readonly isCorrection?: boolean; }
+
+/** For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined. */
+const isCorrecting = ({ ...data }: InspectionInput): boolean => data.isCorrection === true;
+
+/** An inspection can be corrected after everything is paid. */
+const isStillOpen: PurchaseRule<InspectionInput> = (purchase, command, known) =>
+  isCorrecting(command.data)
+    ? (isNotCalledOff(purchase, command, known) ?? everyMemberIsRecorded(purchase, command, known))
+    : isUnderway(purchase, command, known);
+
+/** Only a correction finds the delivery inspected already. The actor must not have recorded the delivery. */
+const mayBeInspectedByActor: PurchaseRule<InspectionInput> = ({ deliveries, delegates }, { data, actor }) => {
+  const delivery = deliveries.get(data.deliveryId);
+  if (!delivery) return noSuch('delivery', 'deliveryId');
+  if (delivery.inspection && !isCorrecting(data)) return refusal('ALREADY_INSPECTED');
+ if (!delivery.inspection && isCorrecting(data)) return refusal('NOT_INSPECTED');
+  return secondPersonRefusal(actor, { by: delivery.recordedBy, delegates });
+};
+
+const isPossibleInspection: PurchaseRule<InspectionInput> = (purchase, { data }) => {
+  const { accepted, rejected, rejectionReason } = data;
+  const invalidQuantity =
+    quantityRefusal(purchase, accepted, 'accepted', { zero: true }) ??
+    quantityRefusal(purchase, rejected, 'rejected', { zero: true });
+  if (invalidQuantity) return invalidQuantity;
+  if (sumQuantities([accepted, rejected]).gt(getOrThrow(purchase.deliveries, data.deliveryId).quantity.value))
+    return refusal('MORE_THAN_DELIVERED');
+  if (quantityToDecimal(rejected).isZero() || rejectionReason) return undefined;
+  return refusal('REASON_NEEDED');
+};
+
+/** Completes the delivery if everything that was ordered has arrived and no goods wait for inspection. */
+export const InspectDelivery = purchaseCommand({
+  type: 'InspectDelivery',
+  description:
+    'An inspector who did not record the delivery accepts and rejects quantities of it. When everything that was ordered has arrived, the last inspection completes the delivery. It takes two people.',
+  fields: {
+    deliveryId: described(idSchema, 'The delivery, by the id that it got when it was recorded.'),
+    ...inspectionFields,
+    remark: optional(reasonSchema, 'The inspector’s remark.'),
+ isCorrection: optional(Type.Boolean(), 'True to replace the delivery’s inspection. Members’ parts follow.'),
+  },
+  allowed: [requiresRole('INSPECTOR')],
+  rules: [isStillOpen, isOrdered, mayBeInspectedByActor, isPossibleInspection],
+  allowedWhenClosed: true,
+  decide: ({ data: { isCorrection, ...data } }, purchase) => {
+    const { purchaseId, deliveryId } = data;
+    const inspection = { ...data, supplierId: purchase.confirmation!.supplierId };
+    const after = withInspection(purchase, inspection);
+    // A correction completes a delivery again that was complete before.
+    const isLast = purchase.accepted !== undefined || isAllInspected(after);
+    return accept<BulkPurchaseEvent>(
+      ...(isCorrection ? withdrawalEvents(purchase, { purchaseId, deliveryId, reason: replacedReason }) : []),
+      { type: 'DeliveryInspected', data: inspection },
+      ...(isLast ? deliveryCompletedEvents(after, 'LAST_INSPECTION') : []),
+    );
+  },
+});
+
+const isInspected: PurchaseRule<{ readonly deliveryId: string }> = ({ deliveries }, { data }) => {
+  const delivery = deliveries.get(data.deliveryId);
+  if (!delivery) return noSuch('delivery', 'deliveryId');
+  return delivery.inspection ? undefined : refusal('NOT_INSPECTED');
+};
+
+export const WithdrawInspection = purchaseCommand({
+  type: 'WithdrawInspection',
+  description:
+    'An inspector takes back a wrong inspection. The goods have to be inspected again. One person is enough: a new inspection is needed before anything counts.',
+  fields: {
+    deliveryId: described(idSchema, 'The delivery, by the id that it got when it was recorded.'),
+    reason: described(reasonSchema, 'What was wrong with the inspection.'),
+  },
+  allowed: [requiresRole('INSPECTOR')],
+  rules: [isNotCalledOff, isInspected, everyMemberIsRecorded],
+  allowedWhenClosed: true,
+  decide: ({ data }, purchase) => accept(...withdrawalEvents(purchase, data)),
+});
+
+/** `closingEvents` opens a closed purchase again, since the goods have to be inspected again. */
+const withdrawalEvents = (purchase: Purchase, data: Record<'purchaseId' | 'deliveryId' | 'reason', string>): BulkPurchaseEvent[] => [
+  { type: 'InspectionWithdrawn', data: { ...data, supplierId: purchase.confirmation!.supplierId } },
+  ...closingEvents(withoutAcceptedGoods(purchase)),
+];

@@ -1,0 +1,18 @@
+// How the verification of a baseline changes the state of a purchase.
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import type { RecordedBulkPurchaseEvent } from '../../events';
+import { frozenBaselines } from '../baseline';
+import type { Purchase } from '../purchase';
+
+/** A correction takes the place of the wrong baseline, also in the commitments that were made meanwhile. */
+export function withVerifiedBaseline(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'BaselineVerified'>): Purchase {
+  const { corrects: _, ...baseline } = getOrThrow(purchase.baselines, data.baselineId);
+  const baselines = purchase.baselines.set(data.baselineId, { ...baseline, status: 'VERIFIED' });
+  if (data.corrects === undefined) return { ...purchase, baselines };
+  const corrected = { ...purchase, baselines: baselines.delete(data.corrects) };
+  const commitments = purchase.commitments.map((commitment, member) => ({
+    ...commitment,
+    baselines: frozenBaselines(corrected, member, commitment.quantity),
+  }));
+  return { ...corrected, commitments };
+}

@@ -1,0 +1,37 @@
+// How new terms and moved dates change the state of a purchase.
+import { ifSet, type Instant } from '@jointly/kernel';
+import { noProgress } from '../../../../parts/progress';
+import type { RecordedBulkPurchaseEvent } from '../../events';
+import type { Terms } from '../../events/schemas';
+import type { Purchase } from '../purchase';
+import { areBidsSealed } from '../../tender/tender';
+
+/** Whether suppliers' bids, an award or commitments build on the demand, so that it can't open again. */
+export const isDemandFixed = ({ award, commitments, tender }: Purchase): boolean =>
+  award !== undefined || !commitments.isEmpty() || areBidsSealed(tender);
+
+export function withTerms(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'TermsChanged'>): Purchase {
+  const { terms, termsVersion, keepsAnswers } = data;
+  if (!keepsAnswers) return { ...purchase, terms, termsVersion, demandClosed: false, progress: noProgress };
+  // The published step is a share of the minimum.
+  const hasSameMinimum = terms.minimumQuantity.value === purchase.terms.minimumQuantity.value;
+  const progress = hasSameMinimum ? purchase.progress : noProgress;
+  return { ...purchase, terms, progress, demandClosed: isDemandFixed(purchase) };
+}
+
+type MovedDates = Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'prepaymentDueAt', Instant>>;
+
+export function termsWithDates(terms: Terms, { demandClosesAt, commitmentsCloseAt, prepaymentDueAt }: MovedDates): Terms {
+  const prepayment = terms.prepayment && { ...terms.prepayment, ...ifSet({ dueAt: prepaymentDueAt }) };
+  return { ...terms, ...ifSet({ demandClosesAt, commitmentsCloseAt, prepayment }) };
+}
+
+export function withMovedDates(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'PurchaseDatesMoved'>): Purchase {
+  const { thresholdMet: _thresholdMet, leftOutAt: _leftOutAt, ...withOpenCommitments } = purchase;
+  return {
+    ...(data.commitmentsCloseAt ? withOpenCommitments : purchase),
+    ...(data.demandClosesAt && { demandClosed: false }),
+    ...ifSet({ deliveryAt: data.deliveryAt }),
+    terms: termsWithDates(purchase.terms, data),
+  };
+}
