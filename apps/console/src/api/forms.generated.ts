@@ -834,6 +834,7 @@ export const forms = {
   ] as Fields,
   declareBaseline: [
     { name: 'basis', type: 'BaselineBasis', isRequired: true, codes: BaselineBasis },
+    { name: 'corrects', type: 'ID' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'memberPrices', type: 'MemberPriceInput', isList: true, fields: MemberPriceInput },
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -1004,6 +1005,7 @@ export const forms = {
   inspectDelivery: [
     { name: 'accepted', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
     { name: 'deliveryId', type: 'ID', isRequired: true },
+    { name: 'isCorrection', type: 'Boolean' },
     { name: 'rejected', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
     { name: 'rejectionReason', type: 'RejectionReason', codes: RejectionReason },
     { name: 'remark', type: 'String' },
@@ -1086,20 +1088,11 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'marks', type: 'SelectionMarkInput', isList: true, defaultValue: '[]', fields: SelectionMarkInput },
   ] as Fields,
-  moveFundingDeadline: [
-    { name: 'actionId', type: 'ID', isRequired: true },
-    { name: 'closesAt', type: 'DateTime', isRequired: true },
-  ] as Fields,
-  moveMaintenance: [
-    { name: 'end', type: 'DateTime', isRequired: true },
-    { name: 'maintenanceId', type: 'ID', isRequired: true },
-    { name: 'start', type: 'DateTime', isRequired: true },
-  ] as Fields,
-  moveRun: [
-    { name: 'end', type: 'DateTime', isRequired: true },
-    { name: 'joiningEndsAt', type: 'DateTime', isRequired: true },
-    { name: 'runId', type: 'ID', isRequired: true },
-    { name: 'start', type: 'DateTime', isRequired: true },
+  movePurchaseDates: [
+    { name: 'commitmentsCloseAt', type: 'DateTime' },
+    { name: 'deliveryAt', type: 'DateTime' },
+    { name: 'demandClosesAt', type: 'DateTime' },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
   ] as Fields,
   nameCustodians: [
     { name: 'assetId', type: 'ID', isRequired: true },
@@ -1318,6 +1311,7 @@ export const forms = {
   ] as Fields,
   recordDelivery: [
     { name: 'collection', type: 'String' },
+    { name: 'corrects', type: 'ID' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -1350,6 +1344,7 @@ export const forms = {
     { name: 'reading', type: 'Decimal' },
   ] as Fields,
   recordInvoice: [
+    { name: 'corrects', type: 'ID' },
     { name: 'credits', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
@@ -1383,6 +1378,7 @@ export const forms = {
   ] as Fields,
   recordOffer: [
     { name: 'charges', type: 'OfferChargeInput', isRequired: true, isList: true, fields: OfferChargeInput },
+    { name: 'corrects', type: 'ID' },
     { name: 'deliveryDays', type: 'Int' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'exchange', type: 'ExchangeRateInput', fields: ExchangeRateInput },
@@ -1426,6 +1422,7 @@ export const forms = {
     { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   recordRoundInvoice: [
+    { name: 'corrects', type: 'ID' },
     { name: 'credits', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },

@@ -171,7 +171,8 @@ const delivery = defineDocument('Delivery', 'Goods that arrived, all or a part o
   reference: optional(nameSchema, 'The number of the delivery note.'),
   evidence: optional(evidence, 'The delivery note. Null if none was attached.'),
   recordedAt: described(instantSchema, 'When it arrived.'),
- originalId: optional(idSchema, 'For a corrected delivery: the id that it had first.'),
+ recordedById: described(idSchema, 'The person who recorded or last corrected it. Another one inspects it.'),
+originalId: optional(idSchema, 'For a corrected delivery: the id that it had first.'),
   inspection: nullable(inspection, 'Null until it is inspected.'),
 });
 

@@ -43,7 +43,7 @@ function withDelivery(event: EventOfType<'DeliveryRecorded'>, { deliveries, acce
     id,
     quantity,
     ...ifSet({ reference, evidence: evidence ?? corrected?.evidence, originalId: corrected?.originalId ?? corrects }),
-    recordedAt: arrivedAt ?? event.occurredAt,
+    recordedAt: arrivedAt ?? event.occurredAt, recordedById: event.metadata.actor,
     inspection: keepsInspection ? (corrected?.inspection ?? null) : null,
   };
   const listed = corrected ? deliveries.with(deliveries.indexOf(corrected), delivery) : [...deliveries, delivery];

@@ -175,15 +175,20 @@ const uninvoicedShape = defineDocument('UninvoicedCost', 'What the awarded suppl
   amount: described(moneySchema, 'The amount without tax.'),
 });
 
+class UninvoicedArgs {
+ @OptionalArg(ID, 'An invoice that does not count, since it is being corrected.')
+ without?: string | null;
+}
+
 export const uninvoiced = defineField(bulkPurchaseShape, 'uninvoiced', {
   description:
     'What was agreed for the accepted goods, or for the ordered ones until then, less the awarded supplier’s invoices. Empty before the order, and if the viewer may not see totals.',
-  type: [uninvoicedShape],
+  type: [uninvoicedShape], args: UninvoicedArgs,
   cost: 100,
   waitsFor,
-  async answer(viewer, { id }, models) {
-    const state = await loadPurchase(id, models);
-    return state.status !== 'ABSENT' && seesTotals(await viewer.withRightsIn(id), state) ? uninvoicedLines(state) : [];
+  async answer(viewer, { id, without }, models) { const state = await loadPurchase(id, models);
+ if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return [];
+ return uninvoicedLines({ ...state, invoices: state.invoices.delete(without ?? '') });
   },
 });
 

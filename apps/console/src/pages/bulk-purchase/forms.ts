@@ -2,16 +2,19 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBaseline, askAboutOffer } from '../../parts/prices-alone/questions';
 import { requireShownQuantity } from './member/answer';
+import { keepEarlierPaper } from '../../parts/joint-actions/earlier-paper';
+import { askAboutQuantities } from './planned-quantity';
+import { askAboutTotal } from './staff/invoices';
 
 export const bulkPurchaseForms = [
   defineForm('absorbExcessCost'),
   defineForm('answerBidder'),
   defineForm('awardDirectly'),
   defineForm('cancelBulkPurchase'),
-  defineForm('changeTerms'),
+  defineForm('changeTerms', { replacesRecord: true }),
   defineForm('closeDemand'),
   defineForm('confirmPurchase'),
-  defineForm('declareBaseline', { questions: [askAboutBaseline] }),
+  defineForm('declareBaseline', { checks: [keepEarlierPaper], questions: [askAboutBaseline] }),
   defineForm('declareDeliveryComplete'),
   defineForm('declineInvitation'),
   defineForm('endConflictOfInterest'),
@@ -19,17 +22,17 @@ export const bulkPurchaseForms = [
   defineForm('inviteEnterprises'),
   defineForm('inviteSuppliers'),
   defineForm('leaveOutUnpaid'),
-  defineForm('makeCommitment', { checks: [requireShownQuantity] }),
-  defineForm('movePurchaseDates'),
+  defineForm('makeCommitment', { checks: [requireShownQuantity], questions: [askAboutQuantities] }),
+  defineForm('movePurchaseDates', { replacesRecord: true }),
 defineForm('openBids'),
   defineForm('openBulkPurchase', { questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain'),
   defineForm('recordDelivery'),
-  defineForm('recordHandOut'),
-  defineForm('recordInvoice'),
+  defineForm('recordHandOut', { replacesRecord: true }),
+  defineForm('recordInvoice', { checks: [keepEarlierPaper], questions: [askAboutTotal] }),
   defineForm('recordLinksSent'),
-  defineForm('recordOffer', { questions: [askAboutOffer] }),
-  defineForm('registerDemand'),
+  defineForm('recordOffer', { checks: [keepEarlierPaper], questions: [askAboutOffer] }),
+  defineForm('registerDemand', { questions: [askAboutQuantities] }),
   defineForm('remindSuppliers'),
   defineForm('stateConflictOfInterest'),
   defineForm('voidInvoice'),

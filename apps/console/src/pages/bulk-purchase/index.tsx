@@ -7,20 +7,30 @@ import { listToSign } from './paper/list-to-sign';
 import { staffPurchase } from './staff/staff';
 import { purchaseList } from './list';
 import { route } from '../../page';
+import { type PageContent } from '../../frame';
+import { correctInspection, correctRecord } from './mending/correct';
+import { editTerms } from './mending/terms';
+import { withdrawInspection, withdrawRecord } from './mending/withdraw';
+
+type Part = (visit: MemberVisit, id: string, recordId?: string) => Promise<PageContent | undefined>;
 
 /** The pages below a purchase, by the last part of their path. */
-const parts = new Map([
+const parts = new Map<string, Part>([
   ['answers', onPaper],
   ['hand-out', handOut],
   ['list', listToSign],
   ['again', openAgain],
+['terms', editTerms],
+['correct', correctRecord],
+['inspection', correctInspection],
+['withdraw', withdrawRecord],
+['withdraw-inspection', withdrawInspection],
 ]);
 
 /** `/purchases`: all purchases, or one. */
 export const purchase = route({ '': purchaseList, new: openPurchase }, onePurchase);
 
-function onePurchase(visit: MemberVisit, id: string, part?: string) {
-  if (part) return parts.get(part)?.(visit, id);
+function onePurchase(visit: MemberVisit, id: string, part?: string, recordId?: string) { if (part) return parts.get(part)?.(visit, id, recordId);
   const { firm } = visit;
   return firm && !isStaff(visit) ? memberPurchase(visit, firm, id) : staffPurchase(visit, id);
 }

@@ -4,6 +4,8 @@ import { unlessWithheld } from '../../api/withheld';
 import type { MemberVisit } from '../../visit';
 import { actionSavingFields } from '../../parts/results/action-savings';
 import type { Phase } from './stage';
+import { type Money } from '../../texts/formatter';
+import { isAboveZero, sum } from '../../parts/money/amounts';
 
 const savingsDocument = graphql(
   `
@@ -47,6 +49,10 @@ export const loadInvoices = async (visit: MemberVisit, { id, phase }: Purchase, 
   phase === 'SETTLING' || phase === 'CLOSED'
     ? loadAll(async (after) => (await visit.query(invoicesDocument, { id, firm, after })).memberInvoices)
     : [];
+
+/** Whether a member's parts of the costs ask for anything. Those of a withdrawn invoice add up to nothing. */
+export const hasBill = (allocations: readonly { readonly amount: Money }[]): boolean =>
+  isAboveZero(sum(allocations.map(({ amount }) => amount)));
 
 export type MemberInvoice = Awaited<ReturnType<typeof loadInvoices>>[number];
 

@@ -7,20 +7,22 @@ interface PricesProps {
   readonly currency: string;
   readonly unit: string;
   readonly expected?: GivenFigure;
+ /** The prices to begin with. */
+ readonly tiers?: readonly { readonly from: string; readonly unitPrice: GivenFigure }[] | null | undefined;
 }
 
 /**
  * The rows of a price list: each price applies from a quantity on. Empty rows are ignored, and each appears once the one
  * before it is filled in.
  */
-export function Prices({ name, rows, currency, unit, expected }: PricesProps) {
+export function Prices({ name, rows, currency, unit, expected = null, tiers }: PricesProps) {
   const { t } = useVisit();
-  return Array.from({ length: rows }, (_, row) => (
+  return Array.from({ length: Math.max(rows, tiers?.length ?? 0) }, (_, row) => (
     <FieldGroup label={t(row === 0 ? 'common.price' : 'purchase.fields.furtherTier')}>
       <Input
         name={`${name}.${row}.from`}
         label={t('purchase.fields.fromQuantity', { unit })}
-        value={row === 0 ? '0' : undefined}
+        value={tiers?.[row]?.from ?? (row === 0 ? '0' : undefined)} expected={null}
         required={row === 0}
         placeholder={showsNextRow}
       />
@@ -28,7 +30,7 @@ export function Prices({ name, rows, currency, unit, expected }: PricesProps) {
         name={`${name}.${row}.unitPrice`}
         label={t('common.currencyPerUnit', { currency, unit })}
         currency={currency}
-        expected={expected}
+        value={tiers?.[row]?.unitPrice} expected={expected}
         required={row === 0}
         placeholder={showsNextRow}
       />

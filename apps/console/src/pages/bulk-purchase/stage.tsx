@@ -1,4 +1,4 @@
-import { Steps } from '../../components';
+import { Steps, Notice } from '../../components';
 import type { StageProgress } from '../../parts/joint-actions/progress';
 import { useVisit, type Visit } from '../../visit';
 
@@ -42,6 +42,13 @@ export function PurchaseStages({ of }: { readonly of: Staged }) {
   const { stages: steps, current, dueAt } = purchaseProgress(of, visit);
   const note = dueAt && dueAt > visit.format.now && visit.t('common.closes', { day: visit.format.lastDay(dueAt) });
   return failedOrWasCancelled(of.phase) ? null : <Steps steps={steps} current={current} note={note} />;
+}
+
+/** When the ordered goods are expected, if a coordinator has said so. */
+export function ExpectedDelivery({ purchase }: { readonly purchase: Staged & { readonly deliveryAt: string | null } }) {
+  const { t, format } = useVisit();
+  const { phase, deliveryAt } = purchase;
+  return deliveryAt && stages[phase] === stages.ORDERED ? <Notice>{t('message.goodsExpected', { time: format.dayAndTime(deliveryAt) })}</Notice> : null;
 }
 
 export const isOver = (phase: Phase): boolean => phase === 'CLOSED' || failedOrWasCancelled(phase);

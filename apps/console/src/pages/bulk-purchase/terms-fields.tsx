@@ -14,35 +14,49 @@ export const presetTerms = {
   'terms.deliveryTolerance': '0.02',
 };
 
-/** The minimum, the deadlines and the payment in advance of a new purchase. */
-export function TermsFields() {
+interface TermsProps {
+  /** The present terms, if they are being edited. */
+  readonly terms?: {
+    readonly minimumQuantity: { readonly value: string; readonly unit: string };
+    readonly minimumMembers: number;
+    readonly demandClosesAt: string;
+    readonly commitmentsCloseAt: string;
+    readonly packSize: string | null;
+    readonly prepayment: { readonly share: string; readonly dueAt: string; readonly waivedForGoodRecord: boolean | null } | null;
+  };
+}
+
+export function MinimumFields({ terms }: TermsProps) {
+  const { t } = useVisit();
+  const unit = terms ? { unit: terms.minimumQuantity.unit } : { unitFrom: 'item.unit' };
+  return (
+    <FieldGroup label={t('purchase.open.minimum')}>
+      <Input name="terms.minimumQuantity" {...unit} label={t('purchase.open.minimumQuantity')} value={terms?.minimumQuantity} expected={null} />
+      <Input name="terms.minimumMembers" label={t('purchase.open.minimumMembers')} value={terms?.minimumMembers} />
+    </FieldGroup>
+  );
+}
+
+/** The minimum, the deadlines and the payment in advance of a purchase. */
+export function TermsFields(props: TermsProps) {
   const { t, format } = useVisit();
+  const { demandClosesAt, commitmentsCloseAt, packSize, prepayment } = props.terms ?? {};
+  const deadline = (value: string | undefined, usualDays: number) => (value ? { value } : { text: format.fieldInDays(usualDays) });
   return (
     <>
-      <FieldGroup label={t('purchase.open.minimum')}>
-        <Input name="terms.minimumQuantity" unitFrom="item.unit" label={t('purchase.open.minimumQuantity')} />
-        <Input name="terms.minimumMembers" label={t('purchase.open.minimumMembers')} />
-      </FieldGroup>
+      <MinimumFields {...props} />
       <FieldGroup label={t('purchase.open.deadlines')}>
-        <Input
-          name="terms.demandClosesAt"
-          day="end"
-          label={t('purchase.open.demandUntil')}
-          text={format.fieldInDays(14)}
-        />
-        <Input
-          name="terms.commitmentsCloseAt"
-          day="end"
-          label={t('purchase.open.orderUntil')}
-          text={format.fieldInDays(28)}
-        />
+        <Input name="terms.demandClosesAt" day="end" label={t('purchase.open.demandUntil')} {...deadline(demandClosesAt, 14)} />
+        <Input name="terms.commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} {...deadline(commitmentsCloseAt, 28)} />
       </FieldGroup>
-      <Input name="terms.packSize" label={t('purchase.open.packSize')} hint={t('purchase.open.packSizeHint')} />
+      <Input name="terms.packSize" label={t('purchase.open.packSize')} hint={t('purchase.open.packSizeHint')} value={packSize} expected={null} />
       <FieldGroup label={t('purchase.open.prepayment')}>
-        <Input name="terms.prepayment.share" label={t('purchase.open.prepaymentShare')} />
-        <Input name="terms.prepayment.dueAt" day="end" label={t('purchase.open.prepaymentUntil')} />
+        <Input name="terms.prepayment.share" label={t('purchase.open.prepaymentShare')} value={prepayment?.share} />
+        <Input name="terms.prepayment.dueAt" day="end" label={t('purchase.open.prepaymentUntil')} value={prepayment?.dueAt} />
       </FieldGroup>
-      <Checkbox name="terms.prepayment.waivedForGoodRecord">{t('purchase.open.waivedForGoodRecord')}</Checkbox>
+      <Checkbox name="terms.prepayment.waivedForGoodRecord" checked={prepayment?.waivedForGoodRecord ?? false}>
+        {t('purchase.open.waivedForGoodRecord')}
+      </Checkbox>
     </>
   );
 }

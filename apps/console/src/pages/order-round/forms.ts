@@ -5,23 +5,24 @@ import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
 import { forgetUnsaved } from './basket/unsaved';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
+import { keepEarlierPaper } from '../../parts/joint-actions/earlier-paper';
 
 export const orderRoundForms = [
   defineForm('billRound'),
   defineForm('cancelOrderRound'),
-  defineForm('changeRoundCollection'),
-  defineForm('changeRoundDeadline'),
+  defineForm('changeRoundCollection', { replacesRecord: true }),
+  defineForm('changeRoundDeadline', { replacesRecord: true }),
   defineForm('endSupplierInterest'),
   defineForm('endSupplyAgreement'),
   defineForm('importPriceListFile', { checks: [requireShown] }),
   defineForm('openOrderRound'),
   defineForm('placeRoundOrder'),
-  defineForm('proposePriceChange', { questions: [askAboutArticlePrices] }),
-  defineForm('proposeSupplyTerms'),
+  defineForm('proposePriceChange', { questions: [askAboutArticlePrices], replacesRecord: true }),
+  defineForm('proposeSupplyTerms', { replacesRecord: true }),
   defineForm('recordPhoneOrder'),
-  defineForm('recordRoundEmpties', { checks: [refuseUnnoticedReplacement] }),
-  defineForm('recordRoundHandOut', { checks: [requireQuantity] }),
-  defineForm('recordRoundInvoice'),
+  defineForm('recordRoundEmpties', { checks: [refuseUnnoticedReplacement], replacesRecord: true }),
+  defineForm('recordRoundHandOut', { checks: [requireQuantity], replacesRecord: true }),
+  defineForm('recordRoundInvoice', { checks: [keepEarlierPaper] }),
   defineForm('recordRoundReceipt', { replacesRecord: true }),
   defineForm('setBasket', { checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),

@@ -8,8 +8,8 @@ import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { joinWithDots } from '../../texts/join';
 
 const document = graphql(`
-  query OrderRounds($first: Int!, $after: String, $agreementId: ID) {
-    orderRounds(first: $first, after: $after, agreementId: $agreementId) {
+  query OrderRounds($first: Int!, $after: String, $agreementId: ID, $phases: [OrderRoundPhase!]) {
+    orderRounds(first: $first, after: $after, agreementId: $agreementId, phases: $phases) {
       totalCount
       pageInfo {
         hasNextPage
@@ -49,9 +49,11 @@ const tones = {
 /** The table of all rounds, or of those under one agreement. */
 export async function roundsTable(visit: MemberVisit, agreementId?: string) {
   const { t, format, linkTo, query } = visit;
-  const rows = await loadPage(
+  // A round that was called off leaves members' list.
+ const phases = isStaff(visit) ? null : (Object.keys(tones) as (keyof typeof tones)[]).filter((phase) => phase !== 'CANCELLED');
+const rows = await loadPage(
     visit,
-    async ({ first, after }) => (await query(document, { first, after, agreementId: agreementId ?? null })).orderRounds,
+    async ({ first, after }) => (await query(document, { first, after, agreementId: agreementId ?? null, phases })).orderRounds,
   );
   const seesTotals = isStaff(visit) && unlessWithheld(() => rows.nodes.map((one) => one.orderTotal));
   return (

@@ -75,7 +75,7 @@ async function loadArticles({ query, format }: MemberVisit, id: string) {
         article,
         at,
         quantity,
-        expected: isPositive(planned) ? planned : taken,
+        expected: isPositive(planned) ? planned : null,
         enterpriseId: enterprise!.id,
         name: format.name(enterprise),
       };

@@ -11,28 +11,33 @@ interface ExchangeProps {
   readonly named: string;
 }
 
+interface RateProps extends ExchangeProps {
+ /** The rate to begin with. */
+ readonly stated?: (StatedRate & { readonly publishedAt: string }) | null | undefined;
+}
+
 /** Lets the officer enter prices in another currency, with the rate by which they are compared. */
-export function Exchange({ of, named }: ExchangeProps) {
+export function Exchange({ of, named, stated }: RateProps) {
   return (
     <>
       <Currencies all={[of, ...foreignCurrencies.filter((one) => one !== of)]} named={named} />
-      {named !== of && <Rate of={of} named={named} required />}
+      {named !== of && <Rate of={of} named={named} stated={stated} required />}
     </>
   );
 }
 
 /** The fields of a rate, its source and its date. */
-export function Rate({ of, named, required }: ExchangeProps & { readonly required?: boolean }) {
+export function Rate({ of, named, stated, required }: RateProps & { readonly required?: boolean }) {
   const { t } = useVisit();
   return (
     <>
       <Input
-        name="exchange.rate"
+        name="exchange.rate" value={stated?.rate} expected={null}
         label={t('purchase.exchange.rate', { foreignCurrency: named, ownCurrency: of })}
         required={required}
       />
-      <Input name="exchange.source" label={t('purchase.exchange.source')} size={24} required={required} />
-      <Input name="exchange.publishedAt" day="start" label={t('purchase.exchange.date')} required={required} />
+      <Input name="exchange.source" value={stated?.source} label={t('purchase.exchange.source')} size={24} required={required} />
+      <Input name="exchange.publishedAt" value={stated?.publishedAt} day="start" label={t('purchase.exchange.date')} required={required} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import type { MyPurchase, Parts } from './member.query';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
+import { PlannedQuantity } from '../planned-quantity';
 
 export const formId = 'answer';
 
@@ -99,7 +100,8 @@ export function AnswerForm(parts: Parts) {
         day,
         b: (content) => <b>{content}</b>,
       }) as ComponentChildren);
-  if (isAnswered(visit, parts))
+  const planned = <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />;
+if (isAnswered(visit, parts))
     return (
       <MutationForm {...form}>
         <Notice
@@ -110,7 +112,8 @@ export function AnswerForm(parts: Parts) {
         >
           {until}
         </Notice>
-        {/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
+        {planned}
+{/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
         <noscript>
           <PriceButton />
         </noscript>
@@ -124,7 +127,8 @@ export function AnswerForm(parts: Parts) {
         {isOrder && isTakenBack(purchase) && <b>{t('purchase.myOrder.withdrawn')} </b>}
         {until}
       </small>
-      <SendButton {...parts} />
+      {planned}
+<SendButton {...parts} />
     </MutationForm>
   );
 }

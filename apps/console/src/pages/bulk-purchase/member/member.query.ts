@@ -23,6 +23,7 @@ export const memberDocument = graphql(
         currency
         demandClosesAt
         commitmentsCloseAt
+        deliveryAt
         collection
         baselines {
           status
@@ -80,7 +81,9 @@ export const memberDocument = graphql(
             }
           }
           prepayment {
-            settled
+ settled
+ dueAt
+
             amount {
               amount
               currency

@@ -15,7 +15,7 @@ import { Bill, Prepayment, prepaymentTerms } from './payment';
 import { Pool } from './pool';
 import { Price } from './price';
 import { Quantity, readQuantity, Wishes } from './quantity';
-import { PurchaseStages } from '../stage';
+import { PurchaseStages, ExpectedDelivery } from '../stage';
 import { withHeader } from '../../../parts/page-content';
 
 /** A purchase for a member: the price, the time to change the answer, and whether the purchase goes ahead. */
@@ -38,7 +38,8 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
     },
     <>
       <PurchaseStages of={purchase} />
-      <Ended purchase={purchase} />
+      {isBuyer(purchase) && <ExpectedDelivery purchase={purchase} />}
+<Ended purchase={purchase} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <MaximumTooLow {...parts} />
       <Bill {...parts} invoices={invoices} isWrittenOff={isWrittenOff} />

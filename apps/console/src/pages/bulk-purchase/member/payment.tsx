@@ -2,7 +2,7 @@
 import { Badge, Card, Figure, Row } from '../../../components';
 import { InvoiceLinks } from '../invoice-links';
 import type { Parts } from './member.query';
-import type { MemberInvoice } from '../outcome.query';
+import { type MemberInvoice, hasBill } from '../outcome.query';
 import { useVisit, useMemberVisit, type Visit } from '../../../visit';
 import { isAboveZero, isZero } from '../../../parts/money/amounts';
 
@@ -14,8 +14,8 @@ interface Props extends Parts {
 export function Prepayment({ purchase: { part, terms }, isWrittenOff }: Props) {
   const { t, format } = useVisit();
   if (!part?.prepayment || !terms.prepayment) return null;
-  const { settled, amount } = part.prepayment;
-  const due = t('purchase.due', { day: format.lastDay(terms.prepayment.dueAt) });
+  const { settled, amount, dueAt } = part.prepayment;
+  const due = t('purchase.due', { day: format.lastDay(dueAt ?? terms.prepayment.dueAt) });
   const badge = <Badge tone={settled ? 'good' : 'wait'}>{settled ? t('purchase.status.paid') : due}</Badge>;
   return (
     <Card title={t('purchase.prepayment.title')} action={!(settled && isWrittenOff) && badge}>
@@ -56,7 +56,7 @@ export function Bill({
     );
   const latestBill = bills.at(-1);
   if (!latestBill) return null;
-  const settledTitle = isWrittenOff ? 'money.empty.payables' : 'purchase.allPaid';
+  const settledTitle = isWrittenOff || !hasBill(bills) ? 'money.empty.payables' : 'purchase.allPaid';
   const footer = (
     <>
       <a href={linkAs(firm.id, 'why', purchase.id)}>{t('purchase.explainSaving')}</a>

@@ -1,9 +1,9 @@
 // The fields of a member's answer. They belong to the form in `answer.tsx`, although they stand apart from it.
 import Decimal from 'decimal.js';
 import type { Unclear } from '@jointly/console-contract';
-import { Card, Expected, Field, Icon, Row, Stack, Alert } from '../../../components';
+import { Card, Field, Icon, Row, Stack, Alert } from '../../../components';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
-import { answeredQuantity, answerMutation, formId } from './answer';
+import { answerMutation, formId } from './answer';
 import type { MyPurchase, Parts } from './member.query';
 import { termsToNote } from '../terms-to-note';
 
@@ -105,13 +105,6 @@ export function Quantity(parts: Parts) {
       <button id="ask" class="hide" name="ask" value="price" form={formId}>
         {t('purchase.answer.showPrice')}
       </button>
-      <Expected
-        name="quantity.value"
-        label={t('common.quantity')}
-        unit={unit}
-        figure={answeredQuantity(purchase)}
-        form={formId}
-      />
       <Alert>{problem}</Alert>
     </>
   );

@@ -1,8 +1,9 @@
-import { Card, Expected, Facts, Form, Hidden, Input } from '../../../components';
+import { Card, Facts, Form, Hidden, Input } from '../../../components';
 import { useVisit, type Visit } from '../../../visit';
 import { mutationForYes, type PaperAnswer } from './answers';
 import type { StaffPurchase } from '../staff/data';
 import { mapKeys } from 'es-toolkit';
+import { PlannedQuantity } from '../planned-quantity';
 
 interface PreviewProps {
   readonly purchase: StaffPurchase;
@@ -35,13 +36,7 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
           // Each row is a request of its own, see `splitIntoRequests`.
           <>
             <Hidden values={mapKeys(toFields(visit, answer, item.unit), (_, name) => `each..${place}.${name}`)} />
-            <Expected
-              name={`each..${place}.quantity.value`}
-              label={getMemberName(visit, answer)}
-              unit={item.unit}
-              // An order is compared with the request. A new request is often typed to correct a far-off one.
-              figure={phase === 'COMMITTING' ? answer.member.demand?.quantity : null}
-            />
+            <PlannedQuantity row={`each..${place}.`} label={getMemberName(visit, answer)} purchase={purchase} member={answer.member} />
           </>
         ))}
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />

@@ -3,11 +3,12 @@ import { groupBy } from '@jointly/kernel';
 import { Table, type Tone } from '../../../components';
 import { plus, isAboveZero } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
-import type { MemberInvoice } from '../outcome.query';
+import { type MemberInvoice, hasBill } from '../outcome.query';
 import type { OfPurchase, Participant, StaffPurchase } from './data';
 import { useMemberVisit } from '../../../visit';
 import { sumValues } from '../../../components/table/columns';
 import { memberColumn } from '../../../parts/members/member-column';
+import { maySend } from '../../../api/mutations';
 
 const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
 
@@ -47,7 +48,7 @@ const statuses = Object.keys(tones) as Status[];
 
 function getStatus(one: Participant, { phase, termsVersion }: StaffPurchase): Status {
   if (dueFrom(one)) return 'unpaid';
-  if (one.allocations.length > 0) return 'paid';
+  if (hasBill(one.allocations)) return 'paid';
   if (isBound(one)) return 'ordered';
   if (hasOnlyRequested(one) && phase === 'OPEN' && one.demand!.termsVersion < termsVersion) return 'outdated';
   if (hasOnlyRequested(one)) return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
@@ -126,6 +127,11 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           total: true,
           place: 'brief',
         },
+correct: maySend(purchase, 'recordHandOut') && rows.some(({ isHandedOut }) => isHandedOut) && {
+ label: t('mend.correct'),
+ cell: ({ isHandedOut }) => isHandedOut && <a href={linkTo('purchases', purchase.id, 'hand-out')}>{t('mend.correct')}</a>,
+ place: 'end',
+},
       }}
     />
   );

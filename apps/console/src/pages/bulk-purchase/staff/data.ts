@@ -34,3 +34,8 @@ export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ 
 
 export const isHandOutWaiting = ({ waiting }: StaffPurchase): boolean =>
   waiting.some(({ kind }) => kind === 'HAND_OUT');
+
+export type Offer = StaffPurchase['offers'][number];
+export type Baseline = StaffPurchase['baselines'][number];
+export type Delivery = NonNullable<StaffPurchase['deliveries']>[number];
+export type Invoice = NonNullable<StaffPurchase['invoices']>[number];

@@ -47,11 +47,13 @@ function buildRows(visit: MemberVisit, purchase: StaffPurchase) {
   const { form, format } = visit;
   return purchase.participants
     .filter(({ acceptedQuantity }) => acceptedQuantity)
-    .map(({ enterprise, acceptedQuantity, isHandedOut }, place) => {
+    .map(({ enterprise, acceptedQuantity, commitment, isHandedOut }, place) => {
       const field = `members.${place}`;
-      const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
+      // After a hand-out, the accepted quantity is the figure that may be wrong.
+ const planned = isHandedOut ? commitment?.quantity : acceptedQuantity;
+const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
       const typed = form ? readText(form, `${field}.quantity.value`) : earlier;
-      return { name: format.name(enterprise), id: enterprise?.id, share: acceptedQuantity, field, typed };
+      return { name: format.name(enterprise), id: enterprise?.id, share: acceptedQuantity, planned, field, typed };
     });
 }
 
@@ -70,7 +72,7 @@ function Taken({ purchase }: OfPurchase) {
       {pages.length > 1 && <TurnPage pages={pages} shown={pages.indexOf(shown)} />}
       {rows
         .filter((row) => row.typed && !shown.includes(row))
-        .map(({ field, id, typed, name, share }) => (
+        .map(({ field, id, typed, name, planned }) => (
           <>
             <Hidden
               values={{
@@ -79,7 +81,7 @@ function Taken({ purchase }: OfPurchase) {
                 [`${field}.quantity.unit`]: unit,
               }}
             />
-            <Expected name={`${field}.quantity.value`} label={name} unit={unit} figure={share} />
+            <Expected name={`${field}.quantity.value`} label={name} unit={unit} figure={planned} />
           </>
         ))}
       <Table
@@ -92,7 +94,7 @@ function Taken({ purchase }: OfPurchase) {
           taken: {
             label: t('purchase.handOut.taken', { unit }),
             place: 'full',
-            cell: ({ field, name, id, typed, share }) => (
+            cell: ({ field, name, id, typed, planned }) => (
               <>
                 <Hidden values={{ [`${field}.enterpriseId`]: id }} />
                 <Input
@@ -101,7 +103,7 @@ function Taken({ purchase }: OfPurchase) {
                   isLabelHidden
                   unit={unit}
                   text={typed}
-                  expected={share}
+                  expected={planned}
                 />
               </>
             ),

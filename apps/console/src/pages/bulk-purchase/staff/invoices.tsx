@@ -1,43 +1,37 @@
-import { FieldGroup, Hidden, Input, ReasonField } from '../../../components';
-import { useVisit } from '../../../visit';
+import { mapValues } from 'es-toolkit';
+import { FieldGroup, Hidden, Input } from '../../../components';
+import { useVisit, type Visit } from '../../../visit';
 import { Currencies } from '../../../parts/money/exchange';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import type { StaffPurchase, OfPurchase } from './data';
+import { type Money } from '../../../texts/formatter';
+import { type Ask } from '../../../forms/define-form';
+import { readText } from '../../../forms/form-text';
+import { question } from '../../../forms/questions';
+import { isZero, priced, subtract, sum, withoutSign } from '../../../parts/money/amounts';
+import { CostInputs } from '../cost-inputs';
 
 /** The fields of the supplier's invoice, or of a credit note for an earlier one. */
 export function NewInvoice({ purchase }: OfPurchase) {
-  const { currency: ownCurrency, award, offers, confirmation } = purchase;
+  const { currency: ownCurrency, award, offers, uninvoiced } = purchase;
   const { t, address } = useVisit();
   // An invoice is usually in the currency of the offer.
   const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
   const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : quoted;
-  const earlier = validInvoices(purchase)
+  const agreed = currency === ownCurrency ? uninvoiced : [];
+const earlier = validInvoices(purchase)
     .filter(({ creditsId }) => !creditsId)
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
     <>
       <SellerWarning missing={purchase.missingSellerDetails} book={purchase.book?.id} />
-      <Hidden
-        values={{
-          supplierId: award?.supplier?.id,
-          'lines.0.kind': 'GOODS',
-          'lines.1.kind': 'FREIGHT',
-          'lines.2.kind': 'OTHER',
-        }}
-      />
+      <Hidden values={{ supplierId: award?.supplier?.id }} />
+      <AgreedTotal of={sum(agreed.map(({ amount }) => amount))} />
       {quoted !== ownCurrency && <Currencies all={[quoted, ownCurrency]} named={currency} />}
       <Input name="number" label={t('common.invoiceNumber')} />
       <Input name="invoicedAt" day="start" />
       <FieldGroup label={t('purchase.fields.amounts')}>
-        <Input
-          name="lines.0.amount"
-          label={t('purchase.fields.goods', { currency })}
-          currency={currency}
-          required={earlier.length === 0}
-          expected={earlier.length === 0 && currency === ownCurrency ? confirmation?.landedCost : null}
-        />
-        <Input name="lines.1.amount" label={t('purchase.fields.freight', { currency })} currency={currency} />
-        <Input name="lines.2.amount" label={t('tender.bid.otherCharges', { currency })} currency={currency} />
+        <CostInputs list="lines" kinds={['GOODS', 'FREIGHT', 'OTHER']} costs={agreed} currency={currency} />
       </FieldGroup>
       {earlier.length > 0 && (
         <Input
@@ -54,17 +48,25 @@ export function NewInvoice({ purchase }: OfPurchase) {
 /** The invoices that were not taken back. */
 export const validInvoices = ({ invoices }: StaffPurchase) => (invoices ?? []).filter(({ voided }) => !voided);
 
-/** The fields that take back an invoice that was recorded wrongly. */
-export function WrongInvoice({ purchase }: OfPurchase) {
-  const { t, format } = useVisit();
-  const invoices = validInvoices(purchase).map(({ id, number, total }) => ({
-    id,
-    name: `${number}, ${format.exact(total)}`,
-  }));
-  return (
-    <>
-      <Input name="invoiceId" label={t('common.invoiceNumber')} options={invoices} />
-      <ReasonField />
-    </>
-  );
+/** Tells `askAboutTotal` what the lines should add up to. */
+export const AgreedTotal = ({ of }: { readonly of: Money | undefined }) => (
+  <Hidden values={{ 'agreed.amount': of?.amount, 'agreed.currency': of?.currency }} />
+);
+
+/** The sum of the typed lines without tax. Undefined while one of them is unclear. */
+export function readTotal(form: FormData, { format }: Visit, currency: string): Money | undefined {
+  const typed = [...form.keys()].filter((name) => /^lines\.\d+\.amount\.amount$/.test(name) && readText(form, name).trim());
+  const amounts = typed.map((name) => format.read(readText(form, name), { currency }));
+  const areClear = amounts.every((amount) => typeof amount === 'string');
+  return areClear ? sum(amounts.map((amount) => priced({ amount, currency }))) : undefined;
 }
+
+/** Members are billed as soon as an invoice is saved, so any difference from the agreed sum is asked about. */
+export const askAboutTotal: Ask = (form, visit) => {
+  const agreed = { amount: readText(form, 'agreed.amount'), currency: readText(form, 'agreed.currency') };
+  const typed = /^\d+(\.\d+)?$/.test(agreed.amount) && !readText(form, 'credits') && readTotal(form, visit, agreed.currency);
+  if (!typed || isZero(subtract(typed, agreed))) return [];
+  const amounts = { typed, agreed, difference: withoutSign(subtract(typed, agreed)) };
+  const values = mapValues(amounts, (amount) => visit.format.money(amount));
+  return [question('INVOICE_DIFFERS', `total=${typed.amount}`, values, 'lines.0.amount.amount')];
+};

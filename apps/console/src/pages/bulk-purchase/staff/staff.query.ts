@@ -39,6 +39,9 @@ export const staffDocument = graphql(
         currency
         demandClosesAt
         commitmentsCloseAt
+        deliveryAt
+        collection
+        thresholdMet
         item {
           name
           unit
@@ -73,8 +76,15 @@ export const staffDocument = graphql(
           }
         }
         baselines {
-          status
-          source
+ id
+ status
+ basis
+ source
+ quotedAt
+ correctsId
+ isAfterOffer
+ evidence { uri sha256 }
+
           schedule {
             from
             unitPrice {
@@ -84,9 +94,13 @@ export const staffDocument = graphql(
           }
         }
         offers {
-          id
-          expired
-          expiresAt
+ id
+ expired
+ expiresAt
+ receivedAt
+ exchange { rate source publishedAt }
+ pack { value unit }
+
           deliveryDays
           payment
           minimumOrder {
@@ -104,10 +118,8 @@ export const staffDocument = graphql(
             id
             name
           }
-          evidence {
-            path
-          }
-          paper {
+          evidence { path uri sha256 }
+ paper {
             path
           }
           tiers {
@@ -220,23 +232,23 @@ export const staffDocument = graphql(
           }
         }
         deliveries {
-          id
-          recordedAt
+ id
+ recordedAt
+ reference
+ recordedBy { id }
+
           quantity {
             value
             unit
           }
-          inspection {
-            accepted {
-              value
-              unit
-            }
-          }
+          inspection { accepted { value unit } rejected { value unit } rejectionReason remark }
         }
-        invoices {
-          id
-          number
-          voided
+        uninvoiced { kind amount { amount currency } }
+ invoices {
+ id
+ number
+ voided
+
           creditsId
           awaitsApproval
           allocationId

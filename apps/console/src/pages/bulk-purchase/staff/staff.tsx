@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { LinkButton, MoreActions, Notice } from '../../../components';
+import { LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
@@ -17,11 +17,12 @@ import { Offers } from './offers';
 import { Order } from './order';
 import { loadOutcome } from '../outcome.query';
 import { PurchaseRecord } from './record';
-import { comparesOffers, isOver, membersCanAnswer, PurchaseStages } from '../stage';
+import { comparesOffers, isOver, membersCanAnswer, PurchaseStages, ExpectedDelivery } from '../stage';
 import { loadStaffData, waitingAnswers, type OfPurchase, isHandOutWaiting } from './data';
 import { Steps } from './steps';
 import { termsToNote } from '../terms-to-note';
 import { withHeader } from '../../../parts/page-content';
+import { MoveDates } from '../mending/terms';
 
 /** A purchase for officers: where it stands, the next step, and whom to call. */
 export async function staffPurchase(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
@@ -41,7 +42,9 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
     },
     <>
       <PurchaseStages of={purchase} />
-      <Ended purchase={purchase} />
+      <ExpectedDelivery purchase={purchase} />
+<MoveDates purchase={purchase} />
+<Ended purchase={purchase} />
       <HeldBack purchase={purchase} />
       {unconfirmed > 0 && <Notice tone="wait">{t('purchase.onPaper.waiting', { count: unconfirmed })}</Notice>}
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>}
@@ -84,7 +87,7 @@ function Actions({ purchase }: OfPurchase) {
           {t('purchase.again.title')}
         </LinkButton>
       )}
-      <MoreActions of={purchase} />
+      {maySend(purchase, 'changeTerms') && <LinkButton href={to('terms')}>{t('purchase.editTerms.title')}</LinkButton>}
     </>
   );
 }

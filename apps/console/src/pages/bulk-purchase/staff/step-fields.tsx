@@ -1,16 +1,14 @@
 // The fields of the forms by which officers move a purchase on.
 import Decimal from 'decimal.js';
-import { Checkbox, FieldGroup, Hidden, Input, Notice, ReasonField } from '../../../components';
+import { Checkbox, Hidden, Input, Notice, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
-import { Exchange } from '../../../parts/money/exchange';
 import { Invite } from '../tender/invite';
-import { NewInvoice, WrongInvoice } from './invoices';
+import { NewInvoice } from './invoices';
 import { offersByCost } from './offers';
-import { OfferFields } from '../offer-fields';
-import { Prices } from '../prices';
 import { waitingAnswers, type StaffData, type StaffPurchase } from './data';
 import type { FunctionComponent } from 'preact';
 import type { TitledStep } from '../../../parts/tasks/next-steps';
+import { BaselineFields, DeliveryFields, InspectionFields, RecordedOfferFields } from './figure-fields';
 
 export const uninspectedDelivery = ({ deliveries }: StaffPurchase) => deliveries?.find(({ inspection }) => !inspection);
 
@@ -48,35 +46,8 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
     );
   },
   registerSupplier: () => <Input name="name" label={useVisit().t('common.supplier')} />,
-  declareBaseline: ({ purchase: { currency, item } }) => {
-    const { t, format } = useVisit();
-    return (
-      <>
-        {/* What a member would pay if it bought alone. */}
-        <Hidden values={{ basis: 'STANDALONE' }} />
-        <Prices name="schedule" rows={3} currency={currency} unit={item.unit} />
-        <Input name="source" label={t('purchase.fields.priceSource')} />
-        <Input name="quotedAt" day="start" label={t('purchase.fields.quotedOn')} value={format.now} />
-        <Input name="evidence" />
-      </>
-    );
-  },
-  recordOffer: ({ purchase: { currency: ownCurrency, item, previous, baselines }, suppliers }) => {
-    const { address } = useVisit();
-    const currency = address.searchParams.get('currency') ?? ownCurrency;
-    return (
-      <>
-        <Input name="supplierId" options={suppliers} value={previous?.supplier?.id} />
-        <Exchange of={ownCurrency} named={currency} />
-        <OfferFields
-          currency={currency}
-          unit={item.unit}
-          expectedPrice={currency === ownCurrency ? baselines?.at(-1)?.schedule?.[0]?.unitPrice : null}
-        />
-        <Input name="evidence" />
-      </>
-    );
-  },
+  declareBaseline: BaselineFields,
+  recordOffer: RecordedOfferFields,
   awardDirectly: ({ purchase }) => {
     const { t, format } = useVisit();
     const validOffers = offersByCost(purchase).map(({ offerId, supplier, total }) => ({
@@ -107,62 +78,9 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
     );
   },
   withdrawInvitation: ReasonField,
-  recordDelivery: ({ purchase: { item, confirmation, deliveries } }) => {
-    const { t } = useVisit();
-    const missingQuantity = (deliveries ?? []).reduce(
-      (rest, { quantity, inspection }) => rest.minus((inspection?.accepted ?? quantity).value),
-      new Decimal(confirmation?.quantity?.value ?? 0),
-    );
-    return (
-      <>
-        <Input
-          name="quantity"
-          label={t('purchase.fields.delivered', { unit: item.unit })}
-          unit={item.unit}
-          value={missingQuantity.gt(0) ? missingQuantity.toFixed() : undefined}
-        />
-        <Input name="reference" label={t('purchase.fields.deliveryNote')} />
-        <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />
-        <Input name="collection" label={t('purchase.collection.label')} />
-        <Input name="evidence" />
-      </>
-    );
-  },
-  inspectDelivery: ({ purchase }) => {
-    const { t } = useVisit();
-    const { unit } = purchase.item;
-    const delivery = uninspectedDelivery(purchase);
-    return (
-      <>
-        <Hidden values={{ deliveryId: delivery?.id }} />
-        <FieldGroup label={t('common.quantity')}>
-          <Input
-            name="accepted"
-            label={t('purchase.fields.accepted', { unit })}
-            unit={unit}
-            value={delivery?.quantity}
-          />
-          <Input name="rejected" label={t('purchase.fields.rejected', { unit })} unit={unit} value="0" />
-        </FieldGroup>
-        <Input
-          name="rejectionReason"
-          label={t('purchase.fields.rejectionReason')}
-          options={{
-            '': '',
-            ...t.labels('purchase.rejectionReasons', [
-              'DAMAGED',
-              'WRONG_SPECIFICATION',
-              'QUALITY',
-              'SHORT_WEIGHT',
-              'OTHER',
-            ]),
-          }}
-        />
-      </>
-    );
-  },
+  recordDelivery: DeliveryFields,
+  inspectDelivery: ({ purchase }) => <InspectionFields purchase={purchase} delivery={uninspectedDelivery(purchase)} />,
   recordInvoice: NewInvoice,
-  voidInvoice: WrongInvoice,
   absorbExcessCost: ({ purchase }) => {
     const { t, format } = useVisit();
     const amounts = amountsAboveReserve(purchase);

@@ -33,10 +33,9 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
   ],
   COMMITTING: ['confirmPurchase', 'leaveOutUnpaid', 'inviteEnterprises', 'withdrawAward'],
   // Some suppliers want their money before they deliver. They can be paid once their invoice is recorded.
-  ORDERED: ['recordDelivery', 'recordInvoice', 'voidInvoice'],
-  DELIVERING: ['inspectDelivery', 'recordDelivery', 'declareDeliveryComplete', 'recordInvoice', 'voidInvoice'],
-  SETTLING: ['recordInvoice', 'recordDelivery', 'absorbExcessCost', 'voidInvoice'],
-  CLOSED: ['voidInvoice'],
+  ORDERED: ['recordDelivery', 'recordInvoice'],
+  DELIVERING: ['inspectDelivery', 'recordDelivery', 'declareDeliveryComplete', 'recordInvoice'],
+  SETTLING: ['recordInvoice', 'recordDelivery', 'absorbExcessCost'],
 };
 
 /** What only some purchases need, or what also happens by itself. It is never the next step. */
@@ -45,7 +44,6 @@ const rareSteps: readonly Step[] = [
   'withdrawInvitation',
   'withdrawAward',
   'stateConflictOfInterest',
-  'voidInvoice',
   'cancelBulkPurchase',
 ];
 
@@ -79,7 +77,8 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
 function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   const { purchase } = data;
   if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
-  if (step === 'voidInvoice' && validInvoices(purchase).length === 0) return false;
+  // A second price alone would be a correction, which stands beside the first.
+ if (step === 'declareBaseline' && purchase.baselines.some(({ basis }) => basis === 'STANDALONE')) return false;
   // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.
   if (step === 'registerSupplier') return isCoordinator(visit);
   if ((step === 'recordOffer' || step === 'inviteSuppliers') && data.suppliers.length === 0) return false;

@@ -9,6 +9,7 @@ import { PlaceOrder } from './place-order';
 import { loadAnswers, loadRound, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
 import { nameColumn } from '../../../parts/members/member-column';
+import { CorrectLink } from './correct-link';
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
@@ -89,6 +90,11 @@ export const basketsPage: RoundPage = async (visit, round) => {
           total: true,
           place: 'brief',
         },
+correct: maySend(round, 'recordRoundHandOut') && {
+ label: t('mend.correct'),
+ cell: ({ enterprise }) => enterprise && <CorrectLink href={visit.linkTo('rounds', round.id, 'members', enterprise.id)} name={visit.format.name(enterprise)} />,
+ place: 'end',
+},
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />,

@@ -3,10 +3,12 @@ import { maySend } from '../../../api/mutations';
 import { Card, Facts, Form, FormWithReason, LinkButton, Notice, Row, Stack, Table } from '../../../components';
 import { keepsBooks, useMemberVisit } from '../../../visit';
 import { isViewersStep, tabPage, type RoundPage } from './head';
-import type { StaffProps } from './query';
+import { type StaffProps, type StaffRound } from './query';
 import { SellerWarning } from '../../../parts/money/seller-warning';
 import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
+import { nameColumn } from '../../../parts/members/member-column';
+import { CorrectLink } from './correct-link';
 
 export function BillingCard({ round }: StaffProps) {
   const visit = useMemberVisit();
@@ -24,7 +26,8 @@ export function BillingCard({ round }: StaffProps) {
       title={t(billing.isBilled ? 'round.figures.billed' : 'step.billRound.title')}
       note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}
     >
-      <Facts
+      <Differences round={round} />
+<Facts
         of={describeSums(visit, billing, ['goods', 'freight', 'other', 'fee', 'tax'])}
         total={[t('round.sum.total'), billing.total]}
       />
@@ -57,7 +60,31 @@ export function BillingCard({ round }: StaffProps) {
   );
 }
 
+/** What billing again changes for each member. */
+function Differences({ round: { billDifferences } }: StaffProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  if (billDifferences.length === 0) return null;
+  return (
+    <Table
+      id="differences"
+      name={t('round.bill.again')}
+      rows={billDifferences}
+      isBare
+      columns={{
+        member: { ...nameColumn(visit), note: ({ articles }) => format.list(articles) },
+        before: { label: t('round.bill.before'), value: 'before', place: 'brief' },
+        after: { label: t('purchase.correct.after'), value: 'after', place: 'brief' },
+        difference: { label: t('purchase.correct.difference'), value: 'difference', total: true, place: 'key' },
+      }}
+    />
+  );
+}
+
 const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
+
+/** Only those who record invoices find the command among their actions, even while it is refused. */
+const isTreasurer = ({ viewerActions }: StaffRound): boolean => viewerActions.some(({ command }) => command === 'recordRoundInvoice');
 
 function SupplierInvoices({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
@@ -67,7 +94,8 @@ function SupplierInvoices({ round }: StaffProps) {
   // Only the latest paper of an invoice can be voided.
   const voidable = [...new Map(valid.map((one) => [one.creditsId ?? one.id, one])).values()];
   const mayRecord = maySend(round, 'recordRoundInvoice') || isViewersStep(round, 'recordRoundInvoice');
-  const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
+  const mayCorrect = maySend(round, 'voidRoundInvoice') && isTreasurer(round);
+const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
     `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (
     <Card
@@ -83,7 +111,7 @@ function SupplierInvoices({ round }: StaffProps) {
           {maySend(round, 'voidRoundInvoice') &&
             voidable.map((one) => (
               <FormWithReason
-                title={t('round.invoice.void', { name: nameOf(one) })}
+                title={`${t('mend.withdraw')}: ${nameOf(one)}`}
                 mutation="voidRoundInvoice"
                 values={{ invoiceId: one.id }}
               />
@@ -111,7 +139,12 @@ function SupplierInvoices({ round }: StaffProps) {
           },
           day: { label: t('common.date'), day: 'invoicedAt', place: 'brief' },
           total: { label: t('round.sum.total'), value: 'total', place: 'key' },
-          credit: mayRecord && {
+          correct: mayCorrect && {
+ label: t('mend.correct'),
+ cell: (paper) => voidable.includes(paper) && <CorrectLink href={linkTo('rounds', id, 'correct', paper.id)} name={nameOf(paper)} />,
+ place: 'end',
+},
+credit: mayRecord && {
             label: t('invoices.kind.CREDIT_NOTE'),
             cell: (one) =>
               one.status === 'OWED' &&

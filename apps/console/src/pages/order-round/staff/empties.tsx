@@ -1,14 +1,17 @@
 // The empties that members returned, and the form that records them.
-import { graphql } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
 import { Card, Checkbox, Form, Hidden, Input, Table } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { unclear } from '../../../texts/typed';
-import { tabPage, type RoundPage } from './head';
-import { quantityColumn } from '../article-lines';
+import { tabPage, type RoundPage, subpage } from './head';
+import { quantityColumn, LineInput } from '../article-lines';
 import { nameColumn } from '../../../parts/members/member-column';
+import { type MemberVisit } from '../../../visit';
+import { CorrectLink } from './correct-link';
+import { type StaffRound } from './query';
 
 const document = graphql(`
   query RoundEmpties($id: ID!) {
@@ -39,11 +42,12 @@ export const refuseUnnoticedReplacement: Check = (form) => {
   return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
 };
 
-export const emptiesPage: RoundPage = async (visit, round) => {
-  const { t } = visit;
+export const emptiesPage: RoundPage = async (visit, round, memberId) => { const { t, format, linkTo } = visit;
   const { orderRound } = await visit.query(document, { id: round.id });
   if (!orderRound || !round.receivedAt) return undefined;
-  const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
+  const ofMember = orderRound.empties.filter(({ enterprise }) => enterprise?.id === memberId);
+if (memberId) return correctionPage(visit, round, ofMember);
+const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
   // Those who hand out goods also take empties back.
   const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
   return tabPage(
@@ -54,7 +58,7 @@ export const emptiesPage: RoundPage = async (visit, round) => {
         <Card title={t('invoices.line.EMPTIES')} note={t('round.empties.about')}>
           <Form mutation="recordRoundEmpties" values={{ roundId: round.id }} submit={t('round.empties.submit')}>
             <Input name="enterpriseId" options={members} blank="" required />
-            <Input name="lines.0.article" options={articles} required />
+            <Input name="lines.0.article" options={articles} blank="" required />
             <Input name="lines.0.quantity" size={6} required />
             <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
             {orderRound.empties.length > 0 && <Checkbox name="replaces">{t('round.empties.replaces')}</Checkbox>}
@@ -71,8 +75,37 @@ export const emptiesPage: RoundPage = async (visit, round) => {
           member: nameColumn(visit),
           article: { label: t('round.article'), value: (one) => one.article.name, place: 'brief' },
           quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
+correct: members !== false && {
+ label: t('mend.correct'),
+ cell: ({ enterprise, article }) => enterprise && <CorrectLink href={linkTo('rounds', round.id, 'empties', enterprise.id)} name={`${format.name(enterprise)}, ${article.name}`} />,
+ place: 'end',
+},
         }}
       />
     </>,
   );
 };
+
+type Returned = ResultField<typeof document, 'orderRound'>['empties'];
+
+/** Corrects what one member has returned. */
+function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returned) {
+  const { t, format, linkTo } = visit;
+  const member = returned[0]?.enterprise;
+  if (!member || !maySend(round, 'recordRoundHandOut')) return undefined;
+  const back = linkTo('rounds', round.id, 'empties');
+  const values = { roundId: round.id, enterpriseId: member.id };
+  return subpage(
+    visit,
+    round,
+    { title: `${t('round.empties.title')}: ${format.name(member)}`, note: t('round.empties.correct'), isNarrow: true },
+    <Card>
+      <Form mutation="recordRoundEmpties" values={values} submit={t('round.receipt.save')} then={back} cancel={back}>
+        {returned.map(({ article, quantity }, row) => (
+          <LineInput at={`lines.${row}`} code={article.code} label={article.name} value={quantity} expected={null} size={6} required />
+        ))}
+        <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
+      </Form>
+    </Card>,
+  );
+}

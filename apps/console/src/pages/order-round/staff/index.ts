@@ -13,6 +13,7 @@ import { purchaseOrderPage } from './purchase-order';
 import { loadRound } from './query';
 import { receiptPage } from './receipt';
 import type { RoundPage } from './head';
+import { invoiceCorrectionPage } from './invoice-correction';
 
 const parts: Record<string, RoundPage> = {
   baskets: basketsPage,
@@ -25,6 +26,7 @@ const parts: Record<string, RoundPage> = {
   leftovers: leftoversPage,
   empties: emptiesPage,
   invoice: invoicePage,
+ correct: invoiceCorrectionPage,
   billing: billingPage,
 };
 

@@ -12,8 +12,8 @@ import { useVisit, useMemberVisit } from '../../../visit';
 /** `kind` is INVOICE for an invoice of the round's supplier, and OTHER for one of somebody else. */
 type PaperProps = StaffProps & { readonly kind: 'INVOICE' | 'CREDIT_NOTE' | 'OTHER' };
 
-/** The total is typed from the paper, so that a difference from the order is noticed. */
-function DocumentFields({ round, kind }: PaperProps) {
+/** A total that is not the sum of the lines is refused, so a difference from the order is noticed. */
+function DocumentFields({ round, kind, total }: PaperProps & { readonly total?: { readonly amount: string } }) {
   const { t, format } = useVisit();
   const isCredit = kind === 'CREDIT_NOTE';
   const others = round.otherUninvoicedRounds.map(({ id, title, invoiceDraft }) => ({
@@ -31,7 +31,8 @@ function DocumentFields({ round, kind }: PaperProps) {
         currency={round.currency}
         label={t(isCredit ? 'round.credit.total' : 'round.invoice.total', { currency: round.currency })}
         hint={t('round.invoice.totalHint')}
-        expected={kind === 'INVOICE' ? round.invoiceDraft?.total : null}
+        value={total}
+expected={kind === 'INVOICE' ? round.invoiceDraft?.total : null}
         size={14}
       />
       <Input name="evidence" label={t('round.invoice.paper')} />
@@ -58,7 +59,7 @@ export function InvoiceForm({ round }: StaffProps) {
       footer={!billing?.isBilled && <a href={linkTo('rounds', id, 'billing')}>{t('round.invoice.later')}</a>}
     >
       <MutationForm mutation="recordRoundInvoice" values={{ roundId: id }} class="form">
-        <DocumentFields round={round} kind="INVOICE" />
+        <DocumentFields round={round} kind="INVOICE" total={invoiceDraft.total} />
         {mayBillAtOnce && <SellerWarning missing={round.missingSellerDetails} />}
         <Row>
           <button class="primary">{t('round.invoice.submit')}</button>

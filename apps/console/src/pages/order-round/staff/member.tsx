@@ -39,12 +39,12 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
         submit={t('round.handOut.submit')}
         then={linkTo('rounds', round.id, 'baskets')}
       >
-        {lines.map(({ article: { code, name, unit }, taken }, row) => (
+        {lines.map(({ article: { code, name, unit }, planned, taken }, row) => (
           <LineInput
             at={`members.0.lines.${row}`}
             code={code}
             label={`${name} (${unit})`}
-            value={taken ?? '0'}
+            value={taken ?? '0'} expected={planned}
             unit={unit}
             required
           />

@@ -24,6 +24,7 @@ import { PlaceOrder } from './place-order';
 import type { OrderLine, StaffProps } from './query';
 import { ReceiptForm } from './receipt';
 import { articleColumn, quantityColumn } from '../article-lines';
+import { CorrectLink } from './correct-link';
 
 function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: OrderLine }) {
   const { t, format } = useVisit();
@@ -41,7 +42,8 @@ function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: 
   );
 }
 
-function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffProps) {
+function Articles({ round }: StaffProps) {
+ const { id, order, receivedAt, orderedAt, reference } = round;
   const visit = useMemberVisit();
   const { t } = visit;
   if (!order) return null;
@@ -62,6 +64,11 @@ function Articles({ round: { order, receivedAt, orderedAt, reference } }: StaffP
         received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
         taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
         amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
+correct: receivedAt !== null && maySend(round, 'recordRoundReceipt') && {
+ label: t('mend.correct'),
+ cell: ({ article }) => <CorrectLink href={visit.linkTo('rounds', id, 'receipt')} name={article.name} />,
+ place: 'end',
+},
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />
@@ -109,7 +116,7 @@ function ChangeRound({ round }: StaffProps) {
       )}
       {mayMove && (
         <FoldedForm
-          title={t(isOpen ? 'round.edit.deadline' : 'round.edit.reopen')}
+          title={`${t('mend.moveDate')}: ${t(isOpen ? 'round.edit.deadline' : 'round.edit.reopen')}`}
           mutation="changeRoundDeadline"
           values={{ ...values, closes: 'later' }}
           submit={t('round.edit.saveDeadline')}
@@ -119,7 +126,7 @@ function ChangeRound({ round }: StaffProps) {
       )}
       {mayChangeCollection && (
         <FoldedForm
-          title={t('round.edit.collection')}
+          title={`${t('mend.moveDate')}: ${t('round.edit.collection')}`}
           mutation="changeRoundCollection"
           values={values}
           submit={t('round.edit.saveCollection')}
@@ -127,7 +134,7 @@ function ChangeRound({ round }: StaffProps) {
           <CollectionFields of={round} />
         </FoldedForm>
       )}
-      {mayCancel && <FormWithReason title={t('round.edit.cancel')} mutation="cancelOrderRound" values={values} />}
+      {mayCancel && <FormWithReason title={t('mend.callOff')} mutation="cancelOrderRound" values={values} />}
     </Card>
   );
 }

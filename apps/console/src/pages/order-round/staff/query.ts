@@ -136,6 +136,7 @@ const document = graphql(
         results {
           ...ActionSavingFields
         }
+ billDifferences { articles enterprise { id name } before { amount currency } after { amount currency } difference { amount currency } }
         billing {
           isBilled
           goods {

@@ -21,7 +21,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
       code={line.article.code}
       label={`${t('round.received')}: ${line.article.name}`}
       value={line.received ?? line.quantity}
-      expected={isPositive(line.quantity) ? line.quantity : line.received}
+      expected={isPositive(line.quantity) ? line.quantity : null}
       unit={line.article.unit}
       isLabelHidden
       size={5}

@@ -24,8 +24,9 @@ function followingDueDate({ terms }: Purchase, closesAt: Instant | undefined): I
 function findMoved(purchase: Purchase, dates: Dates) {
   const ifOther = (date: Instant | undefined, present: Instant | undefined) => (date === present ? undefined : date);
   const commitmentsCloseAt = ifOther(dates.commitmentsCloseAt, purchase.terms.commitmentsCloseAt);
-  return ifSet({
-    demandClosesAt: ifOther(dates.demandClosesAt, purchase.terms.demandClosesAt),
+  // Demand that was closed early opens again, also until the same day.
+ const opensAgain = purchase.demandClosed && !isDemandFixed(purchase);
+ return ifSet({ demandClosesAt: opensAgain ? dates.demandClosesAt : ifOther(dates.demandClosesAt, purchase.terms.demandClosesAt),
     commitmentsCloseAt,
     prepaymentDueAt: followingDueDate(purchase, commitmentsCloseAt),
     deliveryAt: ifOther(dates.deliveryAt, purchase.deliveryAt),

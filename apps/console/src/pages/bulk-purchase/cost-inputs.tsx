@@ -1,0 +1,48 @@
+import { Hidden, Input } from '../../components';
+import { withoutSign } from '../../parts/money/amounts';
+import { useVisit, type Visit } from '../../visit';
+
+type CostKind = 'GOODS' | 'FREIGHT' | 'DUTY' | 'INSURANCE' | 'FEE' | 'OTHER';
+
+export interface Cost {
+  readonly kind: CostKind;
+  readonly amount?: { readonly amount: string; readonly currency: string };
+  readonly description?: string | null;
+  readonly taxRate?: string | null;
+}
+
+interface CostInputsProps {
+  /** The list in the mutation's input. */
+  readonly list: 'charges' | 'lines';
+  /** The kinds that always have a field. */
+  readonly kinds: readonly CostKind[];
+  /** The costs to begin with. */
+  readonly costs?: readonly Cost[] | undefined;
+  readonly currency: string;
+}
+
+function labelOf({ t }: Visit, kind: CostKind, currency: string): string {
+  if (kind === 'GOODS') return t('purchase.fields.goods', { currency });
+  if (kind === 'FREIGHT') return t('purchase.fields.freight', { currency });
+  return kind === 'OTHER' ? t('tender.bid.otherCharges', { currency }) : `${t(`saving.costKinds.${kind}`)} (${currency})`;
+}
+
+/** The charges of an offer or the lines of an invoice. A line keeps its description and its rate of tax. */
+export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProps) {
+  const visit = useVisit();
+  const usual = kinds.map((kind): Cost => costs.find((cost) => cost.kind === kind) ?? { kind });
+  const rows = [...usual, ...costs.filter((cost) => !usual.includes(cost))];
+  return rows.map(({ kind, amount, description, taxRate }, row) => (
+    <>
+      <Hidden values={{ [`${list}.${row}.kind`]: kind, [`${list}.${row}.description`]: description ?? undefined }} />
+      <Input
+        name={`${list}.${row}.amount`}
+        label={labelOf(visit, kind, currency)}
+        currency={currency}
+        value={amount && withoutSign(amount)}
+        expected={null}
+      />
+      {taxRate && <Input name={`${list}.${row}.taxRate`} label={visit.t('round.sum.tax')} value={taxRate} isShare size={4} />}
+    </>
+  ));
+}

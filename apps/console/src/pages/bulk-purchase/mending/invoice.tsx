@@ -1,0 +1,94 @@
+// The page that corrects a supplier's invoice or credit note.
+import { graphql, type ResultOf } from '../../../api/graphql';
+import { Facts, FieldGroup, Hidden, Input, Row } from '../../../components';
+import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
+import { KeepingTyped } from '../../../parts/lists/list-preview';
+import { UpdateButton } from '../../../parts/lists/fields';
+import { isZero, subtract, sum, withoutSign } from '../../../parts/money/amounts';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { CostInputs } from '../cost-inputs';
+import type { StaffPurchase } from '../staff/data';
+import { AgreedTotal, readTotal, validInvoices } from '../staff/invoices';
+import { mendingPage } from './form-page';
+import { mayCorrectInvoice } from './links';
+
+const document = graphql(`
+  query InvoiceToCorrect($id: ID!, $invoiceId: ID) {
+    bulkPurchase(id: $id) {
+      uninvoiced(without: $invoiceId) { amount { amount currency } }
+      invoices {
+        id
+        number
+        creditsId
+        invoicedAt
+        supplier { id }
+        evidence { uri sha256 }
+        
+        lines { kind description taxRate amount { amount currency } }
+      }
+    }
+  }
+`);
+type Found = NonNullable<ResultOf<typeof document>['bulkPurchase']>;
+type Invoice = NonNullable<Found['invoices']>[number];
+
+export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase, corrects: string) {
+  const { t } = visit;
+  const listed = validInvoices(purchase).find(({ id }) => id === corrects);
+  if (!listed || !mayCorrectInvoice(purchase, listed)) return undefined;
+  const { bulkPurchase: found } = await visit.query(document, { id: purchase.id, invoiceId: corrects });
+  const invoice = found?.invoices?.find(({ id }) => id === corrects);
+  if (!found || !invoice) return undefined;
+  const isAgreed = !invoice.creditsId && invoice.supplier?.id === purchase.award?.supplier?.id;
+  const words = {
+    title: t('purchase.correct.invoice.title', { name: invoice.number }),
+    note: t(listed.allocationId ? 'purchase.correct.invoice.billed' : 'purchase.correct.invoice.unbilled'),
+  };
+  return mendingPage(
+    visit,
+    purchase,
+    { ...words, mutation: 'recordInvoice', values: { corrects }, done: t('purchase.correct.done') },
+    <KeepingTyped>
+      <InvoiceFields invoice={invoice} agreed={isAgreed ? found.uninvoiced : []} currency={purchase.currency} />
+    </KeepingTyped>,
+  );
+}
+
+interface InvoiceFieldsProps {
+  readonly invoice: Invoice;
+  readonly agreed: Found['uninvoiced'];
+  readonly currency: string;
+}
+
+/** The lines of an invoice in the offer's currency are kept at its rate, so they are corrected in that of the books. */
+function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const agreedTotal = sum(agreed.map(({ amount }) => amount));
+  const before = sum(invoice.lines.map(({ amount }) => withoutSign(amount)));
+  const after = visit.form && readTotal(visit.form, visit, currency);
+  const difference = before && after && subtract(after, before);
+  return (
+    <>
+      <Hidden values={{ supplierId: invoice.supplier?.id ?? 'association', credits: invoice.creditsId ?? undefined }} />
+      <AgreedTotal of={agreedTotal} />
+      <Input name="number" label={t('common.invoiceNumber')} value={invoice.number} />
+      <Input name="invoicedAt" day="start" value={invoice.invoicedAt} />
+      <FieldGroup label={t('purchase.fields.amounts')}>
+        <CostInputs list="lines" kinds={['GOODS', 'FREIGHT', 'OTHER']} costs={invoice.lines} currency={currency} />
+      </FieldGroup>
+      <PaperInput earlier={invoice.evidence} />
+      <Facts
+        of={[
+          [t('purchase.correct.agreed'), agreedTotal],
+          [t('purchase.correct.before'), before],
+          [t('purchase.correct.after'), after],
+        ]}
+        total={difference && !isZero(difference) ? [t('purchase.correct.difference'), difference] : undefined}
+      />
+      <Row>
+        <UpdateButton>{t('purchase.correct.showDifference')}</UpdateButton>
+      </Row>
+    </>
+  );
+}

@@ -1,0 +1,107 @@
+// Moves the dates of a purchase, and edits its other terms.
+import { mapKeys } from 'es-toolkit';
+import { graphql, type ResultOf } from '../../../api/graphql';
+import { maySend } from '../../../api/mutations';
+import { FoldedForm, Hidden, Input } from '../../../components';
+import { useVisit, type MemberVisit, type Visit } from '../../../visit';
+import { loadStaffData, type OfPurchase, type StaffPurchase } from '../staff/data';
+import { MinimumFields, TermsFields } from '../terms-fields';
+import { mendingPage } from './form-page';
+
+/** Whether bids, an award or orders build on the requests. */
+const isDemandFixed = ({ award, tender, committed }: StaffPurchase): boolean =>
+  award !== null || tender?.isSealed === true || Boolean(committed?.members);
+
+/** The dates that can move now: the deadlines until the order, and then the day of delivery. */
+export function MoveDates({ purchase }: OfPurchase) {
+  const { t } = useVisit();
+  const { id, confirmation, deliveryAt } = purchase;
+  if (!maySend(purchase, 'movePurchaseDates')) return null;
+  return (
+    <FoldedForm title={t('mend.moveDate')} submit={t('mend.moveDate')} look="plain" mutation="movePurchaseDates" values={{ purchaseId: id }}>
+      <small>{t(confirmation ? 'purchase.dates.deliveryHelp' : 'purchase.dates.help')}</small>
+      {confirmation ? (
+        <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={deliveryAt} required />
+      ) : (
+        <Deadlines purchase={purchase} />
+      )}
+    </FoldedForm>
+  );
+}
+
+function Deadlines({ purchase }: OfPurchase) {
+  const { t } = useVisit();
+  const { phase, demandClosesAt, commitmentsCloseAt } = purchase;
+  const demand = phase === 'DRAFT' || phase === 'OPEN' ? { value: demandClosesAt } : { hint: t('purchase.dates.opensAgain') };
+  return (
+    <>
+      {!isDemandFixed(purchase) && <Input name="demandClosesAt" day="end" label={t('purchase.open.demandUntil')} {...demand} />}
+      <Input name="commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} value={commitmentsCloseAt} />
+    </>
+  );
+}
+
+const document = graphql(`
+  query TermsToEdit($id: ID!) {
+    bulkPurchase(id: $id) {
+      terms {
+        minimumQuantity { value unit }
+        minimumMembers
+        packSize
+        demandClosesAt
+        commitmentsCloseAt
+        confirmationDays
+        deliveryTolerance
+        shortageRule
+        surplusRule
+        buyerOfRecord
+        prepayment { share dueAt waivedForGoodRecord }
+        allocation { GOODS FREIGHT DUTY INSURANCE FEE OTHER }
+      }
+    }
+  }
+`);
+type Terms = NonNullable<ResultOf<typeof document>['bulkPurchase']>['terms'];
+
+const asFields = (values: Readonly<Record<string, string | number | undefined>>, path = 'terms') =>
+  mapKeys(values, (_value, name) => `${path}.${name}`);
+
+/** The terms that no form asks for. */
+function presetFields({ format }: Visit, terms: Terms) {
+  const { shortageRule, surplusRule, buyerOfRecord, confirmationDays, deliveryTolerance, allocation } = terms;
+  const rules = { shortageRule, surplusRule, buyerOfRecord, confirmationDays };
+  return {
+    ...asFields({ ...rules, deliveryTolerance: format.typed(deliveryTolerance) }),
+    ...asFields({ ...allocation }, 'terms.allocation'),
+  };
+}
+
+/** The terms that can't change any more once others build on them. */
+const fixedFields = ({ format }: Visit, { demandClosesAt, commitmentsCloseAt, packSize, prepayment }: Terms) =>
+  asFields({
+    demandClosesAt,
+    commitmentsCloseAt,
+    packSize: packSize === null ? undefined : format.typed(packSize),
+    'prepayment.share': prepayment ? format.typed(prepayment.share) : undefined,
+    'prepayment.dueAt': prepayment?.dueAt,
+    'prepayment.waivedForGoodRecord': prepayment?.waivedForGoodRecord?.toString(),
+  });
+
+export async function editTerms(visit: MemberVisit, id: string) {
+  const { t } = visit;
+  const purchase = (await loadStaffData(visit, id))?.purchase;
+  const terms = (await visit.query(document, { id })).bulkPurchase?.terms;
+  if (!purchase || !terms || !maySend(purchase, 'changeTerms')) return undefined;
+  const isFixed = isDemandFixed(purchase);
+  const note = t(isFixed ? 'purchase.editTerms.onlyMinimum' : 'purchase.editTerms.effect');
+  const fixed = isFixed && fixedFields(visit, terms);
+  return mendingPage(
+    visit,
+    purchase,
+    { title: t('purchase.editTerms.title'), note, mutation: 'changeTerms', submit: t('common.save') },
+    <>
+      <Hidden values={{ termsVersion: purchase.termsVersion, ...presetFields(visit, terms), ...fixed }} />
+      {isFixed ? <MinimumFields terms={terms} /> : <TermsFields terms={terms} />}
+    </>,
+  );
+}

@@ -1,0 +1,43 @@
+// The pages that withdraw a delivery, an inspection or an invoice of a purchase.
+import { Hidden, ReasonField } from '../../../components';
+import type { PageContent } from '../../../frame';
+import type { MemberVisit } from '../../../visit';
+import { loadStaffData, type StaffPurchase } from '../staff/data';
+import { validInvoices } from '../staff/invoices';
+import { mendingPage } from './form-page';
+import { mayWithdrawDelivery, mayWithdrawInspection, mayWithdrawInvoice } from './links';
+
+export async function withdrawRecord(visit: MemberVisit, id: string, recordId = ''): Promise<PageContent | undefined> {
+  const purchase = (await loadStaffData(visit, id))?.purchase;
+  return purchase && (withdrawDelivery(visit, purchase, recordId) ?? withdrawInvoice(visit, purchase, recordId));
+}
+
+const wordsFor = ({ t }: MemberVisit, record: 'delivery' | 'inspection' | 'invoice', name: string) => ({
+  title: t(`purchase.withdraw.${record}.title`, { name }),
+  note: t(`purchase.withdraw.${record}.effect`),
+  submit: t('mend.withdraw'),
+});
+
+function withdrawDelivery(visit: MemberVisit, purchase: StaffPurchase, corrects: string) {
+  const delivery = purchase.deliveries?.find(({ id }) => id === corrects);
+  if (!delivery || !mayWithdrawDelivery(purchase, delivery)) return undefined;
+  const words = wordsFor(visit, 'delivery', visit.format.quantity(delivery.quantity));
+  const form = { mutation: 'recordDelivery', values: { corrects }, done: visit.t('purchase.withdraw.delivery.done') } as const;
+  const nothing = <Hidden values={{ 'quantity.value': '0', 'quantity.unit': purchase.item.unit }} />;
+  return mendingPage(visit, purchase, { ...words, ...form }, nothing);
+}
+
+function withdrawInvoice(visit: MemberVisit, purchase: StaffPurchase, invoiceId: string) {
+  const invoice = validInvoices(purchase).find(({ id }) => id === invoiceId);
+  if (!invoice || !mayWithdrawInvoice(purchase, invoice)) return undefined;
+  const words = wordsFor(visit, 'invoice', `${invoice.number}, ${visit.format.money(invoice.total)}`);
+  return mendingPage(visit, purchase, { ...words, mutation: 'voidInvoice', values: { invoiceId } }, <ReasonField />);
+}
+
+export async function withdrawInspection(visit: MemberVisit, id: string, deliveryId = '') {
+  const purchase = (await loadStaffData(visit, id))?.purchase;
+  const delivery = purchase?.deliveries?.find((recorded) => recorded.id === deliveryId);
+  if (!purchase || !delivery || !mayWithdrawInspection(purchase, delivery)) return undefined;
+  const words = wordsFor(visit, 'inspection', visit.format.quantity(delivery.quantity));
+  return mendingPage(visit, purchase, { ...words, mutation: 'withdrawInspection', values: { deliveryId } }, <ReasonField />);
+}

@@ -1,0 +1,90 @@
+// The fields with which baselines, offers, deliveries and inspections are recorded, and corrected.
+import { Decimal } from '@jointly/kernel';
+import { FieldGroup, Hidden, Input } from '../../../components';
+import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
+import { Exchange } from '../../../parts/money/exchange';
+import { useVisit } from '../../../visit';
+import { OfferFields } from '../offer-fields';
+import { Prices } from '../prices';
+import type { Baseline, Delivery, Offer, OfPurchase, StaffData } from './data';
+
+export function BaselineFields({ purchase: { currency, item }, baseline }: OfPurchase & { readonly baseline?: Baseline }) {
+  const { t, format } = useVisit();
+  return (
+    <>
+      {/* By default, what a member would pay if it bought alone. */}
+      <Hidden values={{ basis: baseline?.basis ?? 'STANDALONE' }} />
+      <Prices name="schedule" rows={3} currency={currency} unit={item.unit} tiers={baseline?.schedule} />
+      <Input name="source" label={t('purchase.fields.priceSource')} value={baseline?.source} />
+      <Input name="quotedAt" day="start" label={t('purchase.fields.quotedOn')} value={baseline?.quotedAt ?? format.now} />
+      <PaperInput earlier={baseline?.evidence} />
+    </>
+  );
+}
+
+export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & { readonly offer?: Offer }) {
+  const { currency: ownCurrency, item, previous, baselines } = purchase;
+  const currency = useVisit().address.searchParams.get('currency') ?? offer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
+  const supplier = offer?.supplier;
+  // The list has only the first suppliers, or those that were searched for.
+  const options = supplier && !suppliers.some(({ id }) => id === supplier.id) ? [supplier, ...suppliers] : suppliers;
+  return (
+    <>
+      <Input name="supplierId" options={options} value={(supplier ?? previous?.supplier)?.id} blank="" required />
+      <Exchange of={ownCurrency} named={currency} stated={offer?.exchange} />
+      <OfferFields
+        currency={currency}
+        unit={item.unit}
+        expectedPrice={currency === ownCurrency ? baselines.at(-1)?.schedule?.[0]?.unitPrice : null}
+        offer={offer}
+      />
+      <PaperInput earlier={offer?.evidence} />
+    </>
+  );
+}
+
+/** The quantity is compared with what is missing of the order, without the delivery that is being corrected. */
+export function DeliveryFields({ purchase, delivery }: OfPurchase & { readonly delivery?: Delivery }) {
+  const { t, format } = useVisit();
+  const { item, confirmation, deliveries, collection } = purchase;
+  const missing = (deliveries ?? [])
+    .filter(({ id }) => id !== delivery?.id)
+    .reduce(
+      (rest, { quantity, inspection }) => rest.minus((inspection?.accepted ?? quantity).value),
+      new Decimal(confirmation?.quantity?.value ?? 0),
+    );
+  const expected = missing.gt(0) ? missing.toFixed() : null;
+  const timeHint = delivery ? t('purchase.correct.keepsTime', { time: format.dayAndTime(delivery.recordedAt) }) : t('common.arrivedAtHint');
+  return (
+    <>
+      <Input name="quantity" label={t('purchase.fields.delivered', { unit: item.unit })} unit={item.unit} value={delivery?.quantity ?? expected} expected={expected} />
+      <Input name="reference" label={t('purchase.fields.deliveryNote')} value={delivery?.reference} />
+      <Input name="occurredAt" label={t('common.arrivedAt')} hint={timeHint} />
+      <Input name="collection" label={t('purchase.collection.label')} value={delivery && collection} />
+      <Input name="evidence" />
+    </>
+  );
+}
+
+const rejectionReasons = ['DAMAGED', 'WRONG_SPECIFICATION', 'QUALITY', 'SHORT_WEIGHT', 'OTHER'] as const;
+
+export function InspectionFields({ purchase, delivery }: OfPurchase & { readonly delivery: Delivery | undefined }) {
+  const { t } = useVisit();
+  const { unit } = purchase.item;
+  const { accepted = delivery?.quantity, rejected = '0', rejectionReason, remark } = delivery?.inspection ?? {};
+  return (
+    <>
+      <Hidden values={{ deliveryId: delivery?.id, remark: remark ?? undefined }} />
+      <FieldGroup label={t('common.quantity')}>
+        <Input name="accepted" label={t('purchase.fields.accepted', { unit })} unit={unit} value={accepted} expected={delivery?.quantity} />
+        <Input name="rejected" label={t('purchase.fields.rejected', { unit })} unit={unit} value={rejected} expected={null} />
+      </FieldGroup>
+      <Input
+        name="rejectionReason"
+        label={t('purchase.fields.rejectionReason')}
+        options={{ '': '', ...t.labels('purchase.rejectionReasons', rejectionReasons) }}
+        value={rejectionReason}
+      />
+    </>
+  );
+}

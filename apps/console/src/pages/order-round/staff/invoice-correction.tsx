@@ -1,0 +1,88 @@
+// Corrects an invoice or a credit note of a round in one step.
+import { graphql, type ResultField } from '../../../api/graphql';
+import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
+import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
+import { KeepingTyped } from '../../../parts/lists/list-preview';
+import { withoutSign } from '../../../parts/money/amounts';
+import { useVisit } from '../../../visit';
+import { subpage, type RoundPage } from './head';
+import { ArticleLines, FreeLines } from './invoice-lines';
+import { draftDocument } from './invoice.query';
+
+const document = graphql(`
+  query RoundPapersToCorrect($id: ID!) {
+    orderRound(id: $id) {
+      invoices {
+        id
+        number
+        status
+        creditsId
+        invoicedAt
+        supplier { id }
+        evidence { uri sha256 }
+        total { amount currency }
+        freeLines { name taxRate borneBy amount { amount currency } }
+      }
+    }
+  }
+`);
+type Paper = NonNullable<ResultField<typeof document, 'orderRound'>['invoices']>[number];
+
+/** A credit note also lists the free lines of the papers before it. */
+function ownFreeLines(papers: readonly Paper[], { id, creditsId, freeLines }: Paper) {
+  const before = papers.findLast((paper) => paper.id !== id && (paper.creditsId ?? paper.id) === creditsId);
+  return freeLines.slice(before?.freeLines.length);
+}
+
+export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) => {
+  const { t, linkTo } = visit;
+  const { id, currency, billedAt } = round;
+  const papers = (await visit.query(document, { id })).orderRound?.invoices?.filter(({ status }) => status !== 'VOIDED');
+  const paper = papers?.find((standing) => standing.id === corrects);
+  const draft = paper && (await visit.query(draftDocument, { id, credits: paper.creditsId ?? paper.id })).orderRound?.invoiceDraft;
+  if (!papers || !paper || !draft) return undefined;
+  const values = { roundId: id, corrects, credits: paper.creditsId ?? undefined, supplierId: paper.supplier?.id };
+  const billing = linkTo('rounds', id, 'billing');
+  return subpage(
+    visit,
+    round,
+    { title: t('purchase.correct.invoice.title', { name: paper.number }), note: t(billedAt ? 'round.invoice.correctBilled' : 'purchase.correct.invoice.unbilled') },
+    <KeepingTyped>
+      <MutationForm mutation="recordRoundInvoice" values={values} then={billing} done={t('purchase.correct.done')}>
+        <Stack>
+          <Card title={t('round.articles')} isFlush>
+            <ArticleLines lines={draft.lines} isCorrection />
+          </Card>
+          <FreeLines currency={currency} lines={ownFreeLines(papers, paper)} />
+          <Card>
+            <div class="form">
+              <Input name="freight" currency={currency} label={t('round.invoice.freight')} value={draft.freight} expected={null} required />
+              <PaperFields paper={paper} />
+              <Row>
+                <button class="primary">{t('round.receipt.save')}</button>
+                {billedAt && (
+                  <FollowUpButton mutation="billRound" values={{ roundId: id }} then={billing}>
+                    {t('round.invoice.correctAndBill')}
+                  </FollowUpButton>
+                )}
+              </Row>
+            </div>
+          </Card>
+        </Stack>
+      </MutationForm>
+    </KeepingTyped>,
+  );
+};
+
+function PaperFields({ paper: { number, creditsId, total, invoicedAt, evidence } }: { readonly paper: Paper }) {
+  const { t } = useVisit();
+  const { currency } = total;
+  return (
+    <>
+      <Input name="number" label={t(creditsId ? 'round.credit.number' : 'common.invoiceNumber')} value={number} size={16} />
+      <Input name="total" currency={currency} label={t(creditsId ? 'round.credit.total' : 'round.invoice.total', { currency })} hint={t('round.invoice.totalHint')} value={withoutSign(total)} expected={null} size={14} />
+      <PaperInput earlier={evidence} label={t('round.invoice.paper')} />
+      <Input name="invoicedAt" day="start" label={t('common.date')} value={invoicedAt} />
+    </>
+  );
+}
