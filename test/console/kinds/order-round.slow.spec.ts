@@ -256,7 +256,7 @@ test('Order rounds in the pages', async () => {
   await step('a coordinator cancels a round and ends the agreement, and members read why', async () => {
     await open(coordinator, 'rounds');
     await send(coordinator, 'Open MILL-3');
-    await send(coordinator, 'Cancel the round', { Why: 'The mill is closed' });
+    await send(coordinator, 'Call off', { Why: 'The mill is closed' });
     await ama.goto(coordinator.url());
     expect(await text(ama)).toMatch(/This round was cancelled[^]*The mill is closed/);
     await open(coordinator, 'rounds/prices');

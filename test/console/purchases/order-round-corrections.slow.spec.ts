@@ -58,8 +58,22 @@ test('Corrections in the pages of an order round', async () => {
     expect(await textAt(treasurer, round)).toContain('it should be 360.00 ETB');
     await send(treasurer, 'Record invoice', { 'Invoice number': 'A-1', 'Total with tax': '360' });
     await treasurer.goto(`${round}/billing`);
-    await send(treasurer, 'Void Invoice A-1', { Why: 'Wrong paper' });
+    await send(treasurer, 'Withdraw: Invoice A-1', { Why: 'Wrong paper' });
     expect(await textAt(treasurer, round)).toContain('Record the supplier’s invoice');
+  });
+
+  await step('a treasurer corrects a billed invoice, and sees each member’s difference', async () => {
+    const prices = { 'Price: White flour': '90', 'Total with tax': '330' };
+    await treasurer.goto(`${round}/invoice`);
+    await send(treasurer, 'Record invoice', { 'Invoice number': 'A-1', ...prices });
+    await treasurer.getByRole('button', { name: /^Bill / }).click();
+    await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
+    expect(await treasurer.getByLabel('Price: White flour').inputValue()).toBe('90');
+    await send(treasurer, 'Save correction', { 'Price: White flour': '100', 'Total with tax': '360' });
+    expect(await treasurer.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(/White flour[^]*30\.00\s*$/);
+    await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
+    await send(treasurer, 'Save and bill the differences');
+    expect(await textAt(treasurer, `${round}/billing`)).not.toContain('Bill the differences');
   });
 
   await step('an approver declares an interest in the supplier, and another officer ends it', async () => {
@@ -80,7 +94,7 @@ test('Corrections in the pages of an order round', async () => {
       '/receipt',
       '/invoice',
       '/invoice/other',
-      '/invoice/x',
+      '/invoice/x', '/correct/x', '/empties/x',
       '/empties',
       '/billing',
       '/members/x',

@@ -31,7 +31,7 @@ test('A purchase of bags that members pay for before the order, in the console',
       'Last day for requests': '2026-01-20',
       'Last day for orders': '2026-02-10',
     };
-    await send(coordinator, 'Create purchase', {
+    await send(coordinator, 'Create purchase', { 'Unit, such as': 'kg',
       ...said,
       'Share of the cost': '50%',
       'Last day to pay': '2026-02-15',
@@ -110,7 +110,7 @@ test('A purchase of bags that members pay for before the order, in the console',
   });
 
   await step('refunds the prepayments after it is cancelled', async () => {
-    await send(coordinator, 'Cancel purchase', { Why: 'The supplier has none.' });
+    await send(coordinator, 'Call off the purchase', { Why: 'The supplier has none.' });
     const back = () => cashier.getByRole('row').filter({ hasText: 'Presser' }).allInnerTexts();
     await eventually(
       () => cashier.goto(`${server.url}/village/money/pay`).then(back),

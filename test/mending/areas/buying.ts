@@ -7,7 +7,7 @@ export const buying: Area = {
   OpenBulkPurchase: by('CorrectEntry', 'ChangeTerms', 'MovePurchaseDates', 'CancelBulkPurchase'),
   OpenBulkPurchaseAgain: by('CorrectEntry', 'ChangeTerms', 'MovePurchaseDates', 'CancelBulkPurchase'),
   ChangeTerms: sentAgain(),
- MovePurchaseDates: sentAgain(),
+  MovePurchaseDates: sentAgain(),
   InviteEnterprises: by('DeclineInvitation'),
   DeclineInvitation: by('RegisterDemand'),
   RegisterDemand: sentAgain('WithdrawFromPurchase'),

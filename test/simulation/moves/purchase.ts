@@ -1,4 +1,5 @@
 // A bulk purchase until its order.
+import { daysAfter } from '@jointly/kernel';
 import * as domain from '@jointly/domain';
 import { etb, kg, oilCluster, paper, price, PurchaseStory, supplierId } from '@jointly/domain/testing';
 import { listDebts } from '../books';
@@ -105,7 +106,13 @@ const afterInvitation: Detours = {
     play.member(domain.DeclineInvitation, { purchaseId, enterpriseId: play.dice.pick(members), reason: 'COST' }),
 };
 
+function moveDeadline(play: Play, purchaseId: string): void {
+  const commitmentsCloseAt = daysAfter(purchaseOf(play, purchaseId).terms.commitmentsCloseAt, 3);
+  play.officer(domain.MovePurchaseDates, { purchaseId, commitmentsCloseAt });
+}
+
 const afterAward: Detours = {
+  'the deadline for commitments moves': moveDeadline,
   'the award is withdrawn and made again': (play, purchaseId) => {
     play.officer(domain.WithdrawAward, { purchaseId, reason });
     award(play, purchaseId);

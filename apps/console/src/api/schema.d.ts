@@ -1423,6 +1423,7 @@ export type introspection_types = {
       'original': { name: 'original'; type: { kind: 'INTERFACE'; name: 'Node'; ofType: null; } };
       'quantity': { name: 'quantity'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; }; } };
       'recordedAt': { name: 'recordedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
+      'recordedBy': { name: 'recordedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'reference': { name: 'reference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } }; }; };
     'Demand': { kind: 'OBJECT'; name: 'Demand'; fields: { 'confirmedBy': { name: 'confirmedBy'; type: { kind: 'OBJECT'; name: 'Person'; ofType: null; } };
       'flexibleMaximum': { name: 'flexibleMaximum'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };

@@ -43,7 +43,7 @@ export function toAction(
     item,
     bookId: bookIdOf(purchase.purchaseId),
     currency: purchase.currency,
-    termsVersion: purchase.termsVersion,
+    termsVersion: purchase.termsVersion, answersCountFrom: purchase.answersCountFrom,
     demandClosesAt: terms.demandClosesAt,
     commitmentsCloseAt: terms.commitmentsCloseAt,
     openedAt: purchase.openedAt,
@@ -52,7 +52,8 @@ export function toAction(
     phaseSince,
     threshold: { quantity: terms.minimumQuantity, members: terms.minimumMembers },
     packSize: packSizeOf(purchase) ?? null,
-    collection: purchase.collection ?? null, deliveryAt: purchase.deliveryAt ?? null,
+    collection: purchase.collection ?? null,
+    deliveryAt: purchase.deliveryAt ?? null,
     demanded: volume(demandPool(purchase)),
     committed: volume(committed),
     // All participants see the same coarse step, so that it reveals no member's quantity.

@@ -73,6 +73,7 @@ export const bulkPurchaseShape = defineDocument('BulkPurchase', 'A bulk purchase
   bookId,
   currency,
   termsVersion: described(termsVersionSchema, 'The version of the current terms, which members consent to.'),
+ answersCountFrom: described(termsVersionSchema, 'The oldest version of the terms under which demands and offers still count.'),
   demandClosesAt: described(instantSchema, 'The deadline for members to say how much they want.'),
   commitmentsCloseAt: described(instantSchema, 'The deadline for members to commit or to withdraw a commitment.'),
   openedAt,
@@ -86,7 +87,7 @@ export const bulkPurchaseShape = defineDocument('BulkPurchase', 'A bulk purchase
   ),
   collection: nullable(nameSchema, 'Where and when members collect the latest delivery. Null if nobody has said so.'),
   deliveryAt: nullable(instantSchema, 'When the ordered goods are expected. Null if nobody has said so.'),
-demanded: memberTotal(volume, 'What members intend to buy under the current terms. It binds nobody.'),
+  demanded: memberTotal(volume, 'What members intend to buy under the current terms. It binds nobody.'),
   committed: memberTotal(volume, 'What members have committed to.'),
   gap: memberTotal(volume, 'What is missing to reach the threshold. Zero if it is met.'),
 });
@@ -117,8 +118,8 @@ const baseline = defineDocument(
     ),
     declaredById: described(idSchema, 'The person who declared it.'),
     verifiedById: nullable(idSchema, 'The person who verified it.'),
-correctsId: optional(idSchema, 'The verified baseline that it replaces, or will once it is verified.'),
-isAfterOffer: optional(Type.Boolean(), 'True if it was corrected when an offer was known already.'),
+    correctsId: optional(idSchema, 'The verified baseline that it replaces, or will once it is verified.'),
+    isAfterOffer: optional(Type.Boolean(), 'True if it was corrected when an offer was known already.'),
   },
 );
 
@@ -171,8 +172,8 @@ const delivery = defineDocument('Delivery', 'Goods that arrived, all or a part o
   reference: optional(nameSchema, 'The number of the delivery note.'),
   evidence: optional(evidence, 'The delivery note. Null if none was attached.'),
   recordedAt: described(instantSchema, 'When it arrived.'),
- recordedById: described(idSchema, 'The person who recorded or last corrected it. Another one inspects it.'),
-originalId: optional(idSchema, 'For a corrected delivery: the id that it had first.'),
+  recordedById: described(idSchema, 'The person who recorded or last corrected it. Another one inspects it.'),
+  originalId: optional(idSchema, 'For a corrected delivery: the id that it had first.'),
   inspection: nullable(inspection, 'Null until it is inspected.'),
 });
 
@@ -233,9 +234,9 @@ export const purchaseDetailsShape = defineDocument('BulkPurchase', 'A bulk purch
 /** The details of a purchase. `ActionDocument` has its title and phase, and `ParticipantDocument` a member's part. */
 export interface PurchaseDocument extends ListedDocumentOf<typeof purchaseDetailsShape> {
   readonly disclosure: Disclosure;
- /** When each date was last moved. */
- readonly movedAt?: Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'deliveryAt', Instant>>;
- 
+  /** When each date was last moved. */
+  readonly movedAt?: Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'deliveryAt', Instant>>;
+
   readonly openedBy: PersonId;
   readonly phaseSince: Instant;
 }
@@ -274,7 +275,7 @@ const allocation = defineDocument('Allocation', 'A member’s part of the costs,
 
 const prepayment = defineDocument('Prepayment', 'What a member pays before the goods are ordered.', {
   amount: described(moneySchema, 'The whole sum to pay before the order, including what is paid already.'),
- dueAt: optional(instantSchema, 'When the member’s latest bill for it is due. A moved deadline does not change this.'),
+  dueAt: optional(instantSchema, 'When the member’s latest bill for it is due. A moved deadline does not change this.'),
   settled: described(Type.Boolean(), 'Whether it is paid in full.'),
 });
 

@@ -77,10 +77,10 @@ export function updatePrepayment(
   // What a member has to pay before the order is one of its charges.
   const settled = charges.every((charge) => charge.settled || charge.enterpriseId !== enterpriseId);
   const newDueAt = event.type === 'PrepaymentChanged' ? event.data.dueAt : undefined;
-updateParticipant(event, tables, ({ prepayment }) => {
- const due = ifSet({ dueAt: newDueAt ?? prepayment?.dueAt });
- return { prepayment: requestedMinor > 0 ? { amount: money(requestedMinor, currency), settled, ...due } : null };
-});
+  updateParticipant(event, tables, ({ prepayment }) => {
+    const due = ifSet({ dueAt: newDueAt ?? prepayment?.dueAt });
+    return { prepayment: requestedMinor > 0 ? { amount: money(requestedMinor, currency), settled, ...due } : null };
+  });
 }
 
 /** Notes whether the member's quantity is that of a hand-out. */

@@ -37,13 +37,22 @@ const setExpired =
   });
 
 function withDelivery(event: EventOfType<'DeliveryRecorded'>, { deliveries, acceptedQuantity }: PurchaseDocument) {
-  const { deliveryId: id, quantity, reference, evidence, corrects, keepsInspection, arrivedAt } = dataWithSealPlaces(event);
+  const {
+    deliveryId: id,
+    quantity,
+    reference,
+    evidence,
+    corrects,
+    keepsInspection,
+    arrivedAt,
+  } = dataWithSealPlaces(event);
   const corrected = deliveries.find((delivery) => delivery.id === corrects);
   const delivery = {
     id,
     quantity,
     ...ifSet({ reference, evidence: evidence ?? corrected?.evidence, originalId: corrected?.originalId ?? corrects }),
-    recordedAt: arrivedAt ?? event.occurredAt, recordedById: event.metadata.actor,
+    recordedAt: arrivedAt ?? event.occurredAt,
+    recordedById: event.metadata.actor,
     inspection: keepsInspection ? (corrected?.inspection ?? null) : null,
   };
   const listed = corrected ? deliveries.with(deliveries.indexOf(corrected), delivery) : [...deliveries, delivery];
@@ -77,13 +86,15 @@ export const purchaseFolds = {
     }));
   },
   ...changeFolds(update)({
-    TermsChanged: ({ data, occurredAt }, { terms, movedAt }) => ({ terms: data.terms,
- ...(data.keepsAnswers && data.terms.demandClosesAt !== terms.demandClosesAt && { movedAt: { ...movedAt, demandClosesAt: occurredAt } }),
-}),
-PurchaseDatesMoved: ({ data, occurredAt }, { terms, movedAt }) => {
- const moved = pick(data, ['demandClosesAt', 'commitmentsCloseAt', 'deliveryAt']);
- return { terms: termsWithDates(terms, data), movedAt: { ...movedAt, ...mapValues(moved, () => occurredAt) } };
-},
+    TermsChanged: ({ data, occurredAt }, { terms, movedAt }) => ({
+      terms: data.terms,
+      ...(data.keepsAnswers &&
+        data.terms.demandClosesAt !== terms.demandClosesAt && { movedAt: { ...movedAt, demandClosesAt: occurredAt } }),
+    }),
+    PurchaseDatesMoved: ({ data, occurredAt }, { terms, movedAt }) => {
+      const moved = pick(data, ['demandClosesAt', 'commitmentsCloseAt', 'deliveryAt']);
+      return { terms: termsWithDates(terms, data), movedAt: { ...movedAt, ...mapValues(moved, () => occurredAt) } };
+    },
     BaselineDeclared: (event, { baselines }) => {
       const { baselineId: id, corrects: correctsId, ...declared } = dataWithSealPlaces(event);
       const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
@@ -92,16 +103,16 @@ PurchaseDatesMoved: ({ data, occurredAt }, { terms, movedAt }) => {
     BaselineVerified: (event, { baselines }) => {
       const verification = { status: 'VERIFIED', verifiedById: event.metadata.actor } as const;
       const standing = baselines.filter(({ id }) => id !== event.data.corrects);
- return { baselines: withChangesWhere(standing, { id: event.data.baselineId }, verification) };
+      return { baselines: withChangesWhere(standing, { id: event.data.baselineId }, verification) };
     },
     BaselineRejected: ({ data }, { baselines }) => ({
       baselines: baselines.filter(({ id }) => id !== data.baselineId),
     }),
     OfferRecorded: (event, purchase) => {
- const { corrects: id = '' } = event.data;
- const offers = withChangesWhere(purchase.offers, { id }, { expired: true });
- return { ...withOffer(event, { ...purchase, offers }), ...(purchase.award?.offerId === id && { award: null }) };
-},
+      const { corrects: id = '' } = event.data;
+      const offers = withChangesWhere(purchase.offers, { id }, { expired: true });
+      return { ...withOffer(event, { ...purchase, offers }), ...(purchase.award?.offerId === id && { award: null }) };
+    },
     PaperBidEntered: withOffer,
     PaperBidConfirmed: setExpired(false),
     OfferExpired: setExpired(true),

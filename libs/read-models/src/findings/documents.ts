@@ -8,7 +8,7 @@ export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is wo
   SPLIT_PURCHASES: 'Purchases or rounds of like goods, close in time, pass a limit that each stays below.',
   HIGH_BASELINE: 'A baseline is far above earlier baselines, or above prices paid for the same goods.',
   LATE_BASELINE: 'A baseline was corrected when an offer was known already.',
-SINGLE_OFFER: 'Awards were proposed with an offer of only one supplier. One finding has all of that supplier.',
+  SINGLE_OFFER: 'Awards were proposed with an offer of only one supplier. One finding has all of that supplier.',
   NOT_CHEAPEST: 'An award was proposed for an offer that was not the cheapest.',
   IDENTICAL_PRICES: 'Two suppliers offered the same price.',
   SHORT_BIDDING: 'Suppliers had very little time to bid.',

@@ -59,8 +59,8 @@ export interface Purchase {
   readonly unit: string;
   readonly isCalledOff?: true;
   readonly baselines: readonly (Priced & { readonly baselineId: string; readonly isAfterOffer?: true })[];
- /** The verified corrections that were declared after an offer, each with the baseline that it replaced. */
- readonly lateBaselines?: readonly { readonly before: Priced; readonly after: Priced }[];
+  /** The verified corrections that were declared after an offer, each with the baseline that it replaced. */
+  readonly lateBaselines?: readonly { readonly before: Priced; readonly after: Priced }[];
   readonly offers: readonly Offer[];
   readonly bidding?: (Step & { readonly closesAt: Instant }) | undefined;
   readonly award?: Award | undefined;

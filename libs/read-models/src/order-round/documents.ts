@@ -143,7 +143,7 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
   ),
   openedAt,
   deadlineMovedAt: optional(instantSchema, 'When `closesAt` was last changed.'),
-collectionChangedAt: optional(instantSchema, 'When `deliveryAt` or `pickUp` was last changed.'),
+  collectionChangedAt: optional(instantSchema, 'When `deliveryAt` or `pickUp` was last changed.'),
   orderedAt: nullable(instantSchema, 'When the order was placed.'),
   receivedAt: nullable(instantSchema, 'When the goods arrived.'),
   billedAt: nullable(instantSchema, 'When members were first billed.'),

@@ -106,7 +106,12 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   TextEdited: documentsUnchanged,
   ...changeFolds(update)({
     TitleCorrected: ({ data: { title } }) => ({ title }),
-    RoundDeadlineChanged: ({ data: { closesAt }, occurredAt }) => ({ closesAt, deadlineMovedAt: occurredAt, phase: 'OPEN', work: 'NONE' }),
+    RoundDeadlineChanged: ({ data: { closesAt }, occurredAt }) => ({
+      closesAt,
+      deadlineMovedAt: occurredAt,
+      phase: 'OPEN',
+      work: 'NONE',
+    }),
     RoundCollectionChanged: ({ data: { roundId: _, ...changed }, occurredAt }) => ({
       ...changed,
       ...((changed.deliveryAt ?? changed.pickUp) && { collectionChangedAt: occurredAt }),

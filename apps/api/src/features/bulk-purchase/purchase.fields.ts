@@ -1,8 +1,30 @@
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import { idsOf, indexBy, type EnterpriseId, described, moneySchema } from '@jointly/kernel';
-import { bulkPurchasePhase, compareOffers, offerComparisonShape, orderPrices as orderPricesOf, orderPriceShape, type BulkPurchasePhase, type OfferComparison, type OrderPrice, costKindSchema, uninvoicedLines } from '@jointly/domain';
-import { bulkPurchases, bulkPurchaseShape, directory, participantShape, purchaseDetailsShape, wholeList, type ActionDocument, type ParticipantDocument, type PurchaseDocument, defineDocument } from '@jointly/read-models';
+import {
+  bulkPurchasePhase,
+  compareOffers,
+  offerComparisonShape,
+  orderPrices as orderPricesOf,
+  orderPriceShape,
+  type BulkPurchasePhase,
+  type OfferComparison,
+  type OrderPrice,
+  costKindSchema,
+  uninvoicedLines,
+} from '@jointly/domain';
+import {
+  bulkPurchases,
+  bulkPurchaseShape,
+  directory,
+  participantShape,
+  purchaseDetailsShape,
+  wholeList,
+  type ActionDocument,
+  type ParticipantDocument,
+  type PurchaseDocument,
+  defineDocument,
+} from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { connectionType, type Connection } from '../../core/graphql/types/connection';
@@ -170,25 +192,31 @@ export const orderPrices = defineField(bulkPurchaseShape, 'orderPrices', {
   },
 });
 
-const uninvoicedShape = defineDocument('UninvoicedCost', 'What the awarded supplier has still to invoice of one kind of cost.', {
-  kind: described(costKindSchema, 'The kind of cost, such as goods or freight.'),
-  amount: described(moneySchema, 'The amount without tax.'),
-});
+const uninvoicedShape = defineDocument(
+  'UninvoicedCost',
+  'What the awarded supplier has still to invoice of one kind of cost.',
+  {
+    kind: described(costKindSchema, 'The kind of cost, such as goods or freight.'),
+    amount: described(moneySchema, 'The amount without tax.'),
+  },
+);
 
 class UninvoicedArgs {
- @OptionalArg(ID, 'An invoice that does not count, since it is being corrected.')
- without?: string | null;
+  @OptionalArg(ID, 'An invoice that does not count, since it is being corrected.')
+  without?: string | null;
 }
 
 export const uninvoiced = defineField(bulkPurchaseShape, 'uninvoiced', {
   description:
     'What was agreed for the accepted goods, or for the ordered ones until then, less the awarded supplier’s invoices. Empty before the order, and if the viewer may not see totals.',
-  type: [uninvoicedShape], args: UninvoicedArgs,
+  type: [uninvoicedShape],
+  args: UninvoicedArgs,
   cost: 100,
   waitsFor,
-  async answer(viewer, { id, without }, models) { const state = await loadPurchase(id, models);
- if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return [];
- return uninvoicedLines({ ...state, invoices: state.invoices.delete(without ?? '') });
+  async answer(viewer, { id, without }, models) {
+    const state = await loadPurchase(id, models);
+    if (state.status === 'ABSENT' || !seesTotals(await viewer.withRightsIn(id), state)) return [];
+    return uninvoicedLines({ ...state, invoices: state.invoices.delete(without ?? '') });
   },
 });
 

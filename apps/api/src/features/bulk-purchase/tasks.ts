@@ -83,14 +83,14 @@ export const findMissingAnswers: FindTasks = async (search) => {
 
 /** The next answer that is expected of an invited member. */
 async function findExpectedAnswer(
-  { id, phase, demandClosesAt, commitmentsCloseAt, termsVersion }: ActionDocument,
+  { id, phase, demandClosesAt, commitmentsCloseAt, answersCountFrom }: ActionDocument,
   { response, demand, commitment }: ParticipantDocument,
   search: TaskSearch,
 ): Promise<Pick<PossibleTask, 'definition' | 'dueAt'> | undefined> {
   if (response === 'DECLINED') return undefined;
-  // After a change of the terms, a demand has to be stated again.
+  // After a change to the members' disadvantage, a demand has to be stated again.
   if (phase === 'OPEN')
-    return demand?.termsVersion === termsVersion ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
+    return demand && demand.termsVersion >= answersCountFrom ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
   if (!commitment) return { definition: MakeCommitment, dueAt: commitmentsCloseAt };
   if (search.models.clock.now() < commitmentsCloseAt) return undefined;
   // Once commitments are closed, only a member whose price rose above its maximum may commit again.

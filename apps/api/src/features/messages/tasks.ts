@@ -47,7 +47,10 @@ const joinKey = (...parts: readonly (string | false | null | undefined)[]): stri
 /** Orders by phone come first, since silence makes them binding and a short message names only the first things. */
 const newsFinders = [
   newsOfPhoneOrders,
-  newsOfPurchases, newsOfMovedDates, newsOfOrders, newsOfRoundDeadlines,
+  newsOfPurchases,
+  newsOfMovedDates,
+  newsOfOrders,
+  newsOfRoundDeadlines,
   newsOfSales,
   newsOfFundings,
   newsOfFundingDeadlines,

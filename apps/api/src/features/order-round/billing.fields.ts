@@ -1,7 +1,17 @@
 // The figures of a round's billing.
 import { uniq } from 'es-toolkit';
 import { Type } from '@sinclair/typebox';
-import { agreedInvoice, billsIn, borneIn, netAmountOf, standingInvoice, type Articles, type Round, billDifferences, memberIdSchema } from '@jointly/domain';
+import {
+  agreedInvoice,
+  billsIn,
+  borneIn,
+  netAmountOf,
+  standingInvoice,
+  type Articles,
+  type Round,
+  billDifferences,
+  memberIdSchema,
+} from '@jointly/domain';
 import { oncePerState, described, moneySchema } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';

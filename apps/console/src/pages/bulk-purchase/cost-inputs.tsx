@@ -24,7 +24,9 @@ interface CostInputsProps {
 function labelOf({ t }: Visit, kind: CostKind, currency: string): string {
   if (kind === 'GOODS') return t('purchase.fields.goods', { currency });
   if (kind === 'FREIGHT') return t('purchase.fields.freight', { currency });
-  return kind === 'OTHER' ? t('tender.bid.otherCharges', { currency }) : `${t(`saving.costKinds.${kind}`)} (${currency})`;
+  return kind === 'OTHER'
+    ? t('tender.bid.otherCharges', { currency })
+    : `${t(`saving.costKinds.${kind}`)} (${currency})`;
 }
 
 /** The charges of an offer or the lines of an invoice. A line keeps its description and its rate of tax. */
@@ -42,7 +44,9 @@ export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProp
         value={amount && withoutSign(amount)}
         expected={null}
       />
-      {taxRate && <Input name={`${list}.${row}.taxRate`} label={visit.t('round.sum.tax')} value={taxRate} isShare size={4} />}
+      {taxRate && (
+        <Input name={`${list}.${row}.taxRate`} label={visit.t('round.sum.tax')} value={taxRate}  size={4} />
+      )}
     </>
   ));
 }

@@ -24,7 +24,7 @@ export const bulkPurchaseForms = [
   defineForm('leaveOutUnpaid'),
   defineForm('makeCommitment', { checks: [requireShownQuantity], questions: [askAboutQuantities] }),
   defineForm('movePurchaseDates', { replacesRecord: true }),
-defineForm('openBids'),
+  defineForm('openBids'),
   defineForm('openBulkPurchase', { questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain'),
   defineForm('recordDelivery'),

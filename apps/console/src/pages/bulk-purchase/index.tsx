@@ -20,17 +20,18 @@ const parts = new Map<string, Part>([
   ['hand-out', handOut],
   ['list', listToSign],
   ['again', openAgain],
-['terms', editTerms],
-['correct', correctRecord],
-['inspection', correctInspection],
-['withdraw', withdrawRecord],
-['withdraw-inspection', withdrawInspection],
+  ['terms', editTerms],
+  ['correct', correctRecord],
+  ['inspection', correctInspection],
+  ['withdraw', withdrawRecord],
+  ['withdraw-inspection', withdrawInspection],
 ]);
 
 /** `/purchases`: all purchases, or one. */
 export const purchase = route({ '': purchaseList, new: openPurchase }, onePurchase);
 
-function onePurchase(visit: MemberVisit, id: string, part?: string, recordId?: string) { if (part) return parts.get(part)?.(visit, id, recordId);
+function onePurchase(visit: MemberVisit, id: string, part?: string, recordId?: string) {
+  if (part) return parts.get(part)?.(visit, id, recordId);
   const { firm } = visit;
   return firm && !isStaff(visit) ? memberPurchase(visit, firm, id) : staffPurchase(visit, id);
 }

@@ -27,7 +27,9 @@ const usualMultiple = 2;
 export function PlannedQuantity({ row = '', label, purchase: { phase, threshold }, member }: PlannedQuantityProps) {
   const { format } = useVisit();
   const usual = usualMultiple * Number(threshold.quantity.value);
-  const [requested = 0, ordered = 0] = [member?.demand, member?.commitment].map((answer) => Number(answer?.quantity.value ?? 0));
+  const [requested = 0, ordered = 0] = [member?.demand, member?.commitment].map((answer) =>
+    Number(answer?.quantity.value ?? 0),
+  );
   // What the member has answered before was asked about then.
   const plan = { most: Math.max(usual, requested, ordered), minimum: format.quantity(threshold.quantity), label };
   const request = phase === 'COMMITTING' && requested <= usual ? member?.demand?.quantity : null;
@@ -47,6 +49,10 @@ export const askAboutQuantities: Ask = (form, { format }) =>
     const unit = read('quantity.unit');
     const value = format.read(read('quantity.value'), { unit });
     if (typeof value !== 'string' || !(Number(value) > Number(read('plan.most')))) return [];
-    const values = { label: read('plan.label'), figure: format.quantity({ value, unit }), minimum: read('plan.minimum') };
+    const values = {
+      label: read('plan.label'),
+      figure: format.quantity({ value, unit }),
+      minimum: read('plan.minimum'),
+    };
     return [question('ABOVE_PURCHASE_MINIMUM', `${row}quantity=${value}`, values, `${row}quantity.value`)];
   });

@@ -7,8 +7,8 @@ interface PricesProps {
   readonly currency: string;
   readonly unit: string;
   readonly expected?: GivenFigure;
- /** The prices to begin with. */
- readonly tiers?: readonly { readonly from: string; readonly unitPrice: GivenFigure }[] | null | undefined;
+  /** The prices to begin with. */
+  readonly tiers?: readonly { readonly from: string; readonly unitPrice: GivenFigure }[] | null | undefined;
 }
 
 /**
@@ -22,7 +22,8 @@ export function Prices({ name, rows, currency, unit, expected = null, tiers }: P
       <Input
         name={`${name}.${row}.from`}
         label={t('purchase.fields.fromQuantity', { unit })}
-        value={tiers?.[row]?.from ?? (row === 0 ? '0' : undefined)} expected={null}
+        value={tiers?.[row]?.from ?? (row === 0 ? '0' : undefined)}
+        expected={null}
         required={row === 0}
         placeholder={showsNextRow}
       />
@@ -30,7 +31,8 @@ export function Prices({ name, rows, currency, unit, expected = null, tiers }: P
         name={`${name}.${row}.unitPrice`}
         label={t('common.currencyPerUnit', { currency, unit })}
         currency={currency}
-        value={tiers?.[row]?.unitPrice} expected={expected}
+        value={tiers?.[row]?.unitPrice}
+        expected={expected}
         required={row === 0}
         placeholder={showsNextRow}
       />

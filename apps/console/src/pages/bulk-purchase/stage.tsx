@@ -48,7 +48,9 @@ export function PurchaseStages({ of }: { readonly of: Staged }) {
 export function ExpectedDelivery({ purchase }: { readonly purchase: Staged & { readonly deliveryAt: string | null } }) {
   const { t, format } = useVisit();
   const { phase, deliveryAt } = purchase;
-  return deliveryAt && stages[phase] === stages.ORDERED ? <Notice>{t('message.goodsExpected', { time: format.dayAndTime(deliveryAt) })}</Notice> : null;
+  return deliveryAt && stages[phase] === stages.ORDERED ? (
+    <Notice>{t('message.goodsExpected', { time: format.dayAndTime(deliveryAt) })}</Notice>
+  ) : null;
 }
 
 export const isOver = (phase: Phase): boolean => phase === 'CLOSED' || failedOrWasCancelled(phase);

@@ -22,7 +22,11 @@ interface TermsProps {
     readonly demandClosesAt: string;
     readonly commitmentsCloseAt: string;
     readonly packSize: string | null;
-    readonly prepayment: { readonly share: string; readonly dueAt: string; readonly waivedForGoodRecord: boolean | null } | null;
+    readonly prepayment: {
+      readonly share: string;
+      readonly dueAt: string;
+      readonly waivedForGoodRecord: boolean | null;
+    } | null;
   };
 }
 
@@ -31,7 +35,13 @@ export function MinimumFields({ terms }: TermsProps) {
   const unit = terms ? { unit: terms.minimumQuantity.unit } : { unitFrom: 'item.unit' };
   return (
     <FieldGroup label={t('purchase.open.minimum')}>
-      <Input name="terms.minimumQuantity" {...unit} label={t('purchase.open.minimumQuantity')} value={terms?.minimumQuantity} expected={null} />
+      <Input
+        name="terms.minimumQuantity"
+        {...unit}
+        label={t('purchase.open.minimumQuantity')}
+        value={terms?.minimumQuantity}
+        expected={null}
+      />
       <Input name="terms.minimumMembers" label={t('purchase.open.minimumMembers')} value={terms?.minimumMembers} />
     </FieldGroup>
   );
@@ -41,18 +51,40 @@ export function MinimumFields({ terms }: TermsProps) {
 export function TermsFields(props: TermsProps) {
   const { t, format } = useVisit();
   const { demandClosesAt, commitmentsCloseAt, packSize, prepayment } = props.terms ?? {};
-  const deadline = (value: string | undefined, usualDays: number) => (value ? { value } : { text: format.fieldInDays(usualDays) });
+  const deadline = (value: string | undefined, usualDays: number) =>
+    value ? { value } : { text: format.fieldInDays(usualDays) };
   return (
     <>
       <MinimumFields {...props} />
       <FieldGroup label={t('purchase.open.deadlines')}>
-        <Input name="terms.demandClosesAt" day="end" label={t('purchase.open.demandUntil')} {...deadline(demandClosesAt, 14)} />
-        <Input name="terms.commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} {...deadline(commitmentsCloseAt, 28)} />
+        <Input
+          name="terms.demandClosesAt"
+          day="end"
+          label={t('purchase.open.demandUntil')}
+          {...deadline(demandClosesAt, 14)}
+        />
+        <Input
+          name="terms.commitmentsCloseAt"
+          day="end"
+          label={t('purchase.open.orderUntil')}
+          {...deadline(commitmentsCloseAt, 28)}
+        />
       </FieldGroup>
-      <Input name="terms.packSize" label={t('purchase.open.packSize')} hint={t('purchase.open.packSizeHint')} value={packSize} expected={null} />
+      <Input
+        name="terms.packSize"
+        label={t('purchase.open.packSize')}
+        hint={t('purchase.open.packSizeHint')}
+        value={packSize}
+        expected={null}
+      />
       <FieldGroup label={t('purchase.open.prepayment')}>
         <Input name="terms.prepayment.share" label={t('purchase.open.prepaymentShare')} value={prepayment?.share} />
-        <Input name="terms.prepayment.dueAt" day="end" label={t('purchase.open.prepaymentUntil')} value={prepayment?.dueAt} />
+        <Input
+          name="terms.prepayment.dueAt"
+          day="end"
+          label={t('purchase.open.prepaymentUntil')}
+          value={prepayment?.dueAt}
+        />
       </FieldGroup>
       <Checkbox name="terms.prepayment.waivedForGoodRecord" checked={prepayment?.waivedForGoodRecord ?? false}>
         {t('purchase.open.waivedForGoodRecord')}

@@ -50,10 +50,13 @@ const tones = {
 export async function roundsTable(visit: MemberVisit, agreementId?: string) {
   const { t, format, linkTo, query } = visit;
   // A round that was called off leaves members' list.
- const phases = isStaff(visit) ? null : (Object.keys(tones) as (keyof typeof tones)[]).filter((phase) => phase !== 'CANCELLED');
-const rows = await loadPage(
+  const phases = isStaff(visit)
+    ? null
+    : (Object.keys(tones) as (keyof typeof tones)[]).filter((phase) => phase !== 'CANCELLED');
+  const rows = await loadPage(
     visit,
-    async ({ first, after }) => (await query(document, { first, after, agreementId: agreementId ?? null, phases })).orderRounds,
+    async ({ first, after }) =>
+      (await query(document, { first, after, agreementId: agreementId ?? null, phases })).orderRounds,
   );
   const seesTotals = isStaff(visit) && unlessWithheld(() => rows.nodes.map((one) => one.orderTotal));
   return (

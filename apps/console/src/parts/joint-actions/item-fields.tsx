@@ -16,7 +16,7 @@ export function ItemFields({ clusters }: { readonly clusters: Clusters }) {
       <Cluster label={t('purchase.open.cluster')} of={clusters} />
       <Input name="item.name" label={t('purchase.open.item')} hint={t('purchase.open.itemHint')} />
       <FieldGroup label={t('purchase.open.measure')}>
-        <Input name="item.unit" label={t('purchase.open.unit')} value="kg" />
+        <Input name="item.unit" label={t('purchase.open.unit')} />
         <Input name="item.unitDecimals" label={t('purchase.open.quantityStep')} options={quantitySteps(format)} />
       </FieldGroup>
     </>

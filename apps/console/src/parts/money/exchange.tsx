@@ -12,8 +12,8 @@ interface ExchangeProps {
 }
 
 interface RateProps extends ExchangeProps {
- /** The rate to begin with. */
- readonly stated?: (StatedRate & { readonly publishedAt: string }) | null | undefined;
+  /** The rate to begin with. */
+  readonly stated?: (StatedRate & { readonly publishedAt: string | null }) | null | undefined;
 }
 
 /** Lets the officer enter prices in another currency, with the rate by which they are compared. */
@@ -32,12 +32,26 @@ export function Rate({ of, named, stated, required }: RateProps & { readonly req
   return (
     <>
       <Input
-        name="exchange.rate" value={stated?.rate} expected={null}
+        name="exchange.rate"
+        value={stated?.rate}
+        expected={null}
         label={t('purchase.exchange.rate', { foreignCurrency: named, ownCurrency: of })}
         required={required}
       />
-      <Input name="exchange.source" value={stated?.source} label={t('purchase.exchange.source')} size={24} required={required} />
-      <Input name="exchange.publishedAt" value={stated?.publishedAt} day="start" label={t('purchase.exchange.date')} required={required} />
+      <Input
+        name="exchange.source"
+        value={stated?.source}
+        label={t('purchase.exchange.source')}
+        size={24}
+        required={required}
+      />
+      <Input
+        name="exchange.publishedAt"
+        value={stated?.publishedAt}
+        day="start"
+        label={t('purchase.exchange.date')}
+        required={required}
+      />
     </>
   );
 }

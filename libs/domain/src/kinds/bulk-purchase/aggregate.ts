@@ -16,7 +16,8 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
   commands: [
     ...collectCommands(commands, [
       'OpenBulkPurchase',
-      'ChangeTerms', 'MovePurchaseDates',
+      'ChangeTerms',
+      'MovePurchaseDates',
       'InviteEnterprises',
       'DeclineInvitation',
       'RegisterDemand',

@@ -24,10 +24,13 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   DemandRevised: (before, event) => [intendedFact(before, event)],
   DemandWithdrawn: (before, event) => [intendedFact(before, event)],
   BaselineVerified: (before, event) => {
- const { baselineId: baseline, basis, corrects } = event.data;
- const locked = purchaseFact(before, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] });
- return [locked, ...(corrects === undefined ? [] : restatedSavingFacts(before, withVerifiedBaseline(before, event)))];
-},
+    const { baselineId: baseline, basis, corrects } = event.data;
+    const locked = purchaseFact(before, { fact: 'baselineLocked', baseline, basis, class: baselineClass[basis] });
+    return [
+      locked,
+      ...(corrects === undefined ? [] : restatedSavingFacts(before, withVerifiedBaseline(before, event))),
+    ];
+  },
   CommitmentMade: committedFacts,
   CommitmentWithdrawn: endedCommitmentFacts,
   CommitmentReleased: endedCommitmentFacts,
@@ -46,7 +49,8 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   BulkPurchaseCancelled: calledOffFacts,
   ...withoutFacts(
     'BulkPurchaseOpened',
-    'TermsChanged', 'PurchaseDatesMoved',
+    'TermsChanged',
+    'PurchaseDatesMoved',
     'TitleCorrected',
     'TextEdited',
     'DemandClosed',

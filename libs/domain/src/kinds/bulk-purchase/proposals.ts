@@ -116,7 +116,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...presentContacts(id) })) }),
     },
     PaperBidEntered: { leftOut: ['termsVersion', 'paper'] },
-BaselineDeclared: { leftOut: ['corrects'], before: correctedPrices },
+    BaselineDeclared: { leftOut: ['corrects'], before: correctedPrices },
     HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
     InvoiceRecorded: { leftOut: ['corrects'], effects: comparedWithAgreement, before: correctedFigures },
     InvoiceQuestioned: {
@@ -150,8 +150,8 @@ BaselineDeclared: { leftOut: ['corrects'], before: correctedPrices },
   },
   lapsed: {
     OfferExpired: 'offerId',
-// The award of a corrected offer is proposed again.
-OfferRecorded: 'corrects',
+    // The award of a corrected offer is proposed again.
+    OfferRecorded: 'corrects',
     // The accepted quantity may change.
     DeliveryRecorded: handOutProposalId,
     InspectionWithdrawn: handOutProposalId,

@@ -24,8 +24,11 @@ export const purchaseRefusals = {
   NOT_INVITED: ['The enterprise is not invited to this purchase. Ask a coordinator.', 'enterpriseId', 'ASK_SOMEBODY'],
 
   DEMAND_CLOSED: ['The demand is closed. The member can commit to a quantity once the award is approved.', 'WAIT'],
-  DEMAND_IS_FIXED: ['Demand can’t open again, because bids or an award build on it. Move the deadline for commitments instead: invited members can commit without a demand.', 'demandClosesAt'],
-DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
+  DEMAND_IS_FIXED: [
+    'Demand can’t open again, because bids or an award build on it. Move the deadline for commitments instead: invited members can commit without a demand.',
+    'demandClosesAt',
+  ],
+  DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
   DEMAND_STANDS: [
     'The enterprise takes part already. It can change or withdraw its demand while demand is open, decline once an offer is awarded, and withdraw its commitment until the deadline.',
     'enterpriseId',
@@ -41,7 +44,8 @@ DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
     'baselineId',
     'REFRESH',
   ],
-  BASELINES_ARE_FIXED: 'No baseline can be added or removed any more, because an offer has been recorded. A verified one can be corrected.',
+  BASELINES_ARE_FIXED:
+    'No baseline can be added or removed any more, because an offer has been recorded. A verified one can be corrected.',
   NO_BASELINE: [
     'No baseline is verified yet. Ask a verifier to verify one before you record an offer.',
     'ASK_SOMEBODY',
@@ -72,7 +76,8 @@ DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
     'Another offer costs less, with freight and all charges. Choose that one, or say why you choose this one.',
     'reason',
   ],
-  ALREADY_AWARDED: 'An offer has been awarded already, so no second one can be. Of the terms, only the dates can move and the minimum can fall.',
+  ALREADY_AWARDED:
+    'An offer has been awarded already, so no second one can be. Of the terms, only the dates can move and the minimum can fall.',
   MEMBERS_ARE_COMMITTED:
     'Members are committed under these terms, so the terms can’t change. Award another offer, or cancel the purchase and open a new one.',
   NOT_AWARDED: ['No award is approved, and none waits for a decision. Wait until an award is proposed.', 'WAIT'],
@@ -120,8 +125,11 @@ DEMAND_STILL_OPEN: 'Offers are for the pooled demand. Close the demand first.',
     'REFRESH',
   ],
   NOT_INSPECTED: ['This delivery is not inspected yet. Inspect it first.', 'deliveryId', 'REFRESH'],
-  DELIVERY_ACCEPTED: ['Goods of this delivery were accepted, so it can’t be withdrawn. Ask an inspector to record that nothing was accepted.', 'ASK_SOMEBODY'],
-REASON_NEEDED: ['Say why goods were rejected.', 'rejectionReason'],
+  DELIVERY_ACCEPTED: [
+    'Goods of this delivery were accepted, so it can’t be withdrawn. Ask an inspector to record that nothing was accepted.',
+    'ASK_SOMEBODY',
+  ],
+  REASON_NEEDED: ['Say why goods were rejected.', 'rejectionReason'],
   UNINSPECTED_DELIVERY: ['A delivery is not inspected yet. Ask an inspector to inspect it first.', 'ASK_SOMEBODY'],
   DELIVERY_COMPLETE: 'The delivery is complete already. If more goods arrive, record them.',
   DELIVERY_INCOMPLETE: 'The delivery is not complete. Complete it before you hand out goods or share costs.',

@@ -19,9 +19,13 @@ import type { Purchase } from './state/purchase';
 
 export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
   BaselineVerified: (_before, { data, occurredAt }, purchase) =>
- data.corrects === undefined ? [] : [...purchase.memberCosts.keys()].map((member) => compareBill(purchase, member, billedQuantity(purchase, member), occurredAt)),
+    data.corrects === undefined
+      ? []
+      : [...purchase.memberCosts.keys()].map((member) =>
+          compareBill(purchase, member, billedQuantity(purchase, member), occurredAt),
+        ),
 
-DeliveryCompleted: (_before, { occurredAt }, purchase) => {
+  DeliveryCompleted: (_before, { occurredAt }, purchase) => {
     const arrivals = listArrivals(purchase);
     const at = arrivals.length > 0 ? arrivals.reduce(latest) : occurredAt;
     return [{ fact: 'happened', action: actionOf(purchase), at }];

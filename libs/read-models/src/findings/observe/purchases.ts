@@ -38,19 +38,19 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
     case 'BaselineDeclared':
       return { baselines: [...known.baselines, ...toBaseline(event, step)] };
     case 'BaselineVerified':
- return withoutCorrectedBaseline(event, known);
-case 'BaselineRejected':
+      return withoutCorrectedBaseline(event, known);
+    case 'BaselineRejected':
       return { baselines: known.baselines.filter(({ baselineId }) => baselineId !== event.data.baselineId) };
     case 'InvitationApproved':
       return { bidding: { ...step, closesAt: state.tender!.closesAt } };
     case 'InvitationWithdrawn':
       return { bidding: undefined };
     case 'OfferRecorded':
-case 'PaperBidConfirmed': {
- const { offerId, supplierId, corrects } = { corrects: undefined, ...event.data };
- const offers = [...known.offers.filter((offer) => offer.offerId !== corrects), { ...step, offerId, supplierId }];
- return { offers, award: known.award?.offerId === corrects ? undefined : known.award };
-}
+    case 'PaperBidConfirmed': {
+      const { offerId, supplierId, corrects } = { corrects: undefined, ...event.data };
+      const offers = [...known.offers.filter((offer) => offer.offerId !== corrects), { ...step, offerId, supplierId }];
+      return { offers, award: known.award?.offerId === corrects ? undefined : known.award };
+    }
     case 'AwardProposed':
       return { award: toAward(event, known, state, tables) };
     case 'AwardRejected':
@@ -72,7 +72,8 @@ case 'PaperBidConfirmed': {
 function toBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineDeclared'>, step: Step) {
   const prices = [...(data.schedule ?? []), ...(data.memberPrices ?? [])].map(({ unitPrice }) => unitPrice);
   const price = maxBy(prices, (one) => Number(one.amount));
-  return price ? [{ ...step, baselineId: data.baselineId, price, ...ifSet({ isAfterOffer: data.isAfterOffer }) }] : []; }
+  return price ? [{ ...step, baselineId: data.baselineId, price, ...ifSet({ isAfterOffer: data.isAfterOffer }) }] : [];
+}
 
 function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineVerified'>, known: Purchase) {
   const { baselines, lateBaselines = [] } = known;

@@ -13,7 +13,7 @@ import { splitPurchases } from './split';
 const rules: Readonly<Record<FindingRule, Rule>> = {
   SPLIT_PURCHASES: splitPurchases,
   HIGH_BASELINE: highBaseline,
- LATE_BASELINE: lateBaseline,
+  LATE_BASELINE: lateBaseline,
   SINGLE_OFFER: singleOffer,
   NOT_CHEAPEST: foundAtAward,
   IDENTICAL_PRICES: foundAtAward,

@@ -28,7 +28,7 @@ export const newsOfMovedDates: FindNews = async (member, models) => {
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: movablePhases });
   return flatMapAsync(entries, async (action): Promise<FoundNews[]> => {
     const { movedAt = {} } = (await models.bulkPurchases.purchase(action.id)) ?? {};
-if (!isRecent(movedAt[comingDates[action.phase as keyof typeof comingDates]] ?? null, models)) return [];
+    if (!isRecent(movedAt[comingDates[action.phase as keyof typeof comingDates]] ?? null, models)) return [];
     const part = await models.bulkPurchases.participant(action.id, member);
     const news = part && findMovedDate(part, action);
     return news ? [{ subjectId: action.id, title: action.title, ...news }] : [];
@@ -36,14 +36,20 @@ if (!isRecent(movedAt[comingDates[action.phase as keyof typeof comingDates]] ?? 
 };
 
 /** The date that members wait for in each phase. */
-const comingDates = { OPEN: 'demandClosesAt', AWARDED: 'commitmentsCloseAt', COMMITTING: 'commitmentsCloseAt', ORDERED: 'deliveryAt', DELIVERING: 'deliveryAt' } as const;
+const comingDates = {
+  OPEN: 'demandClosesAt',
+  AWARDED: 'commitmentsCloseAt',
+  COMMITTING: 'commitmentsCloseAt',
+  ORDERED: 'deliveryAt',
+  DELIVERING: 'deliveryAt',
+} as const;
 const movablePhases = Object.keys(comingDates) as (keyof typeof comingDates)[];
 
 /** The date that concerns the member now. It is the version of the news, so that each date is told once. */
 function findMovedDate({ demand, commitment }: ParticipantDocument, action: ActionDocument) {
-  const { phase, termsVersion, demandClosesAt, commitmentsCloseAt, deliveryAt } = action;
+  const { phase, answersCountFrom, demandClosesAt, commitmentsCloseAt, deliveryAt } = action;
   const deadline = (dueAt: string) => ({ became: 'DEADLINE_MOVED', dueAt, version: dueAt }) as const;
-  if (phase === 'OPEN') return demand?.termsVersion === termsVersion ? deadline(demandClosesAt) : undefined;
+  if (phase === 'OPEN') return demand && demand.termsVersion >= answersCountFrom ? deadline(demandClosesAt) : undefined;
   if (commitment?.status !== 'BINDING') return undefined;
   if (phase === 'AWARDED' || phase === 'COMMITTING') return deadline(commitmentsCloseAt);
   return deliveryAt && ({ became: 'COLLECTION_CHANGED', at: deliveryAt, version: deliveryAt } as const);
@@ -60,7 +66,13 @@ async function newsFor(part: ParticipantDocument, action: ActionDocument, models
   const ordered = commitment!.quantity;
   const found: FoundNews[] = [];
   if (isNew && gets?.value !== '0')
-    found.push({ ...about, became: 'ARRIVED', version: lastAccepted.originalId ?? lastAccepted.id, at: lastAccepted.recordedAt, place });
+    found.push({
+      ...about,
+      became: 'ARRIVED',
+      version: lastAccepted.originalId ?? lastAccepted.id,
+      at: lastAccepted.recordedAt,
+      place,
+    });
   // After a hand-out no cut is reported, since the member was there and knows what it took.
   const isCut = gets !== null && !isHandedOut && new Decimal(gets.value).lt(ordered.value);
   if (isCut && (isNew || (phase === 'SETTLING' && isRecent(phaseSince, models))))

@@ -41,10 +41,11 @@ export const newsOfCollection: FindNews = async (enterpriseId, models) =>
 
 /** Members without a basket learn a moved deadline from their task. */
 export const newsOfRoundDeadlines: FindNews = async (enterpriseId, models) =>
-  (await findRoundsOf(enterpriseId, models)).flatMap(({ id: subjectId, title, phase, closesAt, deadlineMovedAt = null }) =>
-    phase === 'OPEN' && isRecent(deadlineMovedAt, models)
-      ? { subjectId, title, became: 'DEADLINE_MOVED', dueAt: closesAt, version: closesAt }
-      : [],
+  (await findRoundsOf(enterpriseId, models)).flatMap(
+    ({ id: subjectId, title, phase, closesAt, deadlineMovedAt = null }) =>
+      phase === 'OPEN' && isRecent(deadlineMovedAt, models)
+        ? { subjectId, title, became: 'DEADLINE_MOVED', dueAt: closesAt, version: closesAt }
+        : [],
   );
 
 export const newsOfRounds: FindNews = async (member, models) => {

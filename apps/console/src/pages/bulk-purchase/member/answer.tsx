@@ -55,9 +55,8 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
   return quantity !== undefined && !isOutdated(purchase) && answeredQuantity(purchase)?.value === quantity.value;
 }
 
-/** A request counts only for the terms under which it was made. */
-const isOutdated = ({ part, termsVersion }: Parts['purchase']): boolean =>
-  (part?.demand?.termsVersion ?? termsVersion) < termsVersion;
+/** A request no longer counts once the terms have become worse for members. */
+const isOutdated = ({ part, answersCountFrom }: Parts['purchase']): boolean => (part?.demand?.termsVersion ?? answersCountFrom) < answersCountFrom;
 
 /** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
 export const requireShownQuantity: Check = (form, { format }) => {
@@ -101,7 +100,7 @@ export function AnswerForm(parts: Parts) {
         b: (content) => <b>{content}</b>,
       }) as ComponentChildren);
   const planned = <PlannedQuantity label={t('common.quantity')} purchase={purchase} member={purchase.part} />;
-if (isAnswered(visit, parts))
+  if (isAnswered(visit, parts))
     return (
       <MutationForm {...form}>
         <Notice
@@ -113,7 +112,7 @@ if (isAnswered(visit, parts))
           {until}
         </Notice>
         {planned}
-{/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
+        {/* With a script, the price is shown as soon as the quantity is changed, so no button is needed. */}
         <noscript>
           <PriceButton />
         </noscript>
@@ -128,7 +127,7 @@ if (isAnswered(visit, parts))
         {until}
       </small>
       {planned}
-<SendButton {...parts} />
+      <SendButton {...parts} />
     </MutationForm>
   );
 }

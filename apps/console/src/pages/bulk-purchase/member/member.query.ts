@@ -20,6 +20,7 @@ export const memberDocument = graphql(
         phase
         endReason
         termsVersion
+        answersCountFrom
         currency
         demandClosesAt
         commitmentsCloseAt
@@ -81,8 +82,8 @@ export const memberDocument = graphql(
             }
           }
           prepayment {
- settled
- dueAt
+            settled
+            dueAt
 
             amount {
               amount

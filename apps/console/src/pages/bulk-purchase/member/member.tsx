@@ -39,7 +39,7 @@ export async function memberPurchase(visit: MemberVisit, firm: Firm, id: string)
     <>
       <PurchaseStages of={purchase} />
       {isBuyer(purchase) && <ExpectedDelivery purchase={purchase} />}
-<Ended purchase={purchase} />
+      <Ended purchase={purchase} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <MaximumTooLow {...parts} />
       <Bill {...parts} invoices={invoices} isWrittenOff={isWrittenOff} />

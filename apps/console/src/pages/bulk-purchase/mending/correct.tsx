@@ -26,7 +26,12 @@ function correctBaseline(visit: MemberVisit, { purchase }: StaffData, corrects: 
   const effect = purchase.offers.length > 0 ? 'afterOffer' : baseline.status === 'VERIFIED' ? 'verified' : 'waiting';
   const words = { title: t('purchase.correct.baseline.title'), note: t(`purchase.correct.baseline.${effect}`) };
   const form = { mutation: 'declareBaseline', values: { corrects }, done: t('purchase.correct.done') } as const;
-  return mendingPage(visit, purchase, { ...words, ...form }, <BaselineFields purchase={purchase} baseline={baseline} />);
+  return mendingPage(
+    visit,
+    purchase,
+    { ...words, ...form },
+    <BaselineFields purchase={purchase} baseline={baseline} />,
+  );
 }
 
 function correctOffer(visit: MemberVisit, data: StaffData, corrects: string) {
@@ -48,7 +53,12 @@ function correctDelivery(visit: MemberVisit, { purchase }: StaffData, corrects: 
   const note = t(`purchase.correct.delivery.${delivery.inspection ? 'inspected' : 'open'}`, { quantity });
   const words = { title: t('round.receipt.correct'), note };
   const form = { mutation: 'recordDelivery', values: { corrects }, done: t('purchase.correct.done') } as const;
-  return mendingPage(visit, purchase, { ...words, ...form }, <DeliveryFields purchase={purchase} delivery={delivery} />);
+  return mendingPage(
+    visit,
+    purchase,
+    { ...words, ...form },
+    <DeliveryFields purchase={purchase} delivery={delivery} />,
+  );
 }
 
 export async function correctInspection(visit: MemberVisit, id: string, deliveryId = '') {
@@ -58,6 +68,15 @@ export async function correctInspection(visit: MemberVisit, id: string, delivery
   if (!purchase || !delivery || !mayCorrectInspection(visit, purchase, delivery)) return undefined;
   const note = t('purchase.correct.inspection.effect', { quantity: format.quantity(delivery.quantity) });
   const words = { title: t('purchase.correct.inspection.title'), note };
-  const form = { mutation: 'inspectDelivery', values: { isCorrection: 'true' }, done: t('purchase.correct.done') } as const;
-  return mendingPage(visit, purchase, { ...words, ...form }, <InspectionFields purchase={purchase} delivery={delivery} />);
+  const form = {
+    mutation: 'inspectDelivery',
+    values: { isCorrection: 'true' },
+    done: t('purchase.correct.done'),
+  } as const;
+  return mendingPage(
+    visit,
+    purchase,
+    { ...words, ...form },
+    <InspectionFields purchase={purchase} delivery={delivery} />,
+  );
 }

@@ -1,5 +1,5 @@
 // The page that corrects a supplier's invoice or credit note.
-import { graphql, type ResultOf } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { Facts, FieldGroup, Hidden, Input, Row } from '../../../components';
 import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
@@ -15,21 +15,39 @@ import { mayCorrectInvoice } from './links';
 const document = graphql(`
   query InvoiceToCorrect($id: ID!, $invoiceId: ID) {
     bulkPurchase(id: $id) {
-      uninvoiced(without: $invoiceId) { amount { amount currency } }
+      uninvoiced(without: $invoiceId) {
+        amount {
+          amount
+          currency
+        }
+      }
       invoices {
         id
         number
         creditsId
         invoicedAt
-        supplier { id }
-        evidence { uri sha256 }
-        
-        lines { kind description taxRate amount { amount currency } }
+        supplier {
+          id
+        }
+        evidence {
+          uri
+          sha256
+        }
+
+        lines {
+          kind
+          description
+          taxRate
+          amount {
+            amount
+            currency
+          }
+        }
       }
     }
   }
 `);
-type Found = NonNullable<ResultOf<typeof document>['bulkPurchase']>;
+type Found = ResultField<typeof document, 'bulkPurchase'>;
 type Invoice = NonNullable<Found['invoices']>[number];
 
 export async function correctInvoice(visit: MemberVisit, purchase: StaffPurchase, corrects: string) {

@@ -5,8 +5,6 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import type { Baseline, Delivery, Invoice, Offer, OfPurchase, StaffPurchase } from '../staff/data';
 import { validInvoices } from '../staff/invoices';
 
-
-
 /** `viewerActions` judges a new entry. Some of its refusals don't apply to a correction. */
 const isRefusedAtMostWith = ({ viewerActions }: StaffPurchase, mutation: string, ...codes: string[]): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && (!refusal || codes.includes(refusal.code)));
@@ -55,7 +53,10 @@ interface MendLinksProps extends OfPurchase {
 
 export function MendLinks({ purchase, recordId, name, correct, withdraw }: MendLinksProps) {
   const { t, linkTo } = useMemberVisit();
-  const links = present([correct && ([correct, t('mend.correct')] as const), withdraw && ([withdraw, t('mend.withdraw')] as const)]);
+  const links = present([
+    correct && ([correct, t('mend.correct')] as const),
+    withdraw && ([withdraw, t('mend.withdraw')] as const),
+  ]);
   return links.map(([part, text]) => (
     <>
       {' '}

@@ -1,6 +1,6 @@
 // Moves the dates of a purchase, and edits its other terms.
 import { mapKeys } from 'es-toolkit';
-import { graphql, type ResultOf } from '../../../api/graphql';
+import { graphql, type ResultField } from '../../../api/graphql';
 import { maySend } from '../../../api/mutations';
 import { FoldedForm, Hidden, Input } from '../../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../../visit';
@@ -18,7 +18,13 @@ export function MoveDates({ purchase }: OfPurchase) {
   const { id, confirmation, deliveryAt } = purchase;
   if (!maySend(purchase, 'movePurchaseDates')) return null;
   return (
-    <FoldedForm title={t('mend.moveDate')} submit={t('mend.moveDate')} look="plain" mutation="movePurchaseDates" values={{ purchaseId: id }}>
+    <FoldedForm
+      title={t('mend.moveDate')}
+      submit={t('mend.moveDate')}
+      look="plain"
+      mutation="movePurchaseDates"
+      values={{ purchaseId: id }}
+    >
       <small>{t(confirmation ? 'purchase.dates.deliveryHelp' : 'purchase.dates.help')}</small>
       {confirmation ? (
         <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={deliveryAt} required />
@@ -32,10 +38,13 @@ export function MoveDates({ purchase }: OfPurchase) {
 function Deadlines({ purchase }: OfPurchase) {
   const { t } = useVisit();
   const { phase, demandClosesAt, commitmentsCloseAt } = purchase;
-  const demand = phase === 'DRAFT' || phase === 'OPEN' ? { value: demandClosesAt } : { hint: t('purchase.dates.opensAgain') };
+  const demand =
+    phase === 'DRAFT' || phase === 'OPEN' ? { value: demandClosesAt } : { hint: t('purchase.dates.opensAgain') };
   return (
     <>
-      {!isDemandFixed(purchase) && <Input name="demandClosesAt" day="end" label={t('purchase.open.demandUntil')} {...demand} />}
+      {!isDemandFixed(purchase) && (
+        <Input name="demandClosesAt" day="end" label={t('purchase.open.demandUntil')} {...demand} />
+      )}
       <Input name="commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} value={commitmentsCloseAt} />
     </>
   );
@@ -45,7 +54,10 @@ const document = graphql(`
   query TermsToEdit($id: ID!) {
     bulkPurchase(id: $id) {
       terms {
-        minimumQuantity { value unit }
+        minimumQuantity {
+          value
+          unit
+        }
         minimumMembers
         packSize
         demandClosesAt
@@ -55,13 +67,24 @@ const document = graphql(`
         shortageRule
         surplusRule
         buyerOfRecord
-        prepayment { share dueAt waivedForGoodRecord }
-        allocation { GOODS FREIGHT DUTY INSURANCE FEE OTHER }
+        prepayment {
+          share
+          dueAt
+          waivedForGoodRecord
+        }
+        allocation {
+          GOODS
+          FREIGHT
+          DUTY
+          INSURANCE
+          FEE
+          OTHER
+        }
       }
     }
   }
 `);
-type Terms = NonNullable<ResultOf<typeof document>['bulkPurchase']>['terms'];
+type Terms = ResultField<typeof document, 'bulkPurchase'>['terms'];
 
 const asFields = (values: Readonly<Record<string, string | number | undefined>>, path = 'terms') =>
   mapKeys(values, (_value, name) => `${path}.${name}`);

@@ -22,7 +22,11 @@ function withdrawDelivery(visit: MemberVisit, purchase: StaffPurchase, corrects:
   const delivery = purchase.deliveries?.find(({ id }) => id === corrects);
   if (!delivery || !mayWithdrawDelivery(purchase, delivery)) return undefined;
   const words = wordsFor(visit, 'delivery', visit.format.quantity(delivery.quantity));
-  const form = { mutation: 'recordDelivery', values: { corrects }, done: visit.t('purchase.withdraw.delivery.done') } as const;
+  const form = {
+    mutation: 'recordDelivery',
+    values: { corrects },
+    done: visit.t('purchase.withdraw.delivery.done'),
+  } as const;
   const nothing = <Hidden values={{ 'quantity.value': '0', 'quantity.unit': purchase.item.unit }} />;
   return mendingPage(visit, purchase, { ...words, ...form }, nothing);
 }
@@ -39,5 +43,10 @@ export async function withdrawInspection(visit: MemberVisit, id: string, deliver
   const delivery = purchase?.deliveries?.find((recorded) => recorded.id === deliveryId);
   if (!purchase || !delivery || !mayWithdrawInspection(purchase, delivery)) return undefined;
   const words = wordsFor(visit, 'inspection', visit.format.quantity(delivery.quantity));
-  return mendingPage(visit, purchase, { ...words, mutation: 'withdrawInspection', values: { deliveryId } }, <ReasonField />);
+  return mendingPage(
+    visit,
+    purchase,
+    { ...words, mutation: 'withdrawInspection', values: { deliveryId } },
+    <ReasonField />,
+  );
 }

@@ -36,7 +36,12 @@ export function PaperPreview({ purchase, answers, then }: PreviewProps) {
           // Each row is a request of its own, see `splitIntoRequests`.
           <>
             <Hidden values={mapKeys(toFields(visit, answer, item.unit), (_, name) => `each..${place}.${name}`)} />
-            <PlannedQuantity row={`each..${place}.`} label={getMemberName(visit, answer)} purchase={purchase} member={answer.member} />
+            <PlannedQuantity
+              row={`each..${place}.`}
+              label={getMemberName(visit, answer)}
+              purchase={purchase}
+              member={answer.member}
+            />
           </>
         ))}
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} required />

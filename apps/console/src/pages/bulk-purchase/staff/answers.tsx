@@ -46,11 +46,11 @@ const tones = {
 type Status = keyof typeof tones;
 const statuses = Object.keys(tones) as Status[];
 
-function getStatus(one: Participant, { phase, termsVersion }: StaffPurchase): Status {
+function getStatus(one: Participant, { phase, answersCountFrom }: StaffPurchase): Status {
   if (dueFrom(one)) return 'unpaid';
   if (hasBill(one.allocations)) return 'paid';
   if (isBound(one)) return 'ordered';
-  if (hasOnlyRequested(one) && phase === 'OPEN' && one.demand!.termsVersion < termsVersion) return 'outdated';
+  if (hasOnlyRequested(one) && phase === 'OPEN' && one.demand!.termsVersion < answersCountFrom) return 'outdated';
   if (hasOnlyRequested(one)) return phase === 'COMMITTING' ? 'notOrdered' : 'requested';
   return one.response === 'NONE' ? 'noAnswer' : 'declined';
 }
@@ -127,11 +127,12 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           total: true,
           place: 'brief',
         },
-correct: maySend(purchase, 'recordHandOut') && rows.some(({ isHandedOut }) => isHandedOut) && {
- label: t('mend.correct'),
- cell: ({ isHandedOut }) => isHandedOut && <a href={linkTo('purchases', purchase.id, 'hand-out')}>{t('mend.correct')}</a>,
- place: 'end',
-},
+        correct: rows.some(({ isHandedOut }) => isHandedOut) && maySend(purchase, 'recordHandOut') && {
+            label: t('mend.correct'),
+            cell: ({ isHandedOut }) =>
+              isHandedOut && <a href={linkTo('purchases', purchase.id, 'hand-out')}>{t('mend.correct')}</a>,
+            place: 'end',
+          },
       }}
     />
   );

@@ -1,5 +1,5 @@
 // The fields with which baselines, offers, deliveries and inspections are recorded, and corrected.
-import { Decimal } from '@jointly/kernel';
+import Decimal from 'decimal.js';
 import { FieldGroup, Hidden, Input } from '../../../components';
 import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
 import { Exchange } from '../../../parts/money/exchange';
@@ -8,7 +8,10 @@ import { OfferFields } from '../offer-fields';
 import { Prices } from '../prices';
 import type { Baseline, Delivery, Offer, OfPurchase, StaffData } from './data';
 
-export function BaselineFields({ purchase: { currency, item }, baseline }: OfPurchase & { readonly baseline?: Baseline }) {
+export function BaselineFields({
+  purchase: { currency, item },
+  baseline,
+}: OfPurchase & { readonly baseline?: Baseline }) {
   const { t, format } = useVisit();
   return (
     <>
@@ -16,7 +19,12 @@ export function BaselineFields({ purchase: { currency, item }, baseline }: OfPur
       <Hidden values={{ basis: baseline?.basis ?? 'STANDALONE' }} />
       <Prices name="schedule" rows={3} currency={currency} unit={item.unit} tiers={baseline?.schedule} />
       <Input name="source" label={t('purchase.fields.priceSource')} value={baseline?.source} />
-      <Input name="quotedAt" day="start" label={t('purchase.fields.quotedOn')} value={baseline?.quotedAt ?? format.now} />
+      <Input
+        name="quotedAt"
+        day="start"
+        label={t('purchase.fields.quotedOn')}
+        value={baseline?.quotedAt ?? format.now}
+      />
       <PaperInput earlier={baseline?.evidence} />
     </>
   );
@@ -24,7 +32,8 @@ export function BaselineFields({ purchase: { currency, item }, baseline }: OfPur
 
 export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & { readonly offer?: Offer }) {
   const { currency: ownCurrency, item, previous, baselines } = purchase;
-  const currency = useVisit().address.searchParams.get('currency') ?? offer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
+  const currency =
+    useVisit().address.searchParams.get('currency') ?? offer?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
   const supplier = offer?.supplier;
   // The list has only the first suppliers, or those that were searched for.
   const options = supplier && !suppliers.some(({ id }) => id === supplier.id) ? [supplier, ...suppliers] : suppliers;
@@ -54,10 +63,18 @@ export function DeliveryFields({ purchase, delivery }: OfPurchase & { readonly d
       new Decimal(confirmation?.quantity?.value ?? 0),
     );
   const expected = missing.gt(0) ? missing.toFixed() : null;
-  const timeHint = delivery ? t('purchase.correct.keepsTime', { time: format.dayAndTime(delivery.recordedAt) }) : t('common.arrivedAtHint');
+  const timeHint = delivery
+    ? t('purchase.correct.keepsTime', { time: format.dayAndTime(delivery.recordedAt) })
+    : t('common.arrivedAtHint');
   return (
     <>
-      <Input name="quantity" label={t('purchase.fields.delivered', { unit: item.unit })} unit={item.unit} value={delivery?.quantity ?? expected} expected={expected} />
+      <Input
+        name="quantity"
+        label={t('purchase.fields.delivered', { unit: item.unit })}
+        unit={item.unit}
+        value={delivery?.quantity ?? expected}
+        expected={expected}
+      />
       <Input name="reference" label={t('purchase.fields.deliveryNote')} value={delivery?.reference} />
       <Input name="occurredAt" label={t('common.arrivedAt')} hint={timeHint} />
       <Input name="collection" label={t('purchase.collection.label')} value={delivery && collection} />
@@ -76,8 +93,20 @@ export function InspectionFields({ purchase, delivery }: OfPurchase & { readonly
     <>
       <Hidden values={{ deliveryId: delivery?.id, remark: remark ?? undefined }} />
       <FieldGroup label={t('common.quantity')}>
-        <Input name="accepted" label={t('purchase.fields.accepted', { unit })} unit={unit} value={accepted} expected={delivery?.quantity} />
-        <Input name="rejected" label={t('purchase.fields.rejected', { unit })} unit={unit} value={rejected} expected={null} />
+        <Input
+          name="accepted"
+          label={t('purchase.fields.accepted', { unit })}
+          unit={unit}
+          value={accepted}
+          expected={delivery?.quantity}
+        />
+        <Input
+          name="rejected"
+          label={t('purchase.fields.rejected', { unit })}
+          unit={unit}
+          value={rejected}
+          expected={null}
+        />
       </FieldGroup>
       <Input
         name="rejectionReason"

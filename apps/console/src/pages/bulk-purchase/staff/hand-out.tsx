@@ -50,8 +50,8 @@ function buildRows(visit: MemberVisit, purchase: StaffPurchase) {
     .map(({ enterprise, acceptedQuantity, commitment, isHandedOut }, place) => {
       const field = `members.${place}`;
       // After a hand-out, the accepted quantity is the figure that may be wrong.
- const planned = isHandedOut ? commitment?.quantity : acceptedQuantity;
-const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
+      const planned = isHandedOut ? commitment?.quantity : acceptedQuantity;
+      const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
       const typed = form ? readText(form, `${field}.quantity.value`) : earlier;
       return { name: format.name(enterprise), id: enterprise?.id, share: acceptedQuantity, planned, field, typed };
     });

@@ -19,7 +19,7 @@ export function NewInvoice({ purchase }: OfPurchase) {
   const quoted = offers?.find(({ id }) => id === award?.offerId)?.tiers?.[0]?.unitPrice.currency ?? ownCurrency;
   const currency = address.searchParams.get('currency') === ownCurrency ? ownCurrency : quoted;
   const agreed = currency === ownCurrency ? uninvoiced : [];
-const earlier = validInvoices(purchase)
+  const earlier = validInvoices(purchase)
     .filter(({ creditsId }) => !creditsId)
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
@@ -55,7 +55,9 @@ export const AgreedTotal = ({ of }: { readonly of: Money | undefined }) => (
 
 /** The sum of the typed lines without tax. Undefined while one of them is unclear. */
 export function readTotal(form: FormData, { format }: Visit, currency: string): Money | undefined {
-  const typed = [...form.keys()].filter((name) => /^lines\.\d+\.amount\.amount$/.test(name) && readText(form, name).trim());
+  const typed = [...form.keys()].filter(
+    (name) => /^lines\.\d+\.amount\.amount$/.test(name) && readText(form, name).trim(),
+  );
   const amounts = typed.map((name) => format.read(readText(form, name), { currency }));
   const areClear = amounts.every((amount) => typeof amount === 'string');
   return areClear ? sum(amounts.map((amount) => priced({ amount, currency }))) : undefined;
@@ -64,7 +66,8 @@ export function readTotal(form: FormData, { format }: Visit, currency: string): 
 /** Members are billed as soon as an invoice is saved, so any difference from the agreed sum is asked about. */
 export const askAboutTotal: Ask = (form, visit) => {
   const agreed = { amount: readText(form, 'agreed.amount'), currency: readText(form, 'agreed.currency') };
-  const typed = /^\d+(\.\d+)?$/.test(agreed.amount) && !readText(form, 'credits') && readTotal(form, visit, agreed.currency);
+  const typed =
+    /^\d+(\.\d+)?$/.test(agreed.amount) && !readText(form, 'credits') && readTotal(form, visit, agreed.currency);
   if (!typed || isZero(subtract(typed, agreed))) return [];
   const amounts = { typed, agreed, difference: withoutSign(subtract(typed, agreed)) };
   const values = mapValues(amounts, (amount) => visit.format.money(amount));

@@ -6,7 +6,6 @@ import { type OfPurchase, type StaffPurchase, type Offer } from './data';
 import { isAboveZero, subtract } from '../../../parts/money/amounts';
 import { mayCorrectBaseline, mayCorrectOffer, MendLinks } from '../mending/links';
 
-
 type Cost = NonNullable<StaffPurchase['offerComparison']>['offers'][number];
 
 /** The valid offers with their suppliers, the cheapest in total first. */
@@ -23,10 +22,10 @@ interface Row {
   readonly terms?: readonly string[];
   readonly badge?: readonly [text: string, tone: Tone | undefined] | undefined;
   readonly paper?: string | null | undefined;
- /** The id of the offer or baseline, if the viewer may correct it. */
- readonly correctable?: string | false;
- /** Set for a baseline that was corrected when an offer was known. */
- readonly isMarked?: boolean | null;
+  /** The id of the offer or baseline, if the viewer may correct it. */
+  readonly correctable?: string | false;
+  /** Set for a baseline that was corrected when an offer was known. */
+  readonly isMarked?: boolean | null;
   /** What the quantity that members requested would cost. */
   readonly cost?: { readonly [Name in keyof Cost]?: Cost[Name] | null } | undefined;
 }
@@ -49,7 +48,11 @@ export function Offers({ purchase }: OfPurchase) {
         rows={rows}
         pageSize={Infinity}
         columns={{
-          supplier: { label: t('common.supplier'), cell: (row) => <NameWithBadges {...row} />, note: (row) => row.note },
+          supplier: {
+            label: t('common.supplier'),
+            cell: (row) => <NameWithBadges {...row} />,
+            note: (row) => row.note,
+          },
           prices: {
             label: t('purchase.offers.priceList', { unit: item.unit }),
             cell: (row) => <Tiers of={row.tiers} unit={item.unit} />,
@@ -67,11 +70,12 @@ export function Offers({ purchase }: OfPurchase) {
             place: 'full',
           },
           total: !!compared && { label: t('table.total'), value: ({ cost }) => cost?.total, place: 'key' },
-correct: rows.some(({ correctable }) => correctable) && {
- label: t('mend.correct'),
- cell: ({ correctable, name }) => correctable && <MendLinks purchase={purchase} recordId={correctable} name={name} correct="correct" />,
- place: 'end',
-},
+          correct: rows.some(({ correctable }) => correctable) && {
+            label: t('mend.correct'),
+            cell: ({ correctable, name }) =>
+              correctable && <MendLinks purchase={purchase} recordId={correctable} name={name} correct="correct" />,
+            place: 'end',
+          },
         }}
       />
     </>
@@ -91,7 +95,7 @@ function offerRows(
   const { offers, award, phase } = purchase;
   const cheapest = (compared?.offers.length ?? 0) > 1 ? compared!.offers.find((one) => one.canBeOrdered) : undefined;
   const correctableIds = offers.filter((offer) => mayCorrectOffer(purchase, offer)).map(({ id }) => id);
-const badgeOf = (id: string): Row['badge'] => {
+  const badgeOf = (id: string): Row['badge'] => {
     if (id !== award?.offerId) return id === cheapest?.offerId ? [t('purchase.offers.lowest'), 'good'] : undefined;
     return phase === 'AWARDED' ? [t('purchase.offers.proposed'), 'wait'] : [t('purchase.offers.chosen'), 'good'];
   };
@@ -107,7 +111,8 @@ const badgeOf = (id: string): Row['badge'] => {
         deliveryDays ? t('purchase.offers.deliveryDays', { count: deliveryDays }) : undefined,
         payment && t('purchase.offers.payment', { when: t(`tender.bid.paymentTerms.${payment}`) }),
       ]),
-      badge: badgeOf(id), correctable: correctableIds.includes(id) && id,
+      badge: badgeOf(id),
+      correctable: correctableIds.includes(id) && id,
       // The signed offer is the `paper` if it came with a sealed bid, and the `evidence` otherwise.
       paper: (paper ?? evidence)?.path,
       cost: compared?.offers.find(({ offerId }) => offerId === id),
@@ -118,9 +123,16 @@ const badgeOf = (id: string): Row['badge'] => {
 function aloneRows({ t }: MemberVisit, purchase: StaffPurchase, compared: StaffPurchase['offerComparison']): Row[] {
   const name = t('purchase.offers.alone');
   const rows = purchase.baselines.map((baseline): Row => {
- const { id, schedule, source, status, isAfterOffer } = baseline;
+    const { id, schedule, source, status, isAfterOffer } = baseline;
     const badge = [t(`purchase.offers.baseline.${status}`), status === 'VERIFIED' ? undefined : 'wait'] as const;
-    return { name, note: source, tiers: schedule, badge, isMarked: isAfterOffer, correctable: mayCorrectBaseline(purchase, baseline) && id };
+    return {
+      name,
+      note: source,
+      tiers: schedule,
+      badge,
+      isMarked: isAfterOffer,
+      correctable: mayCorrectBaseline(purchase, baseline) && id,
+    };
   });
   if (!compared?.alone) return rows;
   const cost = { total: compared.alone, unitPrice: compared.aloneUnitPrice, canBeOrdered: true };
@@ -128,8 +140,13 @@ function aloneRows({ t }: MemberVisit, purchase: StaffPurchase, compared: StaffP
 }
 
 function NameWithBadges({ name, badge, isMarked }: Row) {
-const { t } = useVisit();
-return ( <>{name} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>} {isMarked && <Badge tone="wait">{t('change.field.isAfterOffer')}</Badge>}</> );
+  const { t } = useVisit();
+  return (
+    <>
+      {name} {badge && <Badge tone={badge[1]}>{badge[0]}</Badge>}{' '}
+      {isMarked && <Badge tone="wait">{t('change.field.isAfterOffer')}</Badge>}
+    </>
+  );
 }
 
 function Tiers({ of, unit }: { readonly of: Row['tiers']; readonly unit: string }) {

@@ -3,12 +3,19 @@ import { type OfPurchase, type Delivery, type Invoice, type StaffPurchase } from
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { validInvoices } from './invoices';
 import { maySend } from '../../../api/mutations';
-import { mayCorrectInspection, mayCorrectInvoice, mayWithdrawDelivery, mayWithdrawInspection, mayWithdrawInvoice, MendLinks } from '../mending/links';
+import {
+  mayCorrectInspection,
+  mayCorrectInvoice,
+  mayWithdrawDelivery,
+  mayWithdrawInspection,
+  mayWithdrawInvoice,
+  MendLinks,
+} from '../mending/links';
 
 /** The supplier's invoices, the deliveries, the order and the opening of a purchase, the latest first. */
 export function PurchaseRecord({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
- const { t, format, linkTo } = visit;
+  const { t, format, linkTo } = visit;
   const { deliveries, confirmation, award, openedAt, previous } = purchase;
   const supplier = format.name(award?.supplier);
   const billed = validInvoices(purchase).map((invoice) => invoiceEntry(visit, purchase, invoice));
@@ -33,10 +40,18 @@ function invoiceEntry({ t, format }: MemberVisit, purchase: StaffPurchase, invoi
     text: (
       <>
         {`${name}: ${format.money(total)}`}
-        <MendLinks purchase={purchase} recordId={id} name={name} correct={mayCorrectInvoice(purchase, invoice) && 'correct'} withdraw={mayWithdrawInvoice(purchase, invoice) && 'withdraw'} />
+        <MendLinks
+          purchase={purchase}
+          recordId={id}
+          name={name}
+          correct={mayCorrectInvoice(purchase, invoice) && 'correct'}
+          withdraw={mayWithdrawInvoice(purchase, invoice) && 'withdraw'}
+        />
       </>
     ),
-    note: awaitsApproval ? t('common.awaitingApproval') : t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared'),
+    note: awaitsApproval
+      ? t('common.awaitingApproval')
+      : t(allocationId ? 'purchase.history.shared' : 'purchase.history.notShared'),
   };
 }
 
@@ -44,19 +59,33 @@ function deliveryEntry(visit: MemberVisit, purchase: StaffPurchase, delivery: De
   const { t, format } = visit;
   const { id: recordId, quantity, recordedAt, inspection } = delivery;
   const delivered = t('purchase.history.delivered', { quantity: format.quantity(quantity) });
-  const accepted = inspection ? t('purchase.history.accepted', { amount: format.quantity(inspection.accepted) }) : t('purchase.history.notInspected');
+  const accepted = inspection
+    ? t('purchase.history.accepted', { amount: format.quantity(inspection.accepted) })
+    : t('purchase.history.notInspected');
   return {
     text: (
       <>
         {delivered}
-        <MendLinks purchase={purchase} recordId={recordId} name={delivered} correct={maySend(purchase, 'recordDelivery') && 'correct'} withdraw={mayWithdrawDelivery(purchase, delivery) && 'withdraw'} />
+        <MendLinks
+          purchase={purchase}
+          recordId={recordId}
+          name={delivered}
+          correct={maySend(purchase, 'recordDelivery') && 'correct'}
+          withdraw={mayWithdrawDelivery(purchase, delivery) && 'withdraw'}
+        />
       </>
     ),
     at: recordedAt,
     note: (
       <>
         {accepted}
-        <MendLinks purchase={purchase} recordId={recordId} name={accepted} correct={mayCorrectInspection(visit, purchase, delivery) && 'inspection'} withdraw={mayWithdrawInspection(purchase, delivery) && 'withdraw-inspection'} />
+        <MendLinks
+          purchase={purchase}
+          recordId={recordId}
+          name={accepted}
+          correct={mayCorrectInspection(visit, purchase, delivery) && 'inspection'}
+          withdraw={mayWithdrawInspection(purchase, delivery) && 'withdraw-inspection'}
+        />
       </>
     ),
   };

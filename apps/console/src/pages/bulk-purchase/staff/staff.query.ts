@@ -35,6 +35,7 @@ export const staffDocument = graphql(
         }
         endReason
         termsVersion
+        answersCountFrom
         ...DueFields
         currency
         demandClosesAt
@@ -76,14 +77,17 @@ export const staffDocument = graphql(
           }
         }
         baselines {
- id
- status
- basis
- source
- quotedAt
- correctsId
- isAfterOffer
- evidence { uri sha256 }
+          id
+          status
+          basis
+          source
+          quotedAt
+          correctsId
+          isAfterOffer
+          evidence {
+            uri
+            sha256
+          }
 
           schedule {
             from
@@ -94,12 +98,19 @@ export const staffDocument = graphql(
           }
         }
         offers {
- id
- expired
- expiresAt
- receivedAt
- exchange { rate source publishedAt }
- pack { value unit }
+          id
+          expired
+          expiresAt
+          receivedAt
+          exchange {
+            rate
+            source
+            publishedAt
+          }
+          pack {
+            value
+            unit
+          }
 
           deliveryDays
           payment
@@ -118,8 +129,12 @@ export const staffDocument = graphql(
             id
             name
           }
-          evidence { path uri sha256 }
- paper {
+          evidence {
+            path
+            uri
+            sha256
+          }
+          paper {
             path
           }
           tiers {
@@ -232,22 +247,41 @@ export const staffDocument = graphql(
           }
         }
         deliveries {
- id
- recordedAt
- reference
- recordedBy { id }
+          id
+          recordedAt
+          reference
+          recordedBy {
+            id
+          }
 
           quantity {
             value
             unit
           }
-          inspection { accepted { value unit } rejected { value unit } rejectionReason remark }
+          inspection {
+            accepted {
+              value
+              unit
+            }
+            rejected {
+              value
+              unit
+            }
+            rejectionReason
+            remark
+          }
         }
-        uninvoiced { kind amount { amount currency } }
- invoices {
- id
- number
- voided
+        uninvoiced {
+          kind
+          amount {
+            amount
+            currency
+          }
+        }
+        invoices {
+          id
+          number
+          voided
 
           creditsId
           awaitsApproval

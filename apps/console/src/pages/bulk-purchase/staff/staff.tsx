@@ -43,8 +43,8 @@ export async function staffPurchase(visit: MemberVisit, id: string): Promise<Pag
     <>
       <PurchaseStages of={purchase} />
       <ExpectedDelivery purchase={purchase} />
-<MoveDates purchase={purchase} />
-<Ended purchase={purchase} />
+      <MoveDates purchase={purchase} />
+      <Ended purchase={purchase} />
       <HeldBack purchase={purchase} />
       {unconfirmed > 0 && <Notice tone="wait">{t('purchase.onPaper.waiting', { count: unconfirmed })}</Notice>}
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.waiting')}</Notice>}

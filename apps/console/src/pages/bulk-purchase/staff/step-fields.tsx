@@ -1,5 +1,4 @@
 // The fields of the forms by which officers move a purchase on.
-import Decimal from 'decimal.js';
 import { Checkbox, Hidden, Input, Notice, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
 import { Invite } from '../tender/invite';

@@ -78,7 +78,7 @@ function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   const { purchase } = data;
   if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
   // A second price alone would be a correction, which stands beside the first.
- if (step === 'declareBaseline' && purchase.baselines.some(({ basis }) => basis === 'STANDALONE')) return false;
+  if (step === 'declareBaseline' && purchase.baselines.some(({ basis }) => basis === 'STANDALONE')) return false;
   // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.
   if (step === 'registerSupplier') return isCoordinator(visit);
   if ((step === 'recordOffer' || step === 'inviteSuppliers') && data.suppliers.length === 0) return false;

@@ -90,11 +90,17 @@ export const basketsPage: RoundPage = async (visit, round) => {
           total: true,
           place: 'brief',
         },
-correct: maySend(round, 'recordRoundHandOut') && {
- label: t('mend.correct'),
- cell: ({ enterprise }) => enterprise && <CorrectLink href={visit.linkTo('rounds', round.id, 'members', enterprise.id)} name={visit.format.name(enterprise)} />,
- place: 'end',
-},
+        correct: maySend(round, 'recordRoundHandOut') && {
+          label: t('mend.correct'),
+          cell: ({ enterprise }) =>
+            enterprise && (
+              <CorrectLink
+                href={visit.linkTo('rounds', round.id, 'members', enterprise.id)}
+                name={visit.format.name(enterprise)}
+              />
+            ),
+          place: 'end',
+        },
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />,

@@ -27,7 +27,7 @@ export function BillingCard({ round }: StaffProps) {
       note={!billing.isBilled && t(billedAt ? 'round.bill.correction' : 'round.bill.about')}
     >
       <Differences round={round} />
-<Facts
+      <Facts
         of={describeSums(visit, billing, ['goods', 'freight', 'other', 'fee', 'tax'])}
         total={[t('round.sum.total'), billing.total]}
       />
@@ -84,7 +84,8 @@ function Differences({ round: { billDifferences } }: StaffProps) {
 const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
 /** Only those who record invoices find the command among their actions, even while it is refused. */
-const isTreasurer = ({ viewerActions }: StaffRound): boolean => viewerActions.some(({ command }) => command === 'recordRoundInvoice');
+const isTreasurer = ({ viewerActions }: StaffRound): boolean =>
+  viewerActions.some(({ command }) => command === 'recordRoundInvoice');
 
 function SupplierInvoices({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
@@ -95,7 +96,7 @@ function SupplierInvoices({ round }: StaffProps) {
   const voidable = [...new Map(valid.map((one) => [one.creditsId ?? one.id, one])).values()];
   const mayRecord = maySend(round, 'recordRoundInvoice') || isViewersStep(round, 'recordRoundInvoice');
   const mayCorrect = maySend(round, 'voidRoundInvoice') && isTreasurer(round);
-const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
+  const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
     `${t(isCreditNote ? 'invoices.kind.CREDIT_NOTE' : 'invoices.kind.INVOICE')} ${number}`;
   return (
     <Card
@@ -140,11 +141,14 @@ const nameOf = ({ isCreditNote, number }: (typeof invoices)[number]) =>
           day: { label: t('common.date'), day: 'invoicedAt', place: 'brief' },
           total: { label: t('round.sum.total'), value: 'total', place: 'key' },
           correct: mayCorrect && {
- label: t('mend.correct'),
- cell: (paper) => voidable.includes(paper) && <CorrectLink href={linkTo('rounds', id, 'correct', paper.id)} name={nameOf(paper)} />,
- place: 'end',
-},
-credit: mayRecord && {
+            label: t('mend.correct'),
+            cell: (paper) =>
+              voidable.includes(paper) && (
+                <CorrectLink href={linkTo('rounds', id, 'correct', paper.id)} name={nameOf(paper)} />
+              ),
+            place: 'end',
+          },
+          credit: mayRecord && {
             label: t('invoices.kind.CREDIT_NOTE'),
             cell: (one) =>
               one.status === 'OWED' &&

@@ -42,12 +42,13 @@ export const refuseUnnoticedReplacement: Check = (form) => {
   return form.getAll('recorded').includes(entry) && !form.has('replaces') ? unclear('EMPTIES_RECORDED', {}) : form;
 };
 
-export const emptiesPage: RoundPage = async (visit, round, memberId) => { const { t, format, linkTo } = visit;
+export const emptiesPage: RoundPage = async (visit, round, memberId) => {
+  const { t, format, linkTo } = visit;
   const { orderRound } = await visit.query(document, { id: round.id });
   if (!orderRound || !round.receivedAt) return undefined;
   const ofMember = orderRound.empties.filter(({ enterprise }) => enterprise?.id === memberId);
-if (memberId) return correctionPage(visit, round, ofMember);
-const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
+  if (memberId) return correctionPage(visit, round, ofMember);
+  const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code, name }));
   // Those who hand out goods also take empties back.
   const members = maySend(round, 'recordRoundHandOut') && (await loadMembers(visit));
   return tabPage(
@@ -75,11 +76,17 @@ const articles = orderRound.depositArticles.map(({ code, name }) => ({ id: code,
           member: nameColumn(visit),
           article: { label: t('round.article'), value: (one) => one.article.name, place: 'brief' },
           quantity: quantityColumn(t('common.quantity'), 'quantity', 'key'),
-correct: members !== false && {
- label: t('mend.correct'),
- cell: ({ enterprise, article }) => enterprise && <CorrectLink href={linkTo('rounds', round.id, 'empties', enterprise.id)} name={`${format.name(enterprise)}, ${article.name}`} />,
- place: 'end',
-},
+          correct: members !== false && {
+            label: t('mend.correct'),
+            cell: ({ enterprise, article }) =>
+              enterprise && (
+                <CorrectLink
+                  href={linkTo('rounds', round.id, 'empties', enterprise.id)}
+                  name={`${format.name(enterprise)}, ${article.name}`}
+                />
+              ),
+            place: 'end',
+          },
         }}
       />
     </>,
@@ -102,7 +109,15 @@ function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returne
     <Card>
       <Form mutation="recordRoundEmpties" values={values} submit={t('round.receipt.save')} then={back} cancel={back}>
         {returned.map(({ article, quantity }, row) => (
-          <LineInput at={`lines.${row}`} code={article.code} label={article.name} value={quantity} expected={null} size={6} required />
+          <LineInput
+            at={`lines.${row}`}
+            code={article.code}
+            label={article.name}
+            value={quantity}
+            expected={null}
+            size={6}
+            required
+          />
         ))}
         <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
       </Form>

@@ -26,7 +26,7 @@ const parts: Record<string, RoundPage> = {
   leftovers: leftoversPage,
   empties: emptiesPage,
   invoice: invoicePage,
- correct: invoiceCorrectionPage,
+  correct: invoiceCorrectionPage,
   billing: billingPage,
 };
 

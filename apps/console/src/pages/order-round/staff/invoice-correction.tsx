@@ -18,10 +18,26 @@ const document = graphql(`
         status
         creditsId
         invoicedAt
-        supplier { id }
-        evidence { uri sha256 }
-        total { amount currency }
-        freeLines { name taxRate borneBy amount { amount currency } }
+        supplier {
+          id
+        }
+        evidence {
+          uri
+          sha256
+        }
+        total {
+          amount
+          currency
+        }
+        freeLines {
+          name
+          taxRate
+          borneBy
+          amount {
+            amount
+            currency
+          }
+        }
       }
     }
   }
@@ -37,16 +53,22 @@ function ownFreeLines(papers: readonly Paper[], { id, creditsId, freeLines }: Pa
 export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) => {
   const { t, linkTo } = visit;
   const { id, currency, billedAt } = round;
-  const papers = (await visit.query(document, { id })).orderRound?.invoices?.filter(({ status }) => status !== 'VOIDED');
+  const papers = (await visit.query(document, { id })).orderRound?.invoices?.filter(
+    ({ status }) => status !== 'VOIDED',
+  );
   const paper = papers?.find((standing) => standing.id === corrects);
-  const draft = paper && (await visit.query(draftDocument, { id, credits: paper.creditsId ?? paper.id })).orderRound?.invoiceDraft;
+  const draft =
+    paper && (await visit.query(draftDocument, { id, credits: paper.creditsId ?? paper.id })).orderRound?.invoiceDraft;
   if (!papers || !paper || !draft) return undefined;
   const values = { roundId: id, corrects, credits: paper.creditsId ?? undefined, supplierId: paper.supplier?.id };
   const billing = linkTo('rounds', id, 'billing');
   return subpage(
     visit,
     round,
-    { title: t('purchase.correct.invoice.title', { name: paper.number }), note: t(billedAt ? 'round.invoice.correctBilled' : 'purchase.correct.invoice.unbilled') },
+    {
+      title: t('purchase.correct.invoice.title', { name: paper.number }),
+      note: t(billedAt ? 'round.invoice.correctBilled' : 'purchase.correct.invoice.unbilled'),
+    },
     <KeepingTyped>
       <MutationForm mutation="recordRoundInvoice" values={values} then={billing} done={t('purchase.correct.done')}>
         <Stack>
@@ -56,7 +78,14 @@ export const invoiceCorrectionPage: RoundPage = async (visit, round, corrects) =
           <FreeLines currency={currency} lines={ownFreeLines(papers, paper)} />
           <Card>
             <div class="form">
-              <Input name="freight" currency={currency} label={t('round.invoice.freight')} value={draft.freight} expected={null} required />
+              <Input
+                name="freight"
+                currency={currency}
+                label={t('round.invoice.freight')}
+                value={draft.freight}
+                expected={null}
+                required
+              />
               <PaperFields paper={paper} />
               <Row>
                 <button class="primary">{t('round.receipt.save')}</button>
@@ -79,8 +108,21 @@ function PaperFields({ paper: { number, creditsId, total, invoicedAt, evidence }
   const { currency } = total;
   return (
     <>
-      <Input name="number" label={t(creditsId ? 'round.credit.number' : 'common.invoiceNumber')} value={number} size={16} />
-      <Input name="total" currency={currency} label={t(creditsId ? 'round.credit.total' : 'round.invoice.total', { currency })} hint={t('round.invoice.totalHint')} value={withoutSign(total)} expected={null} size={14} />
+      <Input
+        name="number"
+        label={t(creditsId ? 'round.credit.number' : 'common.invoiceNumber')}
+        value={number}
+        size={16}
+      />
+      <Input
+        name="total"
+        currency={currency}
+        label={t(creditsId ? 'round.credit.total' : 'round.invoice.total', { currency })}
+        hint={t('round.invoice.totalHint')}
+        value={withoutSign(total)}
+        expected={null}
+        size={14}
+      />
       <PaperInput earlier={evidence} label={t('round.invoice.paper')} />
       <Input name="invoicedAt" day="start" label={t('common.date')} value={invoicedAt} />
     </>

@@ -42,7 +42,10 @@ export function ArticleLines({ lines, isCorrection = false }: ArticleLinesProps)
   return (
     <LinesTable
       name={t('round.articles')}
-      lines={lines} isKept={() => isCorrection} columns={{ article: articleColumn({ t }, isCorrection ? undefined : agreed),
+      lines={lines}
+      isKept={() => isCorrection}
+      columns={{
+        article: articleColumn({ t }, isCorrection ? undefined : agreed),
         quantity: column('quantity', t('common.quantity')),
         price: column('unitPrice', t('common.price')),
         tax: column('taxRate', t('round.sum.tax')),
@@ -54,7 +57,12 @@ export function ArticleLines({ lines, isCorrection = false }: ArticleLinesProps)
 interface FreeLinesProps {
   readonly currency: string;
   /** The lines to begin with. */
-  readonly lines?: readonly { readonly name: string; readonly amount: { readonly amount: string }; readonly taxRate: string | null; readonly borneBy: string }[];
+  readonly lines?: readonly {
+    readonly name: string;
+    readonly amount: { readonly amount: string };
+    readonly taxRate: string | null;
+    readonly borneBy: string;
+  }[];
 }
 
 export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
@@ -64,7 +72,14 @@ export function FreeLines({ currency, lines = [] }: FreeLinesProps) {
     <FieldGroup label={`${at + 1}.`}>
       <Input name={`freeLines.${at}.name`} label={t('invoices.description')} size={16} value={lines[at]?.name} />
       {/* The keypad for decimals has no minus on some phones. */}
-      <Input name={`freeLines.${at}.amount`} type={undefined} currency={currency} size={8} value={lines[at]?.amount} expected={null} />
+      <Input
+        name={`freeLines.${at}.amount`}
+        type={undefined}
+        currency={currency}
+        size={8}
+        value={lines[at]?.amount}
+        expected={null}
+      />
       <Hidden values={{ [`freeLines.${at}.amount.isSigned`]: 'true' }} />
       <Input name={`freeLines.${at}.taxRate`} label={t('round.sum.tax')} size={4} value={lines[at]?.taxRate} />
       <Input name={`freeLines.${at}.borneBy`} options={bearers} value={lines[at]?.borneBy} />

@@ -32,7 +32,7 @@ function DocumentFields({ round, kind, total }: PaperProps & { readonly total?: 
         label={t(isCredit ? 'round.credit.total' : 'round.invoice.total', { currency: round.currency })}
         hint={t('round.invoice.totalHint')}
         value={total}
-expected={kind === 'INVOICE' ? round.invoiceDraft?.total : null}
+        expected={kind === 'INVOICE' ? round.invoiceDraft?.total : null}
         size={14}
       />
       <Input name="evidence" label={t('round.invoice.paper')} />

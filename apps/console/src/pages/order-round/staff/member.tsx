@@ -44,7 +44,8 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
             at={`members.0.lines.${row}`}
             code={code}
             label={`${name} (${unit})`}
-            value={taken ?? '0'} expected={planned}
+            value={taken ?? '0'}
+            expected={planned}
             unit={unit}
             required
           />

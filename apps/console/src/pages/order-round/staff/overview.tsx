@@ -43,7 +43,7 @@ function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: 
 }
 
 function Articles({ round }: StaffProps) {
- const { id, order, receivedAt, orderedAt, reference } = round;
+  const { id, order, receivedAt, orderedAt, reference } = round;
   const visit = useMemberVisit();
   const { t } = visit;
   if (!order) return null;
@@ -64,11 +64,12 @@ function Articles({ round }: StaffProps) {
         received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
         taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
         amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
-correct: receivedAt !== null && maySend(round, 'recordRoundReceipt') && {
- label: t('mend.correct'),
- cell: ({ article }) => <CorrectLink href={visit.linkTo('rounds', id, 'receipt')} name={article.name} />,
- place: 'end',
-},
+        correct: receivedAt !== null &&
+          maySend(round, 'recordRoundReceipt') && {
+            label: t('mend.correct'),
+            cell: ({ article }) => <CorrectLink href={visit.linkTo('rounds', id, 'receipt')} name={article.name} />,
+            place: 'end',
+          },
       }}
       empty={<EmptyState icon="basket" title={t('round.noBaskets')} />}
     />

@@ -136,7 +136,25 @@ const document = graphql(
         results {
           ...ActionSavingFields
         }
- billDifferences { articles enterprise { id name } before { amount currency } after { amount currency } difference { amount currency } }
+        billDifferences {
+          articles
+          enterprise {
+            id
+            name
+          }
+          before {
+            amount
+            currency
+          }
+          after {
+            amount
+            currency
+          }
+          difference {
+            amount
+            currency
+          }
+        }
         billing {
           isBilled
           goods {

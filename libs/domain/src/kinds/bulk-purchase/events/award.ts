@@ -2,7 +2,19 @@
 import { defineEvent, moneySchema, optional, personal, quantitySchema, described } from '@jointly/kernel';
 import { evidenceAbout } from '../../../parts/evidence';
 import { exchangeSchema } from '../../../parts/exchange';
-import { countSchema, idSchema, instantSchema, integerBetween, listSchema, nameSchema, nonEmptyListSchema, personIdSchema, positiveIntegerSchema, reasonSchema, optionalFlag } from '../../../framework/schemas';
+import {
+  countSchema,
+  idSchema,
+  instantSchema,
+  integerBetween,
+  listSchema,
+  nameSchema,
+  nonEmptyListSchema,
+  personIdSchema,
+  positiveIntegerSchema,
+  reasonSchema,
+  optionalFlag,
+} from '../../../framework/schemas';
 import { baselineBasisSchema } from '../../../parts/baseline';
 import { paymentTimeSchema, scheduleSchema } from '../../../parts/tiers';
 import { memberPriceSchema, offerChargeSchema, termsVersionSchema } from './schemas';
@@ -23,8 +35,8 @@ export const BaselineDeclared = defineEvent(
     baselineId: idSchema,
     ...baselineFields,
     memberPrices: optional(nonEmptyListSchema(memberPriceSchema, 1000)),
-corrects: optional(idSchema, 'The verified baseline that it replaces once it is verified itself.'),
-isAfterOffer: optionalFlag('Set for a correction that was declared when an offer was known already.'),
+    corrects: optional(idSchema, 'The verified baseline that it replaces once it is verified itself.'),
+    isAfterOffer: optionalFlag('Set for a correction that was declared when an offer was known already.'),
     evidence: evidenceAbout('purchaseId'),
   },
 );
@@ -32,7 +44,12 @@ isAfterOffer: optionalFlag('Set for a correction that was declared when an offer
 export const BaselineVerified = defineEvent(
   'BaselineVerified',
   'A verifier who did not declare the baseline confirmed that the evidence supports it. This fixed the baseline, and offers can be recorded.',
-  { purchaseId: idSchema, baselineId: idSchema, basis: baselineBasisSchema, corrects: optional(idSchema, 'The baseline that it replaces. Members’ savings are measured against the new one.') },
+  {
+    purchaseId: idSchema,
+    baselineId: idSchema,
+    basis: baselineBasisSchema,
+    corrects: optional(idSchema, 'The baseline that it replaces. Members’ savings are measured against the new one.'),
+  },
 );
 
 export const BaselineRejected = defineEvent(
@@ -78,7 +95,7 @@ const recordedOffer = {
 export const OfferRecorded = defineEvent(
   'OfferRecorded',
   'A supplier’s offer for the pooled quantity was recorded, with its price tiers, charges and expiry date.',
-{ ...recordedOffer, corrects: optional(idSchema, 'The offer that it replaces. An award of that offer ends.') },
+  { ...recordedOffer, corrects: optional(idSchema, 'The offer that it replaces. An award of that offer ends.') },
 );
 
 export const PaperBidEntered = defineEvent(

@@ -47,9 +47,9 @@ export const DeliveryRecorded = defineEvent(
     quantity: quantitySchema,
     reference: optional(nameSchema),
     collection: optional(nameSchema, 'Where and when members collect it.'),
-corrects: optional(idSchema, 'The delivery that it replaces. With a quantity of zero, that one is withdrawn.'),
-arrivedAt: optional(instantSchema, 'For a correction that keeps the time of the corrected delivery: that time.'),
-keepsInspection: optionalFlag('The inspection of the corrected delivery still holds, so members’ parts stay.'),
+    corrects: optional(idSchema, 'The delivery that it replaces. With a quantity of zero, that one is withdrawn.'),
+    arrivedAt: optional(instantSchema, 'For a correction that keeps the time of the corrected delivery: that time.'),
+    keepsInspection: optionalFlag('The inspection of the corrected delivery still holds, so members’ parts stay.'),
     supplierId: idSchema,
     evidence: optional(evidenceAbout('supplierId')),
   },
@@ -106,7 +106,7 @@ export const InvoiceRecorded = defineEvent(
     purchaseId: idSchema,
     invoiceId: idSchema,
     corrects: optional(idSchema, 'The invoice or credit note that it replaces, which the event before it voided.'),
-/** For a credit note: the invoice that it reduces. Its amounts are negative. */
+    /** For a credit note: the invoice that it reduces. Its amounts are negative. */
     credits: optional(idSchema),
     /**
      * Set if another person has to approve the invoice before it is owed: it exceeds the accepted goods at the agreed

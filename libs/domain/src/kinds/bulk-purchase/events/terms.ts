@@ -27,8 +27,14 @@ export const BulkPurchaseOpened = defineEvent(
 export const TermsChanged = defineEvent(
   'TermsChanged',
   'A coordinator changed the terms. Demand is open again unless an offer is awarded. Members that stated a demand have to consent to the new version, unless their answers are kept.',
-  { purchaseId: idSchema, terms: termsSchema, termsVersion: termsVersionSchema,
-    keepsAnswers: optionalFlag('Nothing is to the members’ disadvantage. The version stays, and so do demands and offers.'), },
+  {
+    purchaseId: idSchema,
+    terms: termsSchema,
+    termsVersion: termsVersionSchema,
+    keepsAnswers: optionalFlag(
+      'Nothing is to the members’ disadvantage. Demands and offers under the version before still count.',
+    ),
+  },
 );
 
 /** The dates that can move, in the command and the event. */
@@ -44,6 +50,9 @@ export const PurchaseDatesMoved = defineEvent(
   {
     purchaseId: idSchema,
     ...movedDates,
-    prepaymentDueAt: optional(instantSchema, 'The new last day to pay before the order. Issued bills keep their dates.'),
+    prepaymentDueAt: optional(
+      instantSchema,
+      'The new last day to pay before the order. Issued bills keep their dates.',
+    ),
   },
 );

@@ -15,7 +15,10 @@ function agreedLines(purchase: Purchase): { readonly kind: CostKind; readonly mi
   const ordered = quantityToDecimal(confirmation!.quantity);
   const value = (accepted ? totalAccepted(purchase) : ordered).toFixed();
   const goods = exactAmount(unitPriceAt(tiers, ordered)!, { value, unit: item.unit });
-  return [{ kind: 'GOODS', minor: goods }, ...charges.map(({ kind, amount }) => ({ kind, minor: new Decimal(amount.minor) }))];
+  return [
+    { kind: 'GOODS', minor: goods },
+    ...charges.map(({ kind, amount }) => ({ kind, minor: new Decimal(amount.minor) })),
+  ];
 }
 
 const invoicedLines = ({ invoices, confirmation }: Purchase): InvoiceLine[] =>
@@ -34,7 +37,15 @@ export function uninvoicedLines(purchase: Purchase): { readonly kind: CostKind; 
   if (!purchase.confirmation || isInvoicedInFull(purchase)) return [];
   const invoiced = invoicedLines(purchase).map(({ kind, amount }) => ({ kind, minor: new Decimal(-amount.minor) }));
   return [...groupBy([...agreedLines(purchase), ...invoiced], ({ kind }) => kind)]
-    .map(([kind, lines]) => ({ kind, amount: money(sumDecimalsBy(lines, ({ minor }) => minor).round().toNumber(), purchase.currency) }))
+    .map(([kind, lines]) => ({
+      kind,
+      amount: money(
+        sumDecimalsBy(lines, ({ minor }) => minor)
+          .round()
+          .toNumber(),
+        purchase.currency,
+      ),
+    }))
     .filter(({ amount }) => amount.minor > 0);
 }
 

@@ -4,11 +4,10 @@ import { type Pool, toPool } from './pricing';
 import type { Offer, Purchase } from '../state/purchase';
 
 /**
- * Demands under the current terms. After a change of the terms, older demands do not count until the member agrees
+ * Demands under the current terms. After a change to the members' disadvantage, older demands do not count until the member agrees
  * again.
  */
-export const currentDemands = ({ demands, termsVersion }: Purchase) =>
-  demands.filter((demand) => demand.termsVersion === termsVersion);
+export const currentDemands = ({ demands, answersCountFrom }: Purchase) => demands.filter(({ termsVersion }) => termsVersion >= answersCountFrom);
 
 /** The quantity that members intend to buy under the current terms. */
 export const demandPool = (purchase: Purchase): Pool => toPool(currentDemands(purchase));
@@ -71,5 +70,5 @@ export function awardedOffer({ award, offers }: Purchase): Offer | undefined {
 }
 
 /** The offers under the current terms that have not expired. */
-export const openOffers = ({ offers, termsVersion }: Purchase): Offer[] =>
-  [...offers.values()].filter((offer) => !offer.expired && offer.termsVersion === termsVersion);
+export const openOffers = ({ offers, answersCountFrom }: Purchase): Offer[] =>
+  [...offers.values()].filter((offer) => !offer.expired && offer.termsVersion >= answersCountFrom);

@@ -53,9 +53,9 @@ export function automaticallySharedInvoices(purchase: Purchase, { invoiceToleran
   // No goods will follow, so members get back what voided invoices cost them.
   if (!accepted && status === 'CANCELLED') return invoiceIds.filter((id) => getOrThrow(invoices, id).voided);
   if (waitsForHandOut(purchase)) return [];
- // A corrected invoice is taken back by itself first, so that what disputes decided passes to its correction.
- const corrected = invoiceIds.find((id) => invoices.some(({ corrects }) => corrects === id));
- if (accepted && corrected !== undefined) return [corrected];
+  // A corrected invoice is taken back by itself first, so that what disputes decided passes to its correction.
+  const corrected = invoiceIds.find((id) => invoices.some(({ corrects }) => corrects === id));
+  if (accepted && corrected !== undefined) return [corrected];
   if (!accepted || invoiceIds.length === 0 || !isAsAgreed(purchase, invoiceIds, invoiceTolerance)) return [];
   // Each line may be rounded up by one minor unit for each member.
   const roundingTolerance = countLines(purchase, invoiceIds) * accepted.size;

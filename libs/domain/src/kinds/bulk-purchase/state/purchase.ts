@@ -28,8 +28,8 @@ export interface Baseline {
   readonly memberPrices: readonly MemberPrice[];
   readonly declaredBy: PersonId;
   readonly status: 'DECLARED' | 'VERIFIED';
- /** The verified baseline that it replaces once it is verified itself. */
- readonly corrects?: string;
+  /** The verified baseline that it replaces once it is verified itself. */
+  readonly corrects?: string;
 }
 
 /** All prices are in the purchase's currency, also if the supplier named them in another one. */
@@ -98,8 +98,8 @@ export interface Delivery {
   readonly quantity: Quantity;
   readonly recordedBy: PersonId;
   readonly inspection?: { readonly accepted: Quantity; readonly rejected: Quantity };
- /** Set while a corrected delivery, of which goods had been accepted, waits for its new inspection. */
- readonly wasAccepted?: true;
+  /** Set while a corrected delivery, of which goods had been accepted, waits for its new inspection. */
+  readonly wasAccepted?: true;
 }
 
 /** Each member's quantity after the delivery is complete. */
@@ -134,8 +134,8 @@ export interface Invoice {
   readonly recordedBy: PersonId;
   /** For a credit note: the invoice that it reduces. */
   readonly credits?: string;
- /** The invoice that was voided in the same step. */
- readonly corrects?: string;
+  /** The invoice that was voided in the same step. */
+  readonly corrects?: string;
   /** `ASKED` if less was accepted than had been invoiced; the invoice is owed already. */
   readonly approval?: 'AWAITED' | 'ASKED' | 'GIVEN';
   /** Present while members pay for the invoice: it was shared, and was not reversed after being voided. */
@@ -200,7 +200,9 @@ export interface Purchase extends Opened, Accepted {
   /** The invoices that were recorded since that event. They await approval, and `ContinuePurchase` ignores them. */
   readonly newerInvoices: readonly string[];
   readonly openedAt: Instant;
- readonly openedBy: PersonId;
+  readonly openedBy: PersonId;
+ /** The oldest version of the terms under which demands and offers still count. */
+ readonly answersCountFrom: number;
   /** The event that opened the purchase. Its id is secret and shifts `progress`, to hide the exact quantity. */
   readonly openedIn: EventId;
   readonly invitations: Map<EnterpriseId, Invitation>;
@@ -226,8 +228,8 @@ export interface Purchase extends Opened, Accepted {
   readonly thresholdMet?: boolean;
   readonly confirmation?: Confirmation;
   /** When the ordered goods are expected, if a coordinator has said so. */
- readonly deliveryAt?: Instant;
-readonly deliveries: Map<string, Delivery>;
+  readonly deliveryAt?: Instant;
+  readonly deliveries: Map<string, Delivery>;
   readonly handOut?: HandOut;
   /** A hand-out that waits for another person. */
   readonly recordedHandOut?: Pick<HandOut, 'taken'> & { readonly handOutId: string; readonly by: PersonId };

@@ -90,7 +90,10 @@ const invoice = {
   supplierId: optional(idSchema, 'Who has sent it, such as a driver. Absent for the round’s supplier.'),
   number: described(nameSchema, 'The number of the invoice or credit note.'),
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
- corrects: optional(idSchema, 'A paper that was entered wrongly. It is voided. Its dates stay unless new ones are given.'),
+  corrects: optional(
+    idSchema,
+    'A paper that was entered wrongly. It is voided. Its dates stay unless new ones are given.',
+  ),
   lines: described(
     Type.Array(restatedSchema, { maxItems: articleLimits.inList, default: [] }),
     'The lines that differ from the received quantity that is not invoiced yet, the agreed price or the listed rate of tax. For another supplier: all lines. For a credit note: those that it changes.',
@@ -152,9 +155,9 @@ const hasKnownSender: InvoiceRule = (round, command, known) => {
 const hasNewNumber: InvoiceRule = (round, { data }, known) => {
   const recorded = round.invoices.map(({ owed }) => owed).filter((one) => one.supplierId === senderOf(round, data));
   const isPart = data.isPart && recorded.every(({ number }) => number !== data.number);
- const corrected = findInvoice(round, data.corrects ?? '')?.owed;
- const keepsNumber = corrected?.number === data.number && corrected.supplierId === senderOf(round, data);
- return isPart || keepsNumber ? undefined : usedNumberRefusal(data.number, recorded, known);
+  const corrected = findInvoice(round, data.corrects ?? '')?.owed;
+  const keepsNumber = corrected?.number === data.number && corrected.supplierId === senderOf(round, data);
+  return isPart || keepsNumber ? undefined : usedNumberRefusal(data.number, recorded, known);
 };
 
 const hasValidFreeLines: InvoiceRule = (round, { data }) =>
@@ -221,17 +224,22 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   rules: [
     isReceived,
     isNotBusy,
-    canBeCorrected, ...[noInvoiceWaits, hasKnownSender].map(afterVoiding), hasNewNumber, ...[hasValidFreeLines, hasValidFigures, totalMatchesLines].map(afterVoiding), ],
+    canBeCorrected,
+    ...[noInvoiceWaits, hasKnownSender].map(afterVoiding),
+    hasNewNumber,
+    ...[hasValidFreeLines, hasValidFigures, totalMatchesLines].map(afterVoiding),
+  ],
   decide: ({ id, now, actor: recorder, data }, present, known) => {
- const round = withoutCorrected(present, data);
- const corrected = findInvoice(present, data.corrects ?? '');
+    const round = withoutCorrected(present, data);
+    const corrected = findInvoice(present, data.corrects ?? '');
     const [{ agreementId, terms, receipt, salesTax }, articles] = [round, articlesOf(known)];
     const amount = (minor: number) => money(minor, round.currency);
     const { credited, before, after, gross } = readPaper(round, articles, data);
     // The amounts of a credit note are negative.
     const total = gross < 0 ? 0 - data.total.minor : data.total.minor;
     const owed: Owed = {
-      invoicedAt: corrected?.owed.invoicedAt ?? now, dueAt: corrected?.owed.dueAt ?? dueByTerms(terms.payment, receipt!.receivedAt, now),
+      invoicedAt: corrected?.owed.invoicedAt ?? now,
+      dueAt: corrected?.owed.dueAt ?? dueByTerms(terms.payment, receipt!.receivedAt, now),
       ...omit(data, ['lines', 'freight', 'freeLines', 'isPart', 'evidence', 'corrects']),
       invoiceId: newRoundInvoiceId(id),
       supplierId: senderOf(round, data),
@@ -249,8 +257,17 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
       agreed: amount(netAmountOf(agreedInvoice(round, articles))),
       ...(!hasPlainInvoice(next) && { excess: amount(excessIn(next, articles)) }),
       ...(more !== 0 && { agreementId, beyondOrder: amount(more) }),
-      grounds: approvalGrounds(next, articles, { recorder, tolerance, credited, exceedsCeiling, correctsApproved: corrected?.approval === 'GIVEN' }),
+      grounds: approvalGrounds(next, articles, {
+        recorder,
+        tolerance,
+        credited,
+        exceedsCeiling,
+        correctsApproved: corrected?.approval === 'GIVEN',
+      }),
     };
-    return accept<RoundEvent>(...(corrected ? [invoiceVoidedEvent(present, corrected.owed.invoiceId, replacedReason)] : []), { type: 'RoundInvoiceRecorded', data: { ...owed, ...figures, evidence: data.evidence } });
+    return accept<RoundEvent>(
+      ...(corrected ? [invoiceVoidedEvent(present, corrected.owed.invoiceId, replacedReason)] : []),
+      { type: 'RoundInvoiceRecorded', data: { ...owed, ...figures, evidence: data.evidence } },
+    );
   },
 });

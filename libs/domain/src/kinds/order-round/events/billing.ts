@@ -97,7 +97,7 @@ export const approvalGroundSchema = enumSchema('InvoiceApprovalGround', 'Why an 
   ABOVE_AGREED: 'It asks for more than was agreed.',
   ABOVE_CEILING: 'With it, the rounds of the last 365 days cost more than the agreed ceiling.',
   DISCOUNT_ABOVE_GOODS: 'Members would get a discount that is worth more than their goods.',
- CORRECTS_APPROVED: 'It corrects a paper that a second person had approved.',
+  CORRECTS_APPROVED: 'It corrects a paper that a second person had approved.',
 });
 export type ApprovalGround = Static<typeof approvalGroundSchema>;
 

@@ -70,7 +70,9 @@ export const billDifferences = (round: Round, articles: Articles) =>
   billsIn(round, articles).bills.flatMap(({ enterpriseId, lines, sums }) => {
     const billed = round.bills.get(enterpriseId);
     const correcting = correctingLines(billed?.lines ?? [], lines);
-    return correcting.length > 0 ? [{ enterpriseId, before: billed?.sums ?? noSums, after: sums, lines: correcting }] : [];
+    return correcting.length > 0
+      ? [{ enterpriseId, before: billed?.sums ?? noSums, after: sums, lines: correcting }]
+      : [];
   });
 
 /** What suppliers get, and the part of it that members don't pay. Tax that is paid back is on neither side. */

@@ -51,7 +51,7 @@ interface Circumstances {
   /** For a credit note: the invoice as it stood before. */
   readonly credited: Invoiced | undefined;
   readonly exceedsCeiling: boolean;
- readonly correctsApproved: boolean;
+  readonly correctsApproved: boolean;
 }
 
 /** Why the last paper of the round needs a second person. */
@@ -70,7 +70,7 @@ export function approvalGrounds(round: Round, articles: Articles, known: Circums
         newFreeLines.some(({ amount }) => amount.minor > 0)
       : exceedsAgreed(round, articles, tolerance),
     ABOVE_CEILING: exceedsCeiling,
- CORRECTS_APPROVED: known.correctsApproved,
+    CORRECTS_APPROVED: known.correctsApproved,
     DISCOUNT_ABOVE_GOODS:
       sharedLinesOf({ freeLines: newFreeLines }).length > 0 &&
       [paper, standingInvoice(round, articles)].some(isBelowZero),

@@ -1,6 +1,12 @@
 // What makes an offer valid, and the award of one, which other people approve.
 import { accept, newIdOf, optional, described, type Money, type Refusal } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, getRules, coordinatorsOnly, type AssociationLookups } from '../../../../authority';
+import {
+  isNotClusterAgent,
+  requiresRole,
+  getRules,
+  coordinatorsOnly,
+  type AssociationLookups,
+} from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -62,10 +68,10 @@ const chargeRefusal = (purchase: Purchase, { kind, amount }: OfferCharge, field:
 const isValidOffer: PurchaseRule<{ readonly offerId: string }> = (purchase, { data }) =>
   offerRefusal(purchase, data.offerId);
 
-export function offerRefusal({ offers, termsVersion }: Purchase, offerId: string): Refusal | undefined {
+export function offerRefusal({ offers, answersCountFrom }: Purchase, offerId: string): Refusal | undefined {
   const offer = offers.get(offerId);
   if (!offer) return noSuch('offer', 'offerId');
-  if (offer.termsVersion !== termsVersion) return refusal('OFFER_VOID');
+  if (offer.termsVersion < answersCountFrom) return refusal('OFFER_VOID');
   return offer.expired ? refusal('OFFER_EXPIRED') : undefined;
 }
 

@@ -1,5 +1,15 @@
 // Baselines say what members would pay alone. Savings are measured against them.
-import { accept, daysBefore, optional, described, type EnterpriseId, type Refusal, recordAs, ifSet, inputRefusal } from '@jointly/kernel';
+import {
+  accept,
+  daysBefore,
+  optional,
+  described,
+  type EnterpriseId,
+  type Refusal,
+  recordAs,
+  ifSet,
+  inputRefusal,
+} from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema } from '../../../../parts/evidence';
@@ -9,7 +19,14 @@ import { firstRefusalIn } from '../../../../framework/first-refusal';
 import { replacedReason } from '../../../../framework/approval';
 import { baselineFields, type BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
-import { currencyRefusal, scheduleRefusal, type PurchaseRule, correctedId, isNotCalledOff, isUnderway } from '../../rules/purchase';
+import {
+  currencyRefusal,
+  scheduleRefusal,
+  type PurchaseRule,
+  correctedId,
+  isNotCalledOff,
+  isUnderway,
+} from '../../rules/purchase';
 import { memberPriceSchema } from '../../events/schemas';
 import type { Baseline, Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
@@ -23,7 +40,10 @@ const declaration = {
     'The price that each member paid, if the basis is what members paid.',
   ),
   evidence: described(evidenceSchema, 'The quote or list.'),
- corrects: optional(idSchema, 'A baseline with a wrong figure. A verified one counts until its correction is verified.'),
+  corrects: optional(
+    idSchema,
+    'A baseline with a wrong figure. A verified one counts until its correction is verified.',
+  ),
 };
 type Declaration = FieldValues<typeof declaration>;
 
@@ -42,7 +62,9 @@ const isInTime: PurchaseRule<Declaration> = (purchase, command, known) => {
   if (corrects !== undefined && !purchase.baselines.has(corrects)) return noSuch('baseline', 'corrects');
   const verified = purchase.baselines.get(findVerified(purchase, corrects) ?? '');
   if (!verified) return isUnderway(purchase, command, known) ?? noOfferYet(purchase, command, known);
-  return verified.basis === command.data.basis ? undefined : inputRefusal('basis', 'must be that of the corrected baseline');
+  return verified.basis === command.data.basis
+    ? undefined
+    : inputRefusal('basis', 'must be that of the corrected baseline');
 };
 
 /** Prices change, so a reliable comparison needs a price from the time of the purchase. */
@@ -76,17 +98,21 @@ function memberPricesRefusal(purchase: Purchase, { basis, schedule, memberPrices
 export const DeclareBaseline = purchaseCommand({
   type: 'DeclareBaseline',
   description:
-    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded. It replaces a baseline of the same basis that still waits. A verified one can be corrected at any time, and a correction after an offer is marked. It takes two people.', fields: declaration,
+    'A coordinator or a cluster development agent declares what members would pay alone, before the first offer is recorded. It replaces a baseline of the same basis that still waits. A verified one can be corrected at any time, and a correction after an offer is marked. It takes two people.',
+  fields: declaration,
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [isNotCalledOff, isInTime, isQuotedAlready, isRecentEnough, hasThePricesOfItsBasis],
   allowedWhenClosed: true,
   decide: ({ id, data: { corrects: named, ...data } }, purchase) => {
     const corrects = findVerified(purchase, named);
-    const correction = corrects !== undefined && { corrects, ...(!purchase.offers.isEmpty() && { isAfterOffer: true as const }) };
-    return accept<BulkPurchaseEvent>(
-      ...replacedEvents(purchase, data.basis, named),
-      { type: 'BaselineDeclared', data: { baselineId: newBaselineId(id), ...data, ...correction } },
-    );
+    const correction = corrects !== undefined && {
+      corrects,
+      ...(!purchase.offers.isEmpty() && { isAfterOffer: true as const }),
+    };
+    return accept<BulkPurchaseEvent>(...replacedEvents(purchase, data.basis, named), {
+      type: 'BaselineDeclared',
+      data: { baselineId: newBaselineId(id), ...data, ...correction },
+    });
   },
 });
 
@@ -107,7 +133,7 @@ const oneBaseline = { baselineId: described(idSchema, 'The baseline.') };
 /** Savings are stored by basis. Two baselines with the same basis would give two different savings. */
 const isTheOnlyOneOfItsBasis: PurchaseRule<{ readonly baselineId: string }> = ({ baselines }, { data }) => {
   const { basis, corrects } = getOrThrow(baselines, data.baselineId);
- return baselines.some((other, id) => id !== corrects && other.status === 'VERIFIED' && other.basis === basis)
+  return baselines.some((other, id) => id !== corrects && other.status === 'VERIFIED' && other.basis === basis)
     ? refusal('BASIS_TAKEN', { basis })
     : undefined;
 };
@@ -120,11 +146,15 @@ export const VerifyBaseline = purchaseCommand({
   fields: oneBaseline,
   allowed: [requiresRole('VERIFIER')],
   allowedWhenClosed: true,
- rules: [isOpenToDecision, isDeclaredByAnother(({ status }: Baseline) => status === 'VERIFIED'), isTheOnlyOneOfItsBasis],
+  rules: [
+    isOpenToDecision,
+    isDeclaredByAnother(({ status }: Baseline) => status === 'VERIFIED'),
+    isTheOnlyOneOfItsBasis,
+  ],
   decide: ({ data }, { baselines }) => {
- const { basis, corrects } = getOrThrow(baselines, data.baselineId);
- return accept({ type: 'BaselineVerified', data: { ...data, basis, ...ifSet({ corrects }) } });
-},
+    const { basis, corrects } = getOrThrow(baselines, data.baselineId);
+    return accept({ type: 'BaselineVerified', data: { ...data, basis, ...ifSet({ corrects }) } });
+  },
 });
 
 /** A baseline that waits can always be rejected. A verified one can be, until an offer is recorded. */

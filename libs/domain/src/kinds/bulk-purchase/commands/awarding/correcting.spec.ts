@@ -12,9 +12,13 @@ describe('correcting a baseline', () => {
     quotedAt: morning,
     evidence: paper,
   });
-  const correct = (story: PurchaseStory, amount: string, corrects = story.purchase.baselines.findKey(() => true) ?? '') =>
-    story.does(DeclareBaseline, { ...declaration(story, amount), corrects });
-  const frozenPrice = ({ purchase }: PurchaseStory) => purchase.commitments.get(memberId(1))?.baselines[0]?.unitPrice.amount;
+  const correct = (
+    story: PurchaseStory,
+    amount: string,
+    corrects = story.purchase.baselines.findKey(() => true) ?? '',
+  ) => story.does(DeclareBaseline, { ...declaration(story, amount), corrects });
+  const frozenPrice = ({ purchase }: PurchaseStory) =>
+    purchase.commitments.get(memberId(1))?.baselines[0]?.unitPrice.amount;
 
   it('replaces a verified one once another person has verified the correction, also in commitments', () => {
     const story = new PurchaseStory().charge();
@@ -57,7 +61,14 @@ describe('correcting an offer', () => {
   function correct(story: PurchaseStory, amount: string) {
     const corrects = story.purchase.offers.findKey(({ expired }) => !expired) ?? '';
     const expiresAt = later(morning, days(20));
-    return story.tries(RecordOffer, { supplierId, tiers: prices(story, amount), charges: [], expiresAt, evidence: paper, corrects });
+    return story.tries(RecordOffer, {
+      supplierId,
+      tiers: prices(story, amount),
+      charges: [],
+      expiresAt,
+      evidence: paper,
+      corrects,
+    });
   }
 
   it('leaves only the corrected offer valid', () => {

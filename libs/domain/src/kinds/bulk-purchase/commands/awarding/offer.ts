@@ -1,6 +1,13 @@
 // Records a supplier's offer, or corrects one.
 import { accept, optional, described, firstRefusal, type Command } from '@jointly/kernel';
-import { requiresRole, supplierIsActive, coordinatorsOnly, type AssociationLookups, type SupplierLookups, type PolicyOn } from '../../../../authority';
+import {
+  requiresRole,
+  supplierIsActive,
+  coordinatorsOnly,
+  type AssociationLookups,
+  type SupplierLookups,
+  type PolicyOn,
+} from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { withSupplier } from '../../../../framework/lookups';
 import { idSchema } from '../../../../framework/schemas';
@@ -15,7 +22,16 @@ import type { Purchase } from '../../state/purchase';
 import { needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
 import { purchaseCommand } from '../purchase-command';
 import { withRecordedOffer } from '../../state/evolve/award';
-import { awardProposedEvent, awardValue, baselineIsVerified, demandIsClosed, isAnOffer, newOfferId, nothingAwarded, offerRefusal } from './award';
+import {
+  awardProposedEvent,
+  awardValue,
+  baselineIsVerified,
+  demandIsClosed,
+  isAnOffer,
+  newOfferId,
+  nothingAwarded,
+  offerRefusal,
+} from './award';
 import { areBidsSealed } from '../../tender/tender';
 import { replacedReason } from '../../../../framework/approval';
 
@@ -39,10 +55,16 @@ const canBeRecorded: PurchaseRule<Correcting> = (purchase, command, known) => {
 };
 
 /** A corrected offer is proposed again if its award would need no new reason, and the actor may propose it. */
-function proposedAgainEvents(purchase: Purchase, offerId: string, command: Command<unknown>, known: AssociationLookups) {
+function proposedAgainEvents(
+  purchase: Purchase,
+  offerId: string,
+  command: Command<unknown>,
+  known: AssociationLookups,
+) {
   const total = awardValue(purchase, offerId);
   const refused =
-    firstRefusal(coordinatorsOnly, command, purchase, known) ?? spendingRefusal(known, { on: purchase.purchaseId, total });
+    firstRefusal(coordinatorsOnly, command, purchase, known) ??
+    spendingRefusal(known, { on: purchase.purchaseId, total });
   return !refused && isBestOffer(purchase, offerId) ? [awardProposedEvent(purchase, offerId, known)] : [];
 }
 
@@ -50,7 +72,10 @@ function proposedAgainEvents(purchase: Purchase, offerId: string, command: Comma
 const replacedBids = ({ purchaseId, offers }: Purchase, supplierId: string): BulkPurchaseEvent[] =>
   [...offers.values()]
     .filter((offer) => offer.enteredBy !== undefined && offer.supplierId === supplierId)
-    .map(({ offerId }) => ({ type: 'PaperBidRejected', data: { purchaseId, offerId, supplierId, reason: replacedReason } }));
+    .map(({ offerId }) => ({
+      type: 'PaperBidRejected',
+      data: { purchaseId, offerId, supplierId, reason: replacedReason },
+    }));
 
 export const RecordOffer = purchaseCommand({
   type: 'RecordOffer',
@@ -59,7 +84,10 @@ export const RecordOffer = purchaseCommand({
   fields: {
     ...offerFields,
     evidence: described(evidenceSchema, 'The offer as it was received.'),
-    corrects: optional(idSchema, 'An offer that was entered wrongly. If it was awarded, the award has to be approved again. Commitments stay.'),
+    corrects: optional(
+      idSchema,
+      'An offer that was entered wrongly. If it was awarded, the award has to be approved again. Commitments stay.',
+    ),
   },
   lookups: withSupplier,
   allowed: mayRecordOffers,
@@ -78,7 +106,11 @@ export const RecordOffer = purchaseCommand({
     const { id, data, now } = command;
     const { termsVersion, tender, award } = purchase;
     const offer = { offerId: newOfferId(id), ...data, termsVersion };
-    if (areBidsSealed(tender)) return accept(...replacedBids(purchase, data.supplierId), { type: 'PaperBidEntered', data: { ...offer, receivedAt: now } });
+    if (areBidsSealed(tender))
+      return accept(...replacedBids(purchase, data.supplierId), {
+        type: 'PaperBidEntered',
+        data: { ...offer, receivedAt: now },
+      });
     const wasAwarded = award !== undefined && award.offerId === data.corrects;
     return accept<BulkPurchaseEvent>(
       { type: 'OfferRecorded', data: offer },

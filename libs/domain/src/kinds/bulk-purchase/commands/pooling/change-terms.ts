@@ -5,7 +5,7 @@ import { requiresRole } from '../../../../authority';
 import { quantityRefusal } from '../../../../parts/item';
 import { termsSchema, termsVersionSchema, type Terms } from '../../events/schemas';
 import { refusal } from '../../refusals';
-import { isAboutTermsInForce, type PurchaseRule } from '../../rules/purchase';
+import type { PurchaseRule } from '../../rules/purchase';
 import { isDemandFixed } from '../../state/evolve/terms';
 import { bidsAreNotSealed } from '../../tender/rules';
 import { purchaseCommand } from '../purchase-command';
@@ -40,6 +40,9 @@ const onlyLowersMinimum = (before: Terms, after: Terms): boolean =>
   !raisesMinimum(before, after) &&
   isEqual(omit(before, minimums), omit(after, minimums));
 
+const changesLatestVersion: PurchaseRule<{ readonly termsVersion: number }> = ({ termsVersion }, { data }) =>
+  data.termsVersion === termsVersion ? undefined : refusal('STALE_TERMS', { version: termsVersion });
+
 /** Once others build on the terms, only the minimum can fall. Members' maximum prices still protect them. */
 const areChangeable: PurchaseRule<{ readonly terms: Terms }> = (purchase, command, known) => {
   const { award, commitments, item, thresholdMet } = purchase;
@@ -61,11 +64,9 @@ export const ChangeTerms = purchaseCommand({
     terms: described(termsSchema, 'All terms, in their new version.'),
   },
   allowed: [requiresRole('COORDINATOR')],
-  rules: [isAboutTermsInForce, areChangeable],
+  rules: [changesLatestVersion, areChangeable],
   decide: ({ data }, { terms }) => {
-    const effect = isToDisadvantage(terms, data.terms)
-      ? { termsVersion: data.termsVersion + 1 }
-      : { keepsAnswers: true as const };
-    return accept({ type: 'TermsChanged', data: { ...data, ...effect } });
+    const kept = !isToDisadvantage(terms, data.terms) && { keepsAnswers: true as const };
+    return accept({ type: 'TermsChanged', data: { ...data, termsVersion: data.termsVersion + 1, ...kept } });
   },
 });

@@ -24,7 +24,8 @@ describe('moving the dates of a purchase', () => {
   it('lets a member withdraw that would be bound for longer', () => {
     const story = new PurchaseStory().commit().wait(61);
     const enterpriseId = memberId(1);
-    const withdraws = () => story.tries(WithdrawFromPurchase, { enterpriseId, reason: 'Too late.' }, delegateOf(enterpriseId));
+    const withdraws = () =>
+      story.tries(WithdrawFromPurchase, { enterpriseId, reason: 'Too late.' }, delegateOf(enterpriseId));
     expect(withdraws().refusal?.code).toBe('COMMITMENTS_CLOSED');
     story.does(MovePurchaseDates, { commitmentsCloseAt: day(70) });
     expect(withdraws().refusal).toBeUndefined();
@@ -59,7 +60,9 @@ describe('moving the dates of a purchase', () => {
   });
 
   it('needs a coordinator', () => {
-    const { refusal } = new PurchaseStory().commit().tries(MovePurchaseDates, { commitmentsCloseAt: day(70) }, treasurer);
+    const { refusal } = new PurchaseStory()
+      .commit()
+      .tries(MovePurchaseDates, { commitmentsCloseAt: day(70) }, treasurer);
     expect(refusal?.code).toBe('NOT_PERMITTED');
   });
 });

@@ -25,8 +25,9 @@ function findMoved(purchase: Purchase, dates: Dates) {
   const ifOther = (date: Instant | undefined, present: Instant | undefined) => (date === present ? undefined : date);
   const commitmentsCloseAt = ifOther(dates.commitmentsCloseAt, purchase.terms.commitmentsCloseAt);
   // Demand that was closed early opens again, also until the same day.
- const opensAgain = purchase.demandClosed && !isDemandFixed(purchase);
- return ifSet({ demandClosesAt: opensAgain ? dates.demandClosesAt : ifOther(dates.demandClosesAt, purchase.terms.demandClosesAt),
+  const opensAgain = purchase.demandClosed && !isDemandFixed(purchase);
+  return ifSet({
+    demandClosesAt: opensAgain ? dates.demandClosesAt : ifOther(dates.demandClosesAt, purchase.terms.demandClosesAt),
     commitmentsCloseAt,
     prepaymentDueAt: followingDueDate(purchase, commitmentsCloseAt),
     deliveryAt: ifOther(dates.deliveryAt, purchase.deliveryAt),
@@ -52,7 +53,7 @@ const deadlinesStayInOrder: PurchaseRule<Dates> = (purchase, { data }) => {
   const { tender } = purchase;
   const moved = findMoved(purchase, data);
   const terms = termsWithDates(purchase.terms, moved);
-  
+
   const earlierDeadlines = [terms.demandClosesAt, areBidsSealed(tender) && tender.closesAt];
   if (earlierDeadlines.some((deadline) => deadline && deadline >= terms.commitmentsCloseAt))
     return refusal('DEADLINES_OUT_OF_ORDER', { field: 'commitmentsCloseAt' });

@@ -49,7 +49,11 @@ const nothingIsOwed: PurchaseRule = (purchase) =>
 const mayCallOff: PolicyOn<AssociationLookups> = (command, state, known) => {
   const { openedBy, commitments } = state as Partial<Purchase>;
   const isOwnAndBindsNobody = openedBy === command.actor && commitments?.isEmpty();
-  return (isOwnAndBindsNobody ? requiresRole('COORDINATOR', 'COMMISSION') : requiresRole('COORDINATOR'))(command, state, known);
+  return (isOwnAndBindsNobody ? requiresRole('COORDINATOR', 'COMMISSION') : requiresRole('COORDINATOR'))(
+    command,
+    state,
+    known,
+  );
 };
 
 export const CancelBulkPurchase = purchaseCommand({

@@ -1,5 +1,16 @@
 // Goods arrive and, once they are inspected, are shared among the members.
-import { accept, Decimal, newIdOf, optional, quantityOf, quantitySchema, quantityToDecimal, described, type Quantity, type Command } from '@jointly/kernel';
+import {
+  accept,
+  Decimal,
+  newIdOf,
+  optional,
+  quantityOf,
+  quantitySchema,
+  quantityToDecimal,
+  described,
+  type Quantity,
+  type Command,
+} from '@jointly/kernel';
 import { requiresRole, coordinatorsOnly } from '../../../../authority';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, nameSchema } from '../../../../framework/schemas';
@@ -12,7 +23,14 @@ import { refusal } from '../../refusals';
 import { changesWhoPays } from '../../rules/allocation';
 import { closingEvents } from '../../rules/closing';
 import { sumQuantities } from '../../rules/pricing';
-import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule, correctedId, type Correcting } from '../../rules/purchase';
+import {
+  everyMemberIsRecorded,
+  isNotCalledOff,
+  isOrdered,
+  type PurchaseRule,
+  correctedId,
+  type Correcting,
+} from '../../rules/purchase';
 import { totalAccepted, deliveryEvents, surplusGoods } from '../../rules/sharing';
 import { hasAcceptedGoods, withDelivery } from '../../state/evolve/settlement';
 import type { Delivery, Purchase } from '../../state/purchase';
@@ -23,14 +41,15 @@ export const newDeliveryId = newIdOf('delivery');
 type DeliveryInput = Correcting & { readonly quantity: Quantity };
 
 /** Rejected goods can be replaced, so they do not count against the ordered quantity. */
-const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => { const invalidQuantity = quantityRefusal(purchase, data.quantity, 'quantity', { zero: data.corrects !== undefined });
+const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
+  const invalidQuantity = quantityRefusal(purchase, data.quantity, 'quantity', { zero: data.corrects !== undefined });
   if (invalidQuantity) return invalidQuantity;
   const most = quantityToDecimal(purchase.confirmation!.quantity).times(
     new Decimal(1).plus(purchase.terms.deliveryTolerance),
   );
   // The accepted quantity of each inspected delivery, and the whole quantity of the others.
   const others = [...purchase.deliveries.delete(data.corrects ?? '').values()];
- const counted = others.map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
+  const counted = others.map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
   return sumQuantities(counted).plus(data.quantity.value).lte(most) ? undefined : refusal('ABOVE_TOLERANCE');
 };
 
@@ -46,7 +65,8 @@ const canBeCorrected: PurchaseRule<DeliveryInput> = ({ deliveries }, { data }) =
 /** What a correction keeps: the time unless it names one, and the inspection if the quantity is the same or the inspected one. */
 function keptFields({ arrivedAt, quantity, inspection }: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) {
   const inspected = inspection && sumQuantities([inspection.accepted, inspection.rejected]);
-  const isInspected = inspected && (data.quantity.value === quantity.value || (inspected.gt(0) && inspected.eq(data.quantity.value)));
+  const isInspected =
+    inspected && (data.quantity.value === quantity.value || (inspected.gt(0) && inspected.eq(data.quantity.value)));
   return { ...(occurredAt === now && { arrivedAt }), ...(isInspected && { keepsInspection: true as const }) };
 }
 
@@ -60,24 +80,36 @@ export const RecordDelivery = purchaseCommand({
     reference: optional(nameSchema, 'The number of the delivery note.'),
     collection: optional(nameSchema, 'Where and when members collect it. They can read this.'),
     evidence: optional(evidenceSchema, 'The delivery note.'),
- corrects: optional(idSchema, 'A delivery that was entered wrongly. A quantity of zero withdraws it. Without `occurredAt`, its time stays.'),
+    corrects: optional(
+      idSchema,
+      'A delivery that was entered wrongly. A quantity of zero withdraws it. Without `occurredAt`, its time stays.',
+    ),
   },
   allowed: [requiresRole('COORDINATOR', 'CDA')],
   rules: [
     isNotCalledOff,
     isOrdered,
     isNotBefore(({ confirmation }: Purchase) => confirmation!.orderedAt),
-    everyMemberIsRecorded, canBeCorrected, fitsTheOrder, ],
+    everyMemberIsRecorded,
+    canBeCorrected,
+    fitsTheOrder,
+  ],
   allowedWhenClosed: true,
   decide: (command, purchase) => {
- const { id, data, actor, occurredAt } = command;
- const corrected = purchase.deliveries.get(data.corrects ?? '');
- const delivery = { ...data, ...(corrected && keptFields(corrected, command)), deliveryId: newDeliveryId(id), supplierId: purchase.confirmation!.supplierId };
- const after = withDelivery(purchase, delivery, actor, occurredAt);
+    const { id, data, actor, occurredAt } = command;
+    const corrected = purchase.deliveries.get(data.corrects ?? '');
+    const delivery = {
+      ...data,
+      ...(corrected && keptFields(corrected, command)),
+      deliveryId: newDeliveryId(id),
+      supplierId: purchase.confirmation!.supplierId,
+    };
+    const after = withDelivery(purchase, delivery, actor, occurredAt);
     // `closingEvents` opens a closed purchase again, since these goods have to be inspected.
     return accept<BulkPurchaseEvent>(
       { type: 'DeliveryRecorded', data: delivery },
-      ...closingEvents(after), ...(!after.accepted && isAllInspected(after) ? deliveryCompletedEvents(after, 'LAST_INSPECTION') : []),
+      ...closingEvents(after),
+      ...(!after.accepted && isAllInspected(after) ? deliveryCompletedEvents(after, 'LAST_INSPECTION') : []),
     );
   },
 });
@@ -109,7 +141,10 @@ export const DeclareDeliveryComplete = purchaseCommand({
  * Shares the accepted goods among the members, with one event for each. An append has a limited size, so
  * `ContinuePurchase` records the events that do not fit; `parts` is the number of appends.
  */
-export function deliveryCompletedEvents(purchase: Purchase, by: 'LAST_INSPECTION' | 'COORDINATOR'): BulkPurchaseEvent[] {
+export function deliveryCompletedEvents(
+  purchase: Purchase,
+  by: 'LAST_INSPECTION' | 'COORDINATOR',
+): BulkPurchaseEvent[] {
   const { purchaseId, item } = purchase;
   const accepted = totalAccepted(purchase);
   const members = deliveryEvents(purchase, accepted);

@@ -59,7 +59,8 @@ describe('correcting an invoice', () => {
   it('leaves the balances of the right invoice, and keeps the due date', () => {
     const { story, invoiceId } = invoiced(45_000_00);
     const correctionId = idIn(correct(story.wait(3), invoiceId, 54_000_00), 'invoiceId');
-    const balances = (of: PurchaseStory) => [memberId(1), memberId(3), supplierId].map((id) => of.balance(new RegExp(id)));
+    const balances = (of: PurchaseStory) =>
+      [memberId(1), memberId(3), supplierId].map((id) => of.balance(new RegExp(id)));
     expect(balances(story)).toEqual(balances(invoiced(54_000_00).story));
     expect(balances(story)).not.toContain(0);
     expect(story.purchase.invoices.get(correctionId)?.dueAt).toBe(story.purchase.invoices.get(invoiceId)?.dueAt);

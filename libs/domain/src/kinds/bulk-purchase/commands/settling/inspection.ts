@@ -21,7 +21,9 @@ interface InspectionInput {
   readonly deliveryId: string;
   readonly accepted: Quantity;
   readonly rejected: Quantity;
-  readonly rejectionReason?: string; readonly isCorrection?: boolean; }
+  readonly rejectionReason?: string;
+  readonly isCorrection?: boolean;
+}
 
 /** For a form that is not filled in yet, reading a missing field of the data throws. The copy gives undefined. */
 const isCorrecting = ({ ...data }: InspectionInput): boolean => data.isCorrection === true;
@@ -37,7 +39,7 @@ const mayBeInspectedByActor: PurchaseRule<InspectionInput> = ({ deliveries, dele
   const delivery = deliveries.get(data.deliveryId);
   if (!delivery) return noSuch('delivery', 'deliveryId');
   if (delivery.inspection && !isCorrecting(data)) return refusal('ALREADY_INSPECTED');
- if (!delivery.inspection && isCorrecting(data)) return refusal('NOT_INSPECTED');
+  if (!delivery.inspection && isCorrecting(data)) return refusal('NOT_INSPECTED');
   return secondPersonRefusal(actor, { by: delivery.recordedBy, delegates });
 };
 
@@ -62,7 +64,7 @@ export const InspectDelivery = purchaseCommand({
     deliveryId: described(idSchema, 'The delivery, by the id that it got when it was recorded.'),
     ...inspectionFields,
     remark: optional(reasonSchema, 'The inspector’s remark.'),
- isCorrection: optional(Type.Boolean(), 'True to replace the delivery’s inspection. Members’ parts follow.'),
+    isCorrection: optional(Type.Boolean(), 'True to replace the delivery’s inspection. Members’ parts follow.'),
   },
   allowed: [requiresRole('INSPECTOR')],
   rules: [isStillOpen, isOrdered, mayBeInspectedByActor, isPossibleInspection],
@@ -102,7 +104,10 @@ export const WithdrawInspection = purchaseCommand({
 });
 
 /** `closingEvents` opens a closed purchase again, since the goods have to be inspected again. */
-const withdrawalEvents = (purchase: Purchase, data: Record<'purchaseId' | 'deliveryId' | 'reason', string>): BulkPurchaseEvent[] => [
+const withdrawalEvents = (
+  purchase: Purchase,
+  data: Record<'purchaseId' | 'deliveryId' | 'reason', string>,
+): BulkPurchaseEvent[] => [
   { type: 'InspectionWithdrawn', data: { ...data, supplierId: purchase.confirmation!.supplierId } },
   ...closingEvents(withoutAcceptedGoods(purchase)),
 ];

@@ -1,6 +1,18 @@
 // Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
 import { sumBy } from 'es-toolkit';
-import { accept, daysAfter, Decimal, money, newIdOf, optional, described, subtractMoney, sumDecimalsBy, type Money, ifSet } from '@jointly/kernel';
+import {
+  accept,
+  daysAfter,
+  Decimal,
+  money,
+  newIdOf,
+  optional,
+  described,
+  subtractMoney,
+  sumDecimalsBy,
+  type Money,
+  ifSet,
+} from '@jointly/kernel';
 import {
   isNotClusterAgent,
   requiresRole,
@@ -32,7 +44,13 @@ import { isAboveContract } from '../../rules/contract';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { dueByOffer } from '../../rules/due-date';
 import { convertedInvoice, invoiceCurrency } from '../../rules/foreign-invoice';
-import { isOrdered, positiveAmountRefusal, type PurchaseRule, correctedId, type Correcting } from '../../rules/purchase';
+import {
+  isOrdered,
+  positiveAmountRefusal,
+  type PurchaseRule,
+  correctedId,
+  type Correcting,
+} from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
 import { withTotal, grossOfAll, netOfAll, outputTax, allowedRounding } from '../../rules/tax';
 import type { Purchase } from '../../state/purchase';
@@ -50,7 +68,10 @@ const invoice = {
   ),
   number: described(nameSchema, 'The number that the supplier printed on it. A supplier uses each only once.'),
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
- corrects: optional(idSchema, 'An invoice or credit note that was entered wrongly. It is voided, and members are billed again. Its dates stay unless new ones are given.'),
+  corrects: optional(
+    idSchema,
+    'An invoice or credit note that was entered wrongly. It is voided, and members are billed again. Its dates stay unless new ones are given.',
+  ),
   lines: described(
     nonEmptyListSchema(newInvoiceLineSchema, 50),
     'Its lines. If the awarded offer is in another currency, they can all be in that one, and count at the offer’s rate.',
@@ -78,7 +99,8 @@ const supplierIsKnown: PurchaseRule<InvoiceInput, SupplierLookups> = (_purchase,
 
 const canBeCorrected: PurchaseRule<InvoiceInput> = (purchase, command, known) => {
   const invoiceId = correctedId(command.data);
-  const refused = invoiceId === undefined ? undefined : canBeVoided(purchase, { ...command, data: { invoiceId } }, known);
+  const refused =
+    invoiceId === undefined ? undefined : canBeVoided(purchase, { ...command, data: { invoiceId } }, known);
   return refused && { ...refused, field: 'corrects' };
 };
 
@@ -99,7 +121,8 @@ const goodsAreFromAwardedSupplier: PurchaseRule<InvoiceInput> = (purchase, { dat
 
 /** A credit note must name a valid invoice of its supplier. All credit notes together must not exceed that invoice. */
 const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
-  const { invoices } = withoutCorrected(purchase, command.data); const data = convertedInvoice(purchase, command.data);
+  const { invoices } = withoutCorrected(purchase, command.data);
+  const data = convertedInvoice(purchase, command.data);
   if (data.credits === undefined) return undefined;
   const original = invoices.get(data.credits);
   if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
@@ -171,7 +194,9 @@ export const RecordInvoice = purchaseCommand({
   }),
   allowed: mayRecordInvoices,
   rules: [
-    isOrdered, canBeCorrected, supplierIsKnown,
+    isOrdered,
+    canBeCorrected,
+    supplierIsKnown,
     isNotRecorded,
     goodsAreFromAwardedSupplier,
     isNotInFuture,
@@ -188,10 +213,16 @@ export const RecordInvoice = purchaseCommand({
     const corrected = present.invoices.get(data.corrects ?? '');
     const amounts = recordedAmounts(purchase, data, rules);
     const invoicedAt = data.invoicedAt ?? corrected?.invoicedAt;
-    const dueAt = data.dueAt ?? corrected?.dueAt ?? dueByOffer(purchase, data.supplierId, now) ?? daysAfter(now, rules.paymentDueDays);
+    const dueAt =
+      data.dueAt ??
+      corrected?.dueAt ??
+      dueByOffer(purchase, data.supplierId, now) ??
+      daysAfter(now, rules.paymentDueDays);
     const net = netOfAll(amounts.lines, purchase.currency);
     // What two people approved is corrected by two people.
-    const waits = (net.minor > 0 && corrected?.approval === 'GIVEN') || awaitsApproval(purchase, data.supplierId, net, rules.invoiceTolerance);
+    const waits =
+      (net.minor > 0 && corrected?.approval === 'GIVEN') ||
+      awaitsApproval(purchase, data.supplierId, net, rules.invoiceTolerance);
     const recorded = { ...data, ...amounts, ...ifSet({ invoicedAt }), dueAt, invoiceId: newInvoiceId(id) };
     return accept<BulkPurchaseEvent>(
       ...(data.corrects === undefined ? [] : [invoiceVoidedEvent(present, data.corrects, replacedReason)]),
@@ -205,7 +236,11 @@ function recordedAmounts(purchase: Purchase, stated: InvoiceInput, rules: Associ
   const data = convertedInvoice(purchase, stated);
   const sign = data.credits === undefined ? 1 : -1;
   const signed = (amount: Money): Money => money(sign * amount.minor, amount.currency);
-  const unrounded = data.lines.map((line, index) => ({ lineId: `line_${index + 1}`, ...line, amount: signed(line.amount) }));
+  const unrounded = data.lines.map((line, index) => ({
+    lineId: `line_${index + 1}`,
+    ...line,
+    amount: signed(line.amount),
+  }));
   const lines = data.total ? withTotal(unrounded, signed(data.total)) : unrounded;
   const total = grossOfAll(lines, purchase.currency);
   const tax = subtractMoney(total, netOfAll(lines, purchase.currency));

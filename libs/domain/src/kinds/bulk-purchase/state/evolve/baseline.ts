@@ -5,7 +5,10 @@ import { frozenBaselines } from '../baseline';
 import type { Purchase } from '../purchase';
 
 /** A correction takes the place of the wrong baseline, also in the commitments that were made meanwhile. */
-export function withVerifiedBaseline(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'BaselineVerified'>): Purchase {
+export function withVerifiedBaseline(
+  purchase: Purchase,
+  { data }: RecordedBulkPurchaseEvent<'BaselineVerified'>,
+): Purchase {
   const { corrects: _, ...baseline } = getOrThrow(purchase.baselines, data.baselineId);
   const baselines = purchase.baselines.set(data.baselineId, { ...baseline, status: 'VERIFIED' });
   if (data.corrects === undefined) return { ...purchase, baselines };

@@ -75,11 +75,18 @@ const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   ...handOutFolds,
 });
 
-function opened({ data, occurredAt, recordedAt, eventId, metadata }: RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>): Purchase {
+function opened({
+  data,
+  occurredAt,
+  recordedAt,
+  eventId,
+  metadata,
+}: RecordedBulkPurchaseEvent<'BulkPurchaseOpened'>): Purchase {
   return {
     ...data,
     openedAt: occurredAt,
-    openedIn: eventId, openedBy: metadata.actor,
+    openedIn: eventId,
+    openedBy: metadata.actor, answersCountFrom: data.termsVersion,
     movedAt: recordedAt,
     newerInvoices: [],
     status: 'UNDERWAY',

@@ -1,7 +1,16 @@
 // How a purchase changes from the delivery to the last payment. `withPendingEvents` notes how many events about single
 // members will follow, and `withoutOnePending` that one of them was recorded.
 import { Map } from 'immutable';
-import { addMoney, Decimal, ifSet, money, type EventOf, type EnterpriseId, type Instant, type PersonId } from '@jointly/kernel';
+import {
+  addMoney,
+  Decimal,
+  ifSet,
+  money,
+  type EventOf,
+  type EnterpriseId,
+  type Instant,
+  type PersonId,
+} from '@jointly/kernel';
 import { associationBook } from '../../../../framework/streams';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -12,7 +21,8 @@ import { withCostsToShareAgain, withoutOutdatedHandOut } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 
 export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settlementEvents>> = {
-  DeliveryRecorded: (purchase, { data, metadata, occurredAt }) => withDelivery(purchase, data, metadata.actor, occurredAt),
+  DeliveryRecorded: (purchase, { data, metadata, occurredAt }) =>
+    withDelivery(purchase, data, metadata.actor, occurredAt),
   DeliveryInspected: (purchase, { data }) => withInspection(purchase, data),
   InspectionWithdrawn: (purchase, { data: { deliveryId } }) => {
     const { inspection: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
@@ -35,7 +45,11 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
       recordedBy: metadata.actor,
       // An amount for the association's own reserve counts as paid when it is recorded.
       settled: supplierId === associationBook,
-      ...ifSet({ recovered, foreignAmount: data.foreignAmount, invoicedAt: data.invoicedAt, credits, corrects: data.corrects }),
+      ...ifSet({
+        recovered,
+        foreignAmount: data.foreignAmount,
+        invoicedAt: data.invoicedAt,
+        credits, }), ...ifSet({ corrects: data.corrects }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
     return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
@@ -89,18 +103,36 @@ type DataOf<Type extends 'DeliveryRecorded' | 'DeliveryInspected'> = RecordedBul
 export const hasAcceptedGoods = ({ inspection, wasAccepted }: Delivery): boolean =>
   wasAccepted === true || (inspection !== undefined && inspection.accepted.value !== '0');
 
-export function withDelivery(purchase: Purchase, data: DataOf<'DeliveryRecorded'>, recordedBy: PersonId, occurredAt: Instant): Purchase {
+export function withDelivery(
+  purchase: Purchase,
+  data: DataOf<'DeliveryRecorded'>,
+  recordedBy: PersonId,
+  occurredAt: Instant,
+): Purchase {
   const { deliveryId, quantity, collection, corrects = '', keepsInspection, arrivedAt = occurredAt } = data;
   const corrected = purchase.deliveries.get(corrects);
-  const inherited = keepsInspection ? corrected : corrected && hasAcceptedGoods(corrected) && { wasAccepted: true as const };
+  const inherited = keepsInspection
+    ? corrected
+    : corrected && hasAcceptedGoods(corrected) && { wasAccepted: true as const };
   const others = purchase.deliveries.delete(corrects);
-  const deliveries = quantity.value === '0' ? others : others.set(deliveryId, { ...inherited, arrivedAt, quantity, recordedBy });
-  return { ...(keepsInspection ? purchase : withoutAcceptedGoods(purchase)), ...(collection && { collection }), deliveries };
+  const deliveries =
+    quantity.value === '0' ? others : others.set(deliveryId, { ...inherited, arrivedAt, quantity, recordedBy });
+  return {
+    ...(keepsInspection ? purchase : withoutAcceptedGoods(purchase)),
+    ...(collection && { collection }),
+    deliveries,
+  };
 }
 
-export function withInspection(purchase: Purchase, { deliveryId, accepted, rejected }: DataOf<'DeliveryInspected'>): Purchase {
+export function withInspection(
+  purchase: Purchase,
+  { deliveryId, accepted, rejected }: DataOf<'DeliveryInspected'>,
+): Purchase {
   const { wasAccepted: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
-  return { ...purchase, deliveries: purchase.deliveries.set(deliveryId, { ...delivery, inspection: { accepted, rejected } }) };
+  return {
+    ...purchase,
+    deliveries: purchase.deliveries.set(deliveryId, { ...delivery, inspection: { accepted, rejected } }),
+  };
 }
 
 /** The members' quantities are unknown while more goods may have to be inspected. A waiting hand-out lapses. */

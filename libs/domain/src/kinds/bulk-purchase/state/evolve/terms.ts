@@ -12,21 +12,27 @@ export const isDemandFixed = ({ award, commitments, tender }: Purchase): boolean
 
 export function withTerms(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'TermsChanged'>): Purchase {
   const { terms, termsVersion, keepsAnswers } = data;
-  if (!keepsAnswers) return { ...purchase, terms, termsVersion, demandClosed: false, progress: noProgress };
+  if (!keepsAnswers) return { ...purchase, terms, termsVersion, answersCountFrom: termsVersion, demandClosed: false, progress: noProgress };
   // The published step is a share of the minimum.
   const hasSameMinimum = terms.minimumQuantity.value === purchase.terms.minimumQuantity.value;
   const progress = hasSameMinimum ? purchase.progress : noProgress;
-  return { ...purchase, terms, progress, demandClosed: isDemandFixed(purchase) };
+  return { ...purchase, terms, termsVersion, progress, demandClosed: isDemandFixed(purchase) };
 }
 
 type MovedDates = Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'prepaymentDueAt', Instant>>;
 
-export function termsWithDates(terms: Terms, { demandClosesAt, commitmentsCloseAt, prepaymentDueAt }: MovedDates): Terms {
+export function termsWithDates(
+  terms: Terms,
+  { demandClosesAt, commitmentsCloseAt, prepaymentDueAt }: MovedDates,
+): Terms {
   const prepayment = terms.prepayment && { ...terms.prepayment, ...ifSet({ dueAt: prepaymentDueAt }) };
   return { ...terms, ...ifSet({ demandClosesAt, commitmentsCloseAt, prepayment }) };
 }
 
-export function withMovedDates(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'PurchaseDatesMoved'>): Purchase {
+export function withMovedDates(
+  purchase: Purchase,
+  { data }: RecordedBulkPurchaseEvent<'PurchaseDatesMoved'>,
+): Purchase {
   const { thresholdMet: _thresholdMet, leftOutAt: _leftOutAt, ...withOpenCommitments } = purchase;
   return {
     ...(data.commitmentsCloseAt ? withOpenCommitments : purchase),

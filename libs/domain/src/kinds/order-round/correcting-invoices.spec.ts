@@ -1,0 +1,38 @@
+import { ApproveRoundInvoice } from '.';
+import { article, etb, idIn, memberId, price, RoundStory, secondTreasurer } from '../../testing';
+import { billDifferences } from './rules/billing';
+
+describe('correcting the invoice of a round', () => {
+  const received = () => new RoundStory().agreed([article('RICE', '10')]).opened().closedWith({ RICE: 10 }).ordered().received();
+  const atPrice = (amount: number) => ({ lines: [{ article: 'RICE', unitPrice: price(`${amount}`) }], total: etb(10 * amount) });
+
+  it('replaces it under the same number after the billing, and names each member’s difference', () => {
+    const story = received();
+    const corrects = idIn(story.invoice(atPrice(9)), 'invoiceId');
+    const { events } = story.billed().invoice({ corrects });
+    expect(events.map(({ type }) => type)).toEqual(['RoundInvoiceVoided', 'RoundInvoiceRecorded']);
+    expect(billDifferences(story.round, story.articles)).toMatchObject([
+      { enterpriseId: memberId(1), before: { total: 90_00 }, after: { total: 100_00 } },
+    ]);
+  });
+
+  it('replaces one that waits for approval', () => {
+    const story = received();
+    story.invoice({ corrects: idIn(story.invoice(atPrice(100)), 'invoiceId') });
+    expect(story.round.invoices.map(({ owed, approval }) => [owed.total, approval])).toEqual([[etb(100), undefined]]);
+  });
+
+  it('needs a second person if the wrong one was approved', () => {
+    const story = received();
+    const corrects = idIn(story.invoice(atPrice(100)), 'invoiceId');
+    story.does(ApproveRoundInvoice, { invoiceId: corrects }, secondTreasurer);
+    expect(story.invoice({ corrects }).events.at(-1)?.data['grounds']).toEqual(['CORRECTS_APPROVED']);
+  });
+
+  it('voids nothing if the correction is refused', () => {
+    const story = received();
+    const corrects = idIn(story.invoice(), 'invoiceId');
+    expect(story.invoice({ corrects, total: etb(1) }).refusal?.code).toBe('WRONG_TOTAL');
+    expect(story.round.invoices).toHaveLength(1);
+  });
+});
