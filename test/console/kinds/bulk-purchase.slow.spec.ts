@@ -24,7 +24,8 @@ test('A whole purchase from the console alone', async () => {
   await step('is opened by a coordinator, and every member requests a quantity', async () => {
     const { coordinator } = staff;
     await coordinator.goto(`${server.url}/village/purchases/new`);
-    await send(coordinator, 'Create purchase', { 'Unit, such as': 'kg',
+    await send(coordinator, 'Create purchase', {
+      'Unit, such as': 'kg',
       Name: 'Oilseed for spring',
       Product: 'Niger seed',
       'Total quantity': '500',

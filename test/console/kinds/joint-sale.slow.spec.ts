@@ -27,7 +27,8 @@ test('A whole joint sale from the console alone', async () => {
     await coordinator.goto(`${server.url}/village/sales/new`);
     await send(coordinator, 'Create sale', {
       Name: 'Cocoa',
-      'Unit, such as': 'kg', Product: 'Beans',
+      'Unit, such as': 'kg',
+      Product: 'Beans',
       'Grade 1': 'fermented',
       'Target quantity': '1,000',
       'Source of the price for selling alone': 'Two named traders',

@@ -10,7 +10,10 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
   const village = await found(server, 'village', 3);
   const { by, members, supplierId } = village;
   const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
-  await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: members.map(({ enterpriseId }) => enterpriseId) });
+  await by.coordinator.does('inviteEnterprises', {
+    purchaseId,
+    enterpriseIds: members.map(({ enterpriseId }) => enterpriseId),
+  });
   const answer = { purchaseId, termsVersion: 1, quantity: kg(200) };
   for (const { by: own, enterpriseId } of members) await own.does('registerDemand', { ...answer, enterpriseId });
   const people = [by.coordinator, by.verifier, by.approver, by.inspector, by.treasurer, members[0]!.by] as const;
@@ -55,7 +58,10 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
     await by.coordinator.does('closeDemand', { purchaseId });
     const schedule = [{ from: '0', unitPrice: birr(8.9) }];
     const alone = { basis: 'STANDALONE', source: 'List', quotedAt: '2026-01-04T00:00:00Z', schedule, evidence };
-    await by.verifier.does('decide', verdict(await by.coordinator.does('declareBaseline', { purchaseId, ...alone }, proposals)));
+    await by.verifier.does(
+      'decide',
+      verdict(await by.coordinator.does('declareBaseline', { purchaseId, ...alone }, proposals)),
+    );
     const tiers = [{ from: '0', unitPrice: birr(85) }];
     const offer = { purchaseId, supplierId, tiers, charges: [], expiresAt: '2026-03-01T00:00:00Z', evidence };
     const { offerId } = await by.coordinator.does('recordOffer', offer, 'offerId');
@@ -91,7 +97,7 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
   await step('has its delivery and its inspection corrected', async () => {
     await by.coordinator.does('recordDelivery', { purchaseId, quantity: kg(60) });
     await follow(coordinator, 'Correct: 60 kg delivered');
-    await send(coordinator, 'Save correction', { 'Quantity': '600' });
+    await send(coordinator, 'Save correction', { Quantity: '600' });
     await open(inspector);
     await send(inspector, 'Save inspection', { Accepted: '500' });
     await follow(inspector, 'Correct: 500 kg accepted');
@@ -105,7 +111,7 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
     await treasurer.getByLabel('Goods (ETB)').fill('43,800');
     await treasurer.getByLabel('Invoice number').fill('SU-1');
     await treasurer.locator('input[type=file][required]').first().setInputFiles(paper);
- await treasurer.getByRole('button', { name: 'Record invoice' }).click();
+    await treasurer.getByRole('button', { name: 'Record invoice' }).click();
     await treasurer.getByRole('alert').getByText('The difference is 4,200.00').waitFor();
     await treasurer.getByLabel('Yes, the invoice says this amount').check();
     await send(treasurer, 'Record invoice');

@@ -70,7 +70,9 @@ test('Corrections in the pages of an order round', async () => {
     await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
     expect(await treasurer.getByLabel('Price: White flour').inputValue()).toBe('90');
     await send(treasurer, 'Save correction', { 'Price: White flour': '100', 'Total with tax': '360' });
-    expect(await treasurer.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(/White flour[^]*30\.00\s*$/);
+    expect(await treasurer.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(
+      /White flour[^]*30\.00\s*$/,
+    );
     await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
     await send(treasurer, 'Save and bill the differences');
     expect(await textAt(treasurer, `${round}/billing`)).not.toContain('Bill the differences');
@@ -94,7 +96,9 @@ test('Corrections in the pages of an order round', async () => {
       '/receipt',
       '/invoice',
       '/invoice/other',
-      '/invoice/x', '/correct/x', '/empties/x',
+      '/invoice/x',
+      '/correct/x',
+      '/empties/x',
       '/empties',
       '/billing',
       '/members/x',

@@ -31,7 +31,8 @@ test('A purchase of bags that members pay for before the order, in the console',
       'Last day for requests': '2026-01-20',
       'Last day for orders': '2026-02-10',
     };
-    await send(coordinator, 'Create purchase', { 'Unit, such as': 'kg',
+    await send(coordinator, 'Create purchase', {
+      'Unit, such as': 'kg',
       ...said,
       'Share of the cost': '50%',
       'Last day to pay': '2026-02-15',

@@ -49,7 +49,8 @@ test('A coordinator and a treasurer, with nobody else', async () => {
 
   await step('ask all members, with and without a phone', async () => {
     await coordinator.goto(`${server.url}/village/purchases/new`);
-    await send(coordinator, 'Create purchase', { 'Unit, such as': 'kg',
+    await send(coordinator, 'Create purchase', {
+      'Unit, such as': 'kg',
       Name: 'Seed',
       Product: 'Niger seed',
       'Total quantity': '500',

@@ -14,8 +14,11 @@ export const keepsOwnMaximum: Invariant<BulkPurchaseEvent, Purchase> = ({ type, 
 
 const consentingEvents = new Set(['DemandRegistered', 'DemandRevised', 'CommitmentMade']);
 
-/** Checks that a member consents to the terms that are in force. */
+const isInForce = ({ answersCountFrom, termsVersion }: Purchase, version: number): boolean =>
+  version >= answersCountFrom && version <= termsVersion;
+
+/** Checks that a member consents to the terms that are in force, or to earlier ones that were no better for it. */
 export const consentsToTerms: Invariant = ({ type, data: { termsVersion } }, after) => {
-  if (!consentingEvents.has(type) || termsVersion === (after as Purchase).termsVersion) return [];
+  if (!consentingEvents.has(type) || isInForce(after as Purchase, termsVersion as number)) return [];
   return [`it consents to version ${JSON.stringify(termsVersion)} of the terms, which is not in force`];
 };

@@ -73,7 +73,10 @@ export const bulkPurchaseShape = defineDocument('BulkPurchase', 'A bulk purchase
   bookId,
   currency,
   termsVersion: described(termsVersionSchema, 'The version of the current terms, which members consent to.'),
- answersCountFrom: described(termsVersionSchema, 'The oldest version of the terms under which demands and offers still count.'),
+  answersCountFrom: described(
+    termsVersionSchema,
+    'The oldest version of the terms under which demands and offers still count.',
+  ),
   demandClosesAt: described(instantSchema, 'The deadline for members to say how much they want.'),
   commitmentsCloseAt: described(instantSchema, 'The deadline for members to commit or to withdraw a commitment.'),
   openedAt,

@@ -90,7 +90,9 @@ async function findExpectedAnswer(
   if (response === 'DECLINED') return undefined;
   // After a change to the members' disadvantage, a demand has to be stated again.
   if (phase === 'OPEN')
-    return demand && demand.termsVersion >= answersCountFrom ? undefined : { definition: RegisterDemand, dueAt: demandClosesAt };
+    return demand && demand.termsVersion >= answersCountFrom
+      ? undefined
+      : { definition: RegisterDemand, dueAt: demandClosesAt };
   if (!commitment) return { definition: MakeCommitment, dueAt: commitmentsCloseAt };
   if (search.models.clock.now() < commitmentsCloseAt) return undefined;
   // Once commitments are closed, only a member whose price rose above its maximum may commit again.

@@ -44,9 +44,7 @@ export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProp
         value={amount && withoutSign(amount)}
         expected={null}
       />
-      {taxRate && (
-        <Input name={`${list}.${row}.taxRate`} label={visit.t('round.sum.tax')} value={taxRate}  size={4} />
-      )}
+      {taxRate && <Input name={`${list}.${row}.taxRate`} label={visit.t('round.sum.tax')} value={taxRate} size={4} />}
     </>
   ));
 }

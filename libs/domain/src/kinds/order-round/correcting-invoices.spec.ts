@@ -3,8 +3,17 @@ import { article, etb, idIn, memberId, price, RoundStory, secondTreasurer } from
 import { billDifferences } from './rules/billing';
 
 describe('correcting the invoice of a round', () => {
-  const received = () => new RoundStory().agreed([article('RICE', '10')]).opened().closedWith({ RICE: 10 }).ordered().received();
-  const atPrice = (amount: number) => ({ lines: [{ article: 'RICE', unitPrice: price(`${amount}`) }], total: etb(10 * amount) });
+  const received = () =>
+    new RoundStory()
+      .agreed([article('RICE', '10')])
+      .opened()
+      .closedWith({ RICE: 10 })
+      .ordered()
+      .received();
+  const atPrice = (amount: number) => ({
+    lines: [{ article: 'RICE', unitPrice: price(`${amount}`) }],
+    total: etb(10 * amount),
+  });
 
   it('replaces it under the same number after the billing, and names each member’s difference', () => {
     const story = received();

@@ -56,7 +56,8 @@ export function isAnswered(visit: MemberVisit, parts: Parts): boolean {
 }
 
 /** A request no longer counts once the terms have become worse for members. */
-const isOutdated = ({ part, answersCountFrom }: Parts['purchase']): boolean => (part?.demand?.termsVersion ?? answersCountFrom) < answersCountFrom;
+const isOutdated = ({ part, answersCountFrom }: Parts['purchase']): boolean =>
+  (part?.demand?.termsVersion ?? answersCountFrom) < answersCountFrom;
 
 /** Refuses an order if the typed quantity is no longer the one on the button, which is in `said.quantity.value`. */
 export const requireShownQuantity: Check = (form, { format }) => {

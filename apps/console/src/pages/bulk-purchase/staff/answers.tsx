@@ -127,7 +127,8 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           total: true,
           place: 'brief',
         },
-        correct: rows.some(({ isHandedOut }) => isHandedOut) && maySend(purchase, 'recordHandOut') && {
+        correct: rows.some(({ isHandedOut }) => isHandedOut) &&
+          maySend(purchase, 'recordHandOut') && {
             label: t('mend.correct'),
             cell: ({ isHandedOut }) =>
               isHandedOut && <a href={linkTo('purchases', purchase.id, 'hand-out')}>{t('mend.correct')}</a>,

@@ -15,7 +15,9 @@ function pageIn(phase: string, invoices: readonly object[]): string {
     currency: 'ETB',
     baselines: [],
     participants: [],
-    missingSellerDetails: [], uninvoiced: [], openedAt: '2026-01-05T08:00:00.000Z',
+    missingSellerDetails: [],
+    uninvoiced: [],
+    openedAt: '2026-01-05T08:00:00.000Z',
     viewerActions,
     invoices,
   };
@@ -29,7 +31,8 @@ function pageIn(phase: string, invoices: readonly object[]): string {
 const stepsIn = (phase: string, invoices: readonly object[]): string[] =>
   pageIn(phase, invoices).match(/(?<=<(summary|h2)>)[^<]*[^< ]/g) ?? [];
 
-const linksBeside = (invoices: readonly object[]): string[] => pageIn('CLOSED', invoices).match(/(?<=aria-label=")[^"]*/g) ?? [];
+const linksBeside = (invoices: readonly object[]): string[] =>
+  pageIn('CLOSED', invoices).match(/(?<=aria-label=")[^"]*/g) ?? [];
 
 describe('A supplier’s invoice', () => {
   it('can be recorded before the goods arrive, since some suppliers want their money first', () => {

@@ -7,7 +7,8 @@ import type { Offer, Purchase } from '../state/purchase';
  * Demands under the current terms. After a change to the members' disadvantage, older demands do not count until the member agrees
  * again.
  */
-export const currentDemands = ({ demands, answersCountFrom }: Purchase) => demands.filter(({ termsVersion }) => termsVersion >= answersCountFrom);
+export const currentDemands = ({ demands, answersCountFrom }: Purchase) =>
+  demands.filter(({ termsVersion }) => termsVersion >= answersCountFrom);
 
 /** The quantity that members intend to buy under the current terms. */
 export const demandPool = (purchase: Purchase): Pool => toPool(currentDemands(purchase));

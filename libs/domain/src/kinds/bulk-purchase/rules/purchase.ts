@@ -25,7 +25,13 @@ export const isInvited: PurchaseRule<ByEnterprise> = ({ invitations }, { data })
   invitations.has(data.enterpriseId) ? undefined : refusal('NOT_INVITED');
 
 /** The command must name the current version of the terms, or an earlier one that was no better for members. */
-export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }> = ({ termsVersion, answersCountFrom }, { data }) => data.termsVersion >= answersCountFrom && data.termsVersion <= termsVersion ? undefined : refusal('STALE_TERMS', { version: termsVersion });
+export const isAboutTermsInForce: PurchaseRule<{ readonly termsVersion: number }> = (
+  { termsVersion, answersCountFrom },
+  { data },
+) =>
+  data.termsVersion >= answersCountFrom && data.termsVersion <= termsVersion
+    ? undefined
+    : refusal('STALE_TERMS', { version: termsVersion });
 
 /**
  * A decision about all members is recorded member by member. Commands that depend on it must wait until this is

@@ -201,8 +201,8 @@ export interface Purchase extends Opened, Accepted {
   readonly newerInvoices: readonly string[];
   readonly openedAt: Instant;
   readonly openedBy: PersonId;
- /** The oldest version of the terms under which demands and offers still count. */
- readonly answersCountFrom: number;
+  /** The oldest version of the terms under which demands and offers still count. */
+  readonly answersCountFrom: number;
   /** The event that opened the purchase. Its id is secret and shifts `progress`, to hide the exact quantity. */
   readonly openedIn: EventId;
   readonly invitations: Map<EnterpriseId, Invitation>;

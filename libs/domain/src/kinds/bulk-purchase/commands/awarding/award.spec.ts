@@ -241,7 +241,7 @@ describe('a direct award', () => {
   it('is refused for an offer that was made under other terms', () => {
     const story = new PurchaseStory();
     const offerId = story.close().baseline().offer();
-    story.does(commands.ChangeTerms, { terms: { ...story.terms, minimumMembers: 1 }, termsVersion: 1 });
+    story.does(commands.ChangeTerms, { terms: { ...story.terms, minimumMembers: 3 }, termsVersion: 1 });
     const renewed = { enterpriseId: memberId(3), quantity: story.kg(300), termsVersion: 2 };
     story.does(commands.RegisterDemand, renewed, delegateOf(memberId(3)));
     story.does(commands.CloseDemand, {});

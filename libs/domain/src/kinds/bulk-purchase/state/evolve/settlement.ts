@@ -49,7 +49,9 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
         recovered,
         foreignAmount: data.foreignAmount,
         invoicedAt: data.invoicedAt,
-        credits, }), ...ifSet({ corrects: data.corrects }),
+        credits,
+      }),
+      ...ifSet({ corrects: data.corrects }),
       ...(awaitsApproval && { approval: 'AWAITED' }),
     };
     return { ...purchase, invoices: purchase.invoices.set(invoiceId, invoice) };
@@ -98,14 +100,15 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   BulkPurchaseCancelled: (purchase) => ({ ...purchase, status: 'CANCELLED' }),
 };
 
-type DataOf<Type extends 'DeliveryRecorded' | 'DeliveryInspected'> = RecordedBulkPurchaseEvent<Type>['data'];
+type RecordedDelivery = RecordedBulkPurchaseEvent<'DeliveryRecorded'>['data'];
+type Inspection = RecordedBulkPurchaseEvent<'DeliveryInspected'>['data'];
 
 export const hasAcceptedGoods = ({ inspection, wasAccepted }: Delivery): boolean =>
   wasAccepted === true || (inspection !== undefined && inspection.accepted.value !== '0');
 
 export function withDelivery(
   purchase: Purchase,
-  data: DataOf<'DeliveryRecorded'>,
+  data: RecordedDelivery,
   recordedBy: PersonId,
   occurredAt: Instant,
 ): Purchase {
@@ -126,7 +129,7 @@ export function withDelivery(
 
 export function withInspection(
   purchase: Purchase,
-  { deliveryId, accepted, rejected }: DataOf<'DeliveryInspected'>,
+  { deliveryId, accepted, rejected }: Inspection,
 ): Purchase {
   const { wasAccepted: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
   return {

@@ -12,7 +12,15 @@ export const isDemandFixed = ({ award, commitments, tender }: Purchase): boolean
 
 export function withTerms(purchase: Purchase, { data }: RecordedBulkPurchaseEvent<'TermsChanged'>): Purchase {
   const { terms, termsVersion, keepsAnswers } = data;
-  if (!keepsAnswers) return { ...purchase, terms, termsVersion, answersCountFrom: termsVersion, demandClosed: false, progress: noProgress };
+  if (!keepsAnswers)
+    return {
+      ...purchase,
+      terms,
+      termsVersion,
+      answersCountFrom: termsVersion,
+      demandClosed: false,
+      progress: noProgress,
+    };
   // The published step is a share of the minimum.
   const hasSameMinimum = terms.minimumQuantity.value === purchase.terms.minimumQuantity.value;
   const progress = hasSameMinimum ? purchase.progress : noProgress;
