@@ -63,7 +63,7 @@ test('Corrections in the pages of an order round', async () => {
   });
 
   await step('a treasurer corrects a billed invoice, and sees each member’s difference', async () => {
-    const prices = { 'Price: White flour': '90', 'Total with tax': '330' };
+    const prices = { 'Price: White flour': '90', 'Total with tax': '327' };
     await treasurer.goto(`${round}/invoice`);
     await send(treasurer, 'Record invoice', { 'Invoice number': 'A-1', ...prices });
     await treasurer.getByRole('button', { name: /^Bill / }).click();
@@ -71,7 +71,7 @@ test('Corrections in the pages of an order round', async () => {
     expect(await treasurer.getByLabel('Price: White flour').inputValue()).toBe('90');
     await send(treasurer, 'Save correction', { 'Price: White flour': '100', 'Total with tax': '360' });
     expect(await treasurer.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(
-      /White flour[^]*30\.00\s*$/,
+      /White flour[^]*33\.00\s*$/,
     );
     await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
     await send(treasurer, 'Save and bill the differences');

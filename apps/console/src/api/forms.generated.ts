@@ -1088,11 +1088,26 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'marks', type: 'SelectionMarkInput', isList: true, defaultValue: '[]', fields: SelectionMarkInput },
   ] as Fields,
+  moveFundingDeadline: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  moveMaintenance: [
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'maintenanceId', type: 'ID', isRequired: true },
+    { name: 'start', type: 'DateTime', isRequired: true },
+  ] as Fields,
   movePurchaseDates: [
     { name: 'commitmentsCloseAt', type: 'DateTime' },
     { name: 'deliveryAt', type: 'DateTime' },
     { name: 'demandClosesAt', type: 'DateTime' },
     { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
+  moveRun: [
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'joiningEndsAt', type: 'DateTime', isRequired: true },
+    { name: 'runId', type: 'ID', isRequired: true },
+    { name: 'start', type: 'DateTime', isRequired: true },
   ] as Fields,
   nameCustodians: [
     { name: 'assetId', type: 'ID', isRequired: true },

@@ -15,6 +15,11 @@ const document = graphql(`
         title
         phase
         openedAt
+        confirmation {
+          unitPrice {
+            amount
+          }
+        }
         award {
           approvalsOutstanding
           supplier {
@@ -30,5 +35,6 @@ const document = graphql(`
 
 export const purchaseList = jointActionList('purchases', 'truck', document, (one, visit) => ({
   ...toListRow(visit, one, purchaseProgress(one, visit)),
+  isCalledOff: one.phase === 'CANCELLED' && !unlessWithheld(() => one.confirmation),
   supplier: unlessWithheld(() => (one.award?.approvalsOutstanding === 0 ? one.award.supplier?.name : undefined)),
 }));

@@ -127,10 +127,7 @@ export function withDelivery(
   };
 }
 
-export function withInspection(
-  purchase: Purchase,
-  { deliveryId, accepted, rejected }: Inspection,
-): Purchase {
+export function withInspection(purchase: Purchase, { deliveryId, accepted, rejected }: Inspection): Purchase {
   const { wasAccepted: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
   return {
     ...purchase,
