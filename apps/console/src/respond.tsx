@@ -23,6 +23,7 @@ import {
 import { bidPage } from './pages/bulk-purchase/tender/bid';
 import { chooseLanguage, getLocale } from './texts/language';
 import { Formatter } from './texts/formatter';
+import { withOwnEntries } from './parts/approvals/own-entries.query';
 import { countOfTasks } from './parts/tasks/own';
 import { markingSent, readSentSheets } from './sent-sheets';
 import { sentTo } from './sent-to';
@@ -183,7 +184,8 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
 async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
   const [name = 'home', ...rest] = path;
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const content = (page && choiceOfFirm(member, path)) ?? (await page?.(member, ...rest)) ?? notFoundPage(member);
+  const viewer = page ? await withOwnEntries(member, rest[0]) : member;
+  const content = (page && choiceOfFirm(member, path)) ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
   const { file } = content;
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', Buffer.from(file.text));
   // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
@@ -191,7 +193,7 @@ async function pageAt(path: string[], member: MemberVisit, request: Request): Pr
   const downloads: [Sheet, Format][] = [];
   const onDownload = (sheet: Sheet, format: Format) => void downloads.push([sheet, format]);
   const shown = renderPage(
-    { ...member, forms: declaredForms, onDownload },
+    { ...viewer, forms: declaredForms, onDownload },
     { ...content, ...(member.refused && { status: 422 }) },
   );
   const download = downloads.at(-1);

@@ -5,6 +5,7 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { ApiError, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
+import type { Draft } from './components/draft';
 import type { Section } from './components/shell/section';
 import type { Sheet, Format } from './download';
 import type { DeclaredForms } from './forms/define-form';
@@ -41,6 +42,8 @@ export interface Visit {
   /** See `Server.isAlone`. */
   readonly isAlone?: boolean;
   readonly refused?: Refused | undefined;
+  /** An earlier entry that fills its form on this page. */
+  readonly draft?: Draft | undefined;
   /** What the form that led to this page did. */
   readonly done?: string | undefined;
   readonly forms?: DeclaredForms;

@@ -130,9 +130,8 @@ test('Order rounds in the pages', async () => {
     };
     await orderByPhone();
     await coordinator.goto(round);
-    await coordinator.getByText('Entered a basket by mistake?').click();
-    await coordinator.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 3' });
-    await send(coordinator, 'Take back', { Why: 'Another member called' });
+    const entry = coordinator.getByRole('row').filter({ hasText: 'Order by phone' });
+    await entry.getByRole('button', { name: 'Withdraw', exact: true }).click();
     expect(await text(coordinator)).not.toContain('1 order by phone');
     await orderByPhone();
     await chaltu.goto(round);

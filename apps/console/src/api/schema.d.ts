@@ -66,6 +66,7 @@ export type introspection_types = {
       'invoiceNumber': { name: 'invoiceNumber'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'isPrepayment': { name: 'isPrepayment'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isReserved': { name: 'isReserved'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'isWithdrawn': { name: 'isWithdrawn'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'AccountItemKind'; ofType: null; }; } };
       'lapsedAt': { name: 'lapsedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'lastDispute': { name: 'lastDispute'; type: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; } };
@@ -553,6 +554,7 @@ export type introspection_types = {
       'dues': { name: 'dues'; type: { kind: 'OBJECT'; name: 'DuesRun'; ofType: null; } };
       'evidence': { name: 'evidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'isWithdrawn': { name: 'isWithdrawn'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BatchKind'; ofType: null; }; } };
       'lines': { name: 'lines'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BatchLine'; ofType: null; }; }; }; } };
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

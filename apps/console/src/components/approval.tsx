@@ -98,6 +98,8 @@ interface ApprovalProps extends WithChildren {
   /** The id of the joint action or agreement whose prices alone are checked before the approval. */
   readonly pricesOf?: string | undefined;
   readonly then?: string;
+  /** It can't be approved any more, so it can only be rejected. */
+  readonly isImpossible?: boolean;
 }
 
 export function Approval({ proposal, title, badge, paper, aside, children, ...decision }: ApprovalProps) {
@@ -134,7 +136,8 @@ function Decision({
   isDoubtful,
   pricesOf,
   then,
-}: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'pricesOf' | 'then'> & { id: string }) {
+  isImpossible,
+}: Pick<ApprovalProps, 'approve' | 'isDoubtful' | 'isImpossible' | 'pricesOf' | 'then'> & { id: string }) {
   const visit = useVisit();
   const { t } = visit;
   const formFor = (verdict: 'FOR' | 'AGAINST') =>
@@ -144,30 +147,32 @@ function Decision({
     isRefused(visit, formFor('FOR')) && visit.refused!.reasons.some(({ code }) => code === 'SIGNS_IN_OTHERWISE');
   return (
     <footer>
-      <MutationForm
-        {...formFor('FOR')}
-        done={t('decision.approved')}
-        {...(isRefused(visit, formFor('FOR')) && { class: 'form' })}
-      >
-        <Hidden values={{ pricesOf }} />
-        {needsLogin && (
-          <>
-            <Input
-              name="decisions.0.login.subject"
-              label={t('decision.login')}
-              hint={t('decision.loginHelp')}
-              required
-            />
-            <Input
-              name="decisions.0.login.issuer"
-              label={t('decision.issuer')}
-              hint={t('decision.issuerHelp')}
-              required
-            />
-          </>
-        )}
-        <button class={isDoubtful ? undefined : 'primary'}>{approve ?? t('decision.approve')}</button>
-      </MutationForm>
+      {!isImpossible && (
+        <MutationForm
+          {...formFor('FOR')}
+          done={t('decision.approved')}
+          {...(isRefused(visit, formFor('FOR')) && { class: 'form' })}
+        >
+          <Hidden values={{ pricesOf }} />
+          {needsLogin && (
+            <>
+              <Input
+                name="decisions.0.login.subject"
+                label={t('decision.login')}
+                hint={t('decision.loginHelp')}
+                required
+              />
+              <Input
+                name="decisions.0.login.issuer"
+                label={t('decision.issuer')}
+                hint={t('decision.issuerHelp')}
+                required
+              />
+            </>
+          )}
+          <button class={isDoubtful ? undefined : 'primary'}>{approve ?? t('decision.approve')}</button>
+        </MutationForm>
+      )}
       <details class="reject" open={isRefused(visit, formFor('AGAINST'))}>
         <summary class="btn danger">{t('decision.reject')}</summary>
         <MutationForm {...formFor('AGAINST')} class="inline" done={t('decision.rejected')}>

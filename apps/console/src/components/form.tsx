@@ -8,6 +8,7 @@ import type { FirstValue } from '../forms/first-values';
 import { readText } from '../forms/form-text';
 import { VisitContext, useVisit, type Visit } from '../visit';
 import { Checkbox } from './choices';
+import { draftFor, draftId } from './draft';
 import { FirstValuesContext, FirstValuesField } from './first-values';
 import { Hidden } from './hidden';
 import { MutationContext, ReasonField } from './input';
@@ -54,10 +55,11 @@ export function MutationForm({
 }: MutationFormProps) {
   const visit = useVisit();
   // Fields show what was typed if the visit has a refused form. Those of the other forms on the page must not.
-  const visitOfThisForm = isRefused(visit, { mutation, values }) ? visit : { ...visit, refused: undefined };
+  const refused = isRefused(visit, { mutation, values }) ? visit.refused : undefined;
+  const visitOfThisForm = { ...visit, refused, draft: draftFor(visit, { mutation, values }) };
   const firstValues: FirstValue[] | undefined = visit.forms?.get(mutation)?.replacesRecord ? [] : undefined;
   return (
-    <form method="post" encType="multipart/form-data" {...props}>
+    <form method="post" encType="multipart/form-data" id={visitOfThisForm.draft && draftId} {...props}>
       <VisitContext.Provider value={visitOfThisForm}>
         <Hidden values={{ idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, correctionPage }} />
         <FirstValuesContext.Provider value={firstValues}>
@@ -159,9 +161,10 @@ interface FoldedFormProps extends Omit<FormProps, 'submit'> {
 
 /** A form of which only the title is shown until somebody needs it. A refused form is open. */
 export function FoldedForm({ title, isOpen = false, submit, ...form }: FoldedFormProps) {
-  const wasRefused = isRefused(useVisit(), form);
+  const visit = useVisit();
+  const isFilled = isRefused(visit, form) || draftFor(visit, form) !== undefined;
   return (
-    <details open={isOpen || wasRefused}>
+    <details open={isOpen || isFilled}>
       <summary>{title}</summary>
       {submit ? <Form submit={submit} {...form} /> : <MutationForm {...form} />}
     </details>

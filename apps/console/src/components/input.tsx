@@ -8,6 +8,7 @@ import { pathInRequest } from '../forms/requests';
 import type { Formatter } from '../texts/formatter';
 import { lastMomentBefore } from '../texts/moments';
 import { useVisit, type Visit } from '../visit';
+import { draftValue } from './draft';
 import { Expected, toDecimal, type ExpectedFigure, type GivenFigure } from './expected';
 import { Field, type FieldProps } from './fields';
 import { Hidden } from './hidden';
@@ -43,7 +44,7 @@ export function Input({
   required,
   value,
   expected = value,
-  text,
+  text: firstText,
   currency,
   unit,
   unitFrom,
@@ -58,7 +59,9 @@ export function Input({
     required: required ?? (declared.isRequired && !rest.options),
     ...rest,
   };
-  const given = value ?? undefined;
+  const drafted = draftValue(useVisit(), name, currency ?? unit);
+  const given = drafted ?? value ?? undefined;
+  const text = drafted ? undefined : firstText;
   const figure = (path: string) => (
     <>
       <Field type="decimal" {...field} name={path} value={text ?? writeFigure(format, given)} />

@@ -1,7 +1,7 @@
 // Commands of members that were recorded from signed papers. Names of events and stored fields call such a command a
 // "word". It waits in the stream of its joint action until another person has confirmed it, and is decided only then.
 // Until then it is not binding and has no effect on anything else.
-import { Type } from '@sinclair/typebox';
+import { Type, type TProperties } from '@sinclair/typebox';
 import type { Map } from 'immutable';
 import {
   defineEvent,
@@ -14,6 +14,7 @@ import {
   type EventOf,
   type RecordedEvent,
   type JsonObject,
+  type JsonValue,
   type PersonId,
 } from '@jointly/kernel';
 import { evidenceAbout, type Consent } from '../parts/evidence';
@@ -59,6 +60,13 @@ export const paperRecordedEvent = (
   type: 'WordRecorded',
   data: { wordId: newWordId(id), enterpriseId: said['enterpriseId'] as EnterpriseId, command: type, said, evidence },
 });
+
+/**
+ * Free text may name a person. It is left out, because what waits for confirmation is stored unencrypted. All schemas
+ * of free text have the format `visible`.
+ */
+export const withoutFreeText = (input: object, fields: TProperties = {}): JsonObject =>
+  Object.fromEntries<JsonValue>(Object.entries(input).filter(([name]) => fields[name]?.format !== 'visible'));
 
 /** A member's command from a signed paper that nobody has confirmed yet. */
 export interface UnconfirmedCommand {

@@ -13,7 +13,6 @@ import {
   type DomainEvent,
   type EnterpriseId,
   type JsonObject,
-  type JsonValue,
   type StreamState,
   type PersonId,
   type Policy,
@@ -29,6 +28,7 @@ import {
   witnessedBy,
   rejectReplacedPapers,
   paperRecordedEvent,
+  withoutFreeText,
   type AssociationLookups,
   type MemberLookups,
   type OnBehalf,
@@ -293,13 +293,6 @@ const withConsent =
 
 /** What the decision of a member's command gets beside its input. */
 type MemberData = { readonly enterpriseId: EnterpriseId; readonly consent: Consent };
-
-/**
- * Free text may name a person. It is left out, because what waits for confirmation is stored unencrypted. All schemas
- * of free text have the format `visible`.
- */
-const withoutFreeText = (input: object, fields: TProperties = {}): JsonObject =>
-  Object.fromEntries<JsonValue>(Object.entries(input).filter(([name]) => fields[name]?.format !== 'visible'));
 
 /** A rule that is always met. `asPolicy` refuses the command before if the joint action does not exist. */
 const exists = (): undefined => undefined;

@@ -1,4 +1,5 @@
 // The list of proposals: those that wait for the viewer, or all that they may see.
+import { ID } from '@nestjs/graphql';
 import { uniq } from 'es-toolkit';
 import { proposalKindSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -26,6 +27,9 @@ class ProposalsArgs implements ListPage {
 
   @OptionalArg(Boolean, 'True for the viewer’s own proposals only.')
   mine?: boolean | null;
+
+  @OptionalArg(ID, 'With `statuses` or `mine`: only those about this joint action, agreement or dispute.')
+  about?: string | null;
 }
 
 class AllProposalsArgs extends PageArgs {
@@ -60,7 +64,7 @@ export const proposalList = defineField('Query', 'proposals', {
     for (let after: number | undefined, hasMore = true; hasMore && found.length < upToPage(args).first;) {
       const page = { first: maxProposals, ...ifSet({ after }) };
       const { entries, hasNextPage } = await (isSearch
-        ? models.proposals.list(page, { status: statuses, kind: kinds }, naming)
+        ? models.proposals.list(page, { status: statuses, kind: kinds, about: args.about ?? undefined }, naming)
         : models.proposals.openFor(viewer.person, page, kinds));
       const kept = isSearch
         ? withOwnInvolvement(await filterAsync(entries, (one) => isListed(one, args, viewer, models)), viewer, models)

@@ -15,6 +15,7 @@ import { proposalsShownTo } from './rights';
 import * as samePaperFields from './same-paper.fields';
 import { findProposalsToDecide } from './tasks';
 import * as whoMayDecideFields from './who-may-decide.fields';
+import * as withdrawnFields from './withdrawn.fields';
 
 /** What waits for a second person’s decision. */
 @Module({
@@ -28,6 +29,7 @@ import * as whoMayDecideFields from './who-may-decide.fields';
       proposalFields,
       samePaperFields,
       whoMayDecideFields,
+      withdrawnFields,
     ),
   ],
 })

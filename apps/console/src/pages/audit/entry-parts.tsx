@@ -40,6 +40,7 @@ export const entryFields = graphql(
         sequence
         recordedAt
         person {
+          id
           name
         }
       }
@@ -58,14 +59,33 @@ export type Entry = ResultOf<typeof entryFields>;
 export const linkToEntry = ({ linkTo }: MemberVisit, sequence: number): string =>
   linkTo('audit', 'entries', `${sequence}`);
 
+type Decision = Entry['decisions'][number];
+
+/** Whether the proposer ended the proposal with this step, before anybody had approved it. */
+function isWithdrawal({ step, person }: Decision, decisions: readonly Decision[]): boolean {
+  const proposer = decisions.findLast((earlier) => earlier.step === 'PROPOSED')?.person;
+  const isOwn = step === 'REJECTED' && person?.id !== undefined && person.id === proposer?.id;
+  return isOwn && decisions.every((other) => other.step !== 'APPROVED');
+}
+
+/** "Approved by Peter". */
+export const describeStep = (visit: Visit, decision: Decision, decisions: readonly Decision[]): string =>
+  visit.t(isWithdrawal(decision, decisions) ? 'audit.entry.withdrawnBy' : `audit.entry.steps.${decision.step}`, {
+    name: describeActor(visit, decision.person),
+  });
+
 /** The sentence of the event in the reader's language. Codes and numbers stay as they are, for the sentence to word. */
-export const describeEntry = (visit: Visit, { type, values }: Entry): string =>
-  visit.t.event(type, (name) =>
+export function describeEntry(visit: Visit, { type, values, sequence, decisions }: Entry): string {
+  const own = /(Rejected|TurnedDown)$/.test(type) && decisions.find((decision) => decision.sequence === sequence);
+  if (own && isWithdrawal(own, decisions))
+    return visit.t('audit.entry.withdrawal', { name: describeActor(visit, own.person) });
+  return visit.t.event(type, (name) =>
     values
       .filter(({ field }) => field === name)
       .map((one) => visit.format.name(one.text ?? valueInWords(visit, one)))
       .join(', '),
   );
+}
 
 /** That sentence as a link to the event's page. */
 export const describeWithLink = (visit: MemberVisit, entry: Entry) => (
@@ -87,9 +107,7 @@ export function describeDecisions(visit: Visit, { decisions, recordedBy }: Entry
   const { t } = visit;
   if (decisions.length === 0)
     return recordedBy ? t('audit.entry.by', { name: describeActor(visit, recordedBy) }) : t('audit.entry.automatic');
-  const steps = decisions.map(({ step, person }) =>
-    t(`audit.entry.steps.${step}`, { name: describeActor(visit, person) }),
-  );
+  const steps = decisions.map((decision) => describeStep(visit, decision, decisions));
   const isUndecided = decisions.every(({ step }) => step === 'PROPOSED');
   return joinWithDots(...steps, isUndecided && t('audit.entry.undecided'));
 }

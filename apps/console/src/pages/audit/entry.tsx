@@ -8,6 +8,7 @@ import {
   describeOtherDay,
   Papers,
   describeEntry,
+  describeStep,
   type Entry,
 } from './entry-parts';
 import { Fields, recordedFields } from './fields';
@@ -71,8 +72,9 @@ export const entryPage: AuditPage = async (visit, number = '') => {
 };
 
 const listDecisions = (visit: AuditVisit, { decisions }: Entry) =>
-  decisions.map(({ step, person, sequence, recordedAt }) => {
-    const label = visit.t(`audit.entry.steps.${step}`, { name: describeActor(visit, person) });
+  decisions.map((decision) => {
+    const { sequence, recordedAt } = decision;
+    const label = describeStep(visit, decision, decisions);
     return [label, <a href={linkToEntry(visit, sequence)}>{formatMoment(visit, recordedAt)}</a>] as const;
   });
 

@@ -1,16 +1,13 @@
 // What waits for a second person in a round or an agreement.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Input, Notice, present } from '../../components';
-import { proposalFields, ProposalsToDecide, RejectForm } from '../../parts/approvals/decisions';
+import { Notice, present } from '../../components';
+import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { isViewer, useMemberVisit } from '../../visit';
 
 export const waitingFields = graphql(
   `
     fragment RoundProposalFields on Proposal {
-      proposedBy {
-        id
-      }
       waitsFor {
         id
         name
@@ -21,19 +18,6 @@ export const waitingFields = graphql(
   [proposalFields],
 );
 type Proposal = ResultOf<typeof waitingFields>;
-
-/** Takes back a basket that the viewer entered, such as one for the wrong member. An order by phone would bind otherwise. */
-function TakeBack({ all }: { readonly all: readonly Proposal[] }) {
-  const { t, format, who } = useMemberVisit();
-  const own = all.filter(({ enterprise, proposedBy }) => enterprise && isViewer(who, proposedBy));
-  if (own.length === 0) return null;
-  const options = Object.fromEntries(own.map(({ id, enterprise }) => [id, format.name(enterprise)]));
-  return (
-    <RejectForm title={t('round.takeBack')} button={t('batch.takeBack')}>
-      <Input name="decisions.0.proposalId" label={t('common.member')} options={options} blank="" required />
-    </RejectForm>
-  );
-}
 
 /** What the viewer can decide on, and whom the rest waits for. */
 export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
@@ -58,7 +42,6 @@ export function RoundDecisions({ all }: { readonly all: readonly Proposal[] }) {
           {names ? t('round.waitingFor', { names }) : t('round.waitingForNobody')}
         </Notice>
       )}
-      <TakeBack all={forOthers} />
     </>
   );
 }

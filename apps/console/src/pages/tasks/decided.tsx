@@ -2,7 +2,8 @@
 import { graphql } from '../../api/graphql';
 import { loadPage, Table } from '../../components';
 import { joinWithCommas } from '../../texts/join';
-import type { MemberVisit } from '../../visit';
+import { isViewer, type MemberVisit } from '../../visit';
+import { linkToForm } from '../../parts/approvals/form-place';
 import { getQuestion } from '../../parts/approvals/decisions';
 import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
 import { proposalTaskFields } from '../../parts/tasks/to-do.query';
@@ -12,9 +13,13 @@ const document = graphql(
     query Decided($first: Int!, $skip: Int, $mine: Boolean) {
       proposals(first: $first, skip: $skip, mine: $mine, statuses: [ACCEPTED, REJECTED, LAPSED]) {
         ...ProposalTaskFields
+        id
+        mutation
         status
+        isWithdrawn
         proposedAt
         proposedBy {
+          id
           name
         }
         amount {
@@ -66,9 +71,17 @@ export async function decidedRequests(visit: MemberVisit) {
         amount: { label: t('change.field.amount'), value: 'amount' },
         status: {
           label: t('change.field.outcome'),
-          cell: ({ status }) => t(`tasks.statuses.${status}`),
-          tone: ({ status }) => tones[status],
+          cell: ({ status, isWithdrawn }) => t(isWithdrawn ? 'ownEntries.status' : `tasks.statuses.${status}`),
+          tone: ({ status, isWithdrawn }) => (isWithdrawn ? undefined : tones[status]),
           place: 'key',
+        },
+        again: {
+          label: t('ownEntries.mistake'),
+          cell: (entry) => {
+            const href =
+              entry.status === 'REJECTED' && isViewer(visit.who, entry.proposedBy) && linkToForm(visit, entry);
+            return href && <a href={href}>{t('ownEntries.again')}</a>;
+          },
         },
       }}
     />

@@ -3,8 +3,10 @@ import { graphql, type ResultRow } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import { Card, Facts, LinkButton, Notice, PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
-import { useVisit, useMemberVisit, type MemberVisit } from '../../visit';
-import { proposalFields, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { useVisit, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { proposalFields, ProposalsToDecide, RejectForm } from '../../parts/approvals/decisions';
+import { OwnEntries } from '../../parts/approvals/own-entries';
+import { entriesPerPage, loadOwnEntries } from '../../parts/approvals/own-entries.query';
 import { ApproveCodes, sheetFields } from '../../parts/approvals/approve-codes';
 import { ApprovePeople, isAboutPerson } from './approve-people';
 import { getDecisionPath, titleAbout } from '../../parts/tasks/proposal-place';
@@ -55,6 +57,7 @@ const othersDocument = graphql(
         id
         kind
         noApprover
+        mayReject
         waitsFor {
           id
           name
@@ -75,6 +78,9 @@ const mostProposals = 200;
 
 export const tasks = route({ '': forViewer, done, others: ofOthers });
 
+/** A role or a mandate that can only be rejected has a card of its own, which says why. */
+const isPersonToApprove = (proposal: Proposal) => isAboutPerson(proposal) && !proposal.obstacle;
+
 async function forViewer(visit: MemberVisit): Promise<PageContent> {
   const { t } = visit;
   const { proposals, signInSheets } = await visit.query(document);
@@ -82,6 +88,8 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
   const shown = new Set(all.map(({ id }) => id));
   const { toDos, waiting } = await loadOwnTasks(visit, ({ subject }) => !shown.has(subject?.id ?? ''));
   const sheets = signInSheets ?? [];
+  const skip = Number(/^\d{1,6}$/.exec(visit.address.searchParams.get('entries') ?? ''));
+  const entries = await loadOwnEntries(visit, { skip });
   const isCut = proposals?.length === mostProposals;
   const openByPaper = isCut ? all.map((one) => unlessWithheld(() => one.samePaper)?.open ?? 0) : [];
   const counts = { approvals: Math.max(all.length, ...openByPaper), others: toDos.length };
@@ -92,10 +100,10 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <Header note={summary} />
-      <ApprovePeople all={all.filter(isAboutPerson)} sheets={sheets} />
+      <ApprovePeople all={all.filter(isPersonToApprove)} sheets={sheets} />
       <ApproveCodes all={all} sheets={sheets} />
       <ProposalsToDecide
-        all={all.filter((one) => !isAboutPerson(one) && one.kind !== 'SIGN_IN')}
+        all={all.filter((one) => !isPersonToApprove(one) && one.kind !== 'SIGN_IN')}
         asideOf={(one) => <About proposal={one} waiting={waiting} />}
       />
       {(toDos.length > 0 || all.length === 0) && (
@@ -103,6 +111,7 @@ async function forViewer(visit: MemberVisit): Promise<PageContent> {
           <ToDos all={toDos} />
         </Card>
       )}
+      <OwnEntries entries={entries} namesActions older={withParameter(visit, 'entries', `${skip + entriesPerPage}`)} />
     </>
   );
   return { title: t('navigation.to.tasks'), body };
@@ -119,15 +128,18 @@ async function ofOthers(visit: MemberVisit): Promise<PageContent> {
   const body = (
     <>
       <Header note={t('tasks.ofOthersHelp')} />
-      {stuckRequests.map(({ kind, enterprise, noApprover, waitsFor }) => (
-        <Notice
-          tone={noApprover ? 'bad' : 'wait'}
-          title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}
-        >
-          {noApprover
-            ? t('frame.noApprover')
-            : t('tasks.approvers', { names: joinWithCommas(...waitsFor.slice(0, 5).map(({ name }) => name)) })}
-        </Notice>
+      {stuckRequests.map(({ id, kind, enterprise, noApprover, mayReject, waitsFor }) => (
+        <>
+          <Notice
+            tone={noApprover ? 'bad' : 'wait'}
+            title={joinWithCommas(enterprise?.name, t(`approval.question.${kind}`))}
+          >
+            {noApprover
+              ? t('frame.noApprover')
+              : t('tasks.approvers', { names: joinWithCommas(...waitsFor.slice(0, 5).map(({ name }) => name)) })}
+          </Notice>
+          {noApprover && mayReject && <RejectForm id={id} title={t('decision.reject')} />}
+        </>
       ))}
       {proposals?.length === 50 && <Notice>{t('tasks.onlyNewest')}</Notice>}
       <OthersTasks all={listOthersTasks(visit, stuck)} />

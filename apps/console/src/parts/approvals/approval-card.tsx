@@ -1,7 +1,7 @@
 // The card of one proposal: a question that names what is at stake, all changes, and what follows from an approval.
 import { difference, isEqual } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
-import { Approval, Checks } from '../../components';
+import { Approval, Checks, Notice } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Warnings } from './warnings';
 import { valuesInWords, type Change } from './change-words';
@@ -57,7 +57,7 @@ interface CardProps {
 export function ApprovalCard({ proposal, aside }: CardProps) {
   const visit = useVisit();
   const { t, format } = visit;
-  const { kind, amount, changes, warnings = [] } = proposal;
+  const { kind, amount, changes, obstacle, warnings = [] } = proposal;
   const { title, stated } = getTitle(visit, proposal);
   const number = kind === 'INVOICE' && getNewValue(changes ?? [], 'number')[0]?.text;
   const effect = t.optional(`approval.effect.${getQuestion(proposal)}`);
@@ -68,15 +68,21 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
       title={title}
       aside={aside}
       pricesOf={['BASELINE', 'AWARD', 'BUDGET'].includes(kind) ? getAction(proposal)?.id : undefined}
+      isImpossible={Boolean(obstacle)}
       isDoubtful={warnings.length > 0 || isDearer(changes ?? [])}
       {...(number && { paper: t('approval.invoicePaper', { number }) })}
       {...(kind === 'INVOICE' && amount && { approve: t('approval.approveAmount', { amount: format.money(amount) }) })}
     >
+      {obstacle && (
+        <Notice tone="bad" title={t('approval.impossible')}>
+          {format.withMoments(t.refusal(obstacle))}
+        </Notice>
+      )}
       <Warnings of={{ warnings }} />
       <Changes of={{ changes: changes && difference(changes, kept) }} stated={stated} />
       {kept.length > 0 && <small>{t('approval.otherTermsStay')}</small>}
       {givesCredit(proposal) && <RecordInBrief of={proposal.enterprise} />}
-      {effect && <Checks of={[{ text: effect }]} />}
+      {effect && !obstacle && <Checks of={[{ text: effect }]} />}
     </Approval>
   );
 }

@@ -6,6 +6,7 @@ import { question } from '../../forms/questions';
 import { useVisit } from '../../visit';
 import { ApprovalCard } from './approval-card';
 import { ChangesInBrief } from './changes';
+import { OwnEntriesHere } from './own-entries';
 import { RecordInBrief } from '../members/record-in-brief';
 import { getAction, givesCredit, type Proposal } from './proposal';
 
@@ -127,11 +128,14 @@ interface DecisionsProps<One> {
 
 /**
  * The proposals that wait for the viewer: who asks, all that takes effect, and the papers. A proposal of the kind WORD
- * is a member's answer or a supplier's bid that was recorded from a signed paper.
+ * is a member's answer or a supplier's bid that was recorded from a signed paper. The viewer's own waiting entries
+ * about the same joint action follow.
  */
 export function ProposalsToDecide<One extends Proposal>({ all, asideOf }: DecisionsProps<One>) {
   const { t } = useVisit();
-  const lists = enteredTogether(all.filter(({ kind }) => kind === 'WORD')).filter((list) => list.length > 1);
+  const lists = enteredTogether(all.filter(({ kind, obstacle }) => kind === 'WORD' && !obstacle)).filter(
+    (list) => list.length > 1,
+  );
   const inLists = new Set(lists.flat());
   return (
     <>
@@ -146,6 +150,7 @@ export function ProposalsToDecide<One extends Proposal>({ all, asideOf }: Decisi
         </ApproveTogether>
       ))}
       {all.map((one) => !inLists.has(one) && <ApprovalCard proposal={one} aside={asideOf?.(one)} />)}
+      <OwnEntriesHere />
     </>
   );
 }

@@ -55,6 +55,14 @@ export const proposalFields = graphql(
       evidence {
         path
       }
+      obstacle {
+        code
+        message
+        values {
+          name
+          text
+        }
+      }
       ...ChangeFields
       ...WarningFields
     }

@@ -10,7 +10,6 @@ import {
   described,
   recordWithId,
   type Aggregate,
-  type EnterpriseId,
   type Policy,
   type StreamState,
   type PersonId,
@@ -37,6 +36,7 @@ import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../parts/amounts';
 import { evidenceSchema } from '../../parts/evidence';
 import { branchFollowedEvents, confirmedLeader, FollowBranch, waitingElection } from './branches';
+import { isLastToConfirm, listsRejectedEvent, parentIdField, waitingEnterprises } from './signed-lists';
 import { evolveNetwork, type Network, type NetworkState } from './state';
 import { leadershipFields, maxEnterprisesOfLeader, type Leadership, type NetworkEvent } from './events';
 
@@ -80,7 +80,6 @@ const { command: networkCommand, memberCommand: memberNetworkCommand } = command
 );
 
 /** Names the larger network, if there is one, in events that it has to learn of. */
-const parentIdField = ({ parentId }: Network) => ifSet({ parentId });
 
 export const JoinNetwork = memberNetworkCommand({
   type: 'JoinNetwork',
@@ -102,10 +101,6 @@ export const JoinNetwork = memberNetworkCommand({
     });
   },
 });
-
-/** Whether this enterprise is the only one whose signed list still waits for confirmation. */
-const isLastToConfirm = ({ awaits, leadership }: Network, enterpriseId: EnterpriseId): boolean =>
-  awaits.has(enterpriseId) && awaits.keySeq().every((id) => id === enterpriseId || id === leadership?.electionId);
 
 export const LeaveNetwork = memberNetworkCommand({
   type: 'LeaveNetwork',
@@ -235,8 +230,6 @@ export const ConfirmNetwork = networkCommand({
   },
 });
 
-const waitingEnterprises = ({ enterprises, awaits }: Network) => enterprises.filter((id) => awaits.has(id));
-
 export const RejectNetworkLists = networkCommand({
   type: 'RejectNetworkLists',
   description:
@@ -244,14 +237,7 @@ export const RejectNetworkLists = networkCommand({
   isStep: true,
   allowed: [requiresOffice],
   rules: [(network) => (waitingEnterprises(network).isEmpty() ? nothingWaits : undefined)],
-  decide: ({ actor, data }, network) => {
-    const waiting = waitingEnterprises(network);
-    const own = waiting.filter((id) => network.awaits.get(id) === actor);
-    const enterpriseIds = [...(own.isEmpty() ? waiting : own)].sort();
-    const othersWait = enterpriseIds.length < waiting.size && { othersWait: true as const };
-    const rejection = { ...data, enterpriseIds, ...othersWait, ...parentIdField(network) };
-    return accept({ type: 'NetworkListsRejected', data: rejection });
-  },
+  decide: ({ actor }, network) => accept(listsRejectedEvent(network, actor)),
 });
 
 const byCoordinator = requiresRole('COORDINATOR');

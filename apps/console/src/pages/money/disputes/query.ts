@@ -45,7 +45,11 @@ const disputeFields = graphql(`
         currency
       }
       proposedBy {
+        id
         name
+      }
+      decidedBy {
+        id
       }
     }
     viewerActions {

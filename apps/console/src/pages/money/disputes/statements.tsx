@@ -29,13 +29,17 @@ export function Statements({ dispute }: StatementsProps) {
       </>
     ),
   }));
+  const describeStatus = ({ status, proposedBy, decidedBy }: Dispute['outcomes'][number]): string =>
+    status === 'TURNED_DOWN' && decidedBy && decidedBy.id === proposedBy?.id
+      ? t('dispute.outcomeWithdrawn')
+      : t(`dispute.outcomes.${status}`);
   const proposed = outcomes.map((outcome) => ({
     text: (
       <>
         <b>{result(outcome)}</b> {outcome.grounds}
       </>
     ),
-    note: `${format.name(outcome.proposedBy)}, ${t(`dispute.outcomes.${outcome.status}`)}`,
+    note: `${format.name(outcome.proposedBy)}, ${describeStatus(outcome)}`,
   }));
   return (
     <Card

@@ -10,6 +10,7 @@ export const batchFields = graphql(`
     id
     kind
     status
+    isWithdrawn
     datedAt
     total {
       amount
@@ -54,6 +55,8 @@ export const describePeriod = (
 
 const tones = { PROPOSED: 'wait', APPROVED: 'good', REJECTED: 'bad', REVERSED: undefined } as const;
 
-export const BatchBadge = ({ of: { status } }: { readonly of: Batch }) => (
-  <Badge tone={tones[status]}>{useVisit().t(`batch.status.${status}`)}</Badge>
+export const BatchBadge = ({ of: { status, isWithdrawn } }: { readonly of: Batch }) => (
+  <Badge tone={isWithdrawn ? undefined : tones[status]}>
+    {useVisit().t(isWithdrawn ? 'ownEntries.status' : `batch.status.${status}`)}
+  </Badge>
 );

@@ -104,7 +104,7 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
       {proposal && toDecide.length === 0 && (
         <Notice tone="wait">{t(status === 'PROPOSED' ? 'batch.waits' : 'batch.reversalWaits')}</Notice>
       )}
-      {reason && (
+      {reason && !batch.isWithdrawn && (
         <Notice>{t(status === 'REJECTED' ? 'batch.rejectedBecause' : 'batch.reversedBecause', { reason })}</Notice>
       )}
       {leaverId && takeBack}
@@ -115,9 +115,13 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
   );
 }
 
-const describeDecisions = ({ t, format }: MemberVisit, { batch: { proposedBy, decidedBy, status } }: Props) => [
+const describeDecisions = (
+  { t, format }: MemberVisit,
+  { batch: { proposedBy, decidedBy, status, isWithdrawn } }: Props,
+) => [
   t('batch.enteredBy', { name: format.name(proposedBy) }),
   decidedBy &&
+    !isWithdrawn &&
     t(status === 'REJECTED' ? 'batch.rejectedBy' : 'batch.approvedBy', {
       name: format.name(decidedBy),
     }),

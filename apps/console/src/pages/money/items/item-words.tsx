@@ -57,7 +57,8 @@ export function DueBadge({ of }: { readonly of: Parameters<typeof dueInWords>[1]
 }
 
 /** Why an entry does not count; undefined if it does. Nothing is left of the amount of one that was reversed. */
-export function findFlaw({ status, amount }: Item) {
+export function findFlaw({ status, isWithdrawn, amount }: Item) {
+  if (isWithdrawn) return { key: 'ownEntries.status', tone: undefined } as const;
   if (status === 'ENTERED') return { key: 'money.status.waiting', tone: 'wait' } as const;
   if (status === 'REJECTED') return { key: 'money.status.rejected', tone: 'bad' } as const;
   return isZero(amount) ? ({ key: 'money.status.reversed', tone: undefined } as const) : undefined;

@@ -112,7 +112,10 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
             [t('money.reference'), item.reference ?? (isOpen && node.paymentReference)],
             [t('money.reason'), item.reason !== item.reference && item.reason],
             [t('money.item.enteredBy'), personOf(node.enteredBy)],
-            [t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy'), personOf(node.decidedBy)],
+            [
+              t(item.status === 'REJECTED' ? 'common.rejectedBy' : 'common.approvedBy'),
+              !item.isWithdrawn && personOf(node.decidedBy),
+            ],
             [t('common.amount'), item.amount],
             ...factsOfDifference(visit, node),
           ]}

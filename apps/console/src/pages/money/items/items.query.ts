@@ -12,6 +12,7 @@ export const itemFields = graphql(`
     id
     kind
     status
+    isWithdrawn
     standing
     inFavourOf
     isPrepayment

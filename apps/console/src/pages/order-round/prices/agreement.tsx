@@ -45,9 +45,8 @@ async function proposedVersion(visit: MemberVisit, agreement: Agreement, proposa
       )}
       <MissingProof of={version} />
       <ProofToCheck of={version} />
-      {proposal ? (
-        <ProposalsToDecide all={[proposal]} />
-      ) : (
+      <ProposalsToDecide all={proposal ? [proposal] : []} />
+      {!proposal && (
         <Notice tone="wait" title={`${title}.`}>
           {t('round.agreement.waits')}
         </Notice>

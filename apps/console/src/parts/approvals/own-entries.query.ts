@@ -1,0 +1,100 @@
+// Loads the viewer's entries that wait for a second person, and the entry that they are about to enter again.
+import type { ResultOf } from 'gql.tada';
+import { groupBy } from '@jointly/kernel';
+import { graphql, type ResultRow } from '../../api/graphql';
+import type { Draft } from '../../components/draft';
+import type { MemberVisit } from '../../visit';
+import { proposalTaskFields } from '../tasks/to-do.query';
+import { changeFields, valueFields } from './change-words';
+
+const document = graphql(
+  `
+    query OwnEntries($about: ID, $first: Int!, $skip: Int) {
+      proposals(mine: true, statuses: [OPEN], about: $about, first: $first, skip: $skip) {
+        id
+        mutation
+        mayWithdraw
+        proposedAt
+        ...ProposalTaskFields
+        ...ChangeFields
+      }
+    }
+  `,
+  [proposalTaskFields, changeFields],
+);
+export type OwnEntry = ResultRow<typeof document, 'proposals'>;
+
+export const entriesPerPage = 20;
+
+/** The newest first, and one more than a page shows if there are more. */
+export async function loadOwnEntries(visit: MemberVisit, only: { readonly about?: string; readonly skip?: number }) {
+  return (await visit.query(document, { ...only, first: entriesPerPage + 1 })).proposals ?? [];
+}
+
+const draftDocument = graphql(
+  `
+    query Draft($id: ID!) {
+      node(id: $id) {
+        __typename
+        ... on Proposal {
+          mutation
+          proposedBy {
+            id
+          }
+          changes {
+            field
+            after {
+              ...ChangeValueFields
+              subject {
+                id
+              }
+            }
+          }
+        }
+      }
+    }
+  `,
+  [valueFields],
+);
+type Entered = Extract<ResultOf<typeof draftDocument>['node'], { __typename: 'Proposal' }>;
+type EnteredValue = NonNullable<Entered['changes']>[number]['after'][number];
+
+const toFigure = ({ type, text, at, money, unitPrice, quantity, subject }: EnteredValue) =>
+  type === 'REFERENCE' ? subject?.id : (money ?? unitPrice ?? quantity ?? at ?? text);
+
+/** The lists whose rows people type freely. The rows of other forms are fixed, and may come in another order. */
+const freeLists = ['declareBaseline.schedule', 'recordOffer.tiers', 'proposeCampaignBudget.lines'];
+
+function listValues(mutation: string, changes: NonNullable<Entered['changes']>) {
+  return [...groupBy(changes, ({ field }) => field)].flatMap(([field, rows]) => {
+    if (freeLists.includes(`${mutation}.${field}`))
+      return rows.flatMap(({ after }, row) =>
+        after.map((value) => [`${field}.${row}.${value.field}`, toFigure(value)] as const),
+      );
+    const [value, ...more] = rows.flatMap(({ after }) => after);
+    return value?.field === field && more.length === 0 ? [[field, toFigure(value)] as const] : [];
+  });
+}
+
+/** Only the viewer's own entry fills a form, so that no link can put another person's values into it. */
+async function loadDraft(visit: MemberVisit, id: string): Promise<Draft | undefined> {
+  const { node } = await visit.query(draftDocument, { id });
+  if (node?.__typename !== 'Proposal' || node.proposedBy?.id !== visit.who.me?.person?.id) return undefined;
+  const { mutation, changes } = node;
+  return mutation && changes ? { mutation, values: new Map(listValues(mutation, changes)) } : undefined;
+}
+
+/** The copies of a visit share `who`, so it is the key of the request. */
+const entriesByRequest = new WeakMap<MemberVisit['who'], readonly OwnEntry[]>();
+
+/** The viewer's waiting entries about what the page shows. */
+export const ownEntriesHere = ({ who }: MemberVisit): readonly OwnEntry[] => entriesByRequest.get(who) ?? [];
+
+const hasProposals = /^(purchase|round|agreement|sale|campaign|asset|consortium|mark|dispute)_\w+$/;
+
+/** Prepares a page: loads the entries about the thing with this id, and the draft that `?again=` names. */
+export async function withOwnEntries(visit: MemberVisit, id = ''): Promise<MemberVisit> {
+  if (hasProposals.test(id)) entriesByRequest.set(visit.who, await loadOwnEntries(visit, { about: id }));
+  const again = visit.address.searchParams.get('again') ?? '';
+  return /^proposal_[\w-]+$/.test(again) ? { ...visit, draft: await loadDraft(visit, again) } : visit;
+}

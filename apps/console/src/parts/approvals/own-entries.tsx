@@ -1,0 +1,109 @@
+// The viewer's entries that wait for a second person, each with Withdraw and Correct.
+import type { ComponentChildren } from 'preact';
+import { Card, FoldedForm, Form, LinkButton, Row, Stack, Table } from '../../components';
+import { joinWithCommas } from '../../texts/join';
+import { useMemberVisit } from '../../visit';
+import { getDecisionPath, titleAbout } from '../tasks/proposal-place';
+import { ChangesInBrief } from './changes';
+import { linkToForm } from './form-place';
+import { entriesPerPage, ownEntriesHere, type OwnEntry } from './own-entries.query';
+import { getQuestion } from './proposal';
+
+/** Correct withdraws the entry too, since many forms are offered only while nothing waits. */
+function Mend({ entry }: { readonly entry: OwnEntry }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const values = { 'decisions.0.proposalId': entry.id, 'decisions.0.verdict': 'WITHDRAW' };
+  const form = { mutation: 'decide', values, look: 'plain' } as const;
+  const then = linkToForm(visit, entry);
+  return (
+    <Stack isTight>
+      <Form {...form} submit={t('mend.withdraw')} done={t('ownEntries.withdrawn')} />
+      {then && (
+        <FoldedForm
+          {...form}
+          title={t('mend.correct')}
+          submit={t('ownEntries.enterAgain')}
+          then={then}
+          done={t('ownEntries.correctNow')}
+        >
+          <small>{t('ownEntries.correctHelp')}</small>
+        </FoldedForm>
+      )}
+    </Stack>
+  );
+}
+
+interface OwnEntriesProps {
+  readonly entries: readonly OwnEntry[];
+  /** Whether each entry names its joint action, and leads to it. */
+  readonly namesActions?: boolean;
+  /** The address of the entries that do not fit on this page. */
+  readonly older: string;
+}
+
+export function OwnEntries({ entries, namesActions = false, older }: OwnEntriesProps) {
+  const { t, format, linkTo } = useMemberVisit();
+  if (entries.length === 0) return null;
+  const title = t('ownEntries.title');
+  const more = entries.length > entriesPerPage && (
+    <Row>
+      <LinkButton href={older}>{t('ownEntries.older')}</LinkButton>
+    </Row>
+  );
+  return (
+    <Card title={title} isFlush footer={more}>
+      <Table
+        name={title}
+        id="entries"
+        rows={entries.slice(0, entriesPerPage)}
+        pageSize={Infinity}
+        isBare
+        columns={{
+          entry: {
+            label: t('tasks.request'),
+            value: (entry) => t(`approval.entry.${getQuestion(entry)}`),
+            href: (entry) => namesActions && getDecisionPath(entry).length > 1 && linkTo(...getDecisionPath(entry)),
+            note: (entry) => joinWithCommas(namesActions && titleAbout(entry), format.shortDay(entry.proposedAt)),
+          },
+          changes: { label: t('common.details'), cell: (entry) => <Summary entry={entry} />, place: 'full' },
+          mend: {
+            label: t('ownEntries.mistake'),
+            cell: (entry) => entry.mayWithdraw && <Mend entry={entry} />,
+            place: 'full',
+          },
+        }}
+      />
+    </Card>
+  );
+}
+
+/** A run of dues has a change for each member. */
+const mostChanges = 8;
+
+function Summary({ entry: { changes } }: { readonly entry: OwnEntry }) {
+  return (
+    <>
+      <ChangesInBrief of={{ changes: changes?.slice(0, mostChanges) ?? null }} />
+      {changes && changes.length > mostChanges && '…'}
+    </>
+  );
+}
+
+/** A list of answers from a meeting would push the rest of the page out of sight. */
+const mostUnfolded = 3;
+
+/** Those about the joint action, agreement or dispute of this page. */
+export function OwnEntriesHere(): ComponentChildren {
+  const visit = useMemberVisit();
+  const entries = ownEntriesHere(visit);
+  if (entries.length === 0) return null;
+  const list = <OwnEntries entries={entries} older={visit.linkTo('tasks')} />;
+  if (entries.length <= mostUnfolded) return list;
+  return (
+    <details>
+      <summary>{visit.t('ownEntries.title')}</summary>
+      {list}
+    </details>
+  );
+}

@@ -1,0 +1,94 @@
+import { proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { birr, evidence, found, opening } from '../../scenes/village';
+import { hireRate, pressInService, slot } from '../../scenes/workshop';
+import { send, signIn, type Page } from '../driver';
+
+const text = (page: Page) => page.locator('main').innerText();
+const withdrawal = (proposalId: string) => ({ decisions: [{ proposalId, verdict: 'WITHDRAW' }] });
+
+test('An entry that waits for a second person', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 1);
+  const { by, members } = village;
+  const { enterpriseId, by: delegate } = members[0]!;
+  const [coordinator, verifier, treasurer, member] = await signIn(server, village, [
+    by.coordinator,
+    by.verifier,
+    by.treasurer,
+    delegate,
+  ]);
+  const at = (path: string) => `${server.url}/village/${path}`;
+  const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+  await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [enterpriseId] });
+  const assetId = await pressInService(village, { approval: 'REQUIRED' });
+  const waitingFor = async (person: typeof delegate) =>
+    (await person.ask('{ proposals { id kind } }', {}, by.coordinator.token)).proposals;
+
+  await step('is corrected in its form, which is filled in', async () => {
+    await coordinator.goto(at(`purchases/${purchaseId}`));
+    const typo = { 'From quantity (kg)': '0', 'ETB per kg': '8.90', 'Shop or source': 'Merkato' };
+    await send(coordinator, 'Save shop price', typo);
+    await send(coordinator, 'Enter it again');
+    const form = coordinator.locator('form#draft');
+    expect(Number(await form.getByLabel('ETB per kg').first().inputValue())).toBe(8.9);
+    expect(await form.getByLabel('Shop or source').inputValue()).toBe('Merkato');
+    await send(coordinator, 'Save shop price', { 'ETB per kg': '89' });
+    await verifier.goto(at('tasks'));
+    expect(await text(verifier)).toContain('89.00');
+    expect(await text(verifier)).not.toContain('8.90');
+  });
+
+  await step('is replaced by a second entry of the same thing', async () => {
+    const price = { 'From quantity (kg)': '0', 'ETB per kg': '98', 'Shop or source': 'Merkato' };
+    await send(coordinator, 'Save shop price', price);
+    await verifier.goto(at('tasks'));
+    expect(await text(verifier)).toContain('98.00');
+    expect(await text(verifier)).not.toContain('89.00');
+  });
+
+  await step('is withdrawn by its proposer alone, and reads as withdrawn', async () => {
+    const [{ id }] = await waitingFor(by.verifier);
+    expect(await by.verifier.isRefused('decide', withdrawal(id))).toBe('NOT_PERMITTED');
+    await coordinator.goto(at('tasks'));
+    await send(coordinator, 'Withdraw');
+    await verifier.goto(at('tasks'));
+    expect(await text(verifier)).not.toContain('98.00');
+    await coordinator.goto(at('tasks/done'));
+    expect((await text(coordinator)).match(/Withdrawn/g)).toHaveLength(3);
+    expect(await text(coordinator)).not.toContain('Rejected');
+    await coordinator.goto(at('audit/history'));
+    expect(await text(coordinator)).toContain('withdrew an entry before it took effect');
+  });
+
+  await step('is withdrawn by a member, if it is its request', async () => {
+    await delegate.does('requestBooking', { assetId, enterpriseId, ...slot(7, '09:00', '11:00') });
+    await member.goto(at(`equipment/${assetId}`));
+    await send(member, 'Withdraw');
+    const own = await delegate.ask('{ proposals(mine: true) { kind isWithdrawn } }');
+    expect(own.proposals).toEqual([{ kind: 'BOOKING', isWithdrawn: true }]);
+  });
+
+  await step('reads as withdrawn in the books, if it is a payment', async () => {
+    const party = { kind: 'MEMBER', id: enterpriseId };
+    const payment = { party, direction: 'IN', amount: birr(70), reference: 'Dues', paidAt: '2026-01-05T00:00:00Z' };
+    await by.treasurer.does('enterPayments', { payments: [{ ...payment, evidence }] });
+    await treasurer.goto(at('tasks'));
+    await send(treasurer, 'Withdraw');
+    await treasurer.goto(at('money/payments?show=rejected'));
+    expect(await treasurer.getByRole('row').filter({ hasText: 'Withdrawn' }).count()).toBe(1);
+  });
+
+  await step('can only be rejected, once it can’t be approved any more', async () => {
+    await by.coordinator.does('declareHireBaseline', { assetId, ...hireRate });
+    const retirement = await by.coordinator.does('retireAsset', { assetId, reason: 'It broke.' }, proposals);
+    await by.treasurer.does('decide', verdict(retirement));
+    await verifier.goto(at('tasks'));
+    expect(await text(verifier)).toContain('This can’t be approved as it is.');
+    expect(await verifier.getByRole('button', { name: 'Approve' }).count()).toBe(0);
+    await send(verifier, 'Reject request', { Why: 'The press is gone.' });
+    expect(await waitingFor(by.verifier)).toEqual([]);
+  });
+});
