@@ -7,7 +7,14 @@ export { ConfirmItem, RejectItem } from './commands/deciding';
 export { EnterPayment, paymentDirectionSchema } from './commands/enter-payment';
 export { newItemId } from './commands/entries';
 export { ReverseItem, WriteOff } from './commands/correcting';
-export { billPartId, differenceId, isSmallDifference, paymentOfDifference, wholeBillId } from './state/item-ids';
+export {
+  billPartId,
+  differenceId,
+  isChangeByDispute,
+  isSmallDifference,
+  paymentOfDifference,
+  wholeBillId,
+} from './state/item-ids';
 export { FreeAdvances } from './commands/free-advances';
 export { makePaymentReference, findPaymentReferences } from './rules/payment-reference';
 export { EnterExpense, EnterIncome, EnterIncomeOrExpense } from './commands/own-entries';

@@ -103,6 +103,10 @@ export const annualStatement = defineField('Query', 'annualStatement', {
       ...(await withNames(sections, book.id, closing, models)),
       ...(await readSigners(closing, models)),
       ...(await readSavedInYear(book, { ...year, previousStartsAt: earlier.opening.until, closing }, models)),
+      reducedByMediators: {
+        amount: money(await book.queries.mediated(cuts), book.currency),
+        previous: money(await book.queries.mediated(earlier), book.currency),
+      },
       lateEntryCount: await book.queries.countLate(cuts),
       accounts: [...balances].map(([account, minor]) => describeAccount(book, account, money(minor, book.currency))),
     };

@@ -78,6 +78,8 @@ interface Entry extends Section {
 
 const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length);
 
+const isMediator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('MEDIATOR'));
+
 /** Whether an auditor sees the books depends on the permit, so the API is asked. */
 const hasMoney: Entry['isFor'] = (visit, auditsBooks) => seesMoney(visit) || auditsBooks;
 
@@ -102,6 +104,7 @@ const all: readonly Entry[] = [
   { page: 'marks', icon: 'audit', group: 'actions' },
   { page: 'money', icon: 'money', group: 'start', also: ['invoices'], isFor: hasMoney },
   { page: 'members', icon: 'people', group: 'association', isFor: hasRole },
+  { page: 'disputes', icon: 'warning', group: 'association', isFor: isMediator },
   { page: 'results', icon: 'chart', group: 'association', isFor: keepsBooks },
   { page: 'clusters', icon: 'flag', group: 'association' },
   { page: 'audit', icon: 'search', group: 'association', isFor: mayAudit },

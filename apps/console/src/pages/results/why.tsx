@@ -67,7 +67,8 @@ const document = graphql(
  */
 export const why: Page = async (visit, id, memberId = visit.firm?.id) => {
   const { t, format, firm, linkAs, linkTo } = visit;
-  if (!memberId || !id) return undefined;
+  // The API answers an id with other characters with an error.
+  if (!memberId || !id || !/^[\w-]{1,80}$/.test(memberId)) return undefined;
   const { enterprise, bulkPurchase: purchase } = await visit.query(document, { id, firm: memberId });
   if (!enterprise || !purchase?.results) return undefined;
   const isOwn = memberId === firm?.id;

@@ -11,6 +11,7 @@ import { isWithin, itemField, type InBook } from '../conditions';
 import { noYears } from './closings';
 import type { BookYears } from './documents';
 import type { Cut, YearCuts } from './cuts';
+import { sumMediated } from './mediated';
 import type { UnfinishedWork } from './shapes';
 import { feeLines, type Balances } from './statement';
 
@@ -148,6 +149,11 @@ export class YearQueries {
   async actionIds(kind?: AccountItemKind): Promise<string[]> {
     const entries = this.reader.from('entries', { book: this.book, kind });
     return (await entries.select('actionId').distinct().execute()).flatMap(({ actionId }) => actionId ?? []);
+  }
+
+  /** The part of a year's losses that mediators took off bills, in minor units. */
+  async mediated({ opening, closing }: YearCuts): Promise<number> {
+    return (await sumMediated(this.reader, this.book, closing)) - (await sumMediated(this.reader, this.book, opening));
   }
 
   /** The number of postings in a year that belong to an earlier one, which was closed before them. */

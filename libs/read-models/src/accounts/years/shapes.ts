@@ -153,6 +153,7 @@ export const annualStatementShape = defineDocument(
       'What the book earned. Goods that were passed on to members at cost are no income.',
     ),
     expenses: described(sectionShape, 'What it spent or lost, including depreciation.'),
+    reducedByMediators: described(yearlyAmountShape, 'The part of the group LOSSES that mediators took off bills.'),
     surplus: described(moneySchema, 'Income less expenses. Below zero, a deficit.'),
     previousSurplus: described(moneySchema, 'The same of the year before.'),
     assets: described(sectionShape, 'What it has and is owed at the end of the year.'),

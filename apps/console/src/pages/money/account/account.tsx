@@ -88,6 +88,7 @@ const document = graphql(
           item {
             id
             paidAt
+            dueAt
             countedAt
             isPrepayment
             amount {
@@ -251,8 +252,9 @@ function historyColumns(visit: MemberVisit, firm: Firm): TableColumns<Entry> {
     balance: { label: t('print.columns.balance'), value: 'balance', place: 'brief' },
     report: {
       label: t('money.reportProblem'),
+      // Only a debt has a due date. What lowers one, such as a credit note, is disputed with its bill.
       cell: ({ item }) =>
-        item && !item.paidAt && <a href={linkAs(firm.id, 'disputes', item.id)}>{t('money.reportProblem')}</a>,
+        item?.dueAt && !item.paidAt && <a href={linkAs(firm.id, 'disputes', item.id)}>{t('money.reportProblem')}</a>,
       place: 'end',
     },
   };

@@ -4,6 +4,7 @@ import type { Page } from '../../../page';
 import { seesMoney, type Firm, type MemberVisit } from '../../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { disputeDocument, type Dispute, type DisputeOrLine } from './query';
+import { noteOtherParts } from '../items/other-parts';
 import { disputes } from './list';
 import { Statements } from './statements';
 import { DisputeForm, Steps } from './steps';
@@ -33,6 +34,7 @@ export const dispute: Page = async (visit, id) => {
     },
     <>
       {found && <ProposalsToDecide all={proposalsAbout(found.id, proposals)} />}
+      {node.__typename === 'AccountItem' && (await noteOtherParts(visit, id, (partId) => linkTo('disputes', partId)))}
       <Columns>
         <Stack>
           {amount && (

@@ -17,6 +17,7 @@ import { EvidenceForm } from './evidence-form';
 import { itemFields } from './items.query';
 import { noticeFields } from '../account/notice.query';
 import { less, isAboveZero } from '../../../parts/money/amounts';
+import { noteOtherParts } from './other-parts';
 import { withCostNotes } from './unnamed-costs';
 import { waitingFor, loadWaiting, type Waiting } from './waiting';
 import { withHeader } from '../../../parts/page-content';
@@ -122,6 +123,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
           total={[t('money.columns.open'), isOpen && item.open]}
         />
       </Card>
+      {item.kind === 'CHARGE' && (await noteOtherParts(visit, id, (partId) => visit.linkTo('money', 'items', partId)))}
       {isOpen && node.notice?.status === 'OPEN' && <CheckNotice {...props} notice={node.notice} />}
       {book.mayRecord && !flaw && node.countedAt && item.status === 'POSTED' && (
         <EvidenceForm {...props} isWaiting={node.addedEvidence !== null} />

@@ -1,0 +1,26 @@
+// What mediators took off members' bills for shared costs. The books have it in one account with what was written off.
+import { isChangeByDispute } from '@jointly/domain';
+import { ifSet, sumMinor } from '@jointly/kernel';
+import { sql } from 'kysely';
+import type { Reader } from '../../reader';
+import type { accounts } from '../projection';
+import type { Cut } from './cuts';
+
+/** The transfer that books a loss has the id of the item that caused it, and this. */
+const suffix = '_loss';
+
+/** The sum of these losses before a cut, in minor units. */
+export async function sumMediated(reader: Reader<typeof accounts>, book: string | null, { until, sequence }: Cut) {
+  const losses = await reader
+    .from('entries', { book, account: 'loss', kind: 'TRANSFER' })
+    .where(sql<boolean>`coalesce("belongsAt", "datedAt") < ${until} AND "itemId" GLOB ${`*${suffix}`}`)
+    .where('sequence', '<', sequence ?? Number.MAX_SAFE_INTEGER)
+    .select(['itemId', 'minor'])
+    .execute();
+  const causeIds = losses.map(({ itemId }) => itemId.slice(0, -suffix.length));
+  const mediated = (await reader.byIds('items', causeIds)).filter(({ id, undoesId }) =>
+    isChangeByDispute({ itemId: id, ...ifSet({ undoes: undoesId ?? undefined }) }),
+  );
+  const lossIds = new Set(mediated.map(({ id }) => id + suffix));
+  return sumMinor(losses.filter(({ itemId }) => lossIds.has(itemId)));
+}
