@@ -136,7 +136,7 @@ test('A member reports a payment, and officers merge what was entered twice', as
       await openJoining(1);
       await coordinator.getByLabel('Entry that stays').selectOption(entry(0).enterpriseId);
       await coordinator.getByRole('button', { name: 'Join members' }).click();
-      expect(await text(coordinator)).toContain('This entry has a history');
+      expect(await text(coordinator)).toContain('Both entries have a history');
     });
 
     await step('leaves the list once a second officer approves, and its delegate acts for the original', async () => {

@@ -1,5 +1,5 @@
 // The association, its members, people and suppliers, and signing in.
-import { by, final, gap, sentAgain, type Area } from '../ways';
+import { by, final, sentAgain, type Area } from '../ways';
 
 const changesNothing = final('It only notes that somebody has looked or signed in.');
 
@@ -11,7 +11,8 @@ export const parties: Area = {
   ProposePaymentAccount: sentAgain(),
   CreateCluster: by('CorrectEntry'),
 
-  RegisterEnterprise: gap('Its name and village can be edited, but not its size, its sector or its cluster.'),
+  RegisterEnterprise: by('CorrectEntry', 'ReclassifyEnterprise', 'JoinEntries'),
+  ReclassifyEnterprise: sentAgain(),
   ReserveLegalIdentity: by('JoinEntries'),
   AdmitMember: by('EndMembership'),
   EndMembership: by('AdmitMember'),
@@ -25,7 +26,8 @@ export const parties: Area = {
   RegisterPerson: by('CorrectEntry', 'JoinEntries', 'EraseEntry'),
   RegisterGuest: by('CorrectEntry', 'CorrectTraining'),
   RegisterSupplier: by('CorrectEntry', 'DeactivateSupplier'),
-  DeactivateSupplier: gap('A supplier that was deactivated by mistake can’t be made active again.'),
+  DeactivateSupplier: by('ReactivateSupplier'),
+  ReactivateSupplier: by('DeactivateSupplier'),
   CorrectEntry: sentAgain(),
   ChangeOwnContacts: sentAgain(),
   ConfirmLogin: by('CorrectEntry'),

@@ -1273,6 +1273,14 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'year', type: 'Int', isRequired: true },
   ] as Fields,
+  reactivateSupplier: [
+    { name: 'supplierId', type: 'ID', isRequired: true },
+  ] as Fields,
+  reclassifyEnterprise: [
+    { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'size', type: 'EnterpriseSize', isRequired: true, codes: EnterpriseSize },
+  ] as Fields,
   recordAcquisition: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'dueAt', type: 'DateTime' },

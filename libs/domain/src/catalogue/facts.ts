@@ -113,6 +113,7 @@ const registerFacts: FactTable<unknown, RegisterEvent> = {
     'LegalIdentityReserved',
     'SupplierRegistered',
     'SupplierDeactivated',
+    'SupplierReactivated',
     'LogInspected',
   ),
 };

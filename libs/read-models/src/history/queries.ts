@@ -24,13 +24,14 @@ export class HistoryQueries {
     });
   }
 
-  /** The types of all events about a thing or a person, each once. */
-  async typesAbout(id: string): Promise<string[]> {
+  /** The types of all events about a thing or a person, each once. Those in the stream of `exceptOwner` are left out. */
+  async typesAbout(id: string, exceptOwner = ''): Promise<string[]> {
     const found = await this.reader
       .from('events')
       .select('type')
       .distinct()
       .where('sequence', 'in', this.sequencesAbout(id))
+      .where('owner', '!=', exceptOwner)
       .execute();
     return found.map(({ type }) => String(type));
   }

@@ -112,7 +112,7 @@ export const enterpriseShape = defineDocument('Enterprise', 'A firm, an artisan 
   name: itsName,
   kind: described(enterpriseKindSchema, 'Its kind. Each value of the enum says what it means.'),
   size: described(enterpriseSizeSchema, 'Its class by the number of people who work there.'),
-  clusterId: described(idSchema, 'The cluster under which it was registered.'),
+  clusterId: described(idSchema, 'The cluster that it belongs to.'),
   sector: described(nameSchema, 'What it does.'),
   village: nullable(sealedText, 'Its village or town. Null if it is unknown.'),
   memberNumber: nullable(nameSchema, 'The number that the association gave it. Null if it has a registration number.'),

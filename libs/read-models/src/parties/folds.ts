@@ -116,6 +116,8 @@ const enterpriseFolds: FoldsInto<
     const nothingYet = { village, memberNumber, membership: 'NONE', memberships: [] } as const;
     enterprises.put(id, { association, id, ...entered, ...nothingYet, registeredAt, since });
   },
+  EnterpriseReclassified: ({ data: { enterpriseId, ...changed } }, { enterprises }) =>
+    enterprises.update(enterpriseId, changed),
   MemberAdmitted: (event, tables) =>
     tables.enterprises.update(event.data.enterpriseId, ({ memberships }) => ({
       membership: 'MEMBER',

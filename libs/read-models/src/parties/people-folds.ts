@@ -130,4 +130,5 @@ export const peopleFolds: FoldsInto<DirectoryTables, PersonEvent | SupplierEvent
     });
   },
   SupplierDeactivated: ({ data }, { suppliers }) => suppliers.update(data.supplierId, { status: 'INACTIVE' }),
+  SupplierReactivated: ({ data }, { suppliers }) => suppliers.update(data.supplierId, { status: 'ACTIVE' }),
 };

@@ -3,6 +3,8 @@ import {
   ChangeRules,
   CreateCluster,
   DeactivateSupplier,
+  ReactivateSupplier,
+  ReclassifyEnterprise,
   EndMandate,
   EndMembership,
   GrantRole,
@@ -66,6 +68,7 @@ export const associationMutations = [
 
   mutation(CreateCluster, { returns: [theCluster], creates: ['clusterId', newClusterId] }),
 
+  mutation(ReclassifyEnterprise, { returns: [theEnterprise] }),
   mutation(AdmitMember, { returns: [theEnterprise] }),
   mutation(EndMembership, { returns: [theEnterprise] }),
   mutation(EndMandate, { returns: [theEnterprise], part: mandatePart }),
@@ -77,4 +80,5 @@ export const associationMutations = [
     normalize: withContacts,
   }),
   mutation(DeactivateSupplier, { returns: [theSupplier] }),
+  mutation(ReactivateSupplier, { returns: [theSupplier] }),
 ];

@@ -1,7 +1,7 @@
 // The mutations that join two entries of one enterprise or person, and separate them again.
-import { uniq } from 'es-toolkit';
+import { compact, uniq } from 'es-toolkit';
 import { MalformedCommand } from '@jointly/event-store';
-import { isHistory, JoinEntries, joinRefusal, SeparateEntries } from '@jointly/domain';
+import { associationBook, isHistory, JoinEntries, joinRefusal, SeparateEntries } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
 import { directory, history } from '@jointly/read-models';
 import type { MutationContext, MutationHandler } from '../../core/commands/handler';
@@ -18,7 +18,8 @@ const duplicateEntry = defineQuery({
   async answer(_viewer, { id }: Identified, models) {
     const isPerson = id.startsWith('person_');
     const [types, [entry], all] = await Promise.all([
-      models.history.typesAbout(id),
+      // The command itself looks at what is left on the account in the association's book.
+      models.history.typesAbout(id, `${associationBook}-${id}`),
       isPerson ? models.directory.personsById([id]) : models.directory.enterprisesById([id]),
       isPerson ? models.directory.mandatesOfPerson(id as PersonId) : models.directory.mandatesOfEnterprise(id),
     ]);
@@ -37,11 +38,11 @@ export async function requireNoHistory({ ask }: MutationContext, id: string): Pr
 }
 
 const join: MutationHandler = async (work, data) => {
-  const id = data['duplicateId'] as string;
-  const { personIds, enterpriseIds } = await work.ask(duplicateEntry, { id });
-  const { repeated } = await work.rehearsed().send(JoinEntries, { ...data, personIds, enterpriseIds });
-  if (!repeated) await requireNoHistory(work, id);
-  return work.send(JoinEntries, { ...data, personIds, enterpriseIds });
+  const [duplicateId, originalId] = [data['duplicateId'] as string, data['originalId'] as string];
+  const { hasHistory, ...mandated } = await work.ask(duplicateEntry, { id: duplicateId });
+  const original = await work.ask(duplicateEntry, { id: originalId });
+  const withHistory = compact([hasHistory && duplicateId, original.hasHistory && originalId]);
+  return work.send(JoinEntries, { ...data, ...mandated, withHistory });
 };
 
 const returns = [changedEntity(Node)];

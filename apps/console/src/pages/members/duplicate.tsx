@@ -1,10 +1,10 @@
 // Joins a member or a contact person that was entered twice to the entry that stays, and takes that back.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Field, Form, Input, Stack } from '../../components';
+import { Card, Facts, Field, Form, Input, Row, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
-import { useVisit, type MemberVisit } from '../../visit';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import type { Named } from '../../parts/pickers/parties';
 import { withHeader } from '../../parts/page-content';
@@ -127,7 +127,7 @@ const listPeople = (visit: MemberVisit, entries: readonly Entry[]): Named[] =>
   );
 
 function SameMember({ own, others, then }: Then & { readonly own: Named; readonly others: readonly Named[] }) {
-  const { t } = useVisit();
+  const { t, refused, linkTo } = useMemberVisit();
   return (
     <Card title={t('people.join.member')} note={t('people.join.memberHelp', { name: own.name ?? '' })}>
       {others.length === 0 ? (
@@ -141,6 +141,12 @@ function SameMember({ own, others, then }: Then & { readonly own: Named; readonl
           done={t('people.join.done')}
         >
           <Input name="originalId" options={others} blank="–" required />
+          {refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS') && (
+            <Row>
+              <a href={linkTo('print', 'statement', own.id)}>{t('people.join.openAccount')}</a>
+              <a href={linkTo('money', 'dues')}>{t('people.join.openDues')}</a>
+            </Row>
+          )}
         </Form>
       )}
     </Card>

@@ -1,9 +1,10 @@
 // What a coordinator can change about a member.
-import { Card, FoldedForm, Form, Input, Notice } from '../../components';
-import { useVisit, useMemberVisit } from '../../visit';
+import { Card, FoldedForm, Form, Input } from '../../components';
+import { useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
 import { currentMandates } from '../../parts/members/current-mandates';
 import type { Named } from '../../parts/pickers/parties';
+import { Erase } from './erase';
 import type { Enterprise } from './firm.query';
 import { OfficerAsDelegate } from './officer-as-delegate';
 
@@ -15,21 +16,19 @@ interface Holder {
 interface FirmProps {
   readonly enterprise: Enterprise;
   readonly officers: readonly Holder[];
+  readonly clusters: readonly Named[];
 }
 
-export function EditFirm({ enterprise, officers }: FirmProps) {
+export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
   const visit = useMemberVisit();
   const { t } = visit;
-  const { id, name, village, membership } = enterprise;
+  const { id, name, membership } = enterprise;
   const delegateIds = currentMandates(visit, enterprise).map(({ person }) => person?.id);
   const withoutDelegates = (all: readonly Holder[]) =>
     all.flatMap(({ person }) => (person && !delegateIds.includes(person.id) ? person : []));
   return (
-    <Card title={t('people.members.manage')}>
-      <FoldedForm title={t('common.editDetails')} mutation="correctEntry" values={{ id }} submit={t('common.save')}>
-        <Input name="name" label={t('people.members.newName')} hint={t('people.members.newNameHelp')} size={32} />
-        <Input name="village" value={village ?? ''} size={20} />
-      </FoldedForm>
+    <Card title={t('people.members.manage')} id="edit">
+      <Details enterprise={enterprise} clusters={clusters} />
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
       <FoldedForm
         title={t('people.members.addDelegate')}
@@ -59,18 +58,33 @@ export function EditFirm({ enterprise, officers }: FirmProps) {
   );
 }
 
-const erasureReasons = ['NO_LONGER_NEEDED', 'CONSENT_WITHDRAWN', 'OBJECTION', 'LEGAL_OBLIGATION', 'UNLAWFUL'] as const;
-
-/** Erases the personal data of a former member or contact person. */
-function Erase({ of }: { readonly of: readonly Named[] }) {
-  const { t } = useVisit();
-  const named = of.filter(({ name }) => name);
-  if (named.length === 0) return null;
+function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
+  const { t, address } = useMemberVisit();
+  const { id, name, village, sector, size, cluster } = enterprise;
+  const sizes = t.labels('code.size', ['MICRO', 'SMALL', 'MEDIUM']);
   return (
-    <FoldedForm title={t('people.erase.title')} mutation="eraseEntry" submit={t('people.erase.submit')} look="danger">
-      <Notice tone="bad">{t('people.erase.warning')}</Notice>
-      <Input name="id" label={t('common.name')} options={named} blank="–" required />
-      <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
-    </FoldedForm>
+    <>
+      <FoldedForm
+        title={t('common.editDetails')}
+        mutation="correctEntry"
+        values={{ id }}
+        submit={t('common.save')}
+        then={address.pathname}
+        isOpen={address.searchParams.has('edit')}
+      >
+        <Input name="name" value={name} hint={t('people.members.newNameHelp')} size={32} required />
+        <Input name="village" value={village} size={20} required={village !== null} />
+        <Input name="sector" label={t('people.clusters.sector')} value={sector} size={32} required />
+      </FoldedForm>
+      <FoldedForm
+        title={t('people.members.reclassify')}
+        mutation="reclassifyEnterprise"
+        values={{ enterpriseId: id }}
+        submit={t('people.members.reclassifySubmit')}
+      >
+        <Input name="size" options={sizes} value={size} hint={t('people.members.reclassifyHelp')} required />
+        <Input name="clusterId" options={clusters} value={cluster?.id} required />
+      </FoldedForm>
+    </>
   );
 }

@@ -17,6 +17,10 @@ export const firmDocument = graphql(`
       memberNumber
       membership
       sector
+      size
+      cluster {
+        id
+      }
       original {
         id
       }
@@ -35,6 +39,8 @@ export const firmDocument = graphql(`
           name
           phone
           otherPhones
+          sex
+          yearOfBirth
           email
           newPhone
           newEmail

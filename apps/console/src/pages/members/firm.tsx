@@ -6,12 +6,8 @@ import {
   Card,
   Columns,
   Facts,
-  FoldedForm,
-  Form,
-  Input,
   LinkButton,
   Notice,
-  Row,
   Stack,
   Stat,
   Stats,
@@ -19,12 +15,14 @@ import {
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 import { Unproven } from '../../parts/results/calculation';
 import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm } from './edit-firm';
 import { EditPerson } from './edit-person';
 import { firmDocument, type Enterprise } from './firm.query';
+import { Plots } from './plots';
+import { loadClusters } from '../../parts/pickers/clusters';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { Phone } from '../../parts/members/phone';
 import { withHeader } from '../../parts/page-content';
@@ -43,11 +41,20 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   // Whoever may see the savings may also see the account.
   const seesAccount = unlessWithheld(() => enterprise.results);
   const record = seesAccount ? await loadRecord(visit, id) : undefined;
+  const mayEdit = isCoordinator(visit) && !enterprise.original;
+  const clusters = mayEdit ? await loadClusters(visit) : [];
   return withHeader(
     {
       back: [linkTo('members'), t('common.members')],
       title: format.name(enterprise),
-      badge: membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>,
+      badge: [
+        membership === 'FORMER' && <Badge>{t('people.members.former')}</Badge>,
+        mayEdit && (
+          <LinkButton href={`${withParameter(visit, 'edit', '1')}#edit`} look="quiet">
+            {t('mend.edit')}
+          </LinkButton>
+        ),
+      ],
       note: joinWithCommas(number, sector, village),
       actions: seesAccount && (
         <LinkButton href={linkTo('print', 'statement', id)} icon="paper">
@@ -75,9 +82,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
             <Contact enterprise={enterprise} mandate={mandate} />
           ))}
           {(uses(visit, 'sales') || enterprise.plots.length > 0) && <Plots enterprise={enterprise} />}
-          {isCoordinator(visit) && !enterprise.original && (
-            <EditFirm enterprise={enterprise} officers={association?.roles ?? []} />
-          )}
+          {mayEdit && <EditFirm enterprise={enterprise} officers={association?.roles ?? []} clusters={clusters} />}
         </Stack>
       </Columns>
     </>,
@@ -129,38 +134,6 @@ function Contact({
         (contact) => contact && <Notice tone="wait">{t('people.newContact', { contact })}</Notice>,
       )}
       {isCoordinator(visit) && <EditPerson person={person} mandate={{ enterpriseId: enterprise.id, mandateId: id }} />}
-    </Card>
-  );
-}
-
-/** Where the member's harvest grows. The mutation removes a plot if it gets no coordinates. */
-function Plots({ enterprise: { id: enterpriseId, plots } }: Parts) {
-  const { t, who } = useMemberVisit();
-  const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR');
-  if (!mayLocate && plots.length === 0) return null;
-  const place = ({ plot, latitude, longitude }: Enterprise['plots'][number]) => (
-    <Row>
-      {latitude ? `${latitude}, ${longitude}` : t('common.erasedName')}
-      {mayLocate && (
-        <Form mutation="locatePlot" values={{ enterpriseId, plot }} submit={t('common.remove')} look="plain" />
-      )}
-    </Row>
-  );
-  return (
-    <Card title={t('people.plots.title')}>
-      {plots.length > 0 && <Facts of={plots.map((one) => [one.plot, place(one)])} />}
-      {mayLocate && (
-        <FoldedForm
-          title={t('people.plots.add')}
-          mutation="locatePlot"
-          values={{ enterpriseId }}
-          submit={t('people.plots.submit')}
-        >
-          <Input name="plot" label={t('people.plots.code')} size={8} />
-          <Input name="latitude" size={12} required />
-          <Input name="longitude" size={12} required />
-        </FoldedForm>
-      )}
     </Card>
   );
 }

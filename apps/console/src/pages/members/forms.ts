@@ -18,6 +18,8 @@ export const memberForms = [
   defineForm('joinNetwork'),
   defineForm('leaveNetwork'),
   defineForm('locatePlot'),
+  defineForm('reactivateSupplier'),
+  defineForm('reclassifyEnterprise', { replacesRecord: true }),
   defineForm('registerEnterprises', { checks: [requireShown] }),
   defineForm('registerSupplier', { questions: [askAboutSameName] }),
   defineForm('separateEntries'),

@@ -5,9 +5,17 @@ import { importMembers } from './import/page';
 import { members as allMembers } from './members';
 import { network } from './network';
 import { networks } from './networks';
+import { person } from './person';
+import { supplier } from './supplier';
 import { suppliers } from './suppliers';
-import { route, forCoordinators } from '../../page';
+import { route, forCoordinators, type Page } from '../../page';
 import { withEdit } from '../../parts/texts/editable';
+
+const pagesByPrefix = new Map<string, Page>([
+  ['network', withEdit(network)],
+  ['supplier', supplier],
+  ['person', person],
+]);
 
 /** `/members`: all members, one member, the forms to add some, suppliers, buyers and networks. */
 export const members = route(
@@ -20,5 +28,5 @@ export const members = route(
     import: forCoordinators(importMembers),
     duplicate: forCoordinators(duplicate),
   },
-  (visit, id) => (id.startsWith('network_') ? withEdit(network)(visit, id) : firm(visit, id)),
+  (visit, id) => (pagesByPrefix.get(id.slice(0, id.indexOf('_'))) ?? firm)(visit, id),
 );

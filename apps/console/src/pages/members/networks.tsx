@@ -4,6 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Card, EmptyState, Form, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
+import { EditLink } from '../../parts/texts/editable';
 import { membersPage } from './header';
 
 const document = graphql(`
@@ -71,6 +72,7 @@ export async function networks(visit: MemberVisit): Promise<PageContent> {
             place: 'full',
           },
           members: { label: t('common.members'), value: 'members', place: 'key' },
+          edit: isCoordinator(visit) && { label: t('mend.edit'), cell: ({ id }) => <EditLink id={id} />, place: 'end' },
         }}
         empty={<EmptyState icon="people" title={t('people.networks.empty')} />}
       />

@@ -1,11 +1,11 @@
 // The association's suppliers or its buyers, each with a link to its account. Suppliers also have a record.
 import { graphql, type ResultRow } from '../../api/graphql';
-import { Badge, Card, EmptyState, FieldGroup, Form, Input, loadPage, Table, type Column } from '../../components';
+import { Badge, Card, EmptyState, FieldGroup, Form, Input, LinkButton, loadPage, Row, Table, type Column } from '../../components';
 import { readText } from '../../forms/form-text';
 import type { Ask } from '../../forms/define-form';
 import { question } from '../../forms/questions';
 import type { PageContent } from '../../frame';
-import { keepsBooks, isCoordinator, type MemberVisit } from '../../visit';
+import { keepsBooks, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 import { loadActiveSuppliers } from '../../parts/pickers/parties';
 import { membersPage } from './header';
@@ -75,19 +75,9 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
           onTime: share(t('tasks.record.onTime'), 'onTime'),
           accepted: share(t('people.suppliers.accepted'), 'accepted'),
           priceHeld: share(t('tasks.record.priceHeld'), 'priceHeld'),
-          remove: isCoordinator(visit) && {
+          remove: keepsBooks(visit) && {
             label: t('people.suppliers.remove'),
-            cell: ({ id, status }) =>
-              status === 'ACTIVE' ? (
-                <Form
-                  mutation="deactivateSupplier"
-                  values={{ supplierId: id }}
-                  submit={t('people.suppliers.remove')}
-                  look="plain"
-                />
-              ) : (
-                <Badge>{t('people.suppliers.inactive')}</Badge>
-              ),
+            cell: (supplier) => <Changes of={supplier} />,
             place: 'end',
           },
         }}
@@ -111,5 +101,26 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
         </Card>
       )}
     </>,
+  );
+}
+
+/** An erased supplier has no name, and can't be changed. */
+function Changes({ of: { id, name, status } }: { readonly of: Supplier }) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const isActive = status === 'ACTIVE';
+  return (
+    <Row>
+      {!isActive && <Badge>{t('people.suppliers.inactive')}</Badge>}
+      {name !== null && <LinkButton href={linkTo('members', id)}>{t('mend.edit')}</LinkButton>}
+      {name !== null && isCoordinator(visit) && (
+        <Form
+          mutation={isActive ? 'deactivateSupplier' : 'reactivateSupplier'}
+          values={{ supplierId: id }}
+          submit={t(isActive ? 'people.suppliers.remove' : 'people.suppliers.reactivate')}
+          look="plain"
+        />
+      )}
+    </Row>
   );
 }

@@ -3,6 +3,7 @@ import { Card, EmptyState, Form, Input, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { loadClusters } from '../../parts/pickers/clusters';
+import { EditLink } from '../../parts/texts/editable';
 import { settingsPage } from './header';
 
 export async function clusters(visit: MemberVisit): Promise<PageContent> {
@@ -18,6 +19,7 @@ export async function clusters(visit: MemberVisit): Promise<PageContent> {
           name: { label: t('common.name'), value: 'name', href: (one) => linkTo('clusters', one.id) },
           sector: { label: t('people.clusters.sector'), value: 'sector' },
           territory: { label: t('people.clusters.territory'), value: 'territory' },
+          edit: isCoordinator(visit) && { label: t('mend.edit'), cell: ({ id }) => <EditLink id={id} />, place: 'end' },
         }}
         empty={<EmptyState icon="flag" title={t('people.clusters.empty')} />}
       />

@@ -1,6 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Badge, Card, FoldedForm, Form, Input, Stack, Table } from '../../components';
+import { Badge, Card, FoldedForm, Form, Input, LinkButton, Stack, Table } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
@@ -130,6 +130,12 @@ function Roles({ association }: Data) {
           label: t('people.phone'),
           value: ({ person }) => person?.phone,
           cell: ({ person }) => <Phone number={person?.phone} />,
+        },
+        edit: isCoordinator(visit) && {
+          label: t('mend.edit'),
+          cell: ({ person }) =>
+            person?.name && <LinkButton href={visit.linkTo('members', person.id)}>{t('mend.edit')}</LinkButton>,
+          place: 'end',
         },
         remove: {
           label: t('people.officers.revoke'),

@@ -5,11 +5,14 @@ import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import { changeFields, ChangesInBrief } from '../../parts/approvals/changes';
+import { EditLink } from '../../parts/texts/editable';
 import { settingsPage } from './header';
 
 const document = graphql(`
   query Settings {
     association {
+      id
+      name
       rules {
         awardApprovals
         disclosure
@@ -122,6 +125,9 @@ export async function settings(visit: MemberVisit): Promise<PageContent> {
   return settingsPage(
     { title: t('people.settings.title'), note: t('people.settings.help') },
     <>
+      {association && isCoordinator(visit) && (
+        <Card title={association.name} note={t('people.settings.name')} action={<EditLink id={association.id} />} />
+      )}
       {waiting && waiting.__typename === 'Proposal' && (
         <Notice tone="wait" title={t('people.settings.waiting')}>
           <ChangesInBrief of={waiting} />

@@ -2,6 +2,7 @@
 import {
   accept,
   newIdOf,
+  optional,
   recordAs,
   type Instant,
   type PersonId,
@@ -11,10 +12,12 @@ import {
   type Command,
 } from '@jointly/kernel';
 import { holdsOffice, isClusterAgent, requiresOffice, requiresRole, type AssociationLookups } from '../../authority';
+import type { AccountState } from '../../accounts/state/account';
 import { secondPersonRefusal } from '../../framework/approval';
 import { withAssociation } from '../../framework/lookups';
+import { allValues } from '../../framework/packed-map';
 import { noSuch } from '../../framework/refusals';
-import { idSchema, objectSchema } from '../../framework/schemas';
+import { idSchema, listSchema } from '../../framework/schemas';
 import { accountStream } from '../../framework/streams';
 import { everMandated, isMember, type EnterpriseState } from '../enterprise/state';
 import { partyStream } from '../entry/commands';
@@ -29,7 +32,7 @@ import { grantsIn } from '../association/state';
 type Entry = PersonState | EnterpriseState;
 type Lookups = AssociationLookups & {
   readonly original: StreamState<Entry>;
-  readonly account: StreamState<{ readonly status: string }>;
+  readonly account: StreamState<AccountState>;
 };
 type Pair = Pick<Join, 'duplicateId' | 'originalId'>;
 
@@ -63,13 +66,22 @@ const areJoinable: Policy<Pair, Entry, Lookups> = ({ data: { duplicateId, origin
   return isMemberEntry(duplicate) && !isMemberEntry(original) ? refusal('ORIGINAL_IS_NO_MEMBER') : undefined;
 };
 
-/**
- * The duplicate must have no account and no role. A command can't see the rest of its history, so the API also searches
- * the log for joint actions that name it.
- */
-const hasNoAccountOrRole: Policy<Pair, Entry, Lookups> = ({ data }, _duplicate, { account, association }) => {
-  const hasRole = grantsIn(association.state).some(({ personId }) => personId === data.duplicateId);
-  return hasRole || account.state.status !== 'ABSENT' ? refusal('ENTRY_HAS_HISTORY') : undefined;
+/** A command sees only roles. The API searches the log for the rest of a history, and names it in `withHistory`. */
+const hasNoHistory: Policy<Pair & { readonly withHistory?: readonly string[] }, Entry, Lookups> = (
+  { data: { duplicateId, originalId, withHistory = [] } },
+  _duplicate,
+  { association },
+) => {
+  const ids = [...withHistory, ...grantsIn(association.state).map(({ personId }) => personId)];
+  if (!ids.includes(duplicateId)) return undefined;
+  return refusal(ids.includes(originalId) ? 'BOTH_HAVE_HISTORY' : 'ENTRY_HAS_HISTORY');
+};
+
+/** Dues and payments that were withdrawn in full don't count. */
+const hasEmptyAccount: Policy<Pair, Entry, Lookups> = (_command, _duplicate, { account: { state } }) => {
+  if (state.status === 'ABSENT') return undefined;
+  const hasItems = allValues(state.items).some(({ undoes, left }) => undoes === undefined && left > 0);
+  return hasItems || !state.entered.isEmpty() ? refusal('DUPLICATE_HAS_ITEMS') : undefined;
 };
 
 /**
@@ -102,25 +114,24 @@ function holderRefusal(
 
 const joiningRules: readonly Policy<Pair, Entry, Lookups>[] = [
   areJoinable,
-  hasNoAccountOrRole,
+  hasNoHistory,
+  hasEmptyAccount,
   ({ actor, data }, duplicate) => ownMatterRefusal(actor, data, duplicate),
 ];
 
-const proposal = objectSchema(joinFields);
-
 export const JoinEntries = joinCommand({
   type: 'JoinEntries',
-  foundByServer: ['personIds', 'enterpriseIds'],
+  foundByServer: ['personIds', 'enterpriseIds', 'withHistory'],
   description:
-    'A coordinator joins two entries of one enterprise or person, if the duplicate has no history. Once another officer confirms it, the duplicate leaves all lists, and its confirmed mandates pass to the original. It takes two people.',
+    'A coordinator joins two entries of one enterprise or person, if the duplicate has no history, and all on its account is withdrawn. Once another officer confirms it, the duplicate leaves all lists, and its confirmed mandates pass to the original. It takes two people.',
   lookups,
-  fields: proposal.properties,
+  fields: { ...joinFields, withHistory: optional(listSchema(idSchema, 2), 'Those of the two that have a history.') },
   rules: [
     requiresRole('COORDINATOR'),
     ...joiningRules,
     ({ data, now }, _duplicate, known) => holderRefusal(data, now, known),
   ],
-  decide: ({ id, data }) => accept({ type: 'JoinProposed', data: { joinId: newIdOf('join')(id), ...data } }),
+  decide: ({ id, data: { withHistory: _, ...data } }) => accept({ type: 'JoinProposed', data: { joinId: newIdOf('join')(id), ...data } }),
 });
 
 const rejectionFields = { joinId: idSchema, duplicateId: duplicateIdSchema };

@@ -52,7 +52,7 @@ describe('Duplicate entries of one enterprise', () => {
     const { joinId } = proposed();
     bills(story, duplicateId, 100_00, 30);
     const { refusal } = story.tries(ConfirmJoin, { joinId, duplicateId, originalId }, treasurer);
-    expect(refusal?.code).toBe('ENTRY_HAS_HISTORY');
+    expect(refusal?.code).toBe('DUPLICATE_HAS_ITEMS');
     story.does(RejectJoin, { joinId, duplicateId }, treasurer);
   });
 

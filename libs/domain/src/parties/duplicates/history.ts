@@ -31,7 +31,10 @@ const typesWithoutHistory = new Set<string>([
   ...aboutTheEntry.map(({ type }) => type),
   'EnterpriseInvited',
   'LogInspected',
+  'BillingDetailsSet',
+  'BatchReversalProposed',
+  'BatchReversed',
 ]);
 
-/** Being entered, corrected, invited, written to or signed in is no history. Every other event is. */
+/** Being entered, corrected, invited, written to or signed in is no history. Nor is the withdrawal of dues. */
 export const isHistory = (eventType: string): boolean => !typesWithoutHistory.has(eventType);

@@ -3,7 +3,15 @@ import { refusalsWith } from '../../framework/refusals';
 
 export const joinRefusals = {
   ENTRY_HAS_HISTORY: [
-    'This entry has a history, such as a bill, an order or a role. Keep this entry, and join the other one to it.',
+    'This entry has a history, such as an order or a role. Keep this entry, and join the other one to it.',
+    'duplicateId',
+  ],
+  BOTH_HAVE_HISTORY: [
+    'Both entries have a history, such as an order or a role, so they stay separate. To use only one, give it the contact persons or roles of the other. Then end the other’s membership, or remove its roles and mandates.',
+    'duplicateId',
+  ],
+  DUPLICATE_HAS_ITEMS: [
+    'The duplicate’s account has dues, payments or other entries. Withdraw each of them, have that approved, and then join the entries. Enter its payments again for the entry that stays.',
     'duplicateId',
   ],
   ENTRY_IS_DUPLICATE: ['This entry was joined to another one. Use that one, or separate them first.', 'REFRESH'],

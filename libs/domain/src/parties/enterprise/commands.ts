@@ -114,12 +114,31 @@ export const EndMembership = needsSecondPerson(
   }),
 );
 
+const isKnownCluster: Policy<unknown, EnterpriseState, AssociationLookups & ClusterLookups> = clusterExists;
+
+export const ReclassifyEnterprise = needsSecondPerson(
+  enterpriseCommand({
+    type: 'ReclassifyEnterprise',
+    description:
+      'A coordinator corrects the size or the cluster of an enterprise. It takes two people, since later dues depend on both.',
+    lookups: withCluster,
+    fields: {
+      enterpriseId: enterpriseIdSchema,
+      size: enterpriseSizeSchema,
+      clusterId: registerEnterpriseFields.clusterId,
+    },
+    rules: [requiresRole('COORDINATOR'), isRegistered, isKnownCluster],
+    decide: recordAs('EnterpriseReclassified'),
+  }),
+);
+
 export const enterprise: Aggregate<EnterpriseState, EnterpriseEvent> = {
   category: 'enterprise',
   initial: noEnterprise,
   evolve: evolveEnterprise,
   commands: [
     RegisterEnterprise,
+    ReclassifyEnterprise,
     AdmitMember,
     EndMembership,
     AppointDelegate,

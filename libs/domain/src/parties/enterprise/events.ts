@@ -63,6 +63,12 @@ export const EnterpriseRegistered = defineEvent(
   },
 );
 
+export const EnterpriseReclassified = defineEvent(
+  'EnterpriseReclassified',
+  'The size or the cluster of an enterprise was corrected. Dues that it was charged before stay.',
+  { enterpriseId: enterpriseIdSchema, size: enterpriseSizeSchema, clusterId: idSchema },
+);
+
 export const MemberAdmitted = defineEvent(
   'MemberAdmitted',
   'The enterprise became a member, for the first time or again. Its history stays.',

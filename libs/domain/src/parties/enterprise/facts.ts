@@ -15,6 +15,7 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
   ...mapValues(correctionFolds, () => noFacts),
   ...withoutFacts(
     'EnterpriseRegistered',
+    'EnterpriseReclassified',
     'DelegateAppointed',
     'MandateConfirmed',
     'MandateEnded',

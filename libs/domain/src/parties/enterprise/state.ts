@@ -61,6 +61,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
       mandates: Map(),
     }),
   },
+  EnterpriseReclassified: (enterprise, { data: { clusterId } }) => ({ ...enterprise, clusterId }),
   MemberAdmitted: (enterprise) => ({ ...enterprise, membership: 'MEMBER' }),
   MembershipEnded: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, membership: 'FORMER', leftAt }),
   DelegateAppointed: (enterprise, { data, metadata }) => {

@@ -138,7 +138,7 @@ export const CorrectEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
+    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
   foundByServer: ['former'],
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({

@@ -89,13 +89,17 @@ export const textFields = {
 
 type Edit = FieldValues<typeof textFields> & { readonly id: string; readonly name?: string };
 
-/** Coordinators edit all texts. A consortium's officers edit those of its meetings, and its chair or manager the rest. */
+/**
+ * Coordinators edit all texts, and treasurers those of the suppliers that they too can enter. A consortium's officers
+ * edit those of its meetings, and its chair or manager the rest.
+ */
 export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, state, known) => {
   const place = placeOf(state, command.data);
   const isOfMeeting = command.data.partId !== undefined && prefixOf(command.data.id) === 'consortium';
   if (isOfMeeting && officeIn(known.owner, command.actor)) return undefined;
-  if (hasRoleOrOffice(known, command, ['COORDINATOR'], place)) return undefined;
-  return roleRefusal(known.association.state, command, ['COORDINATOR'], undefined, place);
+  const roles = prefixOf(command.data.id) === 'supplier' ? (['COORDINATOR', 'TREASURER'] as const) : (['COORDINATOR'] as const);
+  if (hasRoleOrOffice(known, command, roles, place)) return undefined;
+  return roleRefusal(known.association.state, command, roles, undefined, place);
 };
 
 export const hasTheseTexts: Policy<Edit, unknown, unknown> = ({ association, data }) => {

@@ -74,9 +74,29 @@ export const DeactivateSupplier = defineCommand<
   decide: ({ data }, { status }) => (status === 'ACTIVE' ? accept({ type: 'SupplierDeactivated', data }) : accept()),
 });
 
+export const ReactivateSupplier = defineCommand<
+  { readonly supplierId: string },
+  SupplierState,
+  AssociationLookups,
+  SupplierEvent
+>({
+  type: 'ReactivateSupplier',
+  description:
+    'A coordinator makes an inactive supplier active again. One person is enough: it can’t be paid until another person confirms that.',
+  stream: ({ association, data }) => supplierStream(association, data.supplierId),
+  lookups: withAssociation,
+  input: objectSchema({ supplierId: supplierIdSchema }),
+  policies: [
+    requiresRole('COORDINATOR'),
+    isRegistered,
+    (_command, { status }) => (status === 'ERASED' ? noSuch('supplier', 'supplierId') : undefined),
+  ],
+  decide: ({ data }, { status }) => (status === 'INACTIVE' ? accept({ type: 'SupplierReactivated', data }) : accept()),
+});
+
 export const supplier: Aggregate<SupplierState, SupplierEvent> = {
   category: 'supplier',
   initial: { status: 'ABSENT' },
   evolve: evolveSupplier,
-  commands: [RegisterSupplier, DeactivateSupplier],
+  commands: [RegisterSupplier, DeactivateSupplier, ReactivateSupplier],
 };

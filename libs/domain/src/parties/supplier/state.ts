@@ -27,7 +27,11 @@ export const SupplierDeactivated = defineEvent(
   { supplierId: idSchema, reason: optional(personal(reasonSchema, 'supplierId')) },
 );
 
-export const supplierEvents = [SupplierRegistered, SupplierDeactivated];
+export const SupplierReactivated = defineEvent('SupplierReactivated', 'An inactive supplier was made active again.', {
+  supplierId: idSchema,
+});
+
+export const supplierEvents = [SupplierRegistered, SupplierDeactivated, SupplierReactivated];
 
 export type SupplierEvent = EventOf<typeof supplierEvents> | EntryEvent | CorrectionEvent;
 
@@ -38,6 +42,7 @@ export type SupplierState =
 export const evolveSupplier = evolveByType<SupplierState, SupplierEvent>({
   SupplierRegistered: { creates: ({ data: { supplierId } }) => ({ status: 'ACTIVE', supplierId }) },
   SupplierDeactivated: (supplier) => ({ ...supplier, status: 'INACTIVE' }),
+  SupplierReactivated: (supplier) => ({ ...supplier, status: 'ACTIVE' }),
   EntryCorrected: unchanged,
   ...correctionFolds,
   EntryErased: ({ supplierId }) => ({ supplierId, status: 'ERASED' }),

@@ -1,0 +1,25 @@
+import { FoldedForm, Input, Notice } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
+import { useVisit } from '../../visit';
+
+const erasureReasons = ['NO_LONGER_NEEDED', 'CONSENT_WITHDRAWN', 'OBJECTION', 'LEGAL_OBLIGATION', 'UNLAWFUL'] as const;
+
+/** Erases the personal data of a former member, a former contact person or an inactive supplier. */
+export function Erase({ of, then }: { readonly of: readonly Named[]; readonly then?: string }) {
+  const { t } = useVisit();
+  const named = of.filter(({ name }) => name);
+  if (named.length === 0) return null;
+  return (
+    <FoldedForm
+      title={t('people.erase.title')}
+      mutation="eraseEntry"
+      submit={t('people.erase.submit')}
+      then={then}
+      look="danger"
+    >
+      <Notice tone="bad">{t('people.erase.warning')}</Notice>
+      <Input name="id" label={t('common.name')} options={named} blank="–" required />
+      <Input name="reason" label={t('common.reason')} options={t.labels('people.erase.reasons', erasureReasons)} />
+    </FoldedForm>
+  );
+}

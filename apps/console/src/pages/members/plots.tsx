@@ -1,0 +1,55 @@
+// Where a member's harvest grows.
+import { Card, Facts, FoldedForm, Form, Input, Row } from '../../components';
+import { useMemberVisit, useVisit } from '../../visit';
+import type { Enterprise } from './firm.query';
+
+type Plot = Enterprise['plots'][number];
+
+export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly enterprise: Enterprise }) {
+  const { t, who } = useMemberVisit();
+  const mayLocate = who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'INSPECTOR');
+  if (!mayLocate && plots.length === 0) return null;
+  const place = (plot: Plot) => (
+    <Row>
+      {plot.latitude ? `${plot.latitude}, ${plot.longitude}` : t('common.erasedName')}
+      {mayLocate && <Changes enterpriseId={enterpriseId} of={plot} />}
+    </Row>
+  );
+  return (
+    <Card title={t('people.plots.title')}>
+      {plots.length > 0 && <Facts of={plots.map((plot) => [plot.plot, place(plot)])} />}
+      {mayLocate && (
+        <FoldedForm
+          title={t('people.plots.add')}
+          mutation="locatePlot"
+          values={{ enterpriseId, 'notice.of': 'new' }}
+          submit={t('people.plots.submit')}
+        >
+          <Input name="plot" label={t('people.plots.code')} size={8} />
+          <Input name="latitude" size={12} required />
+          <Input name="longitude" size={12} required />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}
+
+/** The mutation removes a plot if it gets no coordinates. */
+function Changes({ enterpriseId, of }: { readonly enterpriseId: string; readonly of: Plot }) {
+  const { t } = useVisit();
+  const values = { enterpriseId, plot: of.plot };
+  return (
+    <>
+      <FoldedForm
+        title={t('mend.edit')}
+        mutation="locatePlot"
+        values={{ ...values, 'notice.of': 'edit' }}
+        submit={t('common.save')}
+      >
+        <Input name="latitude" value={of.latitude} size={12} required />
+        <Input name="longitude" value={of.longitude} size={12} required />
+      </FoldedForm>
+      <Form mutation="locatePlot" values={values} submit={t('mend.withdraw')} look="plain" />
+    </>
+  );
+}

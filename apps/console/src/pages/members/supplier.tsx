@@ -1,0 +1,68 @@
+// What officers can change about a supplier or a buyer.
+import { graphql, type ResultField } from '../../api/graphql';
+import { Badge, Card, Form, Input } from '../../components';
+import type { PageContent } from '../../frame';
+import { getStakeholderOptions } from '../../parts/members/stakeholders';
+import { withHeader } from '../../parts/page-content';
+import { isCoordinator, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { Erase } from './erase';
+
+const document = graphql(`
+  query SupplierDetails($id: ID!) {
+    node(id: $id) {
+      __typename
+      ... on Supplier {
+        id
+        name
+        phone
+        email
+        isBuyer
+        institution
+        status
+      }
+    }
+  }
+`);
+
+type Supplier = Extract<ResultField<typeof document, 'node'>, { __typename: 'Supplier' }>;
+
+export async function supplier(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
+  const { t, linkTo } = visit;
+  const { node } = keepsBooks(visit) ? await visit.query(document, { id }) : { node: null };
+  if (node?.__typename !== 'Supplier' || node.name === null) return undefined;
+  const list = node.isBuyer ? 'buyers' : 'suppliers';
+  const isActive = node.status === 'ACTIVE';
+  return withHeader(
+    {
+      back: [linkTo('members', list), t(`people.${list}.title`)],
+      title: node.name,
+      badge: !isActive && <Badge>{t('people.suppliers.inactive')}</Badge>,
+      isNarrow: true,
+    },
+    <Card note={t('people.suppliers.editHelp')} title={t('common.editDetails')}>
+      <Details of={node} then={linkTo('members', list)} />
+      {isCoordinator(visit) && !isActive && <Erase of={[node]} then={linkTo('members', list)} />}
+    </Card>,
+  );
+}
+
+function Details({ of, then }: { readonly of: Supplier; readonly then: string }) {
+  const { t } = useMemberVisit();
+  const { id, name, phone, email, isBuyer, institution } = of;
+  return (
+    <Form mutation="correctEntry" values={{ id }} submit={t('common.save')} then={then}>
+      <Input name="name" value={name} size={32} required />
+      <Input name="phone" type="tel" label={t('people.phone')} value={phone} size={20} required={phone !== null} />
+      <Input name="email" label={t('people.email')} value={email} size={24} required={email !== null} />
+      {!isBuyer && (
+        <Input
+          name="institution"
+          label={t('people.suppliers.institution')}
+          options={getStakeholderOptions(t)}
+          value={institution}
+          required={institution !== null}
+        />
+      )}
+    </Form>
+  );
+}
