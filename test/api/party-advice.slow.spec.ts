@@ -81,7 +81,9 @@ describe('The advice on joining', () => {
     });
     expect(codes).toEqual(['ENTRY_HAS_HISTORY', 'DUPLICATE_HAS_ITEMS']);
     await caughtUp(server);
-    const { enterprise } = await village.by.coordinator.ask(`{ enterprise(id: "${pair(2, 0).duplicateId}") { original { id } } }`);
+    const { enterprise } = await village.by.coordinator.ask(
+      `{ enterprise(id: "${pair(2, 0).duplicateId}") { original { id } } }`,
+    );
     expect(enterprise.original.id).toBe(member(0).enterpriseId);
   });
 
@@ -141,7 +143,7 @@ describe('The advice on erasing and leaving', () => {
       STILL_A_MEMBER: () => endMembership(6),
       ACCOUNT_OPEN: async () => {
         await withdrawDues(6);
-        await paysShares(founders, birr(1000));
+        await paysShares(founders, birr(20_000));
         await registerCompany(village, consortiumId);
       },
       HOLDS_SHARES: async () => {
@@ -151,9 +153,13 @@ describe('The advice on erasing and leaving', () => {
     });
     expect(codes).toEqual(['STILL_A_MEMBER', 'ACCOUNT_OPEN', 'HOLDS_SHARES']);
     const firm = { name: 'Presser 6', kind: 'FIRM', size: 'MICRO' };
-    const again = await followAdvice('registerEnterprise', { ...firm, registrationNumber: 'ET-Presser 6' }, {
-      ALREADY_REGISTERED: () => ({ input: firm }),
-    });
+    const again = await followAdvice(
+      'registerEnterprise',
+      { ...firm, registrationNumber: 'ET-Presser 6' },
+      {
+        ALREADY_REGISTERED: () => ({ input: firm }),
+      },
+    );
     expect(again).toEqual(['ALREADY_REGISTERED']);
   });
 });

@@ -25,7 +25,8 @@ test('Officers mend what they entered about members, suppliers and officers', as
     await send(page, 'Approve');
     return card;
   };
-  const countWaiting = async () => (await by.coordinator.ask('{ proposals(statuses: [OPEN]) { id } }')).proposals.length;
+  const countWaiting = async () =>
+    (await by.coordinator.ask('{ proposals(statuses: [OPEN]) { id } }')).proposals.length;
 
   await step('A member’s village and trade change at once, and its name and size after approval', async () => {
     await open(`members/${firmId}`);
@@ -34,7 +35,10 @@ test('Officers mend what they entered about members, suppliers and officers', as
     await details.getByLabel('Village or town').fill('Mojo');
     await details.getByLabel('Trade').fill('Sesame');
     await details.getByRole('button', { name: 'Save' }).click();
-    expect([await open(`members/${firmId}?edit=1`), await countWaiting()]).toEqual([expect.stringContaining('Sesame, Mojo'), 0]);
+    expect([await open(`members/${firmId}?edit=1`), await countWaiting()]).toEqual([
+      expect.stringContaining('Sesame, Mojo'),
+      0,
+    ]);
     await details.getByLabel('Name').fill('Ana’s Press');
     await details.getByRole('button', { name: 'Save' }).click();
     expect(await approve()).toMatch(/Presser 0.*Ana’s Press/);
@@ -51,7 +55,10 @@ test('Officers mend what they entered about members, suppliers and officers', as
   await step('A plot is edited and withdrawn', async () => {
     await by.coordinator.does('locatePlot', { enterpriseId: firmId, plot: 'A1', latitude: '8.5', longitude: '39.2' });
     await open(`members/${firmId}`);
-    await coordinator.locator('summary').filter({ hasText: /^Edit$/ }).click();
+    await coordinator
+      .locator('summary')
+      .filter({ hasText: /^Edit$/ })
+      .click();
     const form = coordinator.locator('form', { has: coordinator.getByLabel('Latitude') }).first();
     await form.getByLabel('Latitude').fill('8.6');
     await form.getByRole('button', { name: 'Save' }).click();

@@ -134,14 +134,18 @@ export const commonRefusals = {
     'latitude',
   ],
 
-  SUPPLIER_INACTIVE: ['This supplier is no longer active. Choose another one, or ask a coordinator to make it active again.', 'supplierId'],
+  SUPPLIER_INACTIVE: [
+    'This supplier is no longer active. Choose another one, or ask a coordinator to make it active again.',
+    'supplierId',
+  ],
   SUPPLIER_ACTIVE: ['This supplier is still active. Deactivate it before you erase it.', 'id', 'REFRESH'],
 
   PARTY_ERASED: [
     'This party was erased, so its account is closed. Enter the amount on the association’s own account, with the party BOOK.',
     'party',
   ],
-  ACCOUNT_OPEN: 'The party’s account has open items or entries that wait for approval, in the association’s book or in a consortium’s. Settle or withdraw them before you erase the party.',
+  ACCOUNT_OPEN:
+    'The party’s account has open items or entries that wait for approval, in the association’s book or in a consortium’s. Settle or withdraw them before you erase the party.',
   HOLDS_SHARES:
     'The enterprise holds shares in a consortium. It has to leave the consortium or sell the shares before you erase it.',
   OWN_PAYMENT: [

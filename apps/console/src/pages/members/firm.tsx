@@ -1,17 +1,7 @@
 // A member: its figures, its record, its contact persons and its plots.
 import { compact } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
-import {
-  Badge,
-  Card,
-  Columns,
-  Facts,
-  LinkButton,
-  Notice,
-  Stack,
-  Stat,
-  Stats,
-} from '../../components';
+import { Badge, Card, Columns, Facts, LinkButton, Notice, Stack, Stat, Stats } from '../../components';
 import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';

@@ -1,6 +1,18 @@
 // The association's suppliers or its buyers, each with a link to its account. Suppliers also have a record.
 import { graphql, type ResultRow } from '../../api/graphql';
-import { Badge, Card, EmptyState, FieldGroup, Form, Input, LinkButton, loadPage, Row, Table, type Column } from '../../components';
+import {
+  Badge,
+  Card,
+  EmptyState,
+  FieldGroup,
+  Form,
+  Input,
+  LinkButton,
+  loadPage,
+  Row,
+  Table,
+  type Column,
+} from '../../components';
 import { readText } from '../../forms/form-text';
 import type { Ask } from '../../forms/define-form';
 import { question } from '../../forms/questions';

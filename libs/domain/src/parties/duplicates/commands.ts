@@ -131,7 +131,8 @@ export const JoinEntries = joinCommand({
     ...joiningRules,
     ({ data, now }, _duplicate, known) => holderRefusal(data, now, known),
   ],
-  decide: ({ id, data: { withHistory: _, ...data } }) => accept({ type: 'JoinProposed', data: { joinId: newIdOf('join')(id), ...data } }),
+  decide: ({ id, data: { withHistory: _, ...data } }) =>
+    accept({ type: 'JoinProposed', data: { joinId: newIdOf('join')(id), ...data } }),
 });
 
 const rejectionFields = { joinId: idSchema, duplicateId: duplicateIdSchema };

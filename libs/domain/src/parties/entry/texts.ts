@@ -97,7 +97,8 @@ export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, stat
   const place = placeOf(state, command.data);
   const isOfMeeting = command.data.partId !== undefined && prefixOf(command.data.id) === 'consortium';
   if (isOfMeeting && officeIn(known.owner, command.actor)) return undefined;
-  const roles = prefixOf(command.data.id) === 'supplier' ? (['COORDINATOR', 'TREASURER'] as const) : (['COORDINATOR'] as const);
+  const roles =
+    prefixOf(command.data.id) === 'supplier' ? (['COORDINATOR', 'TREASURER'] as const) : (['COORDINATOR'] as const);
   if (hasRoleOrOffice(known, command, roles, place)) return undefined;
   return roleRefusal(known.association.state, command, roles, undefined, place);
 };
