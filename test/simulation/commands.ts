@@ -13,10 +13,10 @@ const reasons: Readonly<Record<string, string>> = {
   'They keep names, settings, notes and copies, and move no money and no figure.': `
     supplier messages finding listChoices billingDetails rulePack paymentRecord
     ChangeLanguage ProposePaymentAccount ConfirmPaymentAccount RejectPaymentAccount LocatePlot
-    SetAccountNumbers SetCategory ChangeRoundCollection`,
+    CorrectRegistration SetAccountNumbers SetCategory ChangeRoundCollection`,
   'It changes only which rate of dues applies later. The simulation has one rate and one cluster.':
     'ReclassifyEnterprise ApproveReclassifyEnterprise RejectReclassifyEnterprise',
-  'They only limit what may be done later.': 'EndSupplyAgreement RecordRelation',
+  'They only limit what may be done later.': 'EndSupplyAgreement RecordRelation MoveRegistrationDate',
   'Their events are given. A firm counts from its admission, which is played.': 'CreateAssociation RegisterEnterprise',
   'They keep what a programme plans and what firms report to it. No law is about those figures.':
     'cluster programme firmReport',

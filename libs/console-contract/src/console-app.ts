@@ -60,6 +60,7 @@ export interface News {
   readonly title: string;
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
+    | ('SALE_MOVED' | 'MEETING_MOVED' | 'REGISTRATION_MOVED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
     | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'DEADLINE_MOVED' | 'BOOKING_LOST' | 'BOOKING_MISSED')
     | ('FUNDING_MOVED' | 'RUN_MOVED')

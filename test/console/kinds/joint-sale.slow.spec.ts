@@ -3,7 +3,8 @@ import { eventually, moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
-import { openTask, paper, send, signIn, type Page } from '../driver';
+import { openTask, send, signIn, type Page } from '../driver';
+import { mend } from './mend';
 
 test('A whole joint sale from the console alone', async () => {
   let sale: string;
@@ -47,6 +48,7 @@ test('A whole joint sale from the console alone', async () => {
     await at(coordinator);
     const until = { 'Last day for deliveries': '2026-03-01', 'Valid until': '2026-02-01' };
     await coordinator.getByRole('link', { name: 'EUR' }).click();
+    await coordinator.getByLabel('Buyer').first().selectOption({ label: 'Seed Union' });
     const offer = { 'fermented (EUR per kg)': '0.03', ...until };
     await send(coordinator, 'Add offer', { ...offer, ...rate('100'), 'Date of the rate': '2026-01-02' });
     const shown = await coordinator.getByRole('row').filter({ hasText: 'Seed Union' }).innerText();
@@ -68,7 +70,7 @@ test('A whole joint sale from the console alone', async () => {
     }
     await at(coordinator);
     await send(coordinator, 'Mark lot as sent', { 'Waybill number': '16' });
-    await send(coordinator, 'Take back');
+    await send(coordinator, 'Withdraw this lot');
     await send(coordinator, 'Mark lot as sent', { 'Waybill number': '17' });
     await at(treasurer);
     await send(treasurer, 'Save result', { 'Accepted (kg)': '800', ...rate('110') });
@@ -77,11 +79,7 @@ test('A whole joint sale from the console alone', async () => {
       .getByRole('row')
       .filter({ hasText: /fermented[^]*800 kg[^]*800 kg/ });
     expect(await lot.innerText()).toContain('2,640.00');
-    const again = treasurer.locator('details', { hasText: 'Record what the buyer accepted' });
-    await again.locator('summary').click();
-    await again.getByLabel('Accepted (kg)').fill('800');
-    await again.locator('input[type=file]').setInputFiles(paper);
-    await again.getByRole('button', { name: 'Save result' }).click();
+    await send(treasurer, 'Save correction', rate('100'));
     expect(await lot.innerText()).toContain('2,400.00');
   });
 
@@ -91,15 +89,9 @@ test('A whole joint sale from the console alone', async () => {
     await send(treasurer, 'Add cost', { 'What for': 'Transport', ETB: '500' });
     const cost = treasurer.getByRole('row').filter({ hasText: 'Transport' });
     expect(await cost.innerText()).toContain('500.00');
-    const corrects = async (amount: string) => {
-      const wrong = cost.locator('details');
-      await wrong.locator('summary').click();
-      await wrong.getByLabel('ETB').fill(amount);
-      await wrong.getByRole('button', { name: 'Save' }).click();
-    };
-    await corrects('50');
+    await mend(treasurer, cost, 'Correct', { ETB: '50' });
     expect(await cost.innerText()).toMatch(/\D50\.00/);
-    await corrects('0');
+    await mend(treasurer, cost, 'Withdraw');
     expect(await cost.count()).toBe(0);
   });
 

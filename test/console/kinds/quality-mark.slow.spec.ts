@@ -2,6 +2,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { openTask, send, signIn } from '../driver';
+import { mend, rowOf } from './mend';
 
 test('A quality mark, in the pages of two officers and a member', async () => {
   let mark: string;
@@ -17,7 +18,7 @@ test('A quality mark, in the pages of two officers and a member', async () => {
 
   const standing = async (): Promise<string> => {
     await member.goto(mark);
-    return member.getByRole('row').filter({ hasText: 'Presser 0' }).innerText();
+    return member.getByRole('row').filter({ hasText: 'Presser 0' }).first().innerText();
   };
 
   await step('is created, applied for and given', async () => {
@@ -29,7 +30,10 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     await member.goto(mark);
     await send(member, 'Apply for these products', { 'Product 1': 'Niger seed oil' });
     await openTask(treasurer, 'Record a check of products');
+    await treasurer.getByLabel('Result').selectOption({ label: 'Criteria not met' });
     await send(treasurer, 'Record check', { Findings: 'No additives.' });
+    const wrong = rowOf(treasurer, 'Checks', 'Presser 0');
+    expect(await mend(treasurer, wrong, 'Correct', { Result: { label: 'Criteria met' } })).toEqual([]);
     await openTask(coordinator, 'Approve this decision on the quality mark?');
     expect(await coordinator.getByRole('main').innerText()).toMatch(/Decision\s+give the mark\s+Member\s+Presser 0/);
     await send(coordinator, 'Approve');
@@ -57,5 +61,16 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     expect(await standing()).toContain('suspended');
     await send(member, 'Give up the mark');
     expect(await standing()).toContain('given up');
+  });
+
+  await step('gets other requirements, and a second mark is called off', async () => {
+    await coordinator.goto(mark);
+    await send(coordinator, 'Save requirements', { Requirements: 'Cold pressed.' });
+    expect(await coordinator.getByRole('main').innerText()).toContain('Cold pressed.');
+    await coordinator.goto(`${server.url}/village/marks/new`);
+    await send(coordinator, 'Create mark', { 'Name of the mark': 'Fine soap', Requirements: 'No additives.' });
+    await send(coordinator, 'Call off this mark', { Why: 'Not needed.' });
+    await member.goto(`${server.url}/village/marks`);
+    expect(await member.getByRole('main').innerText()).toMatch(/^(?![^]*Fine soap)[^]*Pure oil/);
   });
 });

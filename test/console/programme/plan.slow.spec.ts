@@ -43,7 +43,7 @@ test('A cluster’s plan', async () => {
     expect(text).toContain('Chamber <b> · Due 30 June');
   });
 
-  await step('shows the latest figure that was reported for a target, until it is voided', async () => {
+  await step('shows the latest figure that was reported for a target, until it is corrected or withdrawn', async () => {
     await agent.reload();
     await agent.getByText('Report a figure').click();
     await agent.locator('[name=value]').fill('950');
@@ -56,9 +56,9 @@ test('A cluster’s plan', async () => {
     await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
     await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByText('950 of 1,200').waitFor();
-    await agent.getByText('Void this figure').first().click();
-    await agent.getByLabel('Why').fill('Counted twice');
-    await agent.getByRole('button', { name: 'Void this figure' }).click();
+    await send(agent, 'Save correction', { Figure: '95' });
+    await agent.getByText('95 of 1,200').waitFor();
+    await send(agent, 'Withdraw', { Why: 'Counted twice' });
     await agent.getByText('target: 1,200').waitFor();
     expect(await agent.getByText('950').count()).toBe(0);
   });
@@ -146,10 +146,10 @@ test('A cluster’s plan', async () => {
     await commission.getByLabel('Photos or a PDF').setInputFiles(paper);
     await commission.getByRole('button', { name: 'Save' }).last().click();
     expect(await commission.innerText()).toMatch(/May\.\n+Meet/);
-    await commission.getByText('Void these minutes').first().click();
-    await commission.getByLabel('Why').fill('From another year.');
-    await commission.getByRole('button', { name: 'Void these minutes' }).click();
-    await commission.getByText('Buy seed in May.').waitFor({ state: 'detached' });
+    await send(agent, 'Save correction', { 'What was decided': 'Buy seed in April.' });
+    expect(await commission.innerText()).toMatch(/^(?![^]*May\.)[^]*April\./);
+    await send(agent, 'Withdraw', { Why: 'From another year.' });
+    expect(await commission.innerText()).not.toContain('Buy seed');
   });
 
   await step('belongs to a cluster that reaches another stage, as two people confirm by the evidence', async () => {

@@ -33,9 +33,10 @@ export function resolve(play: Play, consortiumId: string, ...agenda: domain.Moti
 }
 
 export const meetingDetours: Detours = {
-  'a meeting is called off': (play, consortiumId) => {
+  'a meeting is moved, and then called off': (play, consortiumId) => {
     const { meetingId } = call(play, consortiumId, [question]);
     play.member(domain.GiveProxy, { consortiumId, meetingId, enterpriseId: memberId(1), holderId: memberId(3) });
+    play.officer(domain.MoveMeeting, { consortiumId, meetingId, startsAt: play.inDays(3), endsAt: play.inDays(3.125) });
     play.officer(domain.CancelMeeting, { consortiumId, meetingId });
   },
   'tellers count the votes': (play, consortiumId) => {

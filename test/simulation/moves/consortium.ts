@@ -7,7 +7,7 @@ import { members } from '../founding';
 import { created, type Play } from '../play';
 import { leave } from './association';
 import { consortiumOf, meetingDetours, resolve } from './consortium-meetings';
-import { ending, type Course, type Detours } from './course';
+import { ending, reason, type Course, type Detours } from './course';
 import { callPledges, pledge } from './funding';
 import { settleAction } from './payments';
 
@@ -55,6 +55,7 @@ const elect = (play: Play, consortiumId: string) =>
 
 const beforeFounding: Detours = {
   'a member leaves the association': leave,
+  'it is called off': ending((play, consortiumId) => play.officer(domain.CallOffConsortium, { consortiumId, reason })),
   'the statutes are drafted again': (play, consortiumId) => {
     const statutesVersion = consortiumOf(play, consortiumId).version;
     play.officer(domain.DraftStatutes, { consortiumId, statutesVersion, rules: statutes('150') });
@@ -114,7 +115,14 @@ const membershipDetours: Detours = {
       debt: etb(play.dice.pick([2800, 80])),
       evidence: paper,
     };
-    play.officer(domain.RecordGuaranteedDebt, debt);
+    const { enterpriseId } = guarantee;
+    play.officer(domain.RecordGuaranteedDebt, { ...debt, debt: etb(28) });
+    play.officer(domain.CorrectGuaranteedDebt, {
+      consortiumId,
+      guaranteeId: debt.guaranteeId,
+      enterpriseId,
+      debt: debt.debt,
+    });
     play.officer(domain.CallGuarantee, debt);
     if (!play.dice.oneIn(2)) settleAction(play, consortiumId);
   },

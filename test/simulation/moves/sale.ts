@@ -57,7 +57,7 @@ function deliver(play: Play, saleId: string): void {
 function correctWeight(play: Play, saleId: string): void {
   const corrects = play.anyId(saleId, 'deliveryId');
   const delivery = saleOf(play, saleId).deliveries.get(corrects);
-  if (delivery) weigh(play, saleId, delivery.enterpriseId, { corrects });
+  if (delivery) weigh(play, saleId, play.dice.oneIn(3) ? play.dice.pick(sellers) : delivery.enterpriseId, { corrects });
 }
 
 const saleOf = ({ world }: Play, saleId: string): domain.Sale =>
@@ -102,6 +102,19 @@ const afterContract: Detours = {
   },
   'it is called off': ending((play, saleId) => play.officer(domain.CancelJointSale, { saleId, reason })),
   'the gate price moves': noteGatePrice,
+  'a promise is corrected': (play, saleId) => {
+    const correction = { promised: [{ grade, quantity: kg(play.dice.pick([60, 130])) }], evidence: paper };
+    play.officer(domain.CorrectSalePromise, {
+      saleId,
+      enterpriseId: play.dice.pick(sellers.toReversed()),
+      ...correction,
+    });
+  },
+  'the last day for deliveries moves': (play, saleId) => {
+    play.officer(domain.MoveSaleDate, { saleId, deliveryDueAt: play.inDays(play.dice.pick([70, 40])) });
+    for (const enterpriseId of play.dice.most(sellers))
+      play.member(domain.AnswerSaleDate, { saleId, enterpriseId, keepsPromise: !play.dice.oneIn(3) });
+  },
 };
 
 const afterDelivery: Detours = {

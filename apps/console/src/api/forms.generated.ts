@@ -143,6 +143,15 @@ const TermsInput: Fields = [
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
 const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
+const UnitPriceInput: Fields = [
+  { name: 'amount', type: 'Decimal', isRequired: true },
+  { name: 'currency', type: 'String', isRequired: true },
+];
+const PromisedGradeInput: Fields = [
+  { name: 'grade', type: 'String', isRequired: true },
+  { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+  { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+];
 const TrainingGuestInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
   { name: 'sex', type: 'Sex', codes: Sex },
@@ -157,10 +166,6 @@ const DecisionInput: Fields = [
   { name: 'verdict', type: 'Verdict', isRequired: true, codes: Verdict },
 ];
 const BaselineBasis = ['BENCHMARK', 'BUDGET', 'LAST_PAID', 'STANDALONE', 'WEIGHTED_AVG'];
-const UnitPriceInput: Fields = [
-  { name: 'amount', type: 'Decimal', isRequired: true },
-  { name: 'currency', type: 'String', isRequired: true },
-];
 const MemberPriceInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'unitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
@@ -299,11 +304,6 @@ const SaleTermsInput: Fields = [
 const LeftOutBasketInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'reason', type: 'String', isRequired: true },
-];
-const PromisedGradeInput: Fields = [
-  { name: 'grade', type: 'String', isRequired: true },
-  { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
-  { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
 ];
 const BudgetLineInput: Fields = [
   { name: 'alone', type: 'MoneyInput', fields: MoneyInput },
@@ -531,6 +531,7 @@ export const forms = {
     { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'withdraws', type: 'Boolean' },
   ] as Fields,
   answerBidder: [
     { name: 'answer', type: 'String', isRequired: true },
@@ -546,6 +547,12 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'markId', type: 'ID', isRequired: true },
     { name: 'reply', type: 'String', isRequired: true },
+  ] as Fields,
+  answerSaleDate: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'keepsPromise', type: 'Boolean', isRequired: true },
+    { name: 'saleId', type: 'ID', isRequired: true },
   ] as Fields,
   applyForMark: [
     { name: 'criteriaVersion', type: 'Int', isRequired: true },
@@ -592,6 +599,14 @@ export const forms = {
   ] as Fields,
   callOffAsset: [
     { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  callOffConsortium: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  callOffQualityMark: [
+    { name: 'markId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   cancelBulkPurchase: [
@@ -780,6 +795,12 @@ export const forms = {
     { name: 'goesBack', type: 'GrantReturn', codes: GrantReturn },
     { name: 'grantId', type: 'ID', isRequired: true },
   ] as Fields,
+  correctGuaranteedDebt: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'debt', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'guaranteeId', type: 'ID', isRequired: true },
+  ] as Fields,
   correctMeterReading: [
     { name: 'reading', type: 'Decimal', isRequired: true },
     { name: 'readingId', type: 'ID', isRequired: true },
@@ -791,9 +812,20 @@ export const forms = {
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
   ] as Fields,
+  correctRegistration: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'registrationNumber', type: 'String', isRequired: true },
+  ] as Fields,
   correctRunCost: [
     { name: 'cost', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'runId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctSalePromise: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'promised', type: 'PromisedGradeInput', isRequired: true, isList: true, fields: PromisedGradeInput },
+    { name: 'saleId', type: 'ID', isRequired: true },
   ] as Fields,
   correctTraining: [
     { name: 'activity', type: 'String' },
@@ -1097,11 +1129,15 @@ export const forms = {
     { name: 'maintenanceId', type: 'ID', isRequired: true },
     { name: 'start', type: 'DateTime', isRequired: true },
   ] as Fields,
-  movePurchaseDates: [
-    { name: 'commitmentsCloseAt', type: 'DateTime' },
-    { name: 'deliveryAt', type: 'DateTime' },
-    { name: 'demandClosesAt', type: 'DateTime' },
-    { name: 'purchaseId', type: 'ID', isRequired: true },
+  moveMeeting: [
+    { name: 'endsAt', type: 'DateTime', isRequired: true },
+    { name: 'meetingId', type: 'ID', isRequired: true },
+    { name: 'startsAt', type: 'DateTime', isRequired: true },
+    { name: 'title', type: 'String' },
+  ] as Fields,
+  moveRegistrationDate: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'registrationDueAt', type: 'DateTime', isRequired: true },
   ] as Fields,
   moveRun: [
     { name: 'end', type: 'DateTime', isRequired: true },
@@ -1109,11 +1145,16 @@ export const forms = {
     { name: 'runId', type: 'ID', isRequired: true },
     { name: 'start', type: 'DateTime', isRequired: true },
   ] as Fields,
+  moveSaleDate: [
+    { name: 'deliveryDueAt', type: 'DateTime', isRequired: true },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
   nameCustodians: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'custodians', type: 'ID', isRequired: true, isList: true },
   ] as Fields,
   noteGatePrices: [
+    { name: 'corrects', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'notedAt', type: 'DateTime', isRequired: true },
     { name: 'prices', type: 'GradePriceInput', isRequired: true, isList: true, fields: GradePriceInput },
@@ -1315,6 +1356,7 @@ export const forms = {
   recordClusterMinutes: [
     { name: 'body', type: 'ClusterBody', isRequired: true, codes: ClusterBody },
     { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'corrects', type: 'ID' },
     { name: 'decided', type: 'String', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'heldAt', type: 'DateTime', isRequired: true },
@@ -1382,6 +1424,7 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
   ] as Fields,
   recordMarkAudit: [
+    { name: 'corrects', type: 'ID' },
     { name: 'endangers', type: 'Boolean' },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
@@ -1469,6 +1512,7 @@ export const forms = {
   recordSaleCost: [
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'borneBy', type: 'SaleCostBearer', defaultValue: 'ALL', codes: SaleCostBearer },
+    { name: 'corrects', type: 'ID' },
     { name: 'costId', type: 'ID' },
     { name: 'dueAt', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -1495,6 +1539,7 @@ export const forms = {
   ] as Fields,
   recordSaleOffer: [
     { name: 'buyerId', type: 'ID', isRequired: true },
+    { name: 'corrects', type: 'ID' },
     { name: 'deliveryDueAt', type: 'DateTime', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'exchange', type: 'ExchangeRateInput', fields: ExchangeRateInput },
@@ -1516,6 +1561,7 @@ export const forms = {
   ] as Fields,
   recordTwinningResult: [
     { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'corrects', type: 'ID' },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'happenedAt', type: 'DateTime', isRequired: true },
     { name: 'kind', type: 'TwinningResultKind', isRequired: true, codes: TwinningResultKind },
@@ -1604,6 +1650,7 @@ export const forms = {
   ] as Fields,
   reportClusterFigure: [
     { name: 'clusterId', type: 'ID', isRequired: true },
+    { name: 'corrects', type: 'ID' },
     { name: 'countedAt', type: 'DateTime', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'method', type: 'String', isRequired: true },
@@ -1820,6 +1867,7 @@ export const forms = {
   ] as Fields,
   signStatutes: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'corrects', type: 'Boolean' },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'sellerId', type: 'ID' },

@@ -94,6 +94,8 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
       const day = news.at && t('message.goodsExpected', { time: format.dayAndTime(news.at) });
       return { sentences: [day && withFullStop(day), place && withFullStop(t('message.collectAt', { place }))] };
     }
+    case 'MEETING_MOVED':
+      return { sentences: [news.at && withFullStop(t('message.meetingBegins', { time: format.dayAndTime(news.at) }))] };
     case 'INVOICE':
       return {
         sentences: [sum, dueAt ? t('message.invoiceDue', { day: format.lastDay(dueAt) }) : t('message.invoicePaid')],

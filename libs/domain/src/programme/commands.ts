@@ -1,11 +1,11 @@
 // Clusters: enterprises of one trade in one territory.
 import type { Static } from '@sinclair/typebox';
-import { accept, defineCommand, newIdOf, described } from '@jointly/kernel';
+import { accept, defineCommand, newIdOf, described, optional } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../authority';
 import { commandsOn } from '../joint-action/commands-on';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { nameSchema, objectSchema } from '../framework/schemas';
+import { idSchema, nameSchema, objectSchema } from '../framework/schemas';
 import { clusterStream } from '../framework/streams';
 import type { Cluster, ClusterEvent, ClusterState } from './state';
 import { clusterStageSchema } from './events';
@@ -63,3 +63,17 @@ export const isRecorded =
     const field = `${kind}Id` as const;
     return data[field].startsWith(kind) && records.has(data[field]) ? undefined : noSuch(kind, field);
   };
+
+/** The field by which a recording command replaces a wrong record, such as a figure. */
+export const correctsField = { corrects: optional(idSchema, 'The wrong record that this one replaces.') };
+
+/** The reason in the event that voids a corrected record. */
+export const correctionReason = 'It was corrected.';
+
+/** A record that a command corrects must exist, and be of the same kind. */
+export const correctsRecorded =
+  (kind: string) =>
+  ({ records }: Cluster, { data: { corrects } }: { readonly data: { readonly corrects?: string } }) =>
+    corrects === undefined || (corrects.startsWith(`${kind}_`) && records.has(corrects))
+      ? undefined
+      : noSuch('record', 'corrects');

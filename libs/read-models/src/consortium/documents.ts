@@ -21,7 +21,7 @@ import {
   resultFields,
   statutesRulesSchema,
 } from '@jointly/domain';
-import { moneySchema, perEnterprise, optional, nullable, described } from '@jointly/kernel';
+import { moneySchema, perEnterprise, optional, nullable, described, type Instant } from '@jointly/kernel';
 import { evidence, id, defineDocument, type DocumentOf, type ListedDocumentOf } from '../document';
 
 const count = Type.Integer();
@@ -39,6 +39,7 @@ const signature = defineDocument(
     enterpriseId: enterpriseIdSchema,
     shares: described(count, 'The number of shares that it signed for.'),
     sellerId: optional(enterpriseIdSchema, 'The member that sells the shares.'),
+    isAgreed: described(Type.Boolean(), 'Whether that member has agreed to the transfer.'),
   },
 );
 
@@ -47,6 +48,19 @@ export const holdingShape = defineDocument('Holding', 'An enterprise’s shares 
   shares: described(count, 'The number of shares.'),
 });
 export type HoldingDocument = DocumentOf<typeof holdingShape>;
+
+const guarantee = defineDocument('Guarantee', 'A consortium’s guarantee for a part of a member’s debt.', {
+  id,
+  ...guaranteeFields,
+  claimed: nullable(
+    moneySchema,
+    'What the member still owes the consortium after it paid for the member. Null before that.',
+  ),
+  earlierDebt: nullable(
+    moneySchema,
+    'The debt before it was last recorded, which limits a correction. Null if it never was.',
+  ),
+});
 
 export const consortiumShape = defineDocument('Consortium', 'A consortium, which enterprises found and own together.', {
   id,
@@ -72,18 +86,10 @@ export const consortiumShape = defineDocument('Consortium', 'A consortium, which
     }),
     'The last approved accounts, by which leaving members are paid. Null before the first.',
   ),
-  guarantees: perEnterprise(
-    Type.Array(
-      defineDocument('Guarantee', 'A consortium’s guarantee for a part of a member’s debt.', {
-        id,
-        ...guaranteeFields,
-        claimed: nullable(
-          moneySchema,
-          'What the member still owes the consortium after it paid for the member. Null before that.',
-        ),
-      }),
-    ),
-    'Its guarantees, including those that it had to pay.',
+  guarantees: perEnterprise(Type.Array(guarantee), 'Its guarantees, including those that it had to pay.'),
+  repaidGuarantees: perEnterprise(
+    Type.Array(guarantee),
+    'The guarantees that ended because their debt was recorded as zero.',
   ),
   relations: perEnterprise(
     Type.Array(
@@ -96,7 +102,12 @@ export const consortiumShape = defineDocument('Consortium', 'A consortium, which
   ),
   signatures: perEnterprise(Type.Array(signature), 'Enterprises that signed and have no shares for it yet.'),
 });
-export type ConsortiumDocument = ListedDocumentOf<typeof consortiumShape>;
+export interface ConsortiumDocument extends ListedDocumentOf<typeof consortiumShape> {
+  /** When a coordinator called it off. */
+  readonly calledOffAt?: Instant;
+  /** When the deadline for its registration was last moved. */
+  readonly movedAt?: Instant;
+}
 
 const { electorate, present, quorum, majority } = resultFields;
 
@@ -160,6 +171,8 @@ export const meetingShape = defineDocument('Meeting', 'A meeting of a consortium
 export interface MeetingDocument extends ListedDocumentOf<typeof meetingShape> {
   /** The meeting whose items without a quorum are called a second time at this one. */
   readonly secondCallOf?: string;
+  /** When its time or place last changed. */
+  readonly movedAt?: Instant;
 }
 
 export const rulePackShape = defineDocument(

@@ -9,11 +9,12 @@ import {
   type Consortium,
   type ConsortiumEvent,
   type ConsortiumState,
+  type Guarantee,
   type RulePackEvent,
 } from '@jointly/domain';
 import { defineProjection, documents, rows, type Recorded, type StreamStates } from '@jointly/projections';
 import { pick, sum, uniq } from 'es-toolkit';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, money } from '@jointly/kernel';
 import { listed, withSealPlaces } from '../documents';
 import type { ConsortiumDocument, MeetingDocument, RulePackDocument } from './documents';
 
@@ -48,7 +49,7 @@ const tables = {
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,
@@ -60,8 +61,11 @@ export const consortia = defineProjection({
     }
     const consortium = after as Consortium;
     const { consortiumId } = consortium;
-    const since = tables.consortia.get(consortiumId)?.since ?? sequence;
-    tables.consortia.put(consortiumId, toDocument(consortium, since));
+    const stored = tables.consortia.get(consortiumId);
+    tables.consortia.put(consortiumId, {
+      ...toDocument(consortium, stored?.since ?? sequence),
+      ...timesOfNews(event, stored),
+    });
     for (const [enterprise, shares] of changedHoldings(before, consortium))
       tables.holdings.append({ consortium: consortiumId, at: event.occurredAt, enterprise, shares });
     if (event.type === 'TextEdited') return tables.meetings.update(event.data.partId ?? '', { title: event.data.text });
@@ -77,6 +81,7 @@ export const consortia = defineProjection({
       consortiumId,
       minutes,
       isCancelled,
+      ...ifSet({ movedAt: event.type === 'MeetingMoved' ? event.occurredAt : known?.movedAt }),
       since: known?.since ?? sequence,
     });
     const { secondCallOf } = meeting;
@@ -85,13 +90,33 @@ export const consortia = defineProjection({
   },
 });
 
+const timesOfNews = (event: Recorded<ConsortiumEvent>, stored: ConsortiumDocument | undefined) =>
+  ifSet({
+    calledOffAt: event.type === 'ConsortiumAbandoned' && event.data.reason ? event.occurredAt : stored?.calledOffAt,
+    movedAt: event.type === 'RegistrationDateMoved' ? event.occurredAt : stored?.movedAt,
+  });
+
+function toGuarantees({ guarantees, earlierGuarantees, currency }: Consortium) {
+  const toRow = ([id, { claimed, loss: _, ...guarantee }]: [string, Guarantee]) => ({
+    id,
+    ...guarantee,
+    claimed: claimed ?? null,
+    earlierDebt: earlierGuarantees?.get(id)?.debt ?? null,
+  });
+  const repaid = [...(earlierGuarantees ?? [])].filter(([id]) => !guarantees.has(id));
+  return {
+    guarantees: [...guarantees].map(toRow),
+    repaidGuarantees: repaid.map((entry) => ({ ...toRow(entry), debt: money(0, currency) })),
+  };
+}
+
 /** Whether there is a second call of a meeting. A second call that was cancelled is no longer in the state. */
 const isCalledAgain = ({ meetings }: Consortium, meetingId: string): boolean =>
   meetings.some(({ secondCallOf }) => secondCallOf === meetingId);
 
 function toDocument(consortium: Consortium, since: number): ConsortiumDocument {
   const { consortiumId: id, enterpriseId, registrationNumber, exchange, officers, signatures, shares } = consortium;
-  const { rules, law, version, accounts, guarantees, relations } = consortium;
+  const { rules, law, version, accounts, relations } = consortium;
   return {
     id,
     ...pick(consortium, ['clusterId', 'title', 'registrationDueAt', 'currency']),
@@ -106,18 +131,15 @@ function toDocument(consortium: Consortium, since: number): ConsortiumDocument {
     members: shares.size,
     shares: sum([...shares.values()]),
     accounts: accounts ?? null,
-    guarantees: [...guarantees].map(([guaranteeId, { claimed = null, loss: _, ...guarantee }]) => ({
-      id: guaranteeId,
-      ...guarantee,
-      claimed,
-    })),
+    ...toGuarantees(consortium),
     relations: [...relations].flatMap(([memberId, relation]) =>
       Object.keys(relation).length > 0 ? [{ enterpriseId: memberId, ...relation }] : [],
     ),
-    signatures: [...signatures].map(([memberId, { shares: signedShares, sellerId }]) => ({
+    signatures: [...signatures].map(([memberId, { shares: signedShares, sellerId, agreed }]) => ({
       enterpriseId: memberId,
       shares: signedShares,
       ...ifSet({ sellerId }),
+      isAgreed: agreed === true,
     })),
   };
 }

@@ -2,6 +2,7 @@
 // field.
 import { Type } from '@sinclair/typebox';
 import {
+  dateStandings,
   enterpriseIdSchema,
   gatePriceFields,
   idSchema,
@@ -50,6 +51,8 @@ export const jointSaleShape = defineDocument('JointSale', 'A joint sale: members
 export interface JointSaleDocument extends ListedDocumentOf<typeof jointSaleShape> {
   /** When its phase began. */
   readonly phaseSince: Instant;
+  /** When the deadline for handing over was last moved. */
+  readonly movedAt?: Instant;
 }
 
 const offer = defineDocument('SaleOffer', 'A buyer’s price list.', {
@@ -79,6 +82,7 @@ const lot = defineDocument('SaleLot', 'A lot: deliveries of one grade that were 
       defineDocument('SaleLotResult', 'The buyer’s result for a lot.', {
         ...lotResultFields,
         amount: described(moneySchema, 'What the buyer owes for the lot.'),
+        evidence: optional(evidence, 'The buyer’s document.'),
       }),
     ),
     'The buyer’s result. Null until it is recorded.',
@@ -88,7 +92,16 @@ const lot = defineDocument('SaleLot', 'A lot: deliveries of one grade that were 
 /** The details of a sale that lists do not show. */
 export const saleDetailsShape = defineDocument('JointSale', 'A joint sale: members sell one item together.', {
   gatePrices: described(
-    Type.Array(defineDocument('GatePrices', 'What traders pay at the gate.', gatePriceFields)),
+    Type.Array(
+      defineDocument('GatePrices', 'What traders pay at the gate.', {
+        ...gatePriceFields,
+        isCorrectedAfterOffer: described(
+          Type.Boolean(),
+          'Whether they replaced other prices after a buyer had made an offer.',
+        ),
+        evidence: optional(evidence, 'The traders whose prices they are.'),
+      }),
+    ),
     'The gate prices, the latest last.',
   ),
   offers: described(Type.Array(offer), 'Buyers’ offers, one for each.'),
@@ -110,6 +123,7 @@ export const salePartShape = defineDocument('SalePart', 'One member’s part in 
   enterpriseId: memberIdSchema,
   ...promiseFields,
   isExcused: described(Type.Boolean(), 'Whether the missing quantity is excused, because its harvest was lost.'),
+  dateStanding: nullable(dateStandings, 'How a moved deadline affects it. Null if it has agreed, or was not asked.'),
   deliveries: described(
     Type.Array(
       defineDocument('SaleDelivery', 'What a member handed over.', {

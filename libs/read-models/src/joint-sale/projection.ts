@@ -1,6 +1,7 @@
 // Computes the read model of joint sales from their events.
 import {
   creditedTo,
+  isAboutChange,
   isAboutConfirmation,
   jointSale,
   poolValue,
@@ -11,14 +12,8 @@ import {
   type Sale,
 } from '@jointly/domain';
 import { ifSet, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
-import {
-  defineProjection,
-  documents,
-  type Recorded,
-  type RecordedOfType,
-  type StreamStates,
-} from '@jointly/projections';
-import { dataWithSealPlaces, listed } from '../documents';
+import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
+import { listed, withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
 
 /** What lists and pages need and the sale's own state does not contain. */
@@ -26,7 +21,8 @@ interface Extras {
   /** The number of the first event about the sale. */
   readonly since: number;
   readonly phaseSince: Instant;
-  /** The document with each buyer's latest offer, by the buyer's id. */
+  readonly movedAt?: Instant;
+  /** The documents of offers by the buyer's id, of gate prices by their date, and of results by the lot's id. */
   readonly papers: Readonly<Record<string, SaleDetails['offers'][number]['evidence']>>;
 }
 
@@ -41,43 +37,54 @@ const tables = {
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
   fold(event: Recorded<JointSaleEvent>, tables, { before, after }: StreamStates<JointSaleState>) {
     // What waits for confirmation is shown as a proposal, and changes nothing here.
-    if (isAboutConfirmation(event)) return;
+    if (isAboutConfirmation(event) || isAboutChange(event)) return;
     const { sequence } = event;
     const sale = after as Sale;
     const known = tables.beside.get(sale.saleId) ?? { since: sequence, phaseSince: event.occurredAt, papers: {} };
     const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before as Sale) === salePhase(sale);
     const phaseSince = isSamePhase ? known.phaseSince : event.occurredAt;
-    const papers = event.type === 'SaleOfferRecorded' ? withEvidence(known, event) : known.papers;
-    const extras = { ...known, phaseSince, papers };
+    const moved = event.type === 'SaleDateMoved' && { movedAt: event.occurredAt };
+    const extras = { ...known, ...moved, phaseSince, papers: withPaper(known, event) };
     tables.beside.put(sale.saleId, extras);
     tables.sales.putLazily(sale.saleId, () => toDocument(sale, extras));
     tables.details.putLazily(sale.saleId, () => toDetails(sale, extras));
-    if (!('enterpriseId' in event.data)) return;
-    const { enterpriseId } = event.data;
-    const partKey = [sale.saleId, enterpriseId];
-    const since = tables.parts.get(partKey)?.since ?? sequence;
-    tables.parts.putLazily(partKey, () => ({ ...toPart(sale, enterpriseId), since }));
+    for (const enterpriseId of listAffected(event)) {
+      const partKey = [sale.saleId, enterpriseId];
+      const since = tables.parts.get(partKey)?.since ?? sequence;
+      tables.parts.putLazily(partKey, () => ({ ...toPart(sale, enterpriseId), since }));
+    }
   },
 });
 
-function withEvidence(
-  { papers }: Extras,
-  event: RecordedOfType<JointSaleEvent, 'SaleOfferRecorded'>,
-): Extras['papers'] {
-  const { buyerId, evidence } = dataWithSealPlaces(event);
-  return { ...papers, [buyerId]: evidence };
+/** The members whose part an event changes. */
+function listAffected(event: Recorded<JointSaleEvent>): readonly EnterpriseId[] {
+  if (event.type === 'SaleDateMoved') return event.data.askedIds;
+  return 'enterpriseId' in event.data ? [event.data.enterpriseId] : [];
+}
+
+function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras['papers'] {
+  switch (event.type) {
+    case 'SaleOfferRecorded':
+      return { ...papers, [event.data.buyerId]: withSealPlaces(event.data.evidence, event) };
+    case 'GatePricesNoted':
+      return { ...papers, [event.data.notedAt]: withSealPlaces(event.data.evidence, event) };
+    case 'SaleLotJudged':
+      return { ...papers, [event.data.lotId]: withSealPlaces(event.data.evidence, event) };
+    default:
+      return papers;
+  }
 }
 
 const totalQuantity = ({ item }: Sale, all: readonly { readonly quantity: Quantity }[]): Quantity =>
   quantityOf(totalOf(all), item.unit);
 
-function toDocument(sale: Sale, { since, phaseSince }: Extras): JointSaleDocument {
+function toDocument(sale: Sale, { since, phaseSince, movedAt }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
   return {
     id,
@@ -89,6 +96,7 @@ function toDocument(sale: Sale, { since, phaseSince }: Extras): JointSaleDocumen
     openedAt,
     since,
     phaseSince,
+    ...ifSet({ movedAt }),
     phase: salePhase(sale),
     // All participants see the same coarse step, so that it reveals no member's quantity.
     progress: progress.told,
@@ -101,7 +109,11 @@ function toDocument(sale: Sale, { since, phaseSince }: Extras): JointSaleDocumen
 function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
   const { gatePrices, offers, lots, costs, deliveries } = sale;
   return {
-    gatePrices,
+    gatePrices: gatePrices.map((noted) => ({
+      isCorrectedAfterOffer: false,
+      ...noted,
+      ...ifSet({ evidence: papers[noted.notedAt] }),
+    })),
     offers: [...offers.values()].map((offer) => ({
       ...offer,
       value: poolValue(sale, offer),
@@ -111,7 +123,7 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
       id,
       reference,
       grade,
-      result,
+      result: result && { ...result, ...ifSet({ evidence: papers[id] }) },
       sentById: lot.sentBy,
       deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {
         const { enterpriseId, plots } = deliveries.get(deliveryId)!;
@@ -136,6 +148,7 @@ function toPart(sale: Sale, enterpriseId: EnterpriseId): Omit<SalePartDocument, 
     enterpriseId,
     promised: promises.get(enterpriseId) ?? [],
     isExcused: excused.has(enterpriseId),
+    dateStanding: sale.dateStandings?.get(enterpriseId) ?? null,
     credited: creditedAmount,
     share,
     deliveries: [...deliveries]

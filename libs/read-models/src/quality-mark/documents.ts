@@ -26,8 +26,12 @@ export const qualityMarkShape = defineDocument('QualityMark', 'A mark that membe
   id,
   title: titleSchema,
   criteria: described(Type.Array(criteria), 'Every version of its criteria, the latest last.'),
+  calledOffAt: optional(instantSchema, 'When it was called off. Null while it is in use.'),
 });
-export type QualityMarkDocument = ListedDocumentOf<typeof qualityMarkShape>;
+export interface QualityMarkDocument extends ListedDocumentOf<typeof qualityMarkShape> {
+  /** The members whose applications ended when it was called off. */
+  readonly applicantIds?: readonly string[];
+}
 
 const licence = defineDocument('MarkLicence', 'The standing of a licence from a point in time on.', {
   standing: described(markStanding, 'Whether the licence may be used at present.'),
@@ -48,6 +52,7 @@ const audit = defineDocument('MarkAudit', 'An audit of a member’s products.', 
     'The decision that another person has to take because of it. Null if there is none.',
   ),
   decidableAt: optional(instantSchema, 'The deadline for the member’s answer, before a decision.'),
+  isOpen: described(Type.Boolean(), 'Whether its auditor can still correct it.'),
   reply: optional(sealedText, 'What the member answered. Null if it was erased.'),
 });
 

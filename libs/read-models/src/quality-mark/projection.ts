@@ -6,8 +6,9 @@ import {
   type Recorded,
   type RecordedOfType,
   type StreamStates,
+  type Writers,
 } from '@jointly/projections';
-import { ifSet } from '@jointly/kernel';
+import { ifSet, type EnterpriseId } from '@jointly/kernel';
 import { dataWithSealPlaces, listed } from '../documents';
 import type { MarkHolderDocument, QualityMarkDocument } from './documents';
 
@@ -25,12 +26,12 @@ const tables = {
  */
 export const qualityMarks = defineProjection({
   name: 'quality-marks',
-  foldVersion: 2,
+  foldVersion: 3,
   categories: [qualityMark.category],
   aggregates: [qualityMark],
   tables,
   fold(event: Recorded<QualityMarkEvent>, tables, { after }: StreamStates<QualityMarkState>) {
-    const { association, sequence } = event;
+    const { sequence } = event;
     const mark = after as QualityMark;
     const { markId, title } = mark;
     if (event.type === 'QualityMarkSetUp' || event.type === 'MarkCriteriaChanged') {
@@ -39,15 +40,39 @@ export const qualityMarks = defineProjection({
       return;
     }
     if (event.type === 'TitleCorrected' || event.type === 'TextEdited') return tables.marks.update(markId, { title });
-    const { enterpriseId } = event.data;
-    const holderKey = [markId, enterpriseId];
-    const { since, audits } = tables.holders.get(holderKey) ?? { since: sequence, audits: [] };
-    const { code, licences, pending, application: applied } = holderIn(mark, enterpriseId);
-    const application = applied ? { ...applied, isChecked: pending.has('APPLICATION') } : null;
-    const holder = { association, markId, enterpriseId, since, licences, application };
-    tables.holders.put(holderKey, { ...holder, ...ifSet({ code }), audits: auditsAfter(audits ?? [], event) });
+    if (event.type !== 'QualityMarkCalledOff') return putHolder(tables, mark, event.data.enterpriseId, event);
+    const { applicantIds } = event.data;
+    tables.marks.update(markId, { calledOffAt: event.occurredAt, applicantIds });
+    for (const enterpriseId of mark.holders.keys()) putHolder(tables, mark, enterpriseId, event);
   },
 });
+
+function putHolder(
+  { holders }: Writers<typeof tables>,
+  mark: QualityMark,
+  enterpriseId: EnterpriseId,
+  event: Recorded<QualityMarkEvent>,
+): void {
+  const { association, sequence } = event;
+  const holderKey = [mark.markId, enterpriseId];
+  const { since, audits: before } = holders.get(holderKey) ?? { since: sequence, audits: [] };
+  const { code, licences, pending, openAudit, application: applied } = holderIn(mark, enterpriseId);
+  const application = applied ? { ...applied, isChecked: pending.has('APPLICATION') } : null;
+  const audits = auditsAfter(before ?? [], event).map((audit) => ({
+    ...audit,
+    isOpen: audit.id === openAudit?.auditId,
+  }));
+  holders.put(holderKey, {
+    association,
+    markId: mark.markId,
+    enterpriseId,
+    since,
+    licences,
+    application,
+    ...ifSet({ code }),
+    audits,
+  });
+}
 
 function toCriteria(
   event: RecordedOfType<QualityMarkEvent, 'QualityMarkSetUp' | 'MarkCriteriaChanged'>,
@@ -62,6 +87,7 @@ type Audits = NonNullable<MarkHolderDocument['audits']>;
 
 function auditsAfter(audits: Audits, event: Recorded<QualityMarkEvent>): Audits {
   if (event.type === 'MarkAudited') return [...audits, toAudit(event)];
+  if (event.type === 'MarkAuditVoided') return audits.filter(({ id }) => id !== event.data.auditId);
   if (event.type !== 'MarkNoticeAnswered') return audits;
   const { reply } = dataWithSealPlaces(event);
   // A member can only answer the latest audit of its licence.
@@ -79,6 +105,7 @@ function toAudit(event: RecordedOfType<QualityMarkEvent, 'MarkAudited'>): Audits
     evidence,
     auditedById: event.metadata.actor,
     auditedAt: event.occurredAt,
+    isOpen: true,
     ...ifSet({ decision, decidableAt }),
   };
 }

@@ -4,6 +4,7 @@ import {
   CancelMeeting,
   CastBallot,
   GiveProxy,
+  MoveMeeting,
   newConsortiumId,
   newMeetingId,
   newRulePackId,
@@ -48,6 +49,7 @@ export const consortiumMutations = [
 
   mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId], handle: byTheBooks(CallMeeting) }),
   mutation(CancelMeeting, { returns, part: meetingPart }),
+  mutation(MoveMeeting, { returns, part: meetingPart }),
   mutation(GiveProxy, { returns, part: meetingPart }),
   mutation(CastBallot, { returns, part: agendaItemPart, handle: byTheBooks(CastBallot) }),
   mutation(ReportVotes, { returns, part: agendaItemPart, handle: byTheBooks(ReportVotes) }),

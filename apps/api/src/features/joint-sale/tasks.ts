@@ -1,10 +1,10 @@
 // What officers and members have to do in joint sales.
-import { jointSale, PromiseToSell } from '@jointly/domain';
-import { wholeList } from '@jointly/read-models';
+import { AnswerSaleDate, jointSale, PromiseToSell } from '@jointly/domain';
+import { wholeList, type JointSaleDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
 import type { CommandTarget } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
-import { askToAnswer, type FindTasks } from '../joint-actions/tasks';
+import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
 import { partsOfSale } from './sale.fields';
 
 export const saleCommands: CommandTarget = { aggregate: jointSale, id: 'saleId', parts: partsOfSale };
@@ -18,5 +18,24 @@ export const findSaleTasks: FindTasks = async (search) => {
     const parts = await models.jointSales.memberParts(id, own);
     return askToAnswer(own, parts, { definition: PromiseToSell, input: { saleId: id }, subjectId: id });
   });
-  return viewer.hasOfficeAnywhere ? [...toPromise, ...(await findNextSteps(entries, search))] : toPromise;
+  const ofMembers = [...toPromise, ...(await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search)))];
+  return viewer.hasOfficeAnywhere ? [...ofMembers, ...(await findNextSteps(entries, search))] : ofMembers;
 };
+
+/** Members answer again only if the deadline for handing over has become earlier. */
+async function findDateToAgreeTo(
+  { id, movedAt, contract }: JointSaleDocument,
+  { own, models }: TaskSearch,
+): Promise<PossibleTask[]> {
+  if (!movedAt || !contract || contract.deliveryDueAt <= models.clock.now()) return [];
+  const parts = await models.jointSales.memberParts(id, own);
+  return parts
+    .filter(({ dateStanding }) => dateStanding === 'MUST_AGREE')
+    .map(({ enterpriseId }) => ({
+      definition: AnswerSaleDate,
+      input: { saleId: id, enterpriseId },
+      subjectId: id,
+      enterpriseId,
+      dueAt: contract.deliveryDueAt,
+    }));
+}

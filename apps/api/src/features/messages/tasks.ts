@@ -15,10 +15,11 @@ import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from '../joint-actions/news';
 import { newsOfFundings, newsOfFundingDeadlines } from './news/fundings';
-import { newsOfMeetings } from './news/meetings';
-import { newsOfSales } from './news/sales';
 import { newsOfMovedDates, newsOfPurchases } from './news/purchases';
 import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRoundDeadlines, newsOfRounds } from './news/rounds';
+import { newsOfMeetings, newsOfMovedMeetings } from './news/meetings';
+import { newsOfConsortia } from './news/consortia';
+import { newsOfSaleDates, newsOfSales } from './news/sales';
 import { newsOfBookings, newsOfRuns } from './news/bookings';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
@@ -52,9 +53,12 @@ const newsFinders = [
   newsOfOrders,
   newsOfRoundDeadlines,
   newsOfSales,
+  newsOfSaleDates,
   newsOfFundings,
   newsOfFundingDeadlines,
   newsOfMeetings,
+  newsOfMovedMeetings,
+  newsOfConsortia,
   newsOfBookings,
   newsOfRuns,
   newsOfRounds,

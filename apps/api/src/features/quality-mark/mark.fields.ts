@@ -1,6 +1,7 @@
 import {
   AnswerMarkNotice,
   ApplyForMark,
+  CallOffQualityMark,
   ChangeMarkCriteria,
   licenceAt,
   qualityMark,
@@ -46,8 +47,8 @@ export const markActions = defineField(qualityMarkShape, 'viewerActions', {
 });
 
 /** Everything that people do with an existing mark. */
-const actions = [ChangeMarkCriteria, ApplyForMark, RecordMarkAudit, AnswerMarkNotice].map(({ type }) =>
-  fieldName(type),
+const actions = [ChangeMarkCriteria, ApplyForMark, RecordMarkAudit, AnswerMarkNotice, CallOffQualityMark].map(
+  ({ type }) => fieldName(type),
 );
 
 const target: CommandTarget = {

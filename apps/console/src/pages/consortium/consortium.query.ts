@@ -3,7 +3,8 @@ import { proposalFields } from '../../parts/approvals/decisions';
 import { fundingFields } from '../../parts/funding/query';
 import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { booksFields } from './books';
-import { foundingFields } from './founding';
+import { foundingFields } from './founding.query';
+import { guaranteeFields } from './guarantees';
 
 // `$firm` is used in `FoundingFields`.
 export const consortiumDocument = graphql(
@@ -26,6 +27,23 @@ export const consortiumDocument = graphql(
             id
             name
           }
+        }
+        registrationNumber
+        relations {
+          outsiders
+          enterprise {
+            id
+          }
+          related {
+            id
+            name
+          }
+        }
+        guarantees {
+          ...GuaranteeFields
+        }
+        repaidGuarantees {
+          ...GuaranteeFields
         }
         capTable {
           shares
@@ -59,7 +77,7 @@ export const consortiumDocument = graphql(
       }
     }
   `,
-  [booksFields, fundingFields, foundingFields, proposalFields, rejectedPaperFields],
+  [booksFields, fundingFields, foundingFields, guaranteeFields, proposalFields, rejectedPaperFields],
 );
 
 export type Consortium = ResultField<typeof consortiumDocument, 'consortium'>;

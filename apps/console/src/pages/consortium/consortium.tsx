@@ -7,12 +7,10 @@ import {
   Facts,
   FoldedForm,
   LinkButton,
-  MoreActions,
   PageHeader,
   Stack,
   Stat,
   Stats,
-  Table,
   Task,
   TaskCard,
 } from '../../components';
@@ -33,9 +31,11 @@ import { Statutes } from './statutes';
 import { consortiumList } from './list';
 import { route } from '../../page';
 import type { PageContent } from '../../frame';
-import { nameColumn } from '../../parts/members/member-column';
 import { Contributors } from '../../parts/funding/contributors';
 import { loadAdvancers } from '../../parts/funding/mending';
+import { Guarantees } from './guarantees';
+import { CallOff, Registration } from './registration';
+import { Shares, ShareTransfers } from './shares';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium = route({ '': consortiumList, new: proposeConsortium }, oneConsortium);
@@ -68,9 +68,16 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           )}
           {firm && (await ownCapital(visit, firm, found))}
           <ChangedBills of={await loadBillChanges(visit, found.id, firm?.id)} />
+          <ShareTransfers of={found} />
           <Meetings of={found} />
           <Officers of={found} />
           <Shares of={found} />
+          {/* Those who call meetings also record guaranteed debts. */}
+          <Guarantees
+            consortiumId={id}
+            guarantees={[...found.guarantees, ...found.repaidGuarantees]}
+            mayRecord={maySend(found, 'callMeeting')}
+          />
         </Stack>
         <Stack>
           {found.books && (
@@ -79,6 +86,8 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
             </Card>
           )}
           <Statutes of={found} />
+          <Registration of={found} />
+          <CallOff of={found} />
           <Leave of={found} />
         </Stack>
       </Columns>
@@ -108,7 +117,6 @@ function Header({ of }: Parts) {
       badge={<Badge tone={phase === 'ACTIVE' ? 'good' : undefined}>{t(`consortium.phases.${phase}`)}</Badge>}
       actions={
         <>
-          <MoreActions of={of} />
           {seesBooks && <LinkButton href={linkTo('money', id)}>{t('money.title')}</LinkButton>}
           {mayDecide && (
             <LinkButton href={linkTo('consortia', id, 'decide')}>{t('consortium.decide.title')}</LinkButton>
@@ -170,25 +178,6 @@ function Officers({ of: { officers } }: Parts) {
     <Card title={t('consortium.officers')}>
       <Facts of={officers.map(({ office, person }) => [format.name(person), t(`consortium.offices.${office}`)])} />
     </Card>
-  );
-}
-
-function Shares({ of: { capTable } }: Parts) {
-  const visit = useVisit();
-  const { t } = visit;
-  return (
-    <Table
-      title={t('consortium.shares.title')}
-      rows={capTable}
-      pageSize={10}
-      hasSearch={capTable.length > 10}
-      download="capTable"
-      empty={false}
-      columns={{
-        member: nameColumn(visit),
-        shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
-      }}
-    />
   );
 }
 

@@ -1,4 +1,5 @@
 import { defineForm } from '../../forms/define-form';
+import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { chooseWrittenItems } from './agenda';
 
@@ -6,17 +7,22 @@ export const consortiumForms = [
   defineForm('agreeToShareTransfer'),
   defineForm('callGuarantee'),
   defineForm('callMeeting', { checks: [chooseWrittenItems] }),
+  defineForm('callOffConsortium'),
   defineForm('cancelMeeting'),
   defineForm('castBallot'),
+  defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
+  defineForm('correctRegistration'),
   defineForm('draftStatutes'),
   defineForm('foundConsortium'),
   defineForm('giveProxy'),
   defineForm('leaveConsortium'),
   defineForm('makeOfficerDecision'),
+  defineForm('moveMeeting', { replacesRecord: true }),
+  defineForm('moveRegistrationDate'),
   defineForm('proposeConsortium', { questions: [askAboutSecondAction('Consortium')] }),
   defineForm('recordGuaranteedDebt'),
   defineForm('recordMinutes'),
-  defineForm('recordRelation'),
+  defineForm('recordRelation', { replacesRecord: true }),
   defineForm('registerConsortium'),
   defineForm('reportVotes'),
   defineForm('signStatutes'),

@@ -1,56 +1,12 @@
-import type { ResultOf } from 'gql.tada';
-import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Card, Facts, Form, Input, LinkButton, Notice, SignedPaperInput, Steps } from '../../components';
+import { Input, LinkButton, Notice, Steps } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
-import { dueFields, ownSteps, Waiting } from '../../parts/tasks/due';
+import { ownSteps, Waiting } from '../../parts/tasks/due';
 import { NextStepCard, NextSteps } from '../../parts/tasks/next-steps';
-import { keepsBooks, useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
+import { useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
-
-export const foundingFields = graphql(
-  `
-    fragment FoundingFields on Consortium {
-      id
-      title
-      phase
-      currency
-      exchange {
-        currency
-        rate
-        source
-      }
-      statutesVersion
-      ...DueFields
-      signatures {
-        shares
-        enterprise {
-          id
-          name
-        }
-      }
-      rules {
-        rule
-        value
-        clause
-      }
-      law {
-        rule
-        value
-        clause
-      }
-      viewerActions(enterpriseId: $firm) {
-        command
-        refusal {
-          code
-        }
-      }
-    }
-  `,
-  [dueFields],
-);
-
-export type Founding = ResultOf<typeof foundingFields>;
+import type { Founding } from './founding.query';
+import { Sign } from './sign';
 
 /**
  * The members whose signature a coordinator can record from a paper, while statutes are signed. Empty if the viewer
@@ -80,6 +36,8 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
   const { t, linkTo, firm } = visit;
   // Later, an enterprise signs in order to be admitted.
   const mayJoin = firm && !holdsShares && maySend(of, 'signStatutes');
+  const waitsForAdmission =
+    of.signatures.some(({ enterprise }) => enterprise?.id === firm?.id) && maySend(of, 'leaveConsortium');
   const fields = {
     foundConsortium: (
       <Input
@@ -112,60 +70,9 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
           <LinkButton href={linkTo('consortia', of.id, 'call')}>{t('meeting.call.writeAgenda')}</LinkButton>
         </NextStepCard>
       )}
-      {(isSigning(of.phase) || mayJoin) && <Sign of={of} members={members} />}
+      {(isSigning(of.phase) || mayJoin || waitsForAdmission) && (
+        <Sign of={of} members={members} isSigning={isSigning(of.phase)} />
+      )}
     </>
-  );
-}
-
-function Sign({ of, members }: FoundingProps) {
-  const visit = useMemberVisit();
-  const { t, format, firm } = visit;
-  const { id: consortiumId, statutesVersion, signatures } = of;
-  const signerIds = new Set(signatures.map(({ enterprise }) => enterprise?.id));
-  const otherMembers = members.filter(({ id }) => !signerIds.has(id));
-  const maySign = firm ? maySend(of, 'signStatutes') : otherMembers.length > 0;
-  const hasSigned = firm && signerIds.has(firm.id);
-  const amount = of.rules.find(({ rule }) => rule === 'SHARE_PRICE')?.value ?? '0';
-  const price = format.money({ amount, currency: (of.exchange ?? of).currency });
-  // Members see only their own signature, so its number would be wrong for them.
-  const title = keepsBooks(visit)
-    ? t('consortium.sign.signedCount', { count: signatures.length })
-    : t('step.signStatutes.title');
-  return (
-    <Card title={title}>
-      {signatures.length > 0 && (
-        <Facts
-          of={signatures.map(({ enterprise, shares }) => [
-            format.name(enterprise),
-            t('consortium.shares.count', { shares }),
-          ])}
-        />
-      )}
-      {maySign && (
-        <Form
-          mutation="signStatutes"
-          values={{ consortiumId, statutesVersion, enterpriseId: firm?.id }}
-          submit={firm ? t('consortium.sign.submit', { firm: firm.name }) : t('consortium.sign.record')}
-          look={hasSigned || maySend(of, 'foundConsortium') ? 'plain' : 'primary'}
-        >
-          {!firm && <Input name="enterpriseId" options={otherMembers} />}
-          <Input
-            name="shares"
-            hint={isSigning(of.phase) && t('consortium.sign.help', { price })}
-            inputMode="numeric"
-            value="1"
-          />
-          {!firm && <SignedPaperInput />}
-        </Form>
-      )}
-      {hasSigned && maySend(of, 'leaveConsortium') && (
-        <Form
-          mutation="leaveConsortium"
-          values={{ consortiumId, enterpriseId: firm.id }}
-          submit={t('consortium.sign.withdraw')}
-          look="danger"
-        />
-      )}
-    </Card>
   );
 }

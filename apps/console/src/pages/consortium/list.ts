@@ -13,6 +13,7 @@ const document = graphql(`
         title
         phase
         stage
+        members
       }
     }
   }
@@ -22,4 +23,5 @@ export const consortiumList = jointActionList('consortia', 'building', document,
   ...one,
   stage: t(`consortium.phases.${one.phase}`),
   isOver: ['CLOSED', 'CANCELLED', 'FAILED'].includes(one.stage),
+  isCalledOff: one.phase === 'ABANDONED' && one.members === 0,
 }));

@@ -2,7 +2,7 @@ import { maySend } from '../../api/mutations';
 import { Card, Facts, FoldedForm } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Rate, describeRate } from '../../parts/money/exchange';
-import type { Founding } from './founding';
+import type { Founding } from './founding.query';
 
 type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;
 

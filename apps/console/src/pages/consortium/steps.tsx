@@ -23,6 +23,7 @@ export function Steps({ meeting }: StepsProps) {
     reportVotes: uncounted !== undefined,
     recordMinutes: isDecided,
     callMeeting: isDecided && !isCalledAgain && items.some(({ result }) => result?.outcome === 'NO_QUORUM'),
+    moveMeeting: !hasBegun && !isCancelled,
     cancelMeeting: !hasBegun && !isCancelled,
   };
   const offeredSteps = (...steps: (keyof typeof conditions)[]) =>
@@ -46,12 +47,21 @@ export function Steps({ meeting }: StepsProps) {
         <MeetingTimes of={consortium!} />
       </>
     ),
+    moveMeeting: (
+      <>
+        <Input name="title" label={t('meeting.call.name')} value={meeting.title} required />
+        <Row>
+          <Input name="startsAt" label={t('meeting.call.begins')} value={meeting.startsAt} />
+          <Input name="endsAt" label={t('meeting.call.ends')} value={meeting.endsAt} />
+        </Row>
+      </>
+    ),
     cancelMeeting: null,
   };
   return (
     <NextSteps
       steps={minutes ? [] : offeredSteps('reportVotes', 'recordMinutes', 'callMeeting')}
-      also={minutes ? offeredSteps('callMeeting', 'recordMinutes') : offeredSteps('cancelMeeting')}
+      also={minutes ? offeredSteps('callMeeting', 'recordMinutes') : offeredSteps('moveMeeting', 'cancelMeeting')}
       textOf={(step, name) => t.optional(`meeting.again.${step}.${name}`)}
       // Every form sends all of these. The API takes those that the mutation has.
       values={{ consortiumId: consortium!.id, meetingId: id, secondCallOf: id, itemId: uncounted?.id ?? '' }}

@@ -1,19 +1,25 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
+import { showCorrection } from '../../parts/corrections/compared-figures';
+import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutGatePrices, askAboutSaleOffer } from '../../parts/prices-alone/questions';
+import { askAboutDelivery, askAboutPromise } from './questions';
 
 export const jointSaleForms = [
+  defineForm('answerSaleDate'),
   defineForm('cancelJointSale'),
   defineForm('closeSaleDeliveries'),
+  defineForm('correctSalePromise', { questions: [askAboutPromise], replacesRecord: true }),
   defineForm('excuseSalePromise'),
-  defineForm('noteGatePrices', { questions: [askAboutGatePrices] }),
+  defineForm('moveSaleDate'),
+  defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices], replacesRecord: true }),
   defineForm('openJointSale', { questions: [askAboutSecondAction('JointSale')] }),
-  defineForm('promiseToSell'),
+  defineForm('promiseToSell', { questions: [askAboutPromise], replacesRecord: true }),
   defineForm('proposeSaleContract'),
-  defineForm('recordSaleCost'),
-  defineForm('recordSaleDelivery'),
-  defineForm('recordSaleLotResult'),
-  defineForm('recordSaleOffer', { questions: [askAboutSaleOffer] }),
-  defineForm('sendSaleLot'),
+  defineForm('recordSaleCost', { questions: [showCorrection], replacesRecord: true }),
+  defineForm('recordSaleDelivery', { questions: [askAboutDelivery, showCorrection] }),
+  defineForm('recordSaleLotResult', { checks: [citeEarlierPaper], questions: [showCorrection], replacesRecord: true }),
+  defineForm('recordSaleOffer', { checks: [citeEarlierPaper], questions: [askAboutSaleOffer], replacesRecord: true }),
+  defineForm('sendSaleLot', { replacesRecord: true }),
   defineForm('shareSaleProceeds'),
 ];

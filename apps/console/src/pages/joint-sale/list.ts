@@ -20,6 +20,7 @@ const document = graphql(`
   }
 `);
 
-export const saleList = jointActionList('sales', 'tag', document, (one, visit) =>
-  toListRow(visit, one, saleProgress(one, visit)),
-);
+export const saleList = jointActionList('sales', 'tag', document, (one, visit) => ({
+  ...toListRow(visit, one, saleProgress(one, visit)),
+  isCalledOff: one.phase === 'CANCELLED',
+}));

@@ -1,13 +1,20 @@
-// What was sent to the buyer, and what selling cost.
+// What was sent to the buyer, and what the buyer accepted.
 import { maySend } from '../../api/mutations';
-import { FoldedForm, Form, Input, Table } from '../../components';
-import { useVisit } from '../../visit';
+import { Checkbox, FoldedForm, Hidden, Input, Table } from '../../components';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { Rate } from '../../parts/money/exchange';
+import { isViewer, useMemberVisit, useVisit } from '../../visit';
+import { CorrectedQuantity } from './corrected-quantity';
+import { describeDelivery, listDeliveries } from './deliveries';
 import { sumQuantities } from './members';
 import type { OfSale, StaffSale } from './staff.query';
 
+type Lot = StaffSale['lots'][number];
+type OfLot = OfSale & { readonly lot: Lot };
+
 export function Lots({ sale }: OfSale) {
   const { t } = useVisit();
-  const { id: saleId, lots, item } = sale;
+  const { lots, item } = sale;
   return (
     <Table
       id="lots"
@@ -19,19 +26,14 @@ export function Lots({ sale }: OfSale) {
         sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, item.unit), total: true },
         accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
         amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
-        // A lot without deliveries is dissolved. Its deliveries can then be corrected and sent again.
-        undo: maySend(sale, 'sendSaleLot') && {
-          label: t('sale.undoLot'),
-          cell: ({ id: lotId, reference, result }) =>
-            !result && (
-              <Form
-                mutation="sendSaleLot"
-                values={{ saleId, lotId, reference }}
-                submit={t('sale.undoLot')}
-                done={t('sale.lotUndone')}
-                look="plain"
-              />
-            ),
+        mend: {
+          label: t('mend.correct'),
+          cell: (lot) => (
+            <>
+              <MendResult sale={sale} lot={lot} />
+              {maySend(sale, 'sendSaleLot') && <MendLot sale={sale} lot={lot} />}
+            </>
+          ),
           place: 'end',
         },
       }}
@@ -39,46 +41,123 @@ export function Lots({ sale }: OfSale) {
   );
 }
 
-export function Costs({ sale }: OfSale) {
+/** The deliveries of the lot, and the unsent ones of its grade. A lot that the buyer has judged keeps its deliveries. */
+function LotContents({ sale, lot }: OfLot) {
+  const visit = useVisit();
+  const deliveries = new Map(listDeliveries(sale).map((delivery) => [delivery.id, delivery]));
+  const unsent = lot.result
+    ? []
+    : [...deliveries.values()].filter((delivery) => !delivery.lot && delivery.grade === lot.grade);
+  return [...lot.deliveries, ...unsent].map(({ id, quantity }, place) => {
+    const delivery = deliveries.get(id);
+    const secondWeight = quantity.value !== delivery?.quantity.value && {
+      'quantity.value': visit.format.typed(quantity.value),
+      'quantity.unit': quantity.unit,
+    };
+    const name = `each.deliveries.${place}.`;
+    const value = new URLSearchParams({ deliveryId: id, ...secondWeight }).toString();
+    return delivery && !lot.result ? (
+      <Checkbox name={name} value={value} checked={delivery.lot !== undefined}>
+        {describeDelivery(visit, delivery)}
+      </Checkbox>
+    ) : (
+      <Hidden values={{ [name]: value }} />
+    );
+  });
+}
+
+function MendLot({ sale, lot }: OfLot) {
   const { t } = useVisit();
+  const { id: lotId, reference, result } = lot;
+  const values = { saleId: sale.id, lotId };
+  const form = { mutation: 'sendSaleLot', look: 'plain' } as const;
+  // An inspector does not see members' deliveries, and so can't name those of a lot.
+  const seesDeliveries = lot.deliveries.length > 0;
   return (
-    <Table
-      id="costs"
-      title={t('sale.costs')}
-      rows={sale.costs ?? []}
-      empty={false}
-      columns={{
-        what: { label: t('sale.fields.costPurpose'), value: ({ what }) => what },
-        correct: maySend(sale, 'recordSaleCost') && {
-          label: t('sale.correctCosts.title'),
-          cell: (cost) => <Correct sale={sale} cost={cost} />,
-          place: 'end',
-        },
-        amount: { label: t('sale.cost'), value: 'amount', total: true, place: 'key' },
-      }}
-    />
+    <>
+      {seesDeliveries && (
+        <FoldedForm
+          {...form}
+          title={t(result ? 'sale.correct.waybill' : 'mend.correct')}
+          values={{ ...values, isOneRequest: 'true' }}
+          submit={t('mend.saveCorrection')}
+          done={t('sale.correct.lotDone')}
+        >
+          <Input name="reference" label={t('sale.fields.waybill')} value={reference} />
+          <LotContents sale={sale} lot={lot} />
+        </FoldedForm>
+      )}
+      {/* A lot without deliveries is dissolved. */}
+      {!result && (
+        <FoldedForm
+          {...form}
+          title={t('mend.withdraw')}
+          values={{ ...values, reference }}
+          submit={t('sale.withdraw.lot')}
+          done={t('sale.lotUndone')}
+        />
+      )}
+    </>
   );
 }
 
-/**
- * A corrected cost still has the same creditor and is borne by the same members. What members were credited changes when
- * somebody shares the proceeds again.
- */
-function Correct({ sale, cost }: OfSale & { readonly cost: NonNullable<StaffSale['costs']>[number] }) {
+/** The fields of a result beside the accepted quantity. */
+export function ResultFields({
+  sale: { contract, currency: ownCurrency },
+  wrong,
+}: OfSale & { readonly wrong?: Lot['result'] }) {
   const { t } = useVisit();
-  const { id: saleId, currency } = sale;
-  const { id: costId, what, amount, borneBy, supplier } = cost;
+  // A contract has an exchange rate if its prices are in another currency.
+  const currency = (contract?.exchange && contract.prices[0]?.unitPrice.currency) ?? ownCurrency;
   return (
-    <FoldedForm
-      title={t('sale.correctCosts.title')}
-      mutation="recordSaleCost"
-      values={{ saleId, costId, borneBy, supplierId: supplier?.id }}
-      submit={t('sale.correctCosts.submit')}
-      look="plain"
-    >
-      <Input name="what" label={t('sale.fields.costPurpose')} value={what} />
-      <Input name="amount" hint={t('sale.correctCosts.help')} currency={currency} value={amount} expected={null} />
-      <Input name="evidence" />
-    </FoldedForm>
+    <>
+      <Input
+        name="deduction"
+        label={t('sale.fields.deduction', { currency })}
+        currency={currency}
+        value={wrong?.deduction}
+        expected={null}
+      />
+      {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} stated={wrong?.exchange} />}
+      <EarlierPaper of={wrong?.evidence} />
+    </>
+  );
+}
+
+function MendResult({ sale, lot: { id: lotId, result, sentBy } }: OfLot) {
+  const { t, format, who } = useMemberVisit();
+  const { unit } = sale.item;
+  if (!result || isViewer(who, sentBy) || !maySend(sale, 'recordSaleLotResult')) return null;
+  const values = { saleId: sale.id, lotId };
+  const form = { mutation: 'recordSaleLotResult', look: 'plain' } as const;
+  const amount = format.money(result.amount);
+  return (
+    <>
+      <FoldedForm
+        {...form}
+        title={t('mend.correct')}
+        values={{ ...values, form: 'correct' }}
+        submit={t('mend.saveCorrection')}
+      >
+        <small>{t('sale.correct.resultHelp', { amount })}</small>
+        <CorrectedQuantity
+          name="accepted"
+          label={t('purchase.fields.accepted', { unit })}
+          recorded={result.accepted ?? { value: '0', unit }}
+        />
+        <ResultFields sale={sale} wrong={result} />
+      </FoldedForm>
+      {/* Without an accepted quantity, the mutation withdraws the result. */}
+      <FoldedForm
+        {...form}
+        title={t('mend.withdraw')}
+        values={{ ...values, form: 'withdraw' }}
+        submit={t('sale.withdraw.result')}
+        done={t('sale.withdraw.resultDone')}
+      >
+        <small>{t('sale.withdraw.resultHelp', { amount })}</small>
+        <EarlierPaper of={result.evidence} isHidden />
+      </FoldedForm>
+    </>
   );
 }

@@ -1,13 +1,13 @@
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
-import { Card, Figure, Meter, MoreActions, Table } from '../../components';
+import { Card, Figure, Meter, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
 import { Waiting } from '../../parts/tasks/due';
-import { MyPromise } from './promise';
+import { MovedDate, MyPromise } from './promise';
 import { saleDocument, type Sale } from './query';
 import { SaleStages } from './stage';
 import { withHeader } from '../../parts/page-content';
@@ -28,13 +28,13 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       back: [linkTo('sales'), t('navigation.to.sales')],
       title,
       note: item.name,
-      actions: <MoreActions of={sale} />,
       isNarrow: true,
     },
     <>
       <SaleStages of={sale} />
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Waiting of={sale} />
+      {firm && <MovedDate firm={firm} sale={sale} />}
       <Credited sale={sale} />
       <ChangedBills of={await loadBillChanges(visit, id, firm?.id)} />
       <Gain
@@ -122,6 +122,7 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
   return (
     <Table
       title={t('sale.pricePerUnit', { unit: item.unit })}
+      note={gatePrices.at(-1)?.isCorrectedAfterOffer && t('sale.gateCorrected')}
       rows={terms.grades}
       pageSize={Infinity}
       columns={{

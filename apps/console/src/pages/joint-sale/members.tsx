@@ -6,13 +6,21 @@ import type { OfSale, StaffSale } from './staff.query';
 import { useMemberVisit } from '../../visit';
 import { memberColumn, nameColumn } from '../../parts/members/member-column';
 import { inGrade } from './grades';
+import { MendPart } from './member-mending';
 
 export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
   value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
   unit,
 });
 
-const tones = { missing: 'wait', short: undefined, complete: 'good', excused: undefined, notBound: undefined } as const;
+const tones = {
+  missing: 'wait',
+  short: undefined,
+  complete: 'good',
+  excused: undefined,
+  withdrawn: undefined,
+  notBound: undefined,
+} as const;
 
 /**
  * A row for each member. Under a contract, a promise binds only if the buyer pays at least the member's lowest price.
@@ -26,15 +34,17 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
   // A sale has no deadline any more once its deliveries are complete.
   const withShortfall = dueAt && dueAt > now ? 'missing' : 'short';
   return parts
-    .map(({ enterprise, isExcused, promised, deliveries }) => {
+    .map((part) => {
+      const { enterprise, isExcused, dateStanding, promised, deliveries } = part;
       const binding = promised.filter(
         ({ grade, leastPrice }) => !contract || priceFor(grade) >= Number(leastPrice?.amount ?? 0),
       );
       const [owed, delivered] = [sumQuantities(binding, item.unit), sumQuantities(deliveries, item.unit)];
       const isShort = Number(delivered.value) < Number(owed.value);
       const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : 'notBound';
-      const status: keyof typeof tones = isShort ? (isExcused ? 'excused' : withShortfall) : withoutShortfall;
-      return { enterprise, owed, delivered, status };
+      const release = isExcused ? 'excused' : dateStanding === 'WITHDRAWN' && 'withdrawn';
+      const status: keyof typeof tones = isShort ? release || withShortfall : withoutShortfall;
+      return { enterprise, part, owed, delivered, status };
     })
     .sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
 }
@@ -61,6 +71,8 @@ export function Members({ sale }: OfSale) {
           label: t('purchase.status.label'),
           value: ({ status }) => t(`sale.status.${status}`),
           tone: ({ status }) => tones[status],
+          note: ({ part, status }) =>
+            status === 'missing' && part.dateStanding === 'MUST_AGREE' && t('sale.moved.notAgreed'),
           place: 'key',
         },
         promised: { label: t('sale.promisedTotal'), value: ({ owed }) => owed, total: true, place: 'brief' },
@@ -69,6 +81,13 @@ export function Members({ sale }: OfSale) {
           value: 'delivered',
           total: true,
           place: 'brief',
+        },
+        mend: {
+          label: t('mend.correct'),
+          cell: ({ part, status }) => (
+            <MendPart sale={sale} part={part} isShort={status === 'missing' || status === 'short'} />
+          ),
+          place: 'end',
         },
       }}
     />

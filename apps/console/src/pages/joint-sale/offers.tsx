@@ -1,52 +1,67 @@
 import { orderBy } from 'es-toolkit';
+import type { ComponentChildren } from 'preact';
 import { Badge, present, Table, type Column } from '../../components';
 import type { Money } from '../../texts/formatter';
 import { describeRate } from '../../parts/money/exchange';
 import { joinWithDots } from '../../texts/join';
-import type { GradePrice, OfSale, StaffSale } from './staff.query';
+import type { GradePrice, StaffData, StaffSale } from './staff.query';
 import { useMemberVisit, type MemberVisit } from '../../visit';
 import { inGrade } from './grades';
+import { CorrectGatePrices, MendOffer, MoveDate } from './offer-mending';
 
 interface Row {
   readonly name: string;
   readonly note: string;
   readonly prices: readonly GradePrice[];
   readonly value?: Money | null;
-  readonly isContract?: boolean;
+  readonly badge?: ComponentChildren;
+  readonly forms: ComponentChildren;
 }
 
 /** The offers with the highest value first. */
 export const rankOffers = (offers: StaffSale['offers']) =>
   orderBy(offers, [(one) => Number(one.value?.amount ?? 0)], ['desc']);
 
-/** The contract, then the offers, and at the end the price that members would get alone. */
-function buildRows(visit: MemberVisit, { offers, contract, gatePrices, currency }: StaffSale): Row[] {
+/** The contract, then the offers, and at the end the prices that members would get alone, the latest first. */
+function buildRows(visit: MemberVisit, { sale, suppliers }: StaffData): Row[] {
   const { t, format } = visit;
-  const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, until?: string): Row => ({
+  const { offers, contract, gatePrices, currency } = sale;
+  const rowOf = ({ buyer, prices, exchange }: NonNullable<StaffSale['contract']>, date: string) => ({
     name: format.name(buyer),
     note: joinWithDots(
-      until && t('purchase.offers.validUntil', { day: format.lastDay(until) }),
+      date,
       describeRate(visit, exchange, { of: currency, named: prices[0]?.unitPrice.currency ?? currency }),
     ),
     prices,
   });
-  const alone = gatePrices.at(-1);
   return present<Row>([
     // A later offer of the same buyer does not change the contract.
-    contract && { ...rowOf(contract), isContract: true },
+    contract && {
+      ...rowOf(contract, t('sale.deliverBy', { day: format.lastDay(contract.deliveryDueAt) })),
+      badge: <Badge tone="good">{t('sale.contract')}</Badge>,
+      forms: <MoveDate sale={sale} />,
+    },
     ...rankOffers(offers).map((offer) => ({
-      ...rowOf(offer, offer.expiresAt),
+      ...rowOf(offer, t('purchase.offers.validUntil', { day: format.lastDay(offer.expiresAt) })),
       value: offer.value,
+      forms: <MendOffer sale={sale} suppliers={suppliers} offer={offer} />,
     })),
-    alone && { name: t('sale.alone'), note: format.day(alone.notedAt), prices: alone.prices },
+    ...gatePrices.toReversed().map((noted) => ({
+      name: t('sale.alone'),
+      note: format.day(noted.notedAt),
+      prices: noted.prices,
+      badge: noted.isCorrectedAfterOffer && <Badge>{t('sale.correctedAfterOffer')}</Badge>,
+      forms: <CorrectGatePrices sale={sale} noted={noted} />,
+    })),
   ]);
 }
 
 /** Buyers' prices, with a column for each grade. */
-export function Offers({ sale }: OfSale) {
+export function Offers(data: StaffData) {
+  const { sale } = data;
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const rows = buildRows(visit, sale);
+  const rows = buildRows(visit, data);
   const grades = sale.terms.grades.map((grade, place): [string, Column<Row>] => {
     const cell = ({ prices }: Row) => {
       const price = inGrade(prices, grade)?.unitPrice;
@@ -64,9 +79,9 @@ export function Offers({ sale }: OfSale) {
       columns={{
         buyer: {
           label: t('sale.fields.buyer'),
-          cell: ({ name, isContract }) => (
+          cell: ({ name, badge }) => (
             <>
-              {name} {isContract && <Badge tone="good">{t('sale.contract')}</Badge>}
+              {name} {badge}
             </>
           ),
           note: ({ note }) => note,
@@ -77,6 +92,7 @@ export function Offers({ sale }: OfSale) {
           value: 'value',
           place: 'full',
         },
+        mend: { label: t('mend.correct'), cell: ({ forms }) => forms, place: 'end' },
       }}
     />
   );

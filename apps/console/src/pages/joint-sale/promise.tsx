@@ -1,49 +1,104 @@
-import { Card, FieldGroup, Form, Hidden, Input } from '../../components';
+// A member's promise, and its answer to a moved last day for deliveries.
+import { maySend } from '../../api/mutations';
+import { Card, FieldGroup, FoldedForm, Form, Hidden, Input, Notice } from '../../components';
+import type { GivenFigure } from '../../components/expected';
 import { useVisit, type Firm } from '../../visit';
 import type { Sale } from './query';
 import { inGrade } from './grades';
+
+interface PromiseFieldsProps {
+  readonly sale: Pick<Sale, 'item' | 'currency'> & {
+    readonly terms: { readonly grades: readonly string[] };
+    readonly gatePrices: readonly Pick<Sale['gatePrices'][number], 'prices'>[];
+  };
+  readonly promised:
+    | readonly { readonly grade: string; readonly quantity: GivenFigure; readonly leastPrice: GivenFigure }[]
+    | undefined;
+}
+
+/** The quantity and the lowest price for each grade. They are compared with the sale, and never with an earlier promise. */
+export function PromiseFields({ sale: { item, terms, currency, gatePrices }, promised }: PromiseFieldsProps) {
+  const { t } = useVisit();
+  const { unit } = item;
+  return terms.grades.map((grade, index) => {
+    const { quantity, leastPrice } = inGrade(promised, grade) ?? {};
+    const name = `promised.${index}`;
+    return (
+      <FieldGroup label={grade}>
+        <Hidden values={{ [`${name}.grade`]: grade }} />
+        <Input
+          name={`${name}.quantity`}
+          label={t('purchase.fields.quantity', { unit })}
+          unit={unit}
+          value={quantity}
+          expected={null}
+        />
+        <Input
+          name={`${name}.leastPrice`}
+          label={t('sale.promise.minimumPrice', { per: t('common.currencyPerUnit', { currency, unit }) })}
+          currency={currency}
+          value={leastPrice}
+          expected={inGrade(gatePrices.at(-1)?.prices, grade)?.unitPrice ?? null}
+        />
+      </FieldGroup>
+    );
+  });
+}
 
 interface PromiseProps {
   readonly firm: Firm;
   readonly sale: Sale;
 }
 
-/** The member's promise for each grade. A new promise replaces the earlier one. */
-export function MyPromise({ firm, sale: { id, item, terms, currency, part, gatePrices } }: PromiseProps) {
+/** A new promise replaces the earlier one, and an empty one withdraws it. */
+export function MyPromise({ firm, sale }: PromiseProps) {
   const { t } = useVisit();
-  const hasPromised = (part?.promised.length ?? 0) > 0;
+  const hasPromised = (sale.part?.promised.length ?? 0) > 0;
+  const values = { saleId: sale.id, enterpriseId: firm.id };
   return (
     <Card title={t(hasPromised ? 'sale.myPromise' : 'sale.promise.title')} note={t('sale.promise.terms')}>
       <Form
         mutation="promiseToSell"
-        values={{ saleId: id, enterpriseId: firm.id }}
+        values={values}
         submit={t(hasPromised ? 'sale.promise.submitChange' : 'sale.promise.submit', { firm: firm.name })}
       >
-        {terms.grades.map((grade, index) => {
-          const { quantity, leastPrice } = inGrade(part?.promised, grade) ?? {};
-          const name = `promised.${index}`;
-          return (
-            <FieldGroup label={grade}>
-              <Hidden values={{ [`${name}.grade`]: grade }} />
-              <Input
-                name={`${name}.quantity`}
-                label={t('purchase.fields.quantity', { unit: item.unit })}
-                unit={item.unit}
-                value={quantity}
-              />
-              <Input
-                name={`${name}.leastPrice`}
-                label={t('sale.promise.minimumPrice', {
-                  per: t('common.currencyPerUnit', { currency, unit: item.unit }),
-                })}
-                currency={currency}
-                value={leastPrice}
-                expected={leastPrice ?? inGrade(gatePrices.at(-1)?.prices, grade)?.unitPrice}
-              />
-            </FieldGroup>
-          );
-        })}
+        <PromiseFields sale={sale} promised={sale.part?.promised} />
       </Form>
+      {hasPromised && (
+        <FoldedForm
+          title={t('mend.withdraw')}
+          mutation="promiseToSell"
+          values={{ ...values, form: 'withdraw' }}
+          submit={t('sale.withdraw.promise')}
+          done={t('sale.withdraw.promiseDone')}
+          look="plain"
+        />
+      )}
+    </Card>
+  );
+}
+
+export function MovedDate({ firm, sale }: PromiseProps) {
+  const { t, format } = useVisit();
+  const standing = sale.part?.dateStanding;
+  if (!standing || !sale.contract) return null;
+  const text = t(`sale.moved.${standing}`, { day: format.lastDay(sale.contract.deliveryDueAt) });
+  if (!maySend(sale, 'answerSaleDate')) return standing === 'WITHDRAWN' && <Notice>{text}</Notice>;
+  const answer = (keepsPromise: string) => ({ saleId: sale.id, enterpriseId: firm.id, keepsPromise });
+  return (
+    <Card title={t('sale.moved.title')} note={text}>
+      {standing !== 'MAY_WITHDRAW' && (
+        <Form mutation="answerSaleDate" values={answer('true')} submit={t('sale.moved.agree')} />
+      )}
+      {standing !== 'WITHDRAWN' && (
+        <FoldedForm
+          title={t('mend.withdraw')}
+          mutation="answerSaleDate"
+          values={answer('false')}
+          submit={t('sale.moved.withdraw')}
+          look="plain"
+        />
+      )}
     </Card>
   );
 }

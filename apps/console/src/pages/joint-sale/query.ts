@@ -30,6 +30,7 @@ export const saleDocument = graphql(
           }
         }
         gatePrices {
+          isCorrectedAfterOffer
           prices {
             grade
             unitPrice {
@@ -39,6 +40,7 @@ export const saleDocument = graphql(
           }
         }
         contract {
+          deliveryDueAt
           exchange {
             rate
           }
@@ -51,6 +53,7 @@ export const saleDocument = graphql(
           }
         }
         part(enterpriseId: $firm) {
+          dateStanding
           promised {
             grade
             quantity {

@@ -8,6 +8,8 @@ import type { MemberVisit } from '../../visit';
 import { searchedSupplier } from '../../parts/pickers/find-supplier';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { actionSavingFields } from '../../parts/results/action-savings';
+import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
+import { partsDocument } from './parts.query';
 
 const priceFields = graphql(`
   fragment PriceFields on GradePrice {
@@ -56,12 +58,20 @@ const staffDocument = graphql(
         }
         gatePrices {
           notedAt
+          isCorrectedAfterOffer
+          evidence {
+            ...EarlierPaperFields
+          }
           prices {
             ...PriceFields
           }
         }
         offers {
           expiresAt
+          deliveryDueAt
+          evidence {
+            ...EarlierPaperFields
+          }
           buyer {
             id
             name
@@ -69,6 +79,7 @@ const staffDocument = graphql(
           exchange {
             rate
             source
+            publishedAt
           }
           value {
             amount
@@ -79,6 +90,7 @@ const staffDocument = graphql(
           }
         }
         contract {
+          deliveryDueAt
           buyer {
             id
             name
@@ -106,6 +118,14 @@ const staffDocument = graphql(
             }
           }
           result {
+            evidence {
+              ...EarlierPaperFields
+            }
+            exchange {
+              rate
+              source
+              publishedAt
+            }
             deduction {
               amount
               currency
@@ -130,6 +150,7 @@ const staffDocument = graphql(
           }
           supplier {
             id
+            name
           }
         }
         shares {
@@ -158,6 +179,7 @@ const staffDocument = graphql(
           }
         }
         proposals {
+          kind
           enterprise {
             id
           }
@@ -187,47 +209,8 @@ const staffDocument = graphql(
       }
     }
   `,
-  [actionSavingFields, dueFields, priceFields, proposalFields, rejectedPaperFields],
+  [actionSavingFields, dueFields, earlierPaperFields, priceFields, proposalFields, rejectedPaperFields],
 );
-
-const partsDocument = graphql(`
-  query PartsOfSale($id: ID!, $after: String) {
-    jointSale(id: $id) {
-      parts(first: 100, after: $after) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          enterprise {
-            id
-            name
-          }
-          isExcused
-          promised {
-            grade
-            leastPrice {
-              amount
-            }
-            quantity {
-              value
-              unit
-            }
-          }
-          deliveries {
-            id
-            grade
-            weighedAt
-            quantity {
-              value
-              unit
-            }
-          }
-        }
-      }
-    }
-  }
-`);
 
 /** What officers see of a sale, with all members by name. Undefined if the sale does not exist. */
 export async function loadStaffData(visit: MemberVisit, id: string) {

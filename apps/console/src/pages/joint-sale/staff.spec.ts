@@ -1,6 +1,8 @@
 import { noMore, shown, visitBy, type Asked } from '../../shown-pages.fixture';
 
 const kg = (value: string) => ({ value, unit: 'kg' });
+const advance = { amount: '0.00', currency: 'ETB' };
+const deliveryDueAt = '2026-04-01T00:00:00Z';
 const sale = {
   ...{ id: 'sale_1', title: 'Cocoa', phase: 'COLLECTING', dueAt: '2026-04-01T00:00:00Z', currency: 'ETB' },
   ...{ item: { name: 'Cocoa', unit: 'kg' }, terms: { grades: ['fermented'], target: kg('500') } },
@@ -19,28 +21,16 @@ const pageOf = (more: object, visit: object = {}) => {
   return shown(visitBy(['COORDINATOR'], answer, visit), 'sales', 'sale_1');
 };
 
-it('The form for a sale’s delivery offers an earlier delivery to correct', async () => {
-  const delivery = { id: 'delivery_1', grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg('480') };
-  const part = { enterprise: { id: 'mill', name: 'Mill' }, isExcused: false, promised: [], deliveries: [delivery] };
-  const viewerActions = [{ command: 'recordSaleDelivery', refusal: null }];
-  expect(
-    await pageOf(
-      { parts: { nodes: [part], pageInfo: noMore }, contract: { prices: [] }, viewerActions },
-      { who: { me: { roles: ['COORDINATOR'], enterprises: [] } } },
-    ),
-  ).toMatch(/name="corrects"[^]*value="delivery_1">Mill, 480 kg, February 2</);
-});
-
 it('The form for a delivery begins with the rest of the first member whose delivery does not wait for approval', async () => {
   const part = (id: string, delivered: string) => ({
     ...{ enterprise: { id, name: id }, isExcused: false, promised: [{ grade: 'fermented', quantity: kg('400') }] },
-    deliveries: [{ id, grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg(delivered) }],
+    deliveries: [{ id, grade: 'fermented', weighedAt: '2026-02-02T08:00:00Z', quantity: kg(delivered), advance }],
   });
   const page = await pageOf(
     {
       parts: { nodes: [part('waits', '10'), part('next', '150')], pageInfo: noMore },
       proposals: [{ enterprise: { id: 'waits' } }],
-      contract: { prices: [{ grade: 'fermented', unitPrice: { amount: '3', currency: 'ETB' } }] },
+      contract: { deliveryDueAt, prices: [{ grade: 'fermented', unitPrice: { amount: '3', currency: 'ETB' } }] },
       viewerActions: [{ command: 'recordSaleDelivery', refusal: null }],
     },
     { who: { me: { roles: ['COORDINATOR'], enterprises: [] } } },
@@ -62,27 +52,31 @@ describe('The form to correct a cost of a joint sale', () => {
 
   it('keeps the cost’s creditor, its bearers and its values', async () => {
     const page = await pageOf({ costs, viewerActions: [{ command: 'recordSaleCost', refusal: null }] });
-    const [, form = ''] = /<summary>Edit<\/summary><form([^]*?)<\/form>/.exec(page) ?? [];
+    const [, form = ''] = /<summary>Correct<\/summary><form([^]*?)<\/form>/.exec(page) ?? [];
     const values = [...form.matchAll(/name="([\w.]+)" value="([^"]*)"/g)].map(([, name, value]) => [name, value]);
     expect(Object.fromEntries(values)).toMatchObject({
-      ...{ do: 'recordSaleCost', saleId: 'sale_1', costId: 'cost_1', borneBy: 'SHORT', supplierId: 'supplier_1' },
+      ...{ do: 'recordSaleCost', saleId: 'sale_1', corrects: 'cost_1' },
     });
+    expect([...form.matchAll(/<option value="(\w+)" selected/g)].map(([, value]) => value)).toEqual([
+      'supplier_1',
+      'SHORT',
+    ]);
     expect(form).toMatch(/value="Transport"[^]*value="1,?250(\.00?)?"/);
   });
 
   it('keeps what was typed after a refusal, and leaves the form for a new cost empty', async () => {
     const form = new FormData();
-    const fixed = { do: 'recordSaleCost', saleId: 'sale_1', costId: 'cost_1', borneBy: 'SHORT' };
+    const fixed = { do: 'recordSaleCost', saleId: 'sale_1', corrects: 'cost_1', borneBy: 'SHORT' };
     for (const [name, value] of Object.entries({ ...fixed, supplierId: 'supplier_1', what: 'Two trucks' }))
       form.set(name, value);
     const viewerActions = [{ command: 'recordSaleCost', refusal: null }];
     const page = await pageOf({ costs, viewerActions }, { refused: { form, reasons: [] } });
-    expect(page.match(/<details open[^>]*><summary>[^<]*/g)).toEqual(['<details open><summary>Edit']);
+    expect(page.match(/<details open[^>]*><summary>[^<]*/g)).toEqual(['<details open><summary>Correct']);
     expect(page.match(/value="Two trucks"/g)).toHaveLength(1);
   });
 
   it('is hidden from people who can’t record costs', async () => {
-    expect(await pageOf({ costs })).not.toContain('<summary>Edit');
+    expect(await pageOf({ costs })).not.toContain('<summary>Correct');
   });
 });
 
@@ -90,6 +84,7 @@ it('A contract at 11 USD and a later offer of its buyer at 10 EUR are shown apar
   const priced = (amount: string, currency: string) => ({
     buyer: { id: 'supplier_1', name: 'Exporter' },
     prices: [{ grade: 'fermented', unitPrice: { amount, currency } }],
+    deliveryDueAt,
     exchange: { rate: '150', source: 'Bank' },
   });
   const offers = [{ ...priced('10', 'EUR'), expiresAt: '2026-04-01T00:00:00Z' }];
@@ -106,7 +101,11 @@ it('A contract at 11 USD and a later offer of its buyer at 10 EUR are shown apar
 it('Officers see who still has to deliver, also beyond the first hundred members', async () => {
   const promised = [{ grade: 'fermented', leastPrice: null, quantity: kg('400') }];
   const part = (name: string) => ({ enterprise: { id: name, name }, isExcused: false, promised, deliveries: [] });
-  const contract = { prices: [{ grade: 'fermented', unitPrice: { amount: '3', currency: 'ETB' } }], exchange: null };
+  const contract = {
+    deliveryDueAt,
+    prices: [{ grade: 'fermented', unitPrice: { amount: '3', currency: 'ETB' } }],
+    exchange: null,
+  };
   const answer = ({ after }: Asked) => {
     const pageInfo = after ? noMore : { hasNextPage: true, endCursor: 'next' };
     const parts = { nodes: [part(after ? 'Late' : 'Early')], pageInfo };

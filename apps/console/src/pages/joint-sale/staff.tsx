@@ -1,4 +1,4 @@
-import { Meter, MoreActions, Stat, Stats } from '../../components';
+import { Meter, Stat, Stats } from '../../components';
 import { sumValues } from '../../components/table/columns';
 import type { PageContent } from '../../frame';
 import type { Money } from '../../texts/formatter';
@@ -8,7 +8,9 @@ import { ActionSavings } from '../../parts/results/action-savings';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
-import { Costs, Lots } from './lots';
+import { Costs } from './costs';
+import { Deliveries } from './deliveries';
+import { Lots } from './lots';
 import { Members, Shares } from './members';
 import { Offers } from './offers';
 import { loadStaffData, type OfSale } from './staff.query';
@@ -27,12 +29,11 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       back: [linkTo('sales'), t('navigation.to.sales')],
       title: sale.title,
       note: sale.item.name,
-      actions: <MoreActions of={sale} />,
     },
     <>
       <SaleStages of={sale} />
       <Figures sale={sale} />
-      {!sale.contract && <Offers sale={sale} />}
+      {!sale.contract && <Offers {...data} />}
       <ProposalsToDecide all={proposalsAbout(id, data.proposals)} />
       <RejectedPapers of={sale} />
       <FindSupplier of={data.suppliers} />
@@ -40,9 +41,10 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <Waiting of={sale} />
       <Steps {...data} />
       <Lots sale={sale} />
-      <Costs sale={sale} />
+      <Deliveries {...data} />
+      <Costs {...data} />
       <Members sale={sale} />
-      {sale.contract && <Offers sale={sale} />}
+      {sale.contract && <Offers {...data} />}
     </>,
   );
 }

@@ -1,102 +1,44 @@
 import Decimal from 'decimal.js';
-import { sortBy, uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Checkbox, FieldGroup, Hidden, Input, ReasonField } from '../../components';
-import { isViewer, keepsBooks, useMemberVisit, useVisit, type Visit } from '../../visit';
-import { Exchange, Rate } from '../../parts/money/exchange';
+import { Checkbox, Input, ReasonField } from '../../components';
+import { isViewer, keepsBooks, useMemberVisit, useVisit } from '../../visit';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
+import { CostFields } from './costs';
+import { actsFor, describeDelivery, listDeliverers, listDeliveries, listGrades, type Delivery } from './deliveries';
+import { ResultFields } from './lots';
 import { listMembers, sumQuantities } from './members';
 import { rankOffers } from './offers';
+import { GatePriceFields, OfferFields } from './price-fields';
 import type { StaffData, StaffSale } from './staff.query';
-import { inGrade } from './grades';
-
-/** Deliveries that were not sent to the buyer yet. */
-function unsentDeliveries({ parts, lots }: StaffSale) {
-  const sent = new Set(lots.flatMap(({ deliveries }) => deliveries.map(({ id }) => id)));
-  return parts.flatMap(({ enterprise, deliveries }) =>
-    deliveries.filter(({ id }) => !sent.has(id)).map((delivery) => ({ ...delivery, enterprise })),
-  );
-}
-type Delivery = ReturnType<typeof unsentDeliveries>[number];
 
 /** The unsent deliveries that have the same grade as the first one, since a lot contains only one grade. */
-const nextLot = (sale: StaffSale): Delivery[] =>
-  unsentDeliveries(sale).filter(({ grade }, _place, [first]) => grade === first!.grade);
-
-const deliveryInWords = ({ format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
-  [format.name(enterprise), format.quantity(quantity), format.day(weighedAt)].join(', ');
-
-/** A price for each grade. */
-function Prices({
-  sale: { terms, currency: ownCurrency, item, gatePrices },
-  currency = ownCurrency,
-}: StaffData & { readonly currency?: string }) {
-  const { t } = useVisit();
-  return (
-    <FieldGroup label={t('sale.fields.prices')}>
-      {terms.grades.map((grade, place) => (
-        <>
-          <Hidden values={{ [`prices.${place}.grade`]: grade }} />
-          <Input
-            name={`prices.${place}.unitPrice`}
-            label={`${grade} (${t('common.currencyPerUnit', { currency, unit: item.unit })})`}
-            currency={currency}
-            expected={currency === ownCurrency ? inGrade(gatePrices.at(-1)?.prices, grade)?.unitPrice : null}
-          />
-        </>
-      ))}
-    </FieldGroup>
-  );
+function nextLot(sale: StaffSale): Delivery[] {
+  const unsent = listDeliveries(sale).filter(({ lot }) => !lot);
+  return unsent.filter(({ grade }) => grade === unsent[0]?.grade);
 }
 
 /** The fields of each step. A step without fields is only a button. */
 const fields = {
-  // Gate prices are those that traders pay a member that sells alone.
-  noteGatePrices: (props: StaffData) => {
-    const { t, format } = useVisit();
-    return (
-      <>
-        <Prices {...props} />
-        <Input name="notedAt" day="start" label={t('purchase.fields.quotedOn')} value={format.now} />
-        <Input name="evidence" />
-      </>
-    );
-  },
-  recordSaleOffer: (props: StaffData) => {
-    const { t, address } = useVisit();
-    // A buyer from abroad can offer prices in another currency, which the officer chooses with a link in `Exchange`.
-    const currency = address.searchParams.get('currency') ?? props.sale.currency;
-    // Buyers come first. A supplier can buy too.
-    const active = props.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
-    return (
-      <>
-        <Input name="buyerId" options={sortBy(active, [({ isBuyer }) => Number(!isBuyer)])} />
-        <Exchange of={props.sale.currency} named={currency} />
-        <Prices {...props} currency={currency} />
-        <Input name="deliveryDueAt" day="end" label={t('sale.fields.deliverUntil')} />
-        <Input name="expiresAt" day="end" label={t('purchase.fields.validUntil')} />
-        <Input name="evidence" />
-      </>
-    );
-  },
+  noteGatePrices: GatePriceFields,
+  recordSaleOffer: OfferFields,
   proposeSaleContract: ({ sale: { offers } }: StaffData) => (
     <>
       <Input name="buyerId" options={rankOffers(offers).flatMap(({ buyer }) => buyer ?? [])} />
       <ReasonField />
     </>
   ),
-  recordSaleDelivery: ({ sale, members: current }: StaffData) => {
-    const { item, contract } = sale;
+  recordSaleDelivery: (data: StaffData) => {
+    const { sale } = data;
+    const { item } = sale;
     const visit = useMemberVisit();
-    const { t, format, who } = visit;
-    const isOwn = (id?: string) => who.me?.enterprises.some((own) => own.id === id);
+    const { t, format } = visit;
     const rows = listMembers(sale, format.now);
     // A delivery that waits for approval is not asked for again.
     const next = rows.find(
       ({ enterprise, status }) =>
         status === 'missing' &&
-        !isOwn(enterprise?.id) &&
+        !actsFor(visit, enterprise?.id) &&
         !sale.proposals.some((one) => one.enterprise?.id === enterprise?.id),
     );
     const expected = Object.fromEntries(
@@ -105,15 +47,10 @@ const fields = {
         status === 'missing' ? Decimal.sub(owed.value, delivered.value).toFixed() : owed,
       ]),
     );
-    // A former member still hands over what it promised. Nobody records the goods of a member for which they act.
-    const members = uniqBy([...rows.flatMap(({ enterprise }) => enterprise ?? []), ...current], ({ id }) => id).filter(
-      ({ id }) => !isOwn(id),
-    );
-    const earlier = unsentDeliveries(sale).map((one) => ({ id: one.id, name: deliveryInWords(visit, one) }));
     return (
       <>
-        <Input name="enterpriseId" options={members} value={next?.enterprise?.id} />
-        <Input name="grade" options={contract!.prices.map(({ grade }) => ({ id: grade, name: grade }))} />
+        <Input name="enterpriseId" options={listDeliverers(visit, data)} value={next?.enterprise?.id} />
+        <Input name="grade" options={listGrades(sale)} />
         <Input
           name="quantity"
           label={t('sale.fields.weight', { unit: item.unit })}
@@ -123,14 +60,6 @@ const fields = {
         />
         <Input name="weighedAt" day="start" value={format.now} />
         <Input name="evidence" label={t('sale.fields.deliveryNote')} required />
-        {earlier.length > 0 && (
-          <Input
-            name="corrects"
-            label={t('sale.fields.replacesDelivery')}
-            options={earlier}
-            blank={t('sale.fields.replacesNothing')}
-          />
-        )}
       </>
     );
   },
@@ -142,7 +71,7 @@ const fields = {
           <legend>{nextLot(sale)[0]!.grade}</legend>
           {nextLot(sale).map((delivery, place) => (
             <Checkbox name={`deliveries.${place}.deliveryId`} value={delivery.id} checked>
-              {deliveryInWords(visit, delivery)}
+              {describeDelivery(visit, delivery)}
             </Checkbox>
           ))}
         </fieldset>
@@ -152,12 +81,8 @@ const fields = {
   },
   recordSaleLotResult: ({ sale }: StaffData) => {
     const { t, who } = useMemberVisit();
-    const { lots, item, contract, currency: ownCurrency } = sale;
-    // A contract has an exchange rate if its prices are in another currency.
-    const currency = (contract?.exchange && contract.prices[0]?.unitPrice.currency) ?? ownCurrency;
-    const unjudged = lots.filter(({ result }) => !result);
-    // A result can be recorded again, for example at the rate at which the buyer paid.
-    const offeredLots = (unjudged.length > 0 ? unjudged : lots).filter(({ sentBy }) => !isViewer(who, sentBy));
+    const { lots, item } = sale;
+    const offeredLots = lots.filter(({ result, sentBy }) => !result && !isViewer(who, sentBy));
     // With a choice of lots, a figure that is filled in could be that of another one.
     const onlyLot = offeredLots.length === 1 && offeredLots[0]!.deliveries.length > 0 ? offeredLots[0] : undefined;
     const sent = Object.fromEntries(
@@ -174,37 +99,15 @@ const fields = {
           name="accepted"
           label={t('purchase.fields.accepted', { unit: item.unit })}
           unit={item.unit}
-          value={onlyLot && (onlyLot.result?.accepted ?? sent[onlyLot.id])}
+          value={onlyLot && sent[onlyLot.id]}
           expected={{ by: 'lotId', of: sent }}
           required
         />
-        <Input
-          name="deduction"
-          label={t('sale.fields.deduction', { currency })}
-          currency={currency}
-          value={onlyLot?.result?.deduction}
-        />
-        {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} />}
-        <Input name="evidence" />
+        <ResultFields sale={sale} />
       </>
     );
   },
-  recordSaleCost: ({ sale: { currency }, suppliers }: StaffData) => {
-    const { t } = useVisit();
-    return (
-      <>
-        <Input name="what" label={t('sale.fields.costPurpose')} />
-        <Input name="amount" currency={currency} />
-        <Input
-          name="supplierId"
-          label={t('sale.fields.creditor')}
-          options={suppliers?.nodes ?? []}
-          blank={t('sale.fields.owedToUs')}
-        />
-        <Input name="evidence" />
-      </>
-    );
-  },
+  recordSaleCost: CostFields,
   registerSupplier: () => <Input name="name" />,
   cancelJointSale: ReasonField,
   closeSaleDeliveries: () => null,
@@ -227,8 +130,10 @@ export function Steps(data: StaffData) {
   const isSelling = ['OPEN', 'CONTRACTED', 'COLLECTING'].includes(sale.phase);
   // An inspector does not see members' deliveries, and so can't choose those of a lot.
   const isBlind = (step: Step) => step === 'sendSaleLot' && nextLot(sale).length === 0;
+  // A recorded result is corrected on the row of its lot.
+  const isDone = (step: Step) => step === 'recordSaleLotResult' && sale.lots.every(({ result }) => result);
   const mayTake = (step: Step) =>
-    step === 'registerSupplier' ? keepsBooks(visit) : maySend(sale, step) && !isBlind(step);
+    step === 'registerSupplier' ? keepsBooks(visit) : maySend(sale, step) && !isBlind(step) && !isDone(step);
   // An offer needs a buyer, so the first one is added before it.
   const due = ownSteps(visit, sale, fields)
     .map((step) => (step === 'recordSaleOffer' && !mayTake(step) ? 'registerSupplier' : step))

@@ -1,5 +1,6 @@
 import { Card, Facts, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { PaperLink } from './paper-link';
 import type { Cluster, ClusterProps } from './query';
 import { FieldRows } from './text-rows';
@@ -20,21 +21,22 @@ export function Bodies({ cluster: { id: clusterId, bodies, minutes }, isPlanner 
               of={seats.map((seat) => [format.name(seat), t(`programme.bodies.stakeholders.${seat.stakeholder}`)])}
             />
           )}
-          {minutesOfBody.map(({ id, heldAt, decided, evidence }) => (
+          {minutesOfBody.map((held) => (
             <div>
               <h3>
-                <PaperLink evidence={evidence}>
-                  {t('programme.bodies.meetingOf', { day: format.day(heldAt) })}
+                <PaperLink evidence={held.evidence}>
+                  {t('programme.bodies.meetingOf', { day: format.day(held.heldAt) })}
                 </PaperLink>
               </h3>
-              {decided?.split('\n').map((line) => (
+              {held.decided?.split('\n').map((line) => (
                 <p>{line}</p>
               ))}
+              {isPlanner && <MinutesForm values={{ clusterId, body }} seats={seats} wrong={held} />}
               {isPlanner && (
                 <FormWithReason
-                  title={t('programme.bodies.voidMinutes')}
+                  title={t('mend.withdraw')}
                   mutation="voidClusterMinutes"
-                  values={{ clusterId, minutesId: id }}
+                  values={{ clusterId, minutesId: held.id }}
                 />
               )}
             </div>
@@ -75,22 +77,26 @@ function SeatsForm({ seats, values }: FormProps) {
   );
 }
 
-function MinutesForm({ values, seats }: FormProps) {
+function MinutesForm({ values, seats, wrong }: FormProps & { readonly wrong?: Cluster['minutes'][number] }) {
   const { t, format } = useVisit();
   return (
     <FoldedForm
-      title={t('programme.bodies.recordMeeting')}
+      title={t(wrong ? 'mend.correct' : 'programme.bodies.recordMeeting')}
       mutation="recordClusterMinutes"
-      values={values}
-      submit={t('programme.bodies.saveMinutes')}
+      values={{ ...values, corrects: wrong?.id ?? '' }}
+      submit={t(wrong ? 'mend.saveCorrection' : 'programme.bodies.saveMinutes')}
     >
-      <Input name="heldAt" day="start" label={t('programme.bodies.metOn')} value={format.now} />
+      <Input name="heldAt" day="start" label={t('programme.bodies.metOn')} value={wrong?.heldAt ?? format.now} />
       <div class="inline">
-        <Input name="present" label={t('programme.bodies.present')} />
-        <Input name="invited" label={t('programme.bodies.invited')} value={seats.length || undefined} />
+        <Input name="present" label={t('programme.bodies.present')} value={wrong?.present} />
+        <Input
+          name="invited"
+          label={t('programme.bodies.invited')}
+          value={wrong ? wrong.invited : seats.length || undefined}
+        />
       </div>
-      <Input name="decided" type="textarea" label={t('programme.bodies.decisions')} />
-      <Input name="evidence" />
+      <Input name="decided" type="textarea" label={t('programme.bodies.decisions')} value={wrong?.decided} />
+      <EarlierPaper of={wrong?.evidence} />
     </FoldedForm>
   );
 }

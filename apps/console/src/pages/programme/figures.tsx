@@ -1,7 +1,8 @@
 import { Card, FoldedForm, FormWithReason, Input } from '../../components';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { PaperLink } from './paper-link';
 import type { Cluster, Plan } from './query';
-import { useMemberVisit } from '../../visit';
+import { useMemberVisit, useVisit } from '../../visit';
 
 interface FiguresProps {
   readonly clusterId: string;
@@ -18,34 +19,67 @@ export function Figures({ clusterId, plan, figures }: FiguresProps) {
   const reportable = (plan?.targets ?? []).filter(
     ({ indicator, reporter }) => !indicator && (figures ?? (reporter && reporter.id === who.me?.person?.id)),
   );
-  const names = reportable.map(({ name }) => ({ id: name, name }));
-  if (!figures && names.length === 0) return null;
+  if (!figures && reportable.length === 0) return null;
   return (
     <Card title={t('programme.figures.title')} note={t('programme.figures.about')}>
-      {figures?.map(({ id, name, value, countedAt, method, evidence }) => (
+      {figures?.map((figure) => (
         <div>
           <p class="row ends">
-            {name} <b>{format.number(value)}</b>
+            {figure.name} <b>{format.number(figure.value)}</b>
           </p>
           <small>
-            {format.day(countedAt)} · <PaperLink evidence={evidence}>{method}</PaperLink>
+            {format.day(figure.countedAt)} · <PaperLink evidence={figure.evidence}>{figure.method}</PaperLink>
           </small>
-          <FormWithReason title={t('programme.figures.void')} mutation="voidClusterFigure" values={{ figureId: id }} />
+          <FoldedForm
+            title={t('mend.correct')}
+            mutation="reportClusterFigure"
+            values={{ clusterId, corrects: figure.id }}
+            submit={t('mend.saveCorrection')}
+          >
+            <FigureFields targets={reportable} wrong={figure} />
+          </FoldedForm>
+          <FormWithReason title={t('mend.withdraw')} mutation="voidClusterFigure" values={{ figureId: figure.id }} />
         </div>
       ))}
       <FoldedForm
         title={t('programme.figures.add')}
         isOpen={!figures}
         mutation="reportClusterFigure"
-        values={{ clusterId }}
+        values={{ clusterId, corrects: '' }}
         submit={t('programme.figures.submit')}
       >
-        <Input name="name" label={t('programme.figures.name')} {...(names.length > 0 && { options: names })} />
-        <Input name="value" label={t('programme.figures.value')} />
-        <Input name="countedAt" day="start" label={t('programme.figures.countedOn')} value={format.now} />
-        <Input name="method" label={t('programme.figures.method')} size={32} />
-        <Input name="evidence" />
+        <FigureFields targets={reportable} />
       </FoldedForm>
     </Card>
+  );
+}
+
+interface FigureFieldsProps {
+  readonly targets: Plan['targets'];
+  readonly wrong?: NonNullable<Cluster['figures']>[number];
+}
+
+function FigureFields({ targets, wrong }: FigureFieldsProps) {
+  const { t, format } = useVisit();
+  // The wrong figure may belong to a target of an earlier plan.
+  const names = [...targets, ...(wrong ? [wrong] : [])].map(({ name }) => ({ id: name, name }));
+  return (
+    <>
+      <Input
+        name="name"
+        label={t('programme.figures.name')}
+        value={wrong?.name}
+        {...(targets.length > 0 && { options: names })}
+      />
+      <Input name="value" label={t('programme.figures.value')} value={wrong?.value} expected={null} />
+      <Input
+        name="countedAt"
+        day="start"
+        label={t('programme.figures.countedOn')}
+        value={wrong?.countedAt ?? format.now}
+      />
+      <Input name="method" label={t('programme.figures.method')} size={32} value={wrong?.method} />
+      <EarlierPaper of={wrong?.evidence} />
+    </>
   );
 }

@@ -35,6 +35,7 @@ function ReportFields({ report }: { readonly report?: FirmReport | undefined }) 
           label={`${t(`programme.firmFigures.${name}`)}, ${currency}`}
           currency={currency}
           value={report?.[name]}
+          expected={null}
         />
       ))}
       <CheckboxList
@@ -90,7 +91,35 @@ function OwnReport({ values: ofYear, reports, enterpriseId }: YearProps & { read
   );
 }
 
-function Reports({ reports }: Pick<YearProps, 'reports'>) {
+function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { readonly report: FirmReport }) {
+  const { t } = useVisit();
+  const ofReport = { ...values, enterpriseId: report.enterprise?.id, form: 'correct' };
+  return (
+    <>
+      <FoldedForm
+        title={t('mend.correct')}
+        mutation="reportFirmFigures"
+        values={ofReport}
+        submit={t('mend.saveCorrection')}
+        look="plain"
+      >
+        <ReportFields report={report} />
+        <Input name="evidence" required />
+      </FoldedForm>
+      <FoldedForm
+        title={t('mend.withdraw')}
+        mutation="withdrawFirmReport"
+        values={ofReport}
+        submit={t('programme.firms.withdraw')}
+        look="plain"
+      >
+        <Input name="evidence" required />
+      </FoldedForm>
+    </>
+  );
+}
+
+function Reports({ values, reports, mayCorrect }: YearProps & { readonly mayCorrect: boolean }) {
   const { t, format } = useVisit();
   const columns = [...people, ...amounts].map(
     (name) => [name, { label: t(`programme.firmFigures.${name}`), value: (one: FirmReport) => one[name] }] as const,
@@ -106,7 +135,15 @@ function Reports({ reports }: Pick<YearProps, 'reports'>) {
       hasSearch
       download="firms"
       empty={false}
-      columns={{ member, ...Object.fromEntries(columns) }}
+      columns={{
+        member,
+        ...Object.fromEntries(columns),
+        mend: mayCorrect && {
+          label: t('mend.correct'),
+          cell: (report: FirmReport) => <CorrectFromPaper values={values} report={report} />,
+          place: 'end',
+        },
+      }}
     />
   );
 }
@@ -149,7 +186,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
               <FoldedForm
                 title={t('programme.firms.fromPaper')}
                 mutation="reportFirmFigures"
-                values={values}
+                values={{ ...values, form: 'new' }}
                 submit={t('programme.firms.save')}
               >
                 <Input name="enterpriseId" options={members} />
@@ -160,7 +197,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
           </Card>
         )}
       </Columns>
-      {!firm && <Reports reports={reports} />}
+      {!firm && <Reports values={values} reports={reports} mayCorrect={members !== undefined} />}
     </>
   );
   return { title: t('programme.firms.title'), body };

@@ -1,5 +1,6 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
+import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 
 /** The clusters of the association, to find the one that a page is about. */
 export const clustersDocument = graphql(`
@@ -120,8 +121,10 @@ export const programmeDocument = graphql(
           body
           heldAt
           decided
+          present
+          invited
           evidence {
-            path
+            ...EarlierPaperFields
           }
         }
         duties {
@@ -147,7 +150,7 @@ export const programmeDocument = graphql(
             happenedAt
             participants
             evidence {
-              path
+              ...EarlierPaperFields
             }
           }
         }
@@ -181,7 +184,7 @@ export const programmeDocument = graphql(
           countedAt
           method
           evidence {
-            path
+            ...EarlierPaperFields
           }
         }
       }
@@ -211,7 +214,7 @@ export const programmeDocument = graphql(
       }
     }
   `,
-  [planFields, trainingFields],
+  [earlierPaperFields, planFields, trainingFields],
 );
 
 export type Programme = ResultOf<typeof programmeDocument>;

@@ -95,7 +95,12 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
           return (
             <>
               <Hidden values={mapKeys(presets, (_, field) => `targets.${row}.${field}`)} />
-              <Input name={`targets.${row}.value`} label={label + getUnit(visit, indicator)} value={target?.value} />
+              <Input
+                name={`targets.${row}.value`}
+                label={label + getUnit(visit, indicator)}
+                value={target?.value}
+                expected={null}
+              />
             </>
           );
         })}
@@ -118,7 +123,12 @@ export function TargetFields({ present, people }: TargetFieldsProps) {
               options={t.labels('programme.levels', levels)}
               value={target?.level ?? 'IMPACT'}
             />
-            <Input name={`targets.${row}.value`} label={t('programme.figures.value')} value={target?.value} />
+            <Input
+              name={`targets.${row}.value`}
+              label={t('programme.figures.value')}
+              value={target?.value}
+              expected={null}
+            />
             <Measuring row={row} target={target} people={people} />
           </FieldGroup>
         );

@@ -2,25 +2,42 @@
 import { Card, FoldedForm, FormWithReason, Input } from '../../components';
 import { useVisit } from '../../visit';
 import { joinWithDots } from '../../texts/join';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { PaperLink } from './paper-link';
 import type { Cluster, ClusterProps } from './query';
 
 const kinds = ['VISIT', 'PARTNERSHIP', 'CLUB', 'JOINT_VENTURE'] as const;
 
-function ResultForm({ clusterId, twinId }: { readonly clusterId: string; readonly twinId: string }) {
+interface ResultFormProps {
+  readonly clusterId: string;
+  readonly twinId: string;
+  readonly wrong?: Cluster['twins'][number]['results'][number];
+}
+
+function ResultForm({ clusterId, twinId, wrong }: ResultFormProps) {
   const { t, format } = useVisit();
   return (
     <FoldedForm
-      title={t('programme.twins.record')}
+      title={t(wrong ? 'mend.correct' : 'programme.twins.record')}
       mutation="recordTwinningResult"
-      values={{ clusterId, twinId }}
-      submit={t('programme.twins.save')}
+      values={{ clusterId, twinId, corrects: wrong?.id ?? '' }}
+      submit={t(wrong ? 'mend.saveCorrection' : 'programme.twins.save')}
     >
-      <Input name="kind" label={t('common.type')} options={t.labels('programme.twins.kinds', kinds)} />
-      <Input name="title" size={32} />
-      <Input name="happenedAt" day="start" label={t('programme.training.day')} value={format.now} />
-      <Input name="participants" label={t('programme.twins.participants')} />
-      <Input name="evidence" />
+      <Input
+        name="kind"
+        label={t('common.type')}
+        options={t.labels('programme.twins.kinds', kinds)}
+        value={wrong?.kind}
+      />
+      <Input name="title" size={32} value={wrong?.title} />
+      <Input
+        name="happenedAt"
+        day="start"
+        label={t('programme.training.day')}
+        value={wrong?.happenedAt ?? format.now}
+      />
+      <Input name="participants" label={t('programme.twins.participants')} value={wrong?.participants} />
+      <EarlierPaper of={wrong?.evidence} />
     </FoldedForm>
   );
 }
@@ -36,19 +53,20 @@ function Twin({
   return (
     <div class="stack tight">
       <h3>{joinWithDots(name, territory)}</h3>
-      {results.map(({ id: resultId, kind, title, happenedAt, participants, evidence }) => (
+      {results.map((result) => (
         <div>
           <p>
-            <PaperLink evidence={evidence}>{title}</PaperLink>
+            <PaperLink evidence={result.evidence}>{result.title}</PaperLink>
           </p>
           <small>
             {joinWithDots(
-              t(`programme.twins.kinds.${kind}`),
-              format.dayAndYear(happenedAt),
-              participants !== null && t('programme.twins.count', { count: participants }),
+              t(`programme.twins.kinds.${result.kind}`),
+              format.dayAndYear(result.happenedAt),
+              result.participants !== null && t('programme.twins.count', { count: result.participants }),
             )}
           </small>
-          {remove(resultId, t('programme.twins.removeResult'))}
+          {isPlanner && <ResultForm clusterId={clusterId} twinId={id} wrong={result} />}
+          {remove(result.id, t('mend.withdraw'))}
         </div>
       ))}
       {isPlanner && <ResultForm clusterId={clusterId} twinId={id} />}

@@ -1,42 +1,125 @@
-import { uniq } from 'es-toolkit';
+// Checks of members' products: the form for a new one, and the list in which an auditor corrects one.
+import { orderBy, uniq } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
-import { Checkbox, FoldedForm, Input } from '../../components';
-import { useMemberVisit } from '../../visit';
-import type { Mark } from './query';
+import { Checkbox, FoldedForm, Input, Table } from '../../components';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { nameColumn } from '../../parts/members/member-column';
+import { isViewer, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import type { Holder, Mark } from './query';
 
-/** Records whether a member's products meet the criteria. Another person then gives, renews or withdraws the mark. */
-export function Audit({ mark }: { readonly mark: Mark }) {
-  const { t, who } = useMemberVisit();
-  // Nobody checks a member for which they act. Applications that wait for a check come first in the list.
+interface OfMark {
+  readonly mark: Mark;
+}
+
+type RecordedAudit = NonNullable<Holder['audits']>[number] & Pick<Holder, 'enterprise'>;
+
+/** Nobody checks a member for which they act. Applications that wait for a check come first. */
+function findCandidates({ who }: MemberVisit, mark: Mark) {
   const others = mark.holders.filter(({ enterprise }) => !who.me?.enterprises.some(({ id }) => id === enterprise?.id));
   const applied = others.filter(({ application }) => application?.isChecked === false);
-  const licensed = others.filter(({ standing }) => ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing!));
-  const holders = uniq([...applied, ...licensed]).flatMap(({ enterprise }) => enterprise ?? []);
-  if (holders.length === 0 || !maySend(mark, 'recordMarkAudit')) return null;
+  const licensed = others.filter(({ standing }) => ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing ?? ''));
+  return {
+    hasApplicants: applied.length > 0,
+    members: uniq([...applied, ...licensed]).flatMap(({ enterprise }) => enterprise ?? []),
+  };
+}
+
+function AuditFields({ mark, wrong }: OfMark & { readonly wrong?: RecordedAudit }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { hasApplicants, members } = findCandidates(visit, mark);
+  // A decision on dangerous products need not wait for the member's answer.
+  const endangers = wrong?.passed === false && wrong.decidableAt === wrong.auditedAt;
   return (
-    <FoldedForm
-      title={t('step.recordMarkAudit.title')}
-      isOpen={applied.length > 0}
-      mutation="recordMarkAudit"
-      values={{ markId: mark.id }}
-      submit={t('qualityMark.audit.submit')}
-    >
-      <small>{t('qualityMark.audit.help')}</small>
-      <Input name="enterpriseId" options={holders} />
+    <>
+      <Input name="enterpriseId" options={wrong?.enterprise ? [wrong.enterprise, ...members] : members} />
       <Input
         name="subject"
-        value={applied.length > 0 ? 'APPLICATION' : 'LICENCE'}
+        value={wrong?.subject ?? (hasApplicants ? 'APPLICATION' : 'LICENCE')}
         label={t('qualityMark.audit.subject')}
         options={t.labels('qualityMark.audit.subjects', ['APPLICATION', 'LICENCE'])}
       />
       <Input
         name="passed"
+        value={wrong && String(wrong.passed)}
         label={t('qualityMark.audit.result')}
         options={{ true: t('qualityMark.audit.results.passed'), false: t('qualityMark.audit.results.failed') }}
       />
-      <Input name="findings" label={t('qualityMark.audit.findings')} />
-      <Input name="evidence" label={t('qualityMark.audit.report')} />
-      <Checkbox name="endangers">{t('qualityMark.audit.endangers')}</Checkbox>
+      <Input name="findings" label={t('qualityMark.audit.findings')} value={wrong?.findings} />
+      <EarlierPaper of={wrong?.evidence} label={t('qualityMark.audit.report')} />
+      <Checkbox name="endangers" checked={endangers}>
+        {t('qualityMark.audit.endangers')}
+      </Checkbox>
+    </>
+  );
+}
+
+/** Records whether a member's products meet the criteria. Another person then gives, renews or withdraws the mark. */
+export function Audit({ mark }: OfMark) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { hasApplicants, members } = findCandidates(visit, mark);
+  if (members.length === 0 || !maySend(mark, 'recordMarkAudit')) return null;
+  return (
+    <FoldedForm
+      title={t('step.recordMarkAudit.title')}
+      isOpen={hasApplicants}
+      mutation="recordMarkAudit"
+      values={{ markId: mark.id, corrects: '' }}
+      submit={t('qualityMark.audit.submit')}
+    >
+      <small>{t('qualityMark.audit.help')}</small>
+      <AuditFields mark={mark} />
+    </FoldedForm>
+  );
+}
+
+/** The checks that the viewer may see, the latest first. */
+export function Audits({ mark }: OfMark) {
+  const visit = useMemberVisit();
+  const { t, who } = visit;
+  const audits = mark.holders.flatMap(
+    ({ enterprise, audits }) => audits?.map((audit) => ({ ...audit, enterprise })) ?? [],
+  );
+  const mayCorrect = ({ isOpen, auditedBy }: RecordedAudit) =>
+    isOpen && isViewer(who, auditedBy) && maySend(mark, 'recordMarkAudit');
+  return (
+    <Table
+      id="audits"
+      title={t('qualityMark.audit.listTitle')}
+      rows={orderBy(audits, ['auditedAt'], ['desc'])}
+      pageSize={10}
+      empty={false}
+      columns={{
+        member: { ...nameColumn(visit), note: ({ findings }) => findings },
+        day: { label: t('programme.training.day'), day: 'auditedAt' },
+        result: {
+          label: t('qualityMark.audit.result'),
+          value: ({ passed }) => t(`qualityMark.audit.results.${passed ? 'passed' : 'failed'}`),
+          place: 'key',
+        },
+        mend: audits.some(mayCorrect) && {
+          label: t('mend.correct'),
+          cell: (audit) => mayCorrect(audit) && <CorrectAudit mark={mark} wrong={audit} />,
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+function CorrectAudit({ mark, wrong }: OfMark & { readonly wrong: RecordedAudit }) {
+  const { t } = useVisit();
+  return (
+    <FoldedForm
+      title={t('mend.correct')}
+      mutation="recordMarkAudit"
+      values={{ markId: mark.id, corrects: wrong.id }}
+      submit={t('mend.saveCorrection')}
+      look="plain"
+    >
+      <small>{t('qualityMark.audit.correctHelp')}</small>
+      <AuditFields mark={mark} wrong={wrong} />
     </FoldedForm>
   );
 }

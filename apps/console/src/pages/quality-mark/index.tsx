@@ -12,6 +12,7 @@ const document = graphql(`
       nodes {
         id
         title
+        calledOffAt
       }
     }
   }
@@ -22,7 +23,7 @@ export const marks = route({ '': markList, new: forCoordinators(createMark) }, m
 
 async function markList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
-  const all = (await visit.query(document)).qualityMarks?.nodes ?? [];
+  const all = (await visit.query(document)).qualityMarks?.nodes.filter(({ calledOffAt }) => !calledOffAt) ?? [];
   const create = isCoordinator(visit) && (
     <LinkButton href={linkTo('marks', 'new')} look="primary" icon="add">
       {t('qualityMark.create.title')}

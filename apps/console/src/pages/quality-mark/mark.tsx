@@ -1,5 +1,5 @@
 import { loadAll } from '../../api/all';
-import { Badge, EmptyState, LinkButton, MoreActions, Row, Table } from '../../components';
+import { Badge, EmptyState, LinkButton, Notice, Row, Table } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -7,7 +7,8 @@ import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { Apply } from './apply';
-import { Audit } from './audit';
+import { Audit, Audits } from './audit';
+import { CallOff, Criteria, WithdrawOnPaper } from './mending';
 import { markDocument, type Holder, type Mark } from './query';
 import { withHeader } from '../../parts/page-content';
 import { nameColumn } from '../../parts/members/member-column';
@@ -22,24 +23,23 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
   const found = { ...qualityMark, holders };
   const { requirements, evidence } = found.criteria.at(-1)!;
   // Coordinators can apply for any member that signed a paper.
-  const members = !firm && isCoordinator(visit) ? await membersByName(visit) : [];
-  const actions = (
-    <>
-      {evidence.path && (
-        <LinkButton href={evidence.path} icon="paper">
-          {t('qualityMark.create.paper')}
-        </LinkButton>
-      )}
-      <MoreActions of={found} />
-    </>
+  const members = !firm && isCoordinator(visit) && !found.calledOffAt ? await membersByName(visit) : [];
+  const actions = evidence.path && (
+    <LinkButton href={evidence.path} icon="paper">
+      {t('qualityMark.create.paper')}
+    </LinkButton>
   );
   return withHeader(
     { back: [linkTo('marks'), t('qualityMark.listTitle')], title: found.title, note: requirements, actions },
     <>
+      {found.calledOffAt && <Notice title={t('qualityMark.calledOff')} />}
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Audit mark={found} />
       <Apply mark={found} members={members} />
-      <Holders mark={found} />
+      <Holders mark={found} actsOnPaper={members.length > 0} />
+      <Audits mark={found} />
+      <Criteria mark={found} />
+      <CallOff mark={found} />
     </>,
   );
 }
@@ -53,7 +53,8 @@ function getLastDay({ licences }: Holder) {
 const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefined, GIVEN_UP: undefined } as const;
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
-function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
+function Holders({ mark, actsOnPaper }: { readonly mark: Mark; readonly actsOnPaper: boolean }) {
+  const { title, holders } = mark;
   const visit = useVisit();
   const { t } = visit;
   return (
@@ -89,6 +90,12 @@ function Holders({ mark: { title, holders } }: { readonly mark: Mark }) {
           ),
         },
         until: { label: t('common.validUntil'), value: getLastDay },
+        mend: actsOnPaper && {
+          label: t('mend.withdraw'),
+          cell: ({ application, enterprise }) =>
+            application && enterprise && <WithdrawOnPaper mark={mark} enterpriseId={enterprise.id} />,
+          place: 'end',
+        },
       }}
     />
   );

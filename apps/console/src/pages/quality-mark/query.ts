@@ -1,5 +1,6 @@
 import { graphql, type ResultField } from '../../api/graphql';
 import { proposalFields } from '../../parts/approvals/decisions';
+import { earlierPaperFields } from '../../parts/corrections/earlier-paper';
 
 /**
  * A quality mark with its holders and applicants, and what the viewer can do with it for the member `firm`. `standing`
@@ -12,11 +13,13 @@ export const markDocument = graphql(
       qualityMark(id: $id) {
         id
         title
+        calledOffAt
         criteria {
           version
           requirements
+          years
           evidence {
-            path
+            ...EarlierPaperFields
           }
         }
         holders(first: 100, after: $after) {
@@ -40,6 +43,17 @@ export const markDocument = graphql(
               endsAt
             }
             audits {
+              id
+              subject
+              passed
+              auditedAt
+              isOpen
+              auditedBy {
+                id
+              }
+              evidence {
+                ...EarlierPaperFields
+              }
               findings
               decision
               decidableAt
@@ -59,7 +73,7 @@ export const markDocument = graphql(
       }
     }
   `,
-  [proposalFields],
+  [earlierPaperFields, proposalFields],
 );
 
 type Found = ResultField<typeof markDocument, 'qualityMark'>;

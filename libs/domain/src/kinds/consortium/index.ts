@@ -10,4 +10,10 @@ export { leverageRefusal } from './rules/guarantees';
 export { afterAccounts, freeSurplus, redemptionValue } from './state/share-value';
 export { ballotsOn, isCounted, turnoutOf } from './rules/votes';
 export { compareWithRule } from './state/statutes';
-export { consortiumPhase, sharesWithValue, type Consortium, type ConsortiumState } from './state/consortium';
+export {
+  consortiumPhase,
+  sharesWithValue,
+  type Consortium,
+  type ConsortiumState,
+  type Guarantee,
+} from './state/consortium';

@@ -1,3 +1,4 @@
+import { money } from '@jointly/kernel';
 import { toTerms, type ProposalsOf } from '../../framework/proposals';
 import type { ConsortiumEvent } from './events';
 import type { Consortium } from './state/consortium';
@@ -21,6 +22,14 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
       leftOut: ['itemId'],
       effects: ({ meetingId, itemId }, { meetings }) => ({
         motion: meetings.get(meetingId)?.items.get(itemId)?.motion,
+      }),
+    },
+  },
+  changesOfPapers: {
+    CorrectGuaranteedDebt: {
+      effects: () => ({ guaranteeId: undefined }),
+      before: ({ guaranteeId }, { guarantees, currency }) => ({
+        debt: guarantees.get(guaranteeId as string)?.debt ?? money(0, currency),
       }),
     },
   },

@@ -9,6 +9,8 @@ export const consortiumRefusals = {
   NOT_FOUNDED: 'The consortium is not founded yet. Enough members have to sign its statutes first.',
   FOUNDED_ALREADY:
     'The consortium is founded, so only its members can change the statutes. Put the change on an agenda.',
+  FOUNDERS_BOUND:
+    'The consortium is founded, and its founders owe their shares. To end it, put its dissolution on an agenda.',
   NOT_REGISTERED: [
     'The consortium is not registered yet, and until then the founders’ money is theirs. Register it first.',
     'ASK_SOMEBODY',
@@ -40,7 +42,7 @@ export const consortiumRefusals = {
     'WAIT',
   ],
   SIGNED_ALREADY: [
-    'The enterprise has signed for shares already. It has to withdraw that first.',
+    'The enterprise has signed for shares already. Correct or withdraw that signature.',
     'enterpriseId',
     'REFRESH',
   ],

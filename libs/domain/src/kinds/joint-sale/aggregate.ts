@@ -5,7 +5,8 @@ import * as commands from './commands';
 import { saleApproval } from './commands/sale-command';
 import { passSaleDeadline, saleDeadlines } from './deadlines';
 import type { JointSaleEvent } from './events';
-import { evolveJointSale, type JointSaleState, type Sale } from './state';
+import { evolveJointSale } from './evolve';
+import type { JointSaleState, Sale } from './state';
 
 /** Members sell one item together, to one buyer. */
 export const jointSale: Aggregate<JointSaleState, JointSaleEvent> = {
@@ -33,6 +34,8 @@ export const jointSale: Aggregate<JointSaleState, JointSaleEvent> = {
       commands.PromiseToSell,
       commands.RecordSaleDelivery,
       commands.ExcuseSalePromise,
+      commands.CorrectSalePromise,
+      commands.AnswerSaleDate,
     ]),
   ],
   deadlines: saleDeadlines,

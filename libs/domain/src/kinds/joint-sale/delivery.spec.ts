@@ -44,7 +44,7 @@ describe('A member’s delivery to a joint sale', () => {
     const corrects = story.delivers(1, 400);
     const again = story.delivers(1, 40, { corrects });
     expect([story.sale.deliveries.size, story.owes(first)]).toEqual([1, -52_00]);
-    expect(story.weighs(2, 40, { corrects: again }).refusal?.code).toBe('NOT_FOUND');
+    expect(story.weighs(2, 0, { corrects: again }).refusal?.code).toBe('NOT_FOUND');
     story.delivers(1, 0, { corrects: again });
     expect([story.sale.deliveries.size, story.owes(first)]).toEqual([0, 0]);
   });
@@ -103,7 +103,6 @@ describe('A lot that is sent to the buyer', () => {
     const sends = (deliveryId: string, more = {}) =>
       story.tries(SendSaleLot, { reference: 'B', deliveries: [{ deliveryId }], ...more }, inspector).refusal;
     expect(sends(deliveries[0])).toMatchObject({ code: 'IN_A_LOT', field: 'deliveries.0' });
-    expect(story.weighs(1, 90, { corrects: deliveries[0] }).refusal?.code).toBe('IN_A_LOT');
     expect(sends(deliveries[1], { lotId })).toBeUndefined();
     expect(sends(deliveries[0])).toBeUndefined();
     expect(sends('delivery_nowhere')?.code).toBe('NOT_FOUND');

@@ -1,3 +1,4 @@
+import { uniq } from 'es-toolkit';
 import {
   gatePrice,
   money,
@@ -13,7 +14,7 @@ import { requireExisting } from '../../framework/existing';
 import { withoutFacts, type FactTable, type FactWithoutAction } from '../../framework/fact-table';
 import type { JointSaleEvent, PriceList, SaleData } from './events';
 import { isComplete } from './phase';
-import { findBindingPromises, participants, noPrices, totalOf, worthOf } from './rules';
+import { findBindingPromises, isReleased, participants, noPrices, totalOf, worthOf } from './rules';
 import { expectedCosts } from './sharing';
 import { latestShares, type JointSaleState, type Sale } from './state';
 
@@ -24,7 +25,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   JointSaleOpened: (_before, { data }) => [
     saleFact(data, { fact: 'baselineLocked', baseline: data.saleId, basis: gatePrice, class: 'HARD' }),
   ],
-  SalePromised: (before, event) => {
+  SalePromised: (before, event, sale) => {
     const { enterpriseId: enterprise, promised } = event.data;
     const { item, promises } = requireExisting(before);
     return [
@@ -32,6 +33,9 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
         ? []
         : [saleFact(event.data, { fact: 'responded', enterprise, response: 'JOINED' })]),
       saleFact(event.data, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }),
+      // Under a contract, a promise changes only by a correction.
+      ...commitmentsOf(uniq([enterprise, ...sale.promises.keys()]), event, sale),
+      ...(sale.contract && promised.length === 0 ? withdrawnGains(sale, enterprise) : []),
     ];
   },
   SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
@@ -53,7 +57,10 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleHandOverEnded: (_before, event, sale) =>
     [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
   SalePromiseExcused: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
-  SaleCostRecorded: (_before, _event, sale) => gainsAfterCosts(sale),
+  SaleDateMoved: (_before, event, sale) => [...participants(sale)].flatMap((id) => deliveryObligation(sale, id, event)),
+  SaleDateAnswered: (_before, event, sale) => deliveryObligation(sale, event.data.enterpriseId, event),
+  SaleCostRecorded: (_before, _event, sale) => expectedGains(sale),
+  GatePricesNoted: (_before, { data }, sale) => (data.corrects ? expectedGains(sale) : []),
   SaleProceedsShared: (before, { data }) => {
     const parties = new Set([...requireExisting(before).deliveries.values()].map(({ enterpriseId }) => enterpriseId));
     // A `tie` says that these parties acted together.
@@ -70,8 +77,8 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     'TextEdited',
     'PoolProgressTold',
     'SaleOfferRecorded',
-    'GatePricesNoted',
     'SaleLotSent',
+    'SaleWaybillCorrected',
     'SaleLotJudged',
   ),
 };
@@ -143,8 +150,11 @@ function estimatedGains(_before: JointSaleState, _event: RecordedEvent, sale: Sa
   return gainFacts(sale, sale.proposed ?? pricesInForce(sale), 'ESTIMATED');
 }
 
-/** A cost lowers what is expected of the proposed contract, and of the one that is approved. */
-const gainsAfterCosts = (sale: Sale): NewFact[] => [
+const withdrawnGains = (sale: Sale, enterprise: EnterpriseId): NewFact[] =>
+  (['ESTIMATED', 'CONTRACTED'] as const).map((stage) => gainFact(promisedGain(sale, enterprise, noPrices), stage));
+
+/** What is expected of the proposed contract, and of the one that is approved. Costs and corrected gate prices change it. */
+const expectedGains = (sale: Sale): NewFact[] => [
   ...(sale.proposed ? gainFacts(sale, sale.proposed, 'ESTIMATED') : []),
   ...(sale.contract ? gainFacts(sale, pricesInForce(sale), 'CONTRACTED') : []),
 ];
@@ -153,8 +163,12 @@ const pricesInForce = ({ status, contract }: Sale): PriceList =>
   status === 'CANCELLED' ? noPrices : (contract ?? noPrices);
 
 function commitmentFacts(_before: JointSaleState, event: RecordedEvent, sale: Sale): NewFact[] {
+  return commitmentsOf([...sale.promises.keys()], event, sale);
+}
+
+function commitmentsOf(members: readonly EnterpriseId[], event: RecordedEvent, sale: Sale): NewFact[] {
   if (!sale.contract) return [];
-  const commitments = [...sale.promises.keys()].flatMap((enterprise) => {
+  const commitments = members.flatMap((enterprise) => {
     const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
     const commitment = { fact: 'committed' as const, enterprise, quantity, value, binding: quantity.value !== '0' };
     return [saleFact(sale, commitment), ...deliveryObligation(sale, enterprise, event)];
@@ -172,14 +186,14 @@ function deliveryObligation(
   enterprise: EnterpriseId,
   { association: counterparty }: RecordedEvent,
 ): NewFact[] {
-  const { saleId, deliveries, contract, ended, excused, item } = sale;
+  const { saleId, deliveries, contract, ended, item } = sale;
   const { quantity, due: value } = promisedGain(sale, enterprise, pricesInForce(sale));
   const { deliveryDueAt: dueAt } = contract!;
   const obligation = `${saleId}_${enterprise}`;
   const owing = { counterparty, dueAt, graceDays: 0, value };
   const due = saleFact(sale, { fact: 'obligationDue', obligation, of: 'QUANTITY', enterprise, ...owing });
   const inTime = [...deliveries.values()].filter((one) => one.enterpriseId === enterprise && one.weighedAt <= dueAt);
-  const isNeutral = excused.has(enterprise) || (quantity.value === '0' && inTime.length === 0);
+  const isNeutral = isReleased(sale, enterprise) || (quantity.value === '0' && inTime.length === 0);
   if (!ended && !isNeutral) return [due];
   const outcome = isNeutral ? neutral : quantityOutcome(quantityOf(totalOf(inTime), item.unit), quantity);
   // The outcome is about the whole obligation, so its share is 1.

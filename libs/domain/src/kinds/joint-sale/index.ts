@@ -5,4 +5,4 @@ export { salePhase, salePhases, type JointSalePhase } from './phase';
 export { poolValue, totalOf } from './rules';
 export { listShares } from './sharing';
 export { listSaleSteps } from './steps';
-export { creditedTo, type JointSaleState, type Sale } from './state';
+export { creditedTo, dateStandings, type JointSaleState, type Sale } from './state';

@@ -1,4 +1,4 @@
-import { sumMoney, subtractMoney } from '@jointly/kernel';
+import { sumMoney, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { advanceFor } from './commands/delivery';
 import type { JointSaleEvent } from './events';
 import { latestShares, type Sale } from './state';
@@ -51,10 +51,14 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     RecordSaleDelivery: {
       effects: (delivery, sale) => ({ advance: advanceFor(sale, delivery as never) }),
       before: ({ corrects }, { deliveries }) => {
-        const { grade, quantity, advance } = deliveries.get(corrects as string) ?? {};
-        return { grade, quantity, advance };
+        const { enterpriseId, grade, quantity, advance } = deliveries.get(corrects as string) ?? {};
+        return { enterpriseId, grade, quantity, advance };
       },
     },
+    CorrectSalePromise: {
+      before: ({ enterpriseId }, { promises }) => ({ promised: promises.get(enterpriseId as EnterpriseId) }),
+    },
+    MoveSaleDate: { before: (_, { contract }) => ({ deliveryDueAt: contract?.deliveryDueAt }) },
   },
   approved: {
     SaleContracted: 'contractId',

@@ -9,7 +9,7 @@ export const saleRefusals = {
   WRONG_GRADES: ['The grades are not complete. List each of these once: {grades}.', 'prices'],
   SALE_FULL: ['A sale can have {most} members at most. Open another one for the others.', 'enterpriseId'],
   PROMISES_CLOSED: [
-    'Promises can’t change any more, because a buyer’s contract is approved or waits for a decision. Goods beyond the promise can still be handed over.',
+    'Promises can’t change any more, because a buyer’s contract is approved or waits for a decision. Goods beyond the promise can still be handed over, and a coordinator can correct a wrong promise.',
     'WAIT',
   ],
   NOTHING_PROMISED: ['No member has promised anything at this buyer’s prices yet. Wait for promises.', 'WAIT'],
@@ -28,6 +28,16 @@ export const saleRefusals = {
   ],
   IN_A_LOT: ['A delivery is in another lot already. Remove it from that lot first.', 'deliveries', 'REFRESH'],
   LOT_JUDGED: ['The buyer’s result for this lot is recorded already. Withdraw the result first.', 'lotId', 'REFRESH'],
+  BELOW_ACCEPTED: [
+    'The buyer accepted {accepted} of the lot with this delivery, and the lot would have less. Correct the lot’s result first.',
+    'quantity',
+  ],
+  OFFICER_NEEDED: [
+    'This takes a delivery away from another member, so somebody with a role in the association has to approve it.',
+    'ASK_SOMEBODY',
+  ],
+  DATE_NOT_MOVED:
+    'The last day for deliveries has not moved since this member answered, so there is nothing to answer.',
   ABOVE_WORTH: ['The deduction exceeds the price of the lot. Enter a smaller amount.', 'deduction'],
   NOTHING_TO_SHARE: [
     'There is nothing to share: members have received everything that the buyer has paid. Wait for the next payment.',

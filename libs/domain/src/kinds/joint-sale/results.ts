@@ -20,6 +20,7 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   },
 
   MemberProceedsShared: (_before, { data, occurredAt }, sale) => [compareShare(sale, data, occurredAt)],
+  SaleDateMoved: changedGains,
   SaleLotSent: changedGains,
   SaleLotJudged: changedGains,
   SaleSettlementRecorded: changedGains,

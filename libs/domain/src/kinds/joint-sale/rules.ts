@@ -37,6 +37,11 @@ export const hasRoomForMember: SaleRule<ByEnterprise> = (sale, { data }) => {
     : refusal('SALE_FULL', { most: mostMembers });
 };
 
+export const noContractWaits: SaleRule = ({ proposed }) => (proposed ? refusal('CONTRACT_PENDING') : undefined);
+
+export const isNotShared: SaleRule = ({ shared }) =>
+  shared?.isFinal ? refusal('ALREADY_DECIDED', { status: 'shared out', field: 'enterpriseId' }) : undefined;
+
 export const isContracted: SaleRule = ({ contract }) => (contract ? undefined : refusal('NOT_CONTRACTED'));
 
 /** The refusal if a list names an unknown grade or one twice, or if `all` are required and one is missing. */
@@ -106,12 +111,17 @@ export const findBindingPromises = (
     priceOf(prices, grade)?.gte(leastPrice?.amount ?? 0),
   );
 
-/** The members that have delivered less than the contract binds them to, and are not excused. */
+/** Whether a shortfall has no consequence: it is excused, or the member has not accepted a moved deadline. */
+export const isReleased = ({ excused, dateStandings }: Sale, id: EnterpriseId): boolean =>
+  excused.has(id) || dateStandings?.get(id) === 'WITHDRAWN' || dateStandings?.get(id) === 'MUST_AGREE';
+
+/** The members that have delivered less than the contract binds them to, and have neither an excuse nor withdrawn. */
 export const findShortMembers = (sale: Sale): EnterpriseId[] => {
   const delivered = sale.deliveries.groupBy(({ enterpriseId }) => enterpriseId);
   return [...sale.promises.keys()].filter(
     (id) =>
       !sale.excused.has(id) &&
+      sale.dateStandings?.get(id) !== 'WITHDRAWN' &&
       totalOf([...(delivered.get(id)?.values() ?? [])]).lt(totalOf(findBindingPromises(sale, sale.contract!, id))),
   );
 };

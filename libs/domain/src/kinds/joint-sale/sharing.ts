@@ -13,7 +13,7 @@ import {
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { PriceList } from './events';
 import { isComplete, isOpen } from './phase';
-import { findBindingPromises, gatePricesAt, participants, noPrices, totalOf, worthOf } from './rules';
+import { findBindingPromises, gatePricesAt, isReleased, participants, noPrices, totalOf, worthOf } from './rules';
 import { creditedTo, type Cost, type Delivery, type Sale } from './state';
 
 /** An amount or a quantity for each member. */
@@ -82,10 +82,9 @@ export const expectedCosts = (sale: Sale, prices: PriceList): Parts =>
  * without an excuse.
  */
 function shareCosts(sale: Sale, handedOver: Parts): Parts {
-  const { contract, excused } = sale;
-  const promised = promisedAt(sale, contract ?? noPrices);
+  const promised = promisedAt(sale, sale.contract ?? noPrices);
   const missing = promised
-    .filter(([id]) => !excused.has(id))
+    .filter(([id]) => !isReleased(sale, id))
     .map(([id, quantity]): Part => [id, quantity.minus(handedOver.get(id) ?? 0)]);
   return sumByMember([
     ...shareByMeasure(sale, totalCost(sale, 'ALL'), 'costs', handedOver, sumByMember(promised)),

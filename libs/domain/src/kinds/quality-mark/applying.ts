@@ -6,7 +6,7 @@ import { requiresMembership, requiresRole, type AssociationLookups, type MemberL
 import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { evidenceSchema } from '../../parts/evidence';
 import { withAssociation } from '../../framework/lookups';
-import { nameSchema, objectSchema } from '../../framework/schemas';
+import { nameSchema, objectSchema, reasonSchema } from '../../framework/schemas';
 import { qualityMarkStream } from '../../framework/streams';
 import { criteriaFields, licenceFields, type QualityMarkEvent } from './events';
 import { refusal } from './refusals';
@@ -46,8 +46,7 @@ export const {
   idDescription: 'The quality mark.',
   stream: qualityMarkStream,
   notFound: noSuch('quality mark', 'markId'),
-  // A mark has no end, so no command is refused because of it.
-  isUnderway: () => undefined,
+  isUnderway: ({ status }) => (status === 'CALLED_OFF' ? refusal('MARK_CALLED_OFF') : undefined),
 });
 
 export type MarkRule<Data = unknown, Lookups = unknown> = ActionRule<QualityMark, Data, Lookups>;
@@ -61,6 +60,21 @@ export const ChangeMarkCriteria = markCommand({
   // `years` has the duration of a licence for each version of the criteria, so its length is the latest version.
   decide: ({ data }, { years }) =>
     accept({ type: 'MarkCriteriaChanged', data: { ...data, version: years.length + 1 } }),
+});
+
+export const CallOffQualityMark = markCommand({
+  type: 'CallOffQualityMark',
+  description:
+    'A coordinator calls off a mark for which nobody has had a licence. One person is enough: it binds nobody yet.',
+  fields: { reason: described(reasonSchema, 'Why it is called off.') },
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [
+    ({ holders }) => (holders.some(({ licences }) => licences.length > 0) ? refusal('MARK_LICENSED') : undefined),
+  ],
+  decide: ({ data }, { holders }) => {
+    const applicantIds = [...holders.filter(({ application }) => application).keys()].sort();
+    return accept({ type: 'QualityMarkCalledOff', data: { ...data, applicantIds } });
+  },
 });
 
 const isByLatestCriteria: MarkRule<{ readonly products: readonly string[]; readonly criteriaVersion: number }> = (

@@ -1,5 +1,6 @@
 // Audits decide about licences. The auditor's finding leads to a decision that another person takes.
 import { Type } from '@sinclair/typebox';
+import { pick } from 'es-toolkit';
 import {
   accept,
   days,
@@ -21,9 +22,9 @@ import { enterpriseIdSchema, idSchema, reasonSchema } from '../../framework/sche
 import { notInOwnMatter } from '../../parts/another-person';
 import { evidenceSchema } from '../../parts/evidence';
 import { memberMarkCommand, markCommand, markApproval, type MarkRule } from './applying';
-import { auditFields, type MarkDecision, type MarkSubject } from './events';
+import { auditFields, type MarkDecision, type MarkSubject, type QualityMarkEvent } from './events';
 import { refusal } from './refusals';
-import { holderIn, licenceAt, type MarkLicence, type QualityMark } from './state';
+import { holderIn, licenceAt, withoutOpenAudit, type MarkLicence, type QualityMark } from './state';
 
 /** The time in which a member can answer before its licence is suspended or revoked. */
 const timeToAnswer = days(14);
@@ -32,7 +33,18 @@ interface Audit {
   readonly enterpriseId: EnterpriseId;
   readonly subject: MarkSubject;
   readonly passed: boolean;
+  readonly corrects?: string;
 }
+
+/** The member whose open audit this is, with that audit. */
+function findOpenAudit({ holders }: QualityMark, auditId: string | undefined) {
+  const [enterpriseId, holder] =
+    holders.findEntry(({ openAudit }) => auditId !== undefined && openAudit?.auditId === auditId) ?? [];
+  return enterpriseId && holder?.openAudit && { enterpriseId, ...holder.openAudit };
+}
+
+const correctsOwnAudit: MarkRule<Audit> = (mark, { actor, data: { corrects } }) =>
+  corrects === undefined || findOpenAudit(mark, corrects)?.auditedBy === actor ? undefined : refusal('AUDIT_SETTLED');
 
 /** What follows from an audit of a licence, by the standing that the licence has. */
 type Consequences = Partial<Record<MarkLicence['standing'], MarkDecision>>;
@@ -48,8 +60,10 @@ function findConsequence(mark: QualityMark, audit: Audit, now: Instant): MarkDec
 }
 
 const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
-  if (data.subject === 'APPLICATION')
-    return holderIn(mark, data.enterpriseId).application ? undefined : refusal('NOT_APPLIED_FOR');
+  const holder = holderIn(mark, data.enterpriseId);
+  const isCorrected = data.corrects !== undefined && holder.openAudit?.auditId === data.corrects;
+  const { application } = isCorrected ? withoutOpenAudit(holder) : holder;
+  if (data.subject === 'APPLICATION') return application ? undefined : refusal('NOT_APPLIED_FOR');
   const standing = licenceStanding(mark, data, now);
   return standing && standing !== 'GIVEN_UP' && standing !== 'EXPIRED' ? undefined : refusal('NOT_LICENSED');
 };
@@ -75,15 +89,24 @@ export const RecordMarkAudit = markCommand({
     endangers: optional(Type.Boolean(), 'Whether the products are dangerous. A decision can then be taken at once.'),
     findings: described(reasonSchema, 'The findings. Stored encrypted.'),
     evidence: described(evidenceSchema, 'The report.'),
+    corrects: optional(
+      idSchema,
+      'The auditor’s own wrong audit that this one replaces, before anybody has decided on it.',
+    ),
   },
   lookups: withEnterprise,
   allowed: [requiresRole('INSPECTOR', 'VERIFIER')],
-  rules: [notInOwnMatter, canBeAudited, isByAnotherAuditor],
-  decide: ({ id, now, data: { endangers, ...audit } }, mark) => {
+  rules: [notInOwnMatter, correctsOwnAudit, canBeAudited, isByAnotherAuditor],
+  decide: ({ id, now, data: { endangers, corrects, ...audit } }, mark) => {
     const decision = findConsequence(mark, audit, now);
     const decidableAt = audit.passed || endangers ? now : later(now, timeToAnswer);
     const consequence = decision && { decision, decidableAt };
-    return accept({ type: 'MarkAudited', data: { ...audit, auditId: newId('audit', id), ...consequence } });
+    const wrong = findOpenAudit(mark, corrects);
+    const voided = wrong ? [{ markId: mark.markId, ...pick(wrong, ['enterpriseId', 'subject', 'auditId']) }] : [];
+    return accept<QualityMarkEvent>(...voided.map((data) => ({ type: 'MarkAuditVoided' as const, data })), {
+      type: 'MarkAudited',
+      data: { ...audit, auditId: newId('audit', id), ...consequence },
+    });
   },
 });
 

@@ -41,6 +41,12 @@ export const MarkCriteriaChanged = defineEvent(
   },
 );
 
+export const QualityMarkCalledOff = defineEvent(
+  'QualityMarkCalledOff',
+  'A coordinator called off a quality mark for which nobody had a licence yet. All applications ended.',
+  { ...ofMark, reason: personal(reasonSchema, 'markId'), applicantIds: Type.Array(enterpriseIdSchema) },
+);
+
 /** The products that a member applies for and is licensed for. */
 export const licenceFields = {
   products: described(listSchema(nameSchema, 20), 'Its products that carry the mark.'),
@@ -100,6 +106,12 @@ export const MarkAudited = defineEvent(
     /** Until then the member can answer. */
     decidableAt: optional(instantSchema),
   },
+);
+
+export const MarkAuditVoided = defineEvent(
+  'MarkAuditVoided',
+  'An auditor took back a wrong audit before anybody had decided on it. An application that it ended is open again.',
+  { ...ofHolder, subject: markSubject, auditId: idSchema },
 );
 
 export const MarkNoticeAnswered = defineEvent(

@@ -5,7 +5,7 @@ import * as auditing from './auditing';
 import type { QualityMarkEvent } from './events';
 import { evolveQualityMark, type QualityMarkState } from './state';
 
-export { ApplyForMark, ChangeMarkCriteria, newMarkId, SetUpQualityMark } from './applying';
+export { ApplyForMark, CallOffQualityMark, ChangeMarkCriteria, newMarkId, SetUpQualityMark } from './applying';
 export * from './auditing';
 export * from './events';
 export * from './state';

@@ -38,6 +38,9 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
   lapsed: {
     // A new audit replaces the earlier one. If it has no consequence, nothing is left to decide.
     MarkAudited: (audit) => (audit.decision ? undefined : markDecisionId(audit)),
+    MarkAuditVoided: markDecisionId,
+    QualityMarkCalledOff: ({ markId, applicantIds }) =>
+      applicantIds.map((enterpriseId) => markDecisionId({ markId, enterpriseId, subject: 'APPLICATION' })),
     MarkAppliedFor: (application) => markDecisionId({ ...application, subject: 'APPLICATION' }),
     MarkApplicationLapsed: (application) => markDecisionId({ ...application, subject: 'APPLICATION' }),
     MarkGivenUp: (licence) => markDecisionId({ ...licence, subject: 'LICENCE' }),

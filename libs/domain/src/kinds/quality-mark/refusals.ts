@@ -11,6 +11,12 @@ export const markRefusals = {
   ],
   NOT_APPLIED_FOR: ['This member has no open application. Check its licence, or wait for an application.', 'subject'],
   NOT_LICENSED: ['This member has no valid licence. It can apply for one.', 'subject'],
+  MARK_CALLED_OFF: 'This quality mark was called off, so nothing more can be done with it.',
+  MARK_LICENSED: 'A member has or had a licence for this mark, so the mark stays. Its requirements can be changed.',
+  AUDIT_SETTLED: [
+    'Only its auditor can correct an audit, and only until something else has happened to the application or licence. Record a new audit.',
+    'corrects',
+  ],
   NO_NOTICE: 'No finding waits for an answer here.',
   NOTICE_RUNS: ['The member can answer until {until}. Decide after that, or as soon as it has answered.', 'WAIT'],
 } as const satisfies RefusalTable;

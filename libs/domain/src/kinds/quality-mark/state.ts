@@ -46,11 +46,22 @@ interface Pending {
   readonly decidableAt: Instant;
 }
 
+/** An audit that its auditor can still correct. */
+interface OpenAudit {
+  readonly auditId: string;
+  readonly subject: MarkSubject;
+  readonly auditedBy: PersonId;
+  /** The application at the time of the audit. A failed audit ends it. */
+  readonly application: Application | undefined;
+}
+
 export interface MarkHolder {
   /** The code with which anybody can check the licence. */
   readonly code?: string;
   readonly application?: Application | undefined;
   readonly pending: Map<MarkSubject, Pending>;
+  /** Its latest audit, until a decision, a new application or the end of the licence follows. */
+  readonly openAudit?: OpenAudit | undefined;
   /** Every change of its licence, the latest last. */
   readonly licences: readonly MarkLicence[];
   /** The auditor on whose audit the latest licence is based. */
@@ -58,7 +69,7 @@ export interface MarkHolder {
 }
 
 export interface QualityMark {
-  readonly status: 'IN_USE';
+  readonly status: 'IN_USE' | 'CALLED_OFF';
   readonly markId: string;
   readonly title: string;
   /** The duration of a licence in years, for each version of the criteria. */
@@ -102,8 +113,17 @@ const onHolder =
 const withoutPending = (holder: MarkHolder, subject: MarkSubject): MarkHolder => ({
   ...holder,
   pending: holder.pending.delete(subject),
+  openAudit: holder.openAudit?.subject === subject ? undefined : holder.openAudit,
   application: subject === 'APPLICATION' ? undefined : holder.application,
 });
+
+/** The holder as if its open audit had not been recorded. */
+export function withoutOpenAudit(holder: MarkHolder): MarkHolder {
+  const { openAudit } = holder;
+  if (!openAudit) return holder;
+  const application = openAudit.subject === 'APPLICATION' ? openAudit.application : holder.application;
+  return { ...withoutPending(holder, openAudit.subject), application };
+}
 
 const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   QualityMarkSetUp: {
@@ -119,6 +139,11 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   TitleCorrected: withCorrectedTitle,
   TextEdited: unchanged,
   MarkCriteriaChanged: (mark, { data }) => ({ ...mark, years: [...mark.years, data.years] }),
+  QualityMarkCalledOff: (mark) => ({
+    ...mark,
+    status: 'CALLED_OFF',
+    holders: mark.holders.map((holder) => withoutPending(holder, 'APPLICATION')),
+  }),
   MarkAppliedFor: onHolder((holder, { data: { products, criteriaVersion } }) => {
     // Without products, the member withdraws its application.
     const application = products.length > 0 ? { products, criteriaVersion } : undefined;
@@ -131,11 +156,13 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   MarkApplicationLapsed: onHolder((holder) => withoutPending(holder, 'APPLICATION')),
   MarkAudited: onHolder((holder, { data, metadata: { actor: auditedBy } }) => {
     const { subject, auditId, decision, decidableAt } = data;
+    const openAudit = { auditId, subject, auditedBy, application: holder.application };
     // The products failed the check for a licence, or an existing licence stays as it is.
-    if (!decision) return withoutPending(holder, subject);
+    if (!decision) return { ...withoutPending(holder, subject), openAudit };
     const pending = { auditId, auditedBy, decision, decidableAt: decidableAt! };
-    return { ...holder, pending: holder.pending.set(subject, pending) };
+    return { ...holder, openAudit, pending: holder.pending.set(subject, pending) };
   }),
+  MarkAuditVoided: onHolder(withoutOpenAudit),
   MarkNoticeAnswered: onHolder((holder, { occurredAt: decidableAt }) => ({
     ...holder,
     pending: holder.pending.update('LICENCE', (one) => ({ ...one!, decidableAt })),
@@ -147,7 +174,9 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     return { ...withoutPending(holder, subject), code, auditedBy, licences: [...holder.licences, licence] };
   }),
   MarkDecisionTurnedDown: onHolder((holder, { data: { subject, isWithdrawn } }) =>
-    isWithdrawn ? { ...holder, pending: holder.pending.delete(subject) } : withoutPending(holder, subject),
+    isWithdrawn
+      ? { ...holder, openAudit: undefined, pending: holder.pending.delete(subject) }
+      : withoutPending(holder, subject),
   ),
 });
 

@@ -1,12 +1,13 @@
 // Records who sits in the bodies of a cluster, and what they decided.
-import { newIdOf, described, recordAs, recordWithId } from '@jointly/kernel';
+import { accept, newIdOf, described, recordAs } from '@jointly/kernel';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../parts/baseline';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { minutesFields, seatFields } from './events';
-import { clusterCommand, isRecorded } from '../commands';
+import { clusterCommand, correctionReason, correctsField, correctsRecorded, isRecorded } from '../commands';
 import { plannersOnly } from '../plan/commands';
 import { refusal } from '../refusals';
+import type { ClusterEvent } from '../state';
 
 export const SeatClusterBody = clusterCommand({
   type: 'SeatClusterBody',
@@ -24,14 +25,21 @@ export const RecordClusterMinutes = clusterCommand({
   type: 'RecordClusterMinutes',
   description:
     'The minutes of a commission or a steering committee are recorded. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
-  fields: { ...minutesFields, evidence: described(evidenceSchema, 'The signed minutes.') },
+  fields: { ...minutesFields, evidence: described(evidenceSchema, 'The signed minutes.'), ...correctsField },
   allowed: plannersOnly,
   rules: [
     isPast('heldAt'),
+    correctsRecorded('minutes'),
     (_cluster, { data: { present = 0, invited = present } }) =>
       present > invited ? refusal('PART_ABOVE_WHOLE', { field: 'present' }) : undefined,
   ],
-  decide: recordWithId('ClusterMinutesRecorded', 'minutesId', newMinutesId),
+  decide: ({ id, data: { corrects, ...data } }) => {
+    const voided = corrects ? [{ clusterId: data.clusterId, minutesId: corrects, reason: correctionReason }] : [];
+    return accept<ClusterEvent>(...voided.map((wrong) => ({ type: 'ClusterMinutesVoided' as const, data: wrong })), {
+      type: 'ClusterMinutesRecorded',
+      data: { minutesId: newMinutesId(id), ...data },
+    });
+  },
 });
 
 export const VoidClusterMinutes = clusterCommand({

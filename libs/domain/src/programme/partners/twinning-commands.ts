@@ -1,11 +1,12 @@
 // Records a cluster's partner clusters, and what came of the partnerships.
-import { described, newIdOf, optional, recordAs, recordWithId } from '@jointly/kernel';
+import { accept, described, newIdOf, optional, recordAs, recordWithId } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { isPast } from '../../parts/baseline';
 import { evidenceSchema } from '../../parts/evidence';
-import { clusterCommand } from '../commands';
+import { clusterCommand, correctionReason, correctsField, correctsRecorded } from '../commands';
 import { plannersOnly } from '../plan/commands';
+import type { ClusterEvent } from '../state';
 import { twinFields, twinningResultFields } from './twinning-events';
 
 export const newTwinId = newIdOf('twin');
@@ -24,14 +25,25 @@ export const RecordTwinningResult = clusterCommand({
   type: 'RecordTwinningResult',
   description:
     'A visit, a partnership, a club or a joint venture with a partner cluster is recorded. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
-  fields: { ...twinningResultFields, evidence: optional(evidenceSchema, 'A report or an agreement. Absent for none.') },
+  fields: {
+    ...twinningResultFields,
+    evidence: optional(evidenceSchema, 'A report or an agreement. Absent for none.'),
+    ...correctsField,
+  },
   allowed: plannersOnly,
   rules: [
     ({ records }, { data: { twinId } }) =>
       twinId.startsWith('twin_') && records.has(twinId) ? undefined : noSuch('partner cluster', 'twinId'),
     isPast('happenedAt'),
+    correctsRecorded('twinResult'),
   ],
-  decide: recordWithId('TwinningResultRecorded', 'resultId', newTwinningResultId),
+  decide: ({ id, data: { corrects, ...data } }) => {
+    const voided = corrects ? [{ clusterId: data.clusterId, twinningId: corrects, reason: correctionReason }] : [];
+    return accept<ClusterEvent>(...voided.map((wrong) => ({ type: 'TwinningRecordRemoved' as const, data: wrong })), {
+      type: 'TwinningResultRecorded',
+      data: { resultId: newTwinningResultId(id), ...data },
+    });
+  },
 });
 
 export const RemoveTwinningRecord = clusterCommand({

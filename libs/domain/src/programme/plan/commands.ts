@@ -1,22 +1,13 @@
 // Records where a cluster stands, what it plans, and figures that the log can’t know.
-import {
-  accept,
-  newIdOf,
-  optional,
-  described,
-  recordAs,
-  recordWithId,
-  type PersonId,
-  type Policy,
-} from '@jointly/kernel';
+import { accept, newIdOf, optional, described, recordAs, type PersonId, type Policy } from '@jointly/kernel';
 import { requiresRole, type AssociationLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
 import { isPast } from '../../parts/baseline';
 import { idSchema, instantSchema, reasonSchema } from '../../framework/schemas';
-import { clusterCommand, isRecorded } from '../commands';
+import { clusterCommand, correctionReason, correctsField, correctsRecorded, isRecorded } from '../commands';
 import { naming, type PeopleLookups } from '../people';
 import { figureFields, planFields } from './events';
-import type { Cluster } from '../state';
+import type { Cluster, ClusterEvent } from '../state';
 import { studyFields } from './study';
 
 export const plannerRoles = ['COORDINATOR', 'CDA', 'COMMISSION'] as const;
@@ -54,10 +45,14 @@ export const AdoptClusterPlan = clusterCommand({
 /** The id of the figure that this command reports. */
 export const newFigureId = newIdOf('figure');
 
-/** The person whom the plan names for a target needs no role to report it. */
-const isReporterOrPlanner: Policy<{ readonly name: string }, unknown, AssociationLookups> = (command, state, known) => {
+/** The person whom the plan names for a target needs no role to report it. Only planners replace a figure. */
+const isReporterOrPlanner: Policy<
+  { readonly name: string; readonly corrects?: string },
+  unknown,
+  AssociationLookups
+> = (command, state, known) => {
   const actorsTargets = (state as Partial<Cluster>).reporters?.filter(({ reporterId }) => reporterId === command.actor);
-  return actorsTargets?.some(({ name }) => name === command.data.name)
+  return !command.data.corrects && actorsTargets?.some(({ name }) => name === command.data.name)
     ? undefined
     : requiresPlanner(command, state, known);
 };
@@ -70,10 +65,17 @@ export const ReportClusterFigure = clusterCommand({
     ...figureFields,
     method: described(reasonSchema, 'How it was found, such as a survey of all workshops.'),
     evidence: described(evidenceSchema, 'The source.'),
+    ...correctsField,
   },
   allowed: [isReporterOrPlanner],
-  rules: [isPast('countedAt')],
-  decide: recordWithId('ClusterFigureReported', 'figureId', newFigureId),
+  rules: [isPast('countedAt'), correctsRecorded('figure')],
+  decide: ({ id, data: { corrects, ...data } }) => {
+    const voided = corrects ? [{ clusterId: data.clusterId, figureId: corrects, reason: correctionReason }] : [];
+    return accept<ClusterEvent>(...voided.map((wrong) => ({ type: 'ClusterFigureVoided' as const, data: wrong })), {
+      type: 'ClusterFigureReported',
+      data: { figureId: newFigureId(id), ...data },
+    });
+  },
 });
 
 export const VoidClusterFigure = clusterCommand({

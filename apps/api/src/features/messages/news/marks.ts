@@ -1,10 +1,14 @@
-// Tells a member that it was given a quality mark, or that its licence was suspended or withdrawn.
+// Tells a member that it was given a quality mark, that its licence was suspended or withdrawn, or that a mark
+// for which it applied was called off.
 import { flatMapAsync } from 'es-toolkit';
 import { wholeList } from '@jointly/read-models';
-import { isRecent, type FindNews } from '../../joint-actions/news';
+import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 export const newsOfMarks: FindNews = async (enterpriseId, models) =>
-  flatMapAsync((await models.qualityMarks.marks(wholeList)).entries, async ({ id: subjectId, title }) => {
+  flatMapAsync((await models.qualityMarks.marks(wholeList)).entries, async (mark): Promise<FoundNews[]> => {
+    const { id: subjectId, title, calledOffAt = null, applicantIds = [] } = mark;
+    if (isRecent(calledOffAt, models) && applicantIds.includes(enterpriseId))
+      return [{ subjectId, title, became: 'CANCELLED' }];
     const [holder] = await models.qualityMarks.holdersAmong(subjectId, [enterpriseId]);
     const licence = holder?.licences.at(-1);
     if (!licence || !isRecent(licence.decidedAt, models)) return [];

@@ -1,4 +1,4 @@
-// Tells shareholders what a meeting decided, or that it was cancelled.
+// Tells shareholders what a meeting decided, or that it was moved or cancelled.
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 
@@ -19,4 +19,14 @@ export const newsOfMeetings: FindNews = async (member, models) => {
       return [{ subjectId, title, became: passed === items.length ? 'PASSED' : passed === 0 ? 'REJECTED' : 'COUNTED' }];
     },
   );
+};
+
+export const newsOfMovedMeetings: FindNews = async (member, models) => {
+  const meetings = await models.consortia.meetingsUntil(models.clock.now());
+  return flatMapAsync(meetings, async ({ id: subjectId, title, movedAt, ...meeting }): Promise<FoundNews[]> => {
+    if (!movedAt || meeting.isCancelled || !isRecent(movedAt, models)) return [];
+    const holdings = await models.consortia.capTable(meeting.consortiumId);
+    const isInvited = holdings.some(({ enterpriseId }) => enterpriseId === member);
+    return isInvited ? [{ subjectId, title, became: 'MEETING_MOVED', version: movedAt, at: meeting.startsAt }] : [];
+  });
 };

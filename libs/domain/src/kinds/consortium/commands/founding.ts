@@ -10,7 +10,6 @@ import {
   described,
   subtractMoney,
   sumMoney,
-  recordAs,
   type CommandId,
   type Policy,
 } from '@jointly/kernel';
@@ -128,18 +127,24 @@ export const DraftStatutes = consortiumCommand({
 /** Nobody signs statutes that lack a rule which votes need. */
 const areStatutesComplete: ConsortiumRule = (consortium) => incompleteRefusal(consortium);
 
-const hasNotSigned: ConsortiumRule<ByEnterprise> = ({ signatures, version }, { data }) =>
-  signatures.get(data.enterpriseId)?.version === version ? refusal('SIGNED_ALREADY') : undefined;
+const hasNotSigned: ConsortiumRule<ByEnterprise & { readonly corrects?: true }> = ({ signatures, version }, { data }) =>
+  !data.corrects && signatures.get(data.enterpriseId)?.version === version ? refusal('SIGNED_ALREADY') : undefined;
 
 /** Checked only during the founding. Later, the number of members is checked when one is admitted. */
-const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium) =>
-  consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, founders(consortium).length + 1) : undefined;
+const isBelowMemberLimit: ConsortiumRule<ByEnterprise> = (consortium, { data }) => {
+  const others = founders(consortium).filter(([id]) => id !== data.enterpriseId);
+  return consortium.status === 'PROPOSED' ? memberLimitRefusal(consortium, others.length + 1) : undefined;
+};
 
 export const SignStatutes = memberConsortiumCommand({
   type: 'SignStatutes',
   description:
     'A member of the association agrees to the statutes and to take shares, as a founder. After the founding, the consortium decides on its admission. It takes two people unless the member’s own delegate does it.',
-  fields: { ...shareFields, statutesVersion },
+  fields: {
+    ...shareFields,
+    statutesVersion,
+    corrects: optionalFlag('Set this to replace the enterprise’s earlier signature.'),
+  },
   mandate: 'PLEDGE',
   // If this is recorded from a signed paper, another person has to confirm it.
   binds: true,
@@ -148,7 +153,7 @@ export const SignStatutes = memberConsortiumCommand({
   worth: ({ shares }, consortium) => new Decimal(sharePrice(consortium).minor).times(shares),
   allowed: [requiresMembership],
   rules: [areStatutesComplete, isCurrentVersion, hasNotSigned, isBelowMemberLimit],
-  decide: recordAs('StatutesSigned'),
+  decide: ({ data: { corrects: _, ...data } }) => accept({ type: 'StatutesSigned', data }),
 });
 
 const hasEnoughMembers: ConsortiumRule = (consortium) => {

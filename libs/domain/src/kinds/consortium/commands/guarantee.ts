@@ -7,14 +7,16 @@ import {
   type CausingAccountLookups,
 } from '../../../accounts/commands/causing-account';
 import { isNotClusterAgent } from '../../../authority';
+import { needsSecondPerson } from '../../../authority/second-person';
+import type { ByEnterprise } from '../../../framework/lookups';
 import { evidenceSchema } from '../../../parts/evidence';
 import { moneyRefusal } from '../../../parts/amounts';
 import { amountSchema, countSchema, idSchema } from '../../../framework/schemas';
 import { systemOnly } from '../../../framework/system-only';
-import type { ConsortiumEvent } from '../events';
+import { guaranteeFields, type ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { sharesRedeemedEvent } from '../rules/decisions';
-import { claimItemId, guaranteedAmount, coverLoss } from '../rules/guarantees';
+import { claimItemId, guaranteedAmount, coverLoss, leverageRefusal } from '../rules/guarantees';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
 interface Owing {
@@ -48,6 +50,41 @@ export const RecordGuaranteedDebt = consortiumCommand({
     'An officer or a coordinator records the outstanding debt by the creditor’s list. Only this amount is covered. One person is enough: it stays within a guarantee that was decided before.',
   decide: recordAs('GuaranteedDebtRecorded'),
 });
+
+/** The cover may come back as far as the wrong record lowered it, if the fund still allows that. */
+const fitsTheEarlierDebt: ConsortiumRule<Owing & ByEnterprise> = (consortium, { data }) => {
+  const present = consortium.guarantees.get(data.guaranteeId);
+  const earlier = consortium.earlierGuarantees?.get(data.guaranteeId);
+  if (earlier?.enterpriseId !== data.enterpriseId || present?.claimed) return noSuch('guarantee', 'guaranteeId');
+  const invalidAmount = moneyRefusal(consortium, data.debt, 'debt');
+  if (invalidAmount) return invalidAmount;
+  if (data.debt.minor > earlier.debt.minor) return refusal('DEBT_ROSE', { debt: earlier.debt });
+  const added =
+    guaranteedAmount({ ...earlier, debt: data.debt }).minor - (present ? guaranteedAmount(present).minor : 0);
+  return added > 0 ? leverageRefusal(consortium, added) : undefined;
+};
+
+const correctGuaranteedDebt = consortiumCommand({
+  type: 'CorrectGuaranteedDebt',
+  description:
+    'An officer or a coordinator corrects the outstanding debt that was last recorded, also if it was zero. It can be as high as the debt before that record. It takes two people.',
+  fields: {
+    guaranteeId: outstandingDebt.fields.guaranteeId,
+    enterpriseId: guaranteeFields.enterpriseId,
+    debt: outstandingDebt.fields.debt,
+  },
+  allowed: [isNotClusterAgent],
+  rules: [isOfficerOrCoordinator, fitsTheEarlierDebt],
+  decide: ({ data: { enterpriseId: _, ...data } }) => accept({ type: 'GuaranteedDebtCorrected', data }),
+});
+
+export const CorrectGuaranteedDebt = needsSecondPerson(
+  correctGuaranteedDebt,
+  () => true,
+  (command, state, known) =>
+    isNotClusterAgent(command, state, known) ??
+    (state.status === 'ABSENT' ? noSuch('consortium') : isOfficerOrCoordinator(state, command, known)),
+);
 
 export const CallGuarantee = consortiumCommand({
   ...outstandingDebt,

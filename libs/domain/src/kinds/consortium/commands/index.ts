@@ -2,6 +2,8 @@ export * from './founding';
 export * from './guarantee';
 export * from './meeting';
 export * from './members';
+export * from './mending';
+export * from './move-meeting';
 export * from './officers';
 export * from './relation';
 export * from './vote';

@@ -1,28 +1,25 @@
 // Meetings of a consortium's members: calling and cancelling them, and their minutes.
-import { accept, ifSet, money, newIdOf, optional, described, type Instant, recordAs } from '@jointly/kernel';
+import { accept, ifSet, money, newIdOf, optional, described, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
-import { isNotClusterAgent, type AssociationLookups } from '../../../authority';
+import { isNotClusterAgent } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
-import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { withAssociation } from '../../../framework/lookups';
 import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
-import { calendarLater } from '../../../parts/time-zone';
 import { calledFields, motionSchema, NetAssetsNoted, type Motion } from '../events';
 import { refusal } from '../refusals';
 import { motionRefusal } from '../rules/motions';
 import { afterAccounts, shareCapital } from '../state/share-value';
 import { freeSeats } from '../rules/votes';
-import { amendedRules, neededRule, ruleValue } from '../state/statutes';
+import { amendedRules, neededRule } from '../state/statutes';
 import type { Consortium } from '../state/consortium';
+import { hasNotBegun, isTimely, type Times } from './meeting-rules';
 import { lookUpNamed, namesExistingThings, type NamedLookups } from './named';
 import { isFounded, consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
 export const newMeetingId = newIdOf('meeting');
 
-interface Calling {
-  readonly startsAt: Instant;
-  readonly endsAt: Instant;
+interface Calling extends Times {
   readonly agenda?: readonly Motion[];
   readonly secondCallOf?: string;
 }
@@ -41,14 +38,6 @@ const wholeAgenda = (consortium: Consortium, { agenda, secondCallOf }: Calling):
   const itemsWithoutQuorum =
     firstMeeting?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
   return [...withNetAssets(consortium, agenda), ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
-};
-
-const isTimely: ConsortiumRule<Calling, AssociationLookups> = (consortium, { data, now }, { association }) => {
-  const notice = neededRule(consortium, 'NOTICE_DAYS');
-  const { timeZone } = requireExisting(association.state);
-  if (data.startsAt < calendarLater(now, { days: ruleValue(notice) }, timeZone))
-    return refusal('SHORT_NOTICE', { days: notice.value, clause: notice.clause });
-  return data.endsAt > data.startsAt ? undefined : refusal('DEADLINES_OUT_OF_ORDER', { field: 'endsAt' });
 };
 
 const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
@@ -134,16 +123,6 @@ export const NoteNetAssets = consortiumCommand({
       ? accept()
       : accept({ type: 'NetAssetsNoted', data }),
 });
-
-interface OnMeeting {
-  readonly meetingId: string;
-}
-
-const hasNotBegun: ConsortiumRule<OnMeeting> = ({ meetings }, { data }) => {
-  const meeting = meetings.get(data.meetingId);
-  if (!meeting) return noSuch('meeting', 'meetingId');
-  return meeting.opened ? refusal('MEETING_BEGAN') : undefined;
-};
 
 const meetingId = described(idSchema, 'The meeting, by the id that it got when it was called.');
 

@@ -1,5 +1,5 @@
 // Members sell their shares or leave, and the system follows what is paid for shares.
-import { accept, daysAfter, money, described, subtractMoney, recordAs, type EnterpriseId } from '@jointly/kernel';
+import { accept, daysAfter, money, described, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -26,12 +26,16 @@ export const AgreeToShareTransfer = memberConsortiumCommand({
   type: 'AgreeToShareTransfer',
   description:
     'A member agrees to transfer shares to an enterprise that signed for them. The consortium has to consent. It takes two people unless the member’s own delegate does it.',
-  fields: { buyerId: described(enterpriseIdSchema, 'The enterprise that signed for them and named the seller.') },
+  fields: {
+    buyerId: described(enterpriseIdSchema, 'The enterprise that signed for them and named the seller.'),
+    withdraws: optionalFlag('Set this to withdraw the agreement, before the consortium has consented.'),
+  },
   mandate: 'PLEDGE',
   // If this is recorded from a signed paper, another person has to confirm it.
   binds: true,
   rules: [hasBuyerSigned],
-  decide: recordAs('ShareTransferAgreed'),
+  decide: ({ data: { withdraws, ...data } }) =>
+    accept<ConsortiumEvent>({ type: withdraws ? 'ShareTransferWithdrawn' : 'ShareTransferAgreed', data }),
 });
 
 const canLeave: ConsortiumRule<ByEnterprise & { readonly stays?: true }> = (consortium, { data }) => {

@@ -8,19 +8,28 @@ import { enterpriseIdSchema } from '../../../framework/schemas';
 import { relationFields } from '../events';
 import { refusal } from '../refusals';
 import { findGroupHead } from '../rules/members';
+import type { Consortium } from '../state/consortium';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
 interface Relating {
   readonly enterpriseId: EnterpriseId;
   readonly relatedId?: EnterpriseId;
+  readonly outsiders?: string;
 }
 
 const isRegistered: ConsortiumRule<unknown, MemberLookups> = (_consortium, _command, { enterprise }) =>
   enterpriseRefusal(enterprise.state);
 
+function isOnlyOutsidersChanged({ relations }: Consortium, { enterpriseId, relatedId, outsiders }: Relating): boolean {
+  const present = relations.get(enterpriseId);
+  return present?.relatedId === relatedId && present?.outsiders !== outsiders;
+}
+
 /** `findGroupHead` returns the main enterprise of a group. Two enterprises with the same one belong together already. */
 const areNotRelatedYet: ConsortiumRule<Relating> = (consortium, { data }) =>
   data.relatedId !== undefined &&
+  // The relation is named again when only the kind of outsider is corrected.
+  !isOnlyOutsidersChanged(consortium, data) &&
   findGroupHead(consortium, data.relatedId) === findGroupHead(consortium, data.enterpriseId)
     ? refusal('RELATED_ALREADY')
     : undefined;

@@ -25,6 +25,12 @@ export const GuaranteedDebtRecorded = defineEvent(
   { ...ofGuarantee, debt: amountSchema, evidence: evidenceAbout('consortiumId') },
 );
 
+export const GuaranteedDebtCorrected = defineEvent(
+  'GuaranteedDebtCorrected',
+  'Two people corrected the outstanding debt that was last recorded for a guarantee.',
+  { ...ofGuarantee, debt: amountSchema },
+);
+
 export const GuaranteeCalled = defineEvent(
   'GuaranteeCalled',
   'A creditor claimed a guarantee because a member did not pay. The consortium owes the creditor the covered part, and the member owes this amount to the consortium.',

@@ -71,6 +71,12 @@ export const MeetingCalled = defineEvent('MeetingCalled', 'The members were call
 
 export const MeetingCancelled = defineEvent('MeetingCancelled', 'A meeting was cancelled.', ofMeeting);
 
+export const MeetingMoved = defineEvent(
+  'MeetingMoved',
+  'A meeting got another time or place. Its agenda and the proxies stay.',
+  { ...ofMeeting, title: nameSchema, startsAt: instantSchema, endsAt: instantSchema },
+);
+
 export const MeetingOpened = defineEvent(
   'MeetingOpened',
   'A meeting began. It is now fixed who can vote, with how many votes, and by which rules.',

@@ -1,6 +1,6 @@
 // Events from the first statutes of a consortium to its registration.
 import { Type } from '@sinclair/typebox';
-import { defineEvent, optional, described } from '@jointly/kernel';
+import { defineEvent, optional, personal, described } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
   actionFields,
@@ -16,6 +16,7 @@ import {
   nonEmptyListSchema,
   objectSchema,
   positiveIntegerSchema,
+  reasonSchema,
 } from '../../../framework/schemas';
 import { foreignCurrencySchema } from '../../../parts/exchange';
 import { statutesRuleSchema } from '../../../book-owner/schemas';
@@ -99,6 +100,12 @@ export const ShareTransferAgreed = defineEvent(
   },
 );
 
+export const ShareTransferWithdrawn = defineEvent(
+  'ShareTransferWithdrawn',
+  'A member withdrew its agreement to transfer shares, before the consortium had consented.',
+  { consortiumId: idSchema, enterpriseId: enterpriseIdSchema, buyerId: enterpriseIdSchema, consent: consentSchema },
+);
+
 export const ConsortiumFounded = defineEvent(
   'ConsortiumFounded',
   'The consortium was founded, because enough members signed. A SharesIssued follows for each founder.',
@@ -122,6 +129,18 @@ export const ConsortiumRegistered = defineEvent(
   },
 );
 
+export const RegistrationCorrected = defineEvent(
+  'RegistrationCorrected',
+  'The consortium’s public registration number was corrected.',
+  { consortiumId: idSchema, registrationNumber: nameSchema, evidence: optional(evidenceAbout('consortiumId')) },
+);
+
+export const RegistrationDateMoved = defineEvent(
+  'RegistrationDateMoved',
+  'The deadline for the registration was moved before the founding, while every signer can still withdraw.',
+  { consortiumId: idSchema, registrationDueAt: instantSchema },
+);
+
 export const ConsortiumAbandoned = defineEvent(
   'ConsortiumAbandoned',
   'The consortium was given up, because it was not registered in time or its founders decided so. Nobody owes anything for its shares, and what was paid is credit.',
@@ -129,5 +148,7 @@ export const ConsortiumAbandoned = defineEvent(
     consortiumId: idSchema,
     charges: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, chargeId: idSchema })),
     book: optional(idSchema, 'The book that has these charges. Absent for the association’s own.'),
+    /** Present if a coordinator called it off before it was founded. */
+    reason: optional(personal(reasonSchema, 'consortiumId')),
   },
 );

@@ -15,7 +15,7 @@ export interface Signature {
   /** The member that sells it these shares; absent for new shares. */
   readonly sellerId?: EnterpriseId;
   /** Whether the seller has agreed. */
-  readonly agreed?: true;
+  readonly agreed?: true | undefined;
 }
 
 /** The votes on an item, as the tellers counted them. */
@@ -126,6 +126,8 @@ export interface Consortium extends BookOwner {
   /** What its books showed beyond the capital when they were last read, less what was decided since. In minor units. */
   readonly bookSurplus?: number;
   readonly guarantees: Map<string, Guarantee>;
+  /** Each guarantee as it was before its outstanding debt was last recorded. It limits a correction. */
+  readonly earlierGuarantees?: Map<string, Guarantee>;
   readonly loans: Map<string, Loan>;
   readonly relations: Map<EnterpriseId, Relation>;
   /** The end of the time in which members may pledge towards the last call for capital. */

@@ -1,20 +1,13 @@
 // Makes the state of a consortium from its events.
 import { Map, OrderedMap } from 'immutable';
-import { addMoney, ifSet, money, partId, subtractMoney, type EnterpriseId } from '@jointly/kernel';
+import { addMoney, ifSet, money, partId, subtractMoney, type EnterpriseId, type Money } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../../authority';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, Motion } from '../events';
 import { shareCapital, withApprovedAccounts } from './share-value';
-import {
-  sharesWithValue,
-  type AnnualAccounts,
-  type Consortium,
-  type ConsortiumState,
-  type Item,
-  type Loan,
-  type Meeting,
-} from './consortium';
+import { sharesWithValue, type AnnualAccounts, type Consortium, type ConsortiumState, type Loan } from './consortium';
+import { meetingFolds } from './evolve-meetings';
 import { sharePrice, multiplyMoney } from './statutes';
 import { withCorrectedTitle } from '../../../parts/title';
 
@@ -54,56 +47,21 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     ...consortium,
     signatures: updateOrThrow(consortium.signatures, data.buyerId, { agreed: true }),
   }),
+  ShareTransferWithdrawn: (consortium, { data }) => ({
+    ...consortium,
+    signatures: updateOrThrow(consortium.signatures, data.buyerId, { agreed: undefined }),
+  }),
   ConsortiumFounded: (consortium) => ({ ...consortium, status: 'FOUNDED' }),
   ConsortiumRegistered: (consortium, { data: { enterpriseId, registrationNumber } }) => ({
     ...consortium,
     enterpriseId,
     ...ifSet({ registrationNumber }),
   }),
+  RegistrationCorrected: (consortium, { data: { registrationNumber } }) => ({ ...consortium, registrationNumber }),
+  RegistrationDateMoved: (consortium, { data: { registrationDueAt } }) => ({ ...consortium, registrationDueAt }),
   ConsortiumAbandoned: (consortium) => ({ ...consortium, status: 'ABANDONED' }),
 
-  MeetingCalled: (consortium, { data }) => {
-    const { meetingId, title, startsAt, endsAt, byTellers = false, secondCallOf, items } = data;
-    const agenda = items.map(({ itemId, motion }): [string, Item] => [itemId, { motion, ballots: Map() }]);
-    const proxies = OrderedMap<EnterpriseId, EnterpriseId>();
-    const meeting = {
-      title,
-      startsAt,
-      endsAt,
-      byTellers,
-      ...ifSet({ secondCallOf }),
-      proxies,
-      items: OrderedMap(agenda),
-    };
-    return { ...consortium, meetings: consortium.meetings.set(meetingId, meeting) };
-  },
-  MeetingCancelled: (consortium, { data }) => ({
-    ...consortium,
-    meetings: consortium.meetings.delete(data.meetingId),
-  }),
-  MeetingOpened: (consortium, { data: { meetingId, electorate } }) => {
-    const { law, rules } = consortium;
-    const votes = Map(electorate.map(({ enterpriseId, votes }) => [enterpriseId, votes]));
-    return withMeeting(consortium, meetingId, { opened: { statutes: { law, rules }, electorate: votes } });
-  },
-  ProxyGiven: (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
-    const others = getOrThrow(consortium.meetings, meetingId).proxies.delete(enterpriseId);
-    return withMeeting(consortium, meetingId, { proxies: holderId ? others.set(enterpriseId, holderId) : others });
-  },
-  BallotCast: (consortium, { data: { enterpriseId, choice, ...ids } }) =>
-    withItem(consortium, ids, ({ ballots }) => ({ ballots: ballots.set(enterpriseId, choice) })),
-  VotesReported: (consortium, { data, metadata: { actor: by } }) => {
-    const { reportId, votesFor, votesAgainst, abstained } = data;
-    return withItem(consortium, data, () => ({ report: { reportId, by, votesFor, votesAgainst, abstained } }));
-  },
-  ReportRejected: (consortium, { data }) => withItem(consortium, data, () => ({ report: undefined })),
-  ReportConfirmed: (consortium, { data }) =>
-    withItem(consortium, data, ({ report }) => ({ report: { ...report!, isConfirmed: true } })),
-  VotesCounted: (
-    consortium,
-    { data: { consortiumId: _consortium, reportId: _report, meetingId, itemId, ...result } },
-  ) => withItem(consortium, { meetingId, itemId }, () => ({ result })),
-  MinutesRecorded: unchanged,
+  ...meetingFolds,
 
   DecisionTaken: (consortium, { data: { decisionId, by, motion } }) => ({
     ...consortium,
@@ -188,13 +146,11 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     ...consortium,
     guarantees: consortium.guarantees.set(guaranteeId, guarantee),
   }),
-  GuaranteedDebtRecorded: (consortium, { data: { guaranteeId, debt } }) => ({
-    ...consortium,
-    guarantees:
-      debt.minor === 0
-        ? consortium.guarantees.delete(guaranteeId)
-        : updateOrThrow(consortium.guarantees, guaranteeId, { debt }),
-  }),
+  GuaranteedDebtRecorded: ({ earlierGuarantees = Map(), ...consortium }, { data }) => {
+    const earlier = getOrThrow(consortium.guarantees, data.guaranteeId);
+    return withDebt({ ...consortium, earlierGuarantees: earlierGuarantees.set(data.guaranteeId, earlier) }, data);
+  },
+  GuaranteedDebtCorrected: (consortium, { data }) => withDebt(consortium, data),
   GuaranteeCalled: (consortium, { data: { guaranteeId, open: claimed, reserves, perShare } }) => ({
     ...withAccounts(consortium, ({ netAssets }) => ({
       netAssets: subtractMoney(netAssets, claimed),
@@ -247,6 +203,16 @@ const loanFrom = ({ supplierId, amount, dueAt }: Motion): Loan => ({
   dueAt: dueAt!,
 });
 
+/** A guarantee ends when nothing is owed any more. */
+function withDebt(consortium: Consortium, { guaranteeId, debt }: { guaranteeId: string; debt: Money }): Consortium {
+  const { guarantees, earlierGuarantees = Map() } = consortium;
+  const guarantee = { ...getOrThrow(earlierGuarantees, guaranteeId), debt };
+  return {
+    ...consortium,
+    guarantees: debt.minor === 0 ? guarantees.delete(guaranteeId) : guarantees.set(guaranteeId, guarantee),
+  };
+}
+
 const withoutSignature = (consortium: Consortium, enterprise: EnterpriseId): Consortium => ({
   ...consortium,
   signatures: consortium.signatures.delete(enterprise),
@@ -267,23 +233,4 @@ const withAccounts = (
     shares,
   };
   return { ...consortium, accounts: { ...accounts, ...change(accounts) } };
-};
-
-const withMeeting = (consortium: Consortium, id: string, change: Partial<Meeting>): Consortium => ({
-  ...consortium,
-  meetings: updateOrThrow(consortium.meetings, id, change),
-});
-
-interface OfItem {
-  readonly meetingId: string;
-  readonly itemId: string;
-}
-
-const withItem = (
-  consortium: Consortium,
-  { meetingId, itemId }: OfItem,
-  change: (item: Item) => Partial<Item>,
-): Consortium => {
-  const { items } = getOrThrow(consortium.meetings, meetingId);
-  return withMeeting(consortium, meetingId, { items: updateOrThrow(items, itemId, change(getOrThrow(items, itemId))) });
 };

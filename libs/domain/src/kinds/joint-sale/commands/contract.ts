@@ -1,85 +1,25 @@
-// Buyers' offers, the prices that traders pay, and the contract with one buyer.
-import { accept, Decimal, ifSet, newId, described, recordAs, type Instant } from '@jointly/kernel';
-import {
-  isNotClusterAgent,
-  requiresRole,
-  supplierIsActive,
-  getRules,
-  listOfficers,
-  coordinatorsOnly,
-  type AssociationLookups,
-  type SupplierLookups,
-  type PolicyOn,
-} from '../../../authority';
-import { isDelegate } from '../../../authority/delegates';
+// The contract with one buyer.
+import { accept, Decimal, ifSet, newId, described, recordAs, type CommandId } from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole, getRules, coordinatorsOnly } from '../../../authority';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../parts/amounts';
-import { isNoDelegate } from '../../../parts/another-person';
-import { isPast } from '../../../parts/baseline';
-import { evidenceSchema } from '../../../parts/evidence';
-import { gatePriceFields, newSaleOfferFields } from '../events';
+import type { JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
-import { arePrices, poolValue, type SaleRule } from '../rules';
+import { noContractWaits, poolValue, type SaleRule } from '../rules';
+import type { Offer, Sale } from '../state';
 import { saleCommand, saleApproval } from './sale-command';
 
-const buyerIsActive: PolicyOn<SupplierLookups> = (...asked) => {
-  const refusal = supplierIsActive(...asked);
-  return refusal && { ...refusal, field: 'buyerId' };
-};
-
-const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[] = [
-  requiresRole('COORDINATOR', 'CDA'),
-  buyerIsActive,
-];
-
-const isInTheFuture: SaleRule<{ readonly deliveryDueAt: Instant; readonly expiresAt: Instant }> = (
-  _sale,
-  { data, now },
-) => {
-  if (data.deliveryDueAt <= now) return refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
-  return data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined;
-};
-
-export const RecordSaleOffer = saleCommand({
-  type: 'RecordSaleOffer',
-  description:
-    'A coordinator records a buyer’s price list by grade. It replaces the buyer’s earlier offer; without prices, that offer is withdrawn. One person is enough: prices count only once another person approves them.',
-  fields: { ...newSaleOfferFields, evidence: described(evidenceSchema, 'The offer as it was received.') },
-  // Buyers are entered among the suppliers.
-  lookups: ({ association, data }) => withSupplier({ association, data: { supplierId: data.buyerId } }),
-  allowed: mayRecordOffers,
-  rules: [isInTheFuture, arePrices()],
-  decide: ({ data: { exchange, ...offer } }, { currency }) => {
-    const isForeign = offer.prices[0]?.unitPrice.currency !== currency;
-    return accept({ type: 'SaleOfferRecorded', data: { ...offer, ...(exchange && isForeign && { exchange }) } });
-  },
+export const contractProposedEvent = (
+  sale: Sale,
+  offer: Offer,
+  command: CommandId,
+  reason: string,
+): JointSaleEvent => ({
+  type: 'SaleContractProposed',
+  data: { ...offer, reason, contractId: newId('contract', command), estimatedValue: poolValue(sale, offer) },
 });
-
-const couldVerify = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER');
-
-/** If all who could verify also sell, the sale would never get a buyer. One of them does it, and the gain stays unverified. */
-const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) =>
-  listOfficers(known, command.now).some(
-    (actor) => !isDelegate(sale, actor) && !couldVerify({ ...command, actor }, sale, known),
-  )
-    ? isNoDelegate(sale, command, known)
-    : undefined;
-
-export const NoteGatePrices = saleCommand({
-  type: 'NoteGatePrices',
-  description:
-    'A verifier who sells nothing in this sale records what traders pay at the gate, by the rule of the terms: before a contract, and when members hand over their goods. One person is enough: this person is impartial, and no payment depends on it.',
-  fields: { ...gatePriceFields, evidence: described(evidenceSchema, 'The traders whose prices they are.') },
-  allowed: [requiresRole('VERIFIER')],
-  // With `all`, every grade needs a price.
-  rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ all: true })],
-  decide: recordAs('GatePricesNoted'),
-});
-
-const nothingIsPending: SaleRule = ({ proposed }) => (proposed ? refusal('CONTRACT_PENDING') : undefined);
 
 const hasGatePrice: SaleRule = ({ gatePrices }) => (gatePrices.length > 0 ? undefined : refusal('NO_GATE_PRICE'));
 
@@ -101,12 +41,9 @@ export const ProposeSaleContract = saleCommand({
     reason: described(reasonSchema, 'Why this offer is chosen.'),
   },
   allowed: coordinatorsOnly,
-  rules: [nothingIsPending, hasGatePrice, hasValue],
-  decide: ({ id, data }, sale) => {
-    const offer = getOrThrow(sale.offers, data.buyerId);
-    const proposal = { ...offer, ...data, contractId: newId('contract', id) };
-    return accept({ type: 'SaleContractProposed', data: { ...proposal, estimatedValue: poolValue(sale, offer) } });
-  },
+  rules: [noContractWaits, hasGatePrice, hasValue],
+  decide: ({ id, data }, sale) =>
+    accept(contractProposedEvent(sale, getOrThrow(sale.offers, data.buyerId), id, data.reason)),
 });
 
 const isNotExpired: SaleRule = ({ proposed }, { now }) =>

@@ -1,4 +1,4 @@
-// Members hand over their goods, which are weighed, or are excused from their promise.
+// Members hand over their goods, which are weighed.
 import {
   accept,
   Decimal,
@@ -6,20 +6,31 @@ import {
   newId,
   optional,
   roundMoney,
-  described,
+  partId,
+  negateMoney,
   subtractMoney,
-  recordAs,
+  type Command,
+  type StreamState,
   type EnterpriseId,
   type Quantity,
 } from '@jointly/kernel';
-import { enterpriseRefusal, requiresMembership, requiresRole, type MemberLookups } from '../../../authority';
+import {
+  enterpriseRefusal,
+  requiresMembership,
+  requiresOffice,
+  requiresRole,
+  type MemberLookups,
+  type OnBehalf,
+} from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { amountRefusal, inMinor } from '../../../parts/amounts';
-import { notInOwnMatter } from '../../../parts/another-person';
+import { enterpriseStream } from '../../../framework/streams';
+import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
 import { isPast } from '../../../parts/baseline';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
-import { saleDeliveryFields, SalePromiseExcused } from '../events';
+import { findLotOf, lotsAfterCorrection } from '../corrected-lots';
+import { saleDeliveryFields, type JointSaleEvent, type SaleData } from '../events';
 import { refusal } from '../refusals';
 import {
   findShortMembers,
@@ -29,10 +40,9 @@ import {
   participants,
   priceOf,
   totalOf,
-  isSent,
   type SaleRule,
 } from '../rules';
-import type { Sale } from '../state';
+import type { Delivery, Sale } from '../state';
 import { memberSaleCommand, saleCommand } from './sale-command';
 
 interface Weighed {
@@ -70,10 +80,34 @@ const isValidDelivery: SaleRule<Weighed> = (sale, { data: { grade, quantity, cor
   );
 };
 
-const canBeCorrected: SaleRule<Weighed> = (sale, { data: { corrects, enterpriseId } }) => {
-  if (corrects === undefined) return undefined;
-  if (sale.deliveries.get(corrects)?.enterpriseId !== enterpriseId) return noSuch('delivery', 'corrects');
-  return isSent(sale, corrects) ? refusal('IN_A_LOT', { field: 'corrects' }) : undefined;
+/** Nothing takes the place of a delivery that is removed, so its removal names its own member. */
+const correctsADelivery: SaleRule<Weighed> = ({ deliveries }, { data }) => {
+  if (data.corrects === undefined) return undefined;
+  const wrong = deliveries.get(data.corrects);
+  const isFound = wrong && (wrong.enterpriseId === data.enterpriseId || data.quantity.value !== '0');
+  return isFound ? undefined : noSuch('delivery', 'corrects');
+};
+
+/** The buyer's result is what the buyer wrote, and makes it owe money. So the corrected lot must still fit it. */
+const fitsTheResult: SaleRule<Weighed> = (sale, { data }) => {
+  const [lotId = '', lot] = (data.corrects && findLotOf(sale, data.corrects)) || [];
+  if (!lot?.result) return undefined;
+  const corrected = lotsAfterCorrection(sale, { ...data, deliveryId: 'corrected' }).get(lotId);
+  if (!corrected || data.grade !== lot.grade) return refusal('LOT_JUDGED', { field: 'corrects' });
+  const { accepted } = lot.result;
+  return totalOf(corrected.deliveries).lt(accepted.value) ? refusal('BELOW_ACCEPTED', { accepted }) : undefined;
+};
+
+/** The member of the corrected delivery. It is looked up only when the correction is recorded. */
+type WrongMemberLookups = { readonly wrongMember?: StreamState<EnterpriseState> };
+
+/** The member that gains a delivery can't confirm that another member loses it. */
+const mayMoveToAnotherMember: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale, command, known) => {
+  const wrong = sale.deliveries.get(command.data.corrects ?? '');
+  if (!wrong || wrong.enterpriseId === command.data.enterpriseId) return undefined;
+  if (command.data.confirmed) return requiresOffice(command, sale, known) && refusal('OFFICER_NEEDED');
+  const { wrongMember } = known as WrongMemberLookups;
+  return wrongMember && everMandated(wrongMember.state, command.actor) ? refusal('OWN_MATTER') : undefined;
 };
 
 /** What the member is credited once the delivery is confirmed. */
@@ -85,6 +119,27 @@ export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Weighed, 'grade
     sale.currency,
   );
 
+type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'creditId'>;
+
+function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing): JointSaleEvent {
+  const { advance: before = money(0, sale.currency), plots } = sale.deliveries.get(weighing.corrects ?? '') ?? {};
+  const credited = { amount: subtractMoney(advanceFor(sale, weighing), before), creditId: newId('credit', id) };
+  // A corrected weight keeps the plots, unless the correction names others.
+  const origin = plots && { plots: [...plots] };
+  return { type: 'SaleDelivered', data: { ...origin, ...weighing, deliveryId: newId('delivery', id), ...credited } };
+}
+
+/** Takes a delivery and its advance away from the member for which it was recorded by mistake. */
+function removedEvent(corrects: string, wrong: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
+  const { enterpriseId, grade, weighedAt, advance } = wrong;
+  const ids = { deliveryId: partId('delivery', corrects, 'removal'), creditId: partId('credit', corrects, 'removal') };
+  const nothing = { quantity: { ...wrong.quantity, value: '0' }, amount: negateMoney(advance) };
+  return {
+    type: 'SaleDelivered',
+    data: { saleId, enterpriseId, grade, weighedAt, corrects, consent, ...ids, ...nothing },
+  };
+}
+
 export const RecordSaleDelivery = memberSaleCommand({
   type: 'RecordSaleDelivery',
   description:
@@ -93,24 +148,36 @@ export const RecordSaleDelivery = memberSaleCommand({
     ...saleDeliveryFields,
     corrects: optional(
       idSchema,
-      'The earlier delivery of the member that this one replaces. A quantity of 0 removes it.',
+      'The earlier delivery that this one replaces, also in its lot. It can be that of another member. A quantity of 0 removes it.',
     ),
   },
   mandate: 'COMMIT',
   // The member can't weigh its own goods. One of these roles does, and the member or another person confirms it.
   binds: true,
   witnesses: ['INSPECTOR', 'COORDINATOR'],
-  rules: [isContracted, takesPart, hasRoomForMember, isPast('weighedAt'), isValidDelivery, canBeCorrected],
-  decide: ({ id, data }, sale) => {
-    const advance = advanceFor(sale, data);
-    const { advance: before = money(0, sale.currency), plots } = sale.deliveries.get(data.corrects ?? '') ?? {};
-    const credited = { amount: subtractMoney(advance, before), creditId: newId('credit', id) };
-    // A corrected weight keeps the plots, unless the correction names others.
-    const origin = plots && { plots: [...plots] };
-    return accept({
-      type: 'SaleDelivered',
-      data: { ...origin, ...data, deliveryId: newId('delivery', id), ...credited },
-    });
+  lookupsOf: ({ deliveries }, association, data) => {
+    const wrong = deliveries.get(data?.['corrects'] as string);
+    return wrong ? { wrongMember: enterpriseStream(association, wrong.enterpriseId) } : {};
+  },
+  rules: [
+    isContracted,
+    takesPart,
+    hasRoomForMember,
+    isPast('weighedAt'),
+    isValidDelivery,
+    correctsADelivery,
+    fitsTheResult,
+    mayMoveToAnotherMember,
+  ],
+  decide: (command, sale) => {
+    const { corrects = '', ...weighing } = command.data;
+    const wrong = sale.deliveries.get(corrects);
+    if (!wrong || wrong.enterpriseId === weighing.enterpriseId)
+      return accept(deliveredEvent(sale, command, command.data));
+    return accept(
+      deliveredEvent(sale, command, { ...weighing, movedFrom: corrects }),
+      removedEvent(corrects, wrong, weighing),
+    );
   },
 });
 
@@ -124,24 +191,4 @@ export const CloseSaleDeliveries = saleCommand({
   allowed: [requiresRole('COORDINATOR')],
   rules: [isContracted, allHaveDelivered],
   decide: ({ data }, { ended }) => (ended ? accept() : accept({ type: 'SaleHandOverEnded', data })),
-});
-
-const { isExcused, cause } = SalePromiseExcused.schema.properties;
-
-const isNotShared: SaleRule = ({ shared }) =>
-  shared?.isFinal ? refusal('ALREADY_DECIDED', { status: 'shared out', field: 'enterpriseId' }) : undefined;
-
-export const ExcuseSalePromise = memberSaleCommand({
-  type: 'ExcuseSalePromise',
-  description:
-    'A coordinator or a mediator excuses what a member can’t hand over for a cause beyond its control, such as a lost harvest. Once another person who does not act for the member has confirmed it, this has no effect on reliability.',
-  fields: {
-    cause,
-    isExcused: { ...described(isExcused, 'Whether it is excused. False withdraws an earlier excuse.'), default: true },
-  },
-  mandate: 'COMMIT',
-  binds: true,
-  witnesses: ['COORDINATOR', 'MEDIATOR'],
-  rules: [notInOwnMatter, isContracted, isNotShared],
-  decide: recordAs('SalePromiseExcused'),
 });

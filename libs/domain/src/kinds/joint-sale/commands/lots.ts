@@ -1,4 +1,5 @@
 // Members' goods are sent to the buyer in lots, and judged there.
+import { isEqual } from 'es-toolkit';
 import {
   daysAfter,
   newIdOf,
@@ -30,7 +31,7 @@ import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { lotResultFields, type LotResult } from '../events/delivery';
 import { refusal } from '../refusals';
 import { isSent, listCurrency, totalOf, type SaleRule } from '../rules';
-import type { Lot, Sale } from '../state';
+import type { Sale } from '../state';
 import { saleCommand } from './sale-command';
 
 /** The id of the lot that this command sends. */
@@ -50,15 +51,27 @@ interface Sending {
   readonly deliveries: readonly { readonly deliveryId: string; readonly quantity?: Quantity }[];
 }
 
-const lotRefusal = (lot: Lot | undefined) => {
-  if (!lot) return noSuch('lot', 'lotId');
-  return lot.result ? refusal('LOT_JUDGED') : undefined;
-};
+/** The deliveries with their latest weights. */
+const weigh = (sale: Sale, { deliveries }: Sending) =>
+  deliveries.map(({ deliveryId, quantity }) => ({
+    deliveryId,
+    quantity: quantity ?? getOrThrow(sale.deliveries, deliveryId).quantity,
+  }));
 
-const canBeSent: SaleRule<Sending> = (sale, { data: { lotId, deliveries } }) => {
+/** Of a lot that the buyer has judged, only the waybill number can change. */
+function lotRefusal(sale: Sale, sending: Sending) {
+  const lot = sale.lots.get(sending.lotId ?? '');
+  if (!lot) return noSuch('lot', 'lotId');
+  if (!lot.result) return undefined;
+  const areKnown = sending.deliveries.every(({ deliveryId }) => sale.deliveries.has(deliveryId));
+  return areKnown && isEqual(weigh(sale, sending), lot.deliveries) ? undefined : refusal('LOT_JUDGED');
+}
+
+const canBeSent: SaleRule<Sending> = (sale, { data }) => {
+  const { lotId, deliveries } = data;
   // Without deliveries, a lot is dissolved. So it must exist.
   const isNewLot = lotId === undefined && deliveries.length > 0;
-  const refused = isNewLot ? undefined : lotRefusal(sale.lots.get(lotId ?? ''));
+  const refused = isNewLot ? undefined : lotRefusal(sale, data);
   const seen = new Set<string>();
   const { grade } = sale.deliveries.get(deliveries[0]?.deliveryId ?? '') ?? {};
   return (
@@ -88,7 +101,7 @@ const isWeighedByOthers: SaleRule<Sending> = (sale, command, known) =>
 export const SendSaleLot = saleCommand({
   type: 'SendSaleLot',
   description:
-    'An inspector or a coordinator sends deliveries of one grade to the buyer as a lot, which keeps their origin traceable, or changes a lot that the buyer has not judged yet. It takes two people.',
+    'An inspector or a coordinator sends deliveries of one grade to the buyer as a lot, which keeps their origin traceable, or changes a lot. Once the buyer has judged it, only its waybill number can change. It takes two people.',
   fields: {
     lotId: optional(idSchema, 'The lot to change. Absent for a new one.'),
     reference: described(nameSchema, 'The number of its waybill.'),
@@ -97,12 +110,10 @@ export const SendSaleLot = saleCommand({
   allowed: [requiresRole('INSPECTOR', 'COORDINATOR')],
   rules: [canBeSent, isWeighedByOthers],
   decide: ({ id, data }, sale) => {
-    const { lotId = newLotId(id) } = data;
-    const deliveries = data.deliveries.map(({ deliveryId, quantity }) => ({
-      deliveryId,
-      quantity: quantity ?? getOrThrow(sale.deliveries, deliveryId).quantity,
-    }));
-    return accept({ type: 'SaleLotSent', data: { ...data, lotId, deliveries } });
+    const { saleId, lotId = newLotId(id), reference } = data;
+    return sale.lots.get(lotId)?.result
+      ? accept({ type: 'SaleWaybillCorrected', data: { saleId, lotId, reference } })
+      : accept({ type: 'SaleLotSent', data: { ...data, lotId, deliveries: weigh(sale, data) } });
   },
 });
 

@@ -1,18 +1,7 @@
-// Costs of a sale, and how its proceeds are shared among the members.
+// How the proceeds of a sale are shared among the members.
 import { Type } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
-import {
-  accept,
-  daysAfter,
-  money,
-  newId,
-  newIdOf,
-  optional,
-  partId,
-  described,
-  subtractMoney,
-  recordAs,
-} from '@jointly/kernel';
+import { accept, daysAfter, money, newId, partId, described, recordAs } from '@jointly/kernel';
 import {
   isStillTrue,
   withCausingAccount,
@@ -26,55 +15,13 @@ import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { ownAccountStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
-import { areValidAmounts } from '../../../parts/amounts';
 import { isNoDelegate } from '../../../parts/another-person';
-import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../parts/creditor';
-import { evidenceSchema } from '../../../parts/evidence';
-import { saleCostFields, type JointSaleEvent } from '../events';
+import type { JointSaleEvent } from '../events';
 import { isComplete } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
 import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
 import { saleCommand } from './sale-command';
-
-/** The id of the cost that this command records. */
-export const newSaleCostId = newIdOf('cost');
-
-/** A cost that replaces an earlier one must be owed to the same supplier. */
-const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId?: string }> = ({ costs }, { data }) =>
-  data.costId === undefined || (costs.has(data.costId) && costs.get(data.costId)!.supplierId === data.supplierId)
-    ? undefined
-    : noSuch('cost', 'costId');
-
-export const RecordSaleCost = saleCommand({
-  type: 'RecordSaleCost',
-  description:
-    'A treasurer or coordinator records a cost of selling, or what a buyer deducts for short delivery. Recording the same cost again replaces it. Above the association’s limit, another person has to share the proceeds. It takes two people above the association’s limit.',
-  fields: {
-    costId: optional(idSchema, 'The earlier cost that this one replaces. Absent for a new cost.'),
-    ...saleCostFields,
-    ...creditorFields,
-    supplierId: described(
-      creditorFields.supplierId,
-      'The supplier or buyer who is owed it. Absent for the association itself, whose reserve it goes into.',
-    ),
-    evidence: optional(evidenceSchema, 'The invoice or receipt.'),
-  },
-  lookups: withCreditor,
-  allowed: [...mayKeepBooks, supplierIsKnown],
-  rules: [isOfTheSameParty, areValidAmounts('amount')],
-  decide: (command, { costs, currency }, known) => {
-    const { id, data } = command;
-    const { costId = newSaleCostId(id), dueAt: _, ...cost } = data;
-    const difference = subtractMoney(cost.amount, costs.get(costId)?.amount ?? money(0, currency));
-    // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
-    const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
-    return accept({
-      type: 'SaleCostRecorded',
-      data: { ...cost, ...supplierDebt(command, known), costId, difference, itemId },
-    });
-  },
-});
 
 const somethingIsNew: SaleRule = (sale) => (hasSomethingToShare(sale) ? undefined : refusal('NOTHING_TO_SHARE'));
 

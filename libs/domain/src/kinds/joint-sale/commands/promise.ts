@@ -1,6 +1,15 @@
 // Opens a sale, and records what members promise to sell.
 import type { Static } from '@sinclair/typebox';
-import { accept, Decimal, defineCommand, money, newIdOf, described, type EnterpriseId } from '@jointly/kernel';
+import {
+  accept,
+  Decimal,
+  defineCommand,
+  money,
+  newIdOf,
+  described,
+  recordAs,
+  type EnterpriseId,
+} from '@jointly/kernel';
 import { withCluster } from '../../../framework/lookups';
 import {
   clusterExists,
@@ -11,13 +20,25 @@ import {
 } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
+import { noSuch } from '../../../framework/refusals';
+import { notInOwnMatter } from '../../../parts/another-person';
 import { inMinor, moneyRefusal } from '../../../parts/amounts';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { reasonSchema, objectSchema } from '../../../framework/schemas';
 import { jointSaleStream } from '../../../framework/streams';
 import { promiseFields, saleFields, type JointSaleEvent, type Promised } from '../events';
 import { refusal } from '../refusals';
-import { findBindingPromises, gatePricesNow, gradesRefusal, hasRoomForMember, priceOf, type SaleRule } from '../rules';
+import {
+  findBindingPromises,
+  gatePricesNow,
+  gradesRefusal,
+  hasRoomForMember,
+  isContracted,
+  isNotShared,
+  noContractWaits,
+  priceOf,
+  type SaleRule,
+} from '../rules';
 import type { JointSaleState } from '../state';
 import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
 import { totalCost } from '../sharing';
@@ -93,6 +114,22 @@ export const PromiseToSell = memberSaleCommand({
   // An empty list withdraws the earlier promise, if there is one.
   decide: ({ data }, { promises }) =>
     data.promised.length > 0 || promises.has(data.enterpriseId) ? accept({ type: 'SalePromised', data }) : accept(),
+});
+
+const hasPromised: SaleRule<Promising> = ({ promises }, { data }) =>
+  promises.has(data.enterpriseId) ? undefined : noSuch('promise', 'enterpriseId');
+
+export const CorrectSalePromise = memberSaleCommand({
+  type: 'CorrectSalePromise',
+  description:
+    'A coordinator corrects a wrong promise that a contract has made binding, by the member’s signed paper. It counts once another person who does not act for the member has confirmed it.',
+  fields: promiseFields,
+  mandate: 'COMMIT',
+  binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
+  witnesses: ['COORDINATOR'],
+  rules: [notInOwnMatter, isContracted, noContractWaits, isNotShared, hasPromised, isValidPromise],
+  decide: recordAs('SalePromised'),
 });
 
 export const EndPromiseOfLeaver = leaverSaleCommand({

@@ -10,6 +10,7 @@ import {
   idSchema,
   instantSchema,
   listSchema,
+  optionalFlag,
   reasonSchema,
   objectSchema,
 } from '../../../framework/schemas';
@@ -82,7 +83,15 @@ export const gatePriceFields = {
 export const GatePricesNoted = defineEvent(
   'GatePricesNoted',
   'A verifier who sells nothing in this sale recorded what traders pay at the gate, by the rule of the terms.',
-  { ...saleIdField, ...gatePriceFields, evidence: evidenceAbout('saleId') },
+  {
+    ...saleIdField,
+    ...gatePriceFields,
+    evidence: evidenceAbout('saleId'),
+    /** The date of the wrong prices that these replace. */
+    corrects: optional(instantSchema),
+    /** Set if they replace other prices although a buyer has made an offer. */
+    isCorrectedAfterOffer: optionalFlag(),
+  },
 );
 
 const contract = { ...saleIdField, contractId: idSchema, ...saleOfferFields };

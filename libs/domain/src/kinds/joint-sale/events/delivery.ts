@@ -32,6 +32,8 @@ export const SaleDelivered = defineEvent(
     ...saleDeliveryFields,
     /** An earlier delivery that this one replaces. */
     corrects: optional(idSchema),
+    /** A delivery that was recorded for the wrong member. This one takes its place in a lot, and the next event removes it. */
+    movedFrom: optional(idSchema),
     /** The advance for it. Negative if a correction takes back a part. */
     amount: moneySchema,
     creditId: idSchema,
@@ -73,6 +75,12 @@ export const SaleLotSent = defineEvent(
     /** The latest weight of each delivery. */
     deliveries: listSchema(lotDelivery, 500),
   },
+);
+
+export const SaleWaybillCorrected = defineEvent(
+  'SaleWaybillCorrected',
+  'The waybill number of a lot was corrected after the buyer had judged the lot.',
+  { ...saleIdField, lotId: idSchema, reference: nameSchema },
 );
 
 /** The buyer's result for a lot. */

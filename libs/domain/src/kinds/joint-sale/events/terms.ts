@@ -18,7 +18,8 @@ export const saleMemberFields = { ...saleIdField, enterpriseId: enterpriseIdSche
 /** Records that wait for confirmation leave out free text, which has the format `visible`. They need the grade, so it has none. */
 export const gradeSchema = Type.String({
   says: 'A class of quality, by the name that the sale’s terms give it.',
-  pattern: '^[^\\s\\p{C}][^\\p{C}]{0,39}$',
+  // The server compiles patterns without the flag u, so they can't name a class of Unicode.
+  pattern: '^[^\\s\\x00-\\x1f\\x7f][^\\x00-\\x1f\\x7f]{0,39}$',
   must: 'have 1 to 40 characters and not begin with a space',
 });
 

@@ -1,0 +1,52 @@
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { dueFields } from '../../parts/tasks/due';
+
+export const foundingFields = graphql(
+  `
+    fragment FoundingFields on Consortium {
+      id
+      title
+      phase
+      currency
+      exchange {
+        currency
+        rate
+        source
+      }
+      statutesVersion
+      registrationDueAt
+      ...DueFields
+      signatures {
+        shares
+        isAgreed
+        seller {
+          id
+        }
+        enterprise {
+          id
+          name
+        }
+      }
+      rules {
+        rule
+        value
+        clause
+      }
+      law {
+        rule
+        value
+        clause
+      }
+      viewerActions(enterpriseId: $firm) {
+        command
+        refusal {
+          code
+        }
+      }
+    }
+  `,
+  [dueFields],
+);
+
+export type Founding = ResultOf<typeof foundingFields>;

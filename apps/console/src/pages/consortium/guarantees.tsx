@@ -1,0 +1,120 @@
+// The debts that a consortium guarantees, with the forms that update, correct and claim them.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import { FoldedForm, Input, Table } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { nameColumn } from '../../parts/members/member-column';
+import { isAboveZero } from '../../parts/money/amounts';
+import { useVisit } from '../../visit';
+
+export const guaranteeFields = graphql(`
+  fragment GuaranteeFields on Guarantee {
+    id
+    part
+    enterprise {
+      id
+      name
+    }
+    supplier {
+      name
+    }
+    debt {
+      amount
+      currency
+    }
+    earlierDebt {
+      amount
+      currency
+    }
+    claimed {
+      amount
+      currency
+    }
+  }
+`);
+
+type Guarantee = ResultOf<typeof guaranteeFields>;
+
+interface GuaranteesProps {
+  readonly consortiumId: string;
+  readonly guarantees: readonly Guarantee[];
+  readonly mayRecord: boolean;
+}
+
+export function Guarantees({ consortiumId, guarantees, mayRecord }: GuaranteesProps) {
+  const visit = useVisit();
+  const { t, format } = visit;
+  return (
+    <Table
+      id="guarantees"
+      title={t('consortium.guarantees.title')}
+      rows={guarantees}
+      pageSize={10}
+      empty={false}
+      columns={{
+        member: { ...nameColumn(visit), note: ({ supplier }) => supplier?.name },
+        part: { label: t('consortium.guarantees.part'), value: 'part' },
+        debt: {
+          label: t('field.debt'),
+          value: 'debt',
+          note: ({ claimed }) => claimed && t('consortium.guarantees.claimed', { amount: format.money(claimed) }),
+          place: 'key',
+        },
+        mend: mayRecord && {
+          label: t('mend.correct'),
+          cell: (guarantee) => !guarantee.claimed && <Forms consortiumId={consortiumId} guarantee={guarantee} />,
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+function Forms({ consortiumId, guarantee }: { readonly consortiumId: string; readonly guarantee: Guarantee }) {
+  const { t, format } = useVisit();
+  const { id: guaranteeId, enterprise, debt, earlierDebt, part } = guarantee;
+  const { currency } = debt;
+  const values = { consortiumId, guaranteeId };
+  const amount = { name: 'debt', label: t('consortium.guarantees.debt', { currency }), currency };
+  return (
+    <>
+      {earlierDebt && (
+        <FoldedForm
+          title={t('mend.correct')}
+          mutation="correctGuaranteedDebt"
+          values={{ ...values, enterpriseId: enterprise?.id }}
+          submit={t('mend.saveCorrection')}
+          look="plain"
+        >
+          <small>{t('consortium.guarantees.correctHelp', { amount: format.money(earlierDebt) })}</small>
+          <CorrectedInput {...amount} value={debt} />
+        </FoldedForm>
+      )}
+      {isAboveZero(debt) && (
+        <>
+          <FoldedForm
+            title={t('consortium.guarantees.update')}
+            mutation="recordGuaranteedDebt"
+            values={values}
+            submit={t('consortium.guarantees.saveDebt')}
+            look="plain"
+          >
+            <Input {...amount} expected={debt} />
+            <Input name="evidence" label={t('consortium.guarantees.list')} />
+          </FoldedForm>
+          <FoldedForm
+            title={t('consortium.guarantees.claim')}
+            mutation="callGuarantee"
+            values={values}
+            submit={t('consortium.guarantees.saveClaim')}
+            look="danger"
+          >
+            <small>{t('consortium.guarantees.claimHelp', { part, member: format.name(enterprise) })}</small>
+            <Input {...amount} value={debt} />
+            <Input name="evidence" label={t('consortium.guarantees.claimPaper')} />
+          </FoldedForm>
+        </>
+      )}
+    </>
+  );
+}

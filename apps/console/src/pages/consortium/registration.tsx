@@ -1,0 +1,68 @@
+// The deadline for a consortium's registration or its number, and the form that calls it off.
+import { maySend } from '../../api/mutations';
+import { Card, FoldedForm, Input, ReasonField } from '../../components';
+import { useVisit } from '../../visit';
+import type { Consortium } from './consortium.query';
+
+interface RegistrationProps {
+  readonly of: Consortium;
+}
+
+export function Registration({ of }: RegistrationProps) {
+  const { t, format } = useVisit();
+  const { id: consortiumId, phase, registrationNumber, registrationDueAt } = of;
+  if (phase === 'ABANDONED') return null;
+  const isAwaited = ['PROPOSED', 'SIGNING', 'FOUNDED'].includes(phase);
+  const number = registrationNumber && t('consortium.registration.number', { number: registrationNumber });
+  const form = { values: { consortiumId }, look: 'plain' } as const;
+  return (
+    <Card
+      title={t('consortium.registration.title')}
+      note={isAwaited ? t('consortium.registration.due', { day: format.lastDay(registrationDueAt) }) : number}
+    >
+      {maySend(of, 'moveRegistrationDate') && (
+        <FoldedForm
+          {...form}
+          title={t('mend.moveDate')}
+          mutation="moveRegistrationDate"
+          submit={t('consortium.registration.move')}
+        >
+          <Input
+            name="registrationDueAt"
+            day="end"
+            label={t('consortium.registration.lastDay')}
+            value={registrationDueAt}
+          />
+        </FoldedForm>
+      )}
+      {maySend(of, 'correctRegistration') && (
+        <FoldedForm
+          {...form}
+          title={t('mend.correct')}
+          mutation="correctRegistration"
+          submit={t('mend.saveCorrection')}
+        >
+          <Input name="registrationNumber" label={t('consortium.register.number')} value={registrationNumber} />
+          <Input name="evidence" label={t('consortium.register.extract')} hint={t('mend.paperStays')} />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}
+
+export function CallOff({ of }: RegistrationProps) {
+  const { t } = useVisit();
+  if (!maySend(of, 'callOffConsortium')) return null;
+  return (
+    <FoldedForm
+      title={t('mend.callOff')}
+      mutation="callOffConsortium"
+      values={{ consortiumId: of.id }}
+      submit={t('consortium.callOff.submit')}
+      look="danger"
+    >
+      <small>{t('consortium.callOff.help')}</small>
+      <ReasonField />
+    </FoldedForm>
+  );
+}

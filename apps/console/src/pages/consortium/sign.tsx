@@ -1,0 +1,116 @@
+// The signatures under the statutes, with the forms that give, correct and withdraw one.
+import { maySend } from '../../api/mutations';
+import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
+import { nameColumn } from '../../parts/members/member-column';
+import type { Named } from '../../parts/pickers/parties';
+import { keepsBooks, useMemberVisit } from '../../visit';
+import type { Founding } from './founding.query';
+
+interface SignProps {
+  readonly of: Founding;
+  /** The members whose signature the viewer can record from a paper. */
+  readonly members: readonly Named[];
+  readonly isSigning: boolean;
+}
+
+export function Sign({ of, members, isSigning }: SignProps) {
+  const visit = useMemberVisit();
+  const { t, format, firm } = visit;
+  const { id: consortiumId, statutesVersion, signatures } = of;
+  const signerIds = new Set(signatures.map(({ enterprise }) => enterprise?.id));
+  const otherMembers = members.filter(({ id }) => !signerIds.has(id));
+  const maySign = firm ? maySend(of, 'signStatutes') : otherMembers.length > 0;
+  const hasSigned = firm && signerIds.has(firm.id);
+  const amount = of.rules.find(({ rule }) => rule === 'SHARE_PRICE')?.value ?? '0';
+  const price = format.money({ amount, currency: (of.exchange ?? of).currency });
+  // Members see only their own signature, so its number would be wrong for them.
+  const title = keepsBooks(visit)
+    ? t('consortium.sign.signedCount', { count: signatures.length })
+    : t('step.signStatutes.title');
+  return (
+    <Card title={title}>
+      <Signatures of={of} members={members} />
+      {maySign && (
+        <Form
+          mutation="signStatutes"
+          values={{ consortiumId, statutesVersion, enterpriseId: firm?.id, corrects: '' }}
+          submit={firm ? t('consortium.sign.submit', { firm: firm.name }) : t('consortium.sign.record')}
+          look={hasSigned || maySend(of, 'foundConsortium') ? 'plain' : 'primary'}
+        >
+          {!firm && <Input name="enterpriseId" options={otherMembers} />}
+          <Input name="shares" hint={isSigning && t('consortium.sign.help', { price })} inputMode="numeric" value="1" />
+          {!firm && <SignedPaperInput />}
+        </Form>
+      )}
+    </Card>
+  );
+}
+
+function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
+  const visit = useMemberVisit();
+  const { t, firm } = visit;
+  const mayMend = (id: string | undefined) =>
+    firm ? id === firm.id && maySend(of, 'leaveConsortium') : members.some((member) => member.id === id);
+  return (
+    <Table
+      id="signatures"
+      name={t('step.signStatutes.title')}
+      rows={of.signatures}
+      empty={false}
+      columns={{
+        member: nameColumn(visit),
+        shares: {
+          label: t('common.shares'),
+          value: ({ shares }) => t('consortium.shares.count', { shares }),
+          place: 'key',
+        },
+        mend: {
+          label: t('mend.correct'),
+          cell: (signature) => mayMend(signature.enterprise?.id) && <MendSignature of={of} signature={signature} />,
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+function MendSignature({
+  of,
+  signature,
+}: {
+  readonly of: Founding;
+  readonly signature: Founding['signatures'][number];
+}) {
+  const { t, firm } = useMemberVisit();
+  const values = { consortiumId: of.id, enterpriseId: signature.enterprise?.id };
+  const correction = {
+    ...values,
+    statutesVersion: of.statutesVersion,
+    sellerId: signature.seller?.id,
+    corrects: 'true',
+  };
+  return (
+    <>
+      <FoldedForm
+        title={t('mend.correct')}
+        mutation="signStatutes"
+        values={correction}
+        submit={t('mend.saveCorrection')}
+        look="plain"
+      >
+        <Input name="shares" inputMode="numeric" value={signature.shares} />
+        {!firm && <SignedPaperInput />}
+      </FoldedForm>
+      <FoldedForm
+        title={t('mend.withdraw')}
+        mutation="leaveConsortium"
+        values={values}
+        submit={t('consortium.sign.withdraw')}
+        done={t('consortium.sign.withdrawn')}
+        look="danger"
+      >
+        {!firm && <SignedPaperInput />}
+      </FoldedForm>
+    </>
+  );
+}

@@ -1,0 +1,91 @@
+// What selling cost.
+import { uniqBy } from 'es-toolkit';
+import { maySend } from '../../api/mutations';
+import { FoldedForm, Input, Table } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { useVisit } from '../../visit';
+import type { StaffData, StaffSale } from './staff.query';
+
+type CostProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly cost: NonNullable<StaffSale['costs']>[number] };
+
+export function Costs({ sale, suppliers }: StaffData) {
+  const { t } = useVisit();
+  return (
+    <Table
+      id="costs"
+      title={t('sale.costs')}
+      rows={sale.costs ?? []}
+      empty={false}
+      columns={{
+        what: { label: t('sale.fields.costPurpose'), value: 'what', note: ({ supplier }) => supplier?.name },
+        amount: { label: t('sale.cost'), value: 'amount', total: true, place: 'key' },
+        mend: maySend(sale, 'recordSaleCost') && {
+          label: t('mend.correct'),
+          cell: (cost) => <MendCost sale={sale} suppliers={suppliers} cost={cost} />,
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+/** The fields of a new cost, or of the one that is corrected. */
+export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & Partial<CostProps>) {
+  const { t } = useVisit();
+  const creditors = uniqBy([...(cost?.supplier ? [cost.supplier] : []), ...(suppliers?.nodes ?? [])], ({ id }) => id);
+  return (
+    <>
+      <Input name="what" label={t('sale.fields.costPurpose')} value={cost?.what} />
+      {cost ? (
+        <CorrectedInput
+          name="amount"
+          currency={sale.currency}
+          value={cost.amount}
+          follows={t('sale.correct.costHelp')}
+        />
+      ) : (
+        <Input name="amount" currency={sale.currency} />
+      )}
+      <Input
+        name="supplierId"
+        label={t('sale.fields.creditor')}
+        options={creditors}
+        blank={t('sale.fields.owedToUs')}
+        value={cost?.supplier?.id ?? ''}
+      />
+      <Input
+        name="borneBy"
+        label={t('sale.fields.bearer')}
+        options={t.labels('sale.bearers', ['ALL', 'SHORT'])}
+        value={cost?.borneBy}
+      />
+      <Input name="evidence" />
+    </>
+  );
+}
+
+function MendCost({ sale, suppliers, cost }: CostProps) {
+  const { t, format } = useVisit();
+  const { id, what, amount, borneBy, supplier } = cost;
+  const form = { mutation: 'recordSaleCost', look: 'plain' } as const;
+  const nothing = { 'amount.amount': '0', 'amount.currency': sale.currency };
+  return (
+    <>
+      <FoldedForm
+        {...form}
+        title={t('mend.correct')}
+        values={{ saleId: sale.id, corrects: id }}
+        submit={t('mend.saveCorrection')}
+      >
+        <CostFields sale={sale} suppliers={suppliers} cost={cost} />
+      </FoldedForm>
+      <FoldedForm
+        {...form}
+        title={t('mend.withdraw')}
+        values={{ saleId: sale.id, costId: id, what, borneBy, supplierId: supplier?.id, ...nothing }}
+        submit={t('sale.withdraw.cost', { amount: format.money(amount) })}
+        done={t('sale.withdraw.costDone')}
+      />
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+// What members handed over, with the form that corrects it.
+import { uniqBy } from 'es-toolkit';
+import { maySend } from '../../api/mutations';
+import { FoldedForm, Input, Table } from '../../components';
+import { nameColumn } from '../../parts/members/member-column';
+import { isAboveZero } from '../../parts/money/amounts';
+import { useMemberVisit, useVisit, type MemberVisit, type Visit } from '../../visit';
+import { CorrectedQuantity } from './corrected-quantity';
+import type { OfSale, StaffData, StaffSale } from './staff.query';
+
+/** All deliveries, each with its member and the lot that it was sent in. */
+export function listDeliveries({ parts, lots }: StaffSale) {
+  const lotsByDelivery = new Map(lots.flatMap((lot) => lot.deliveries.map(({ id }) => [id, lot] as const)));
+  return parts.flatMap(({ enterprise, deliveries }) =>
+    deliveries.map((delivery) => ({ ...delivery, enterprise, lot: lotsByDelivery.get(delivery.id) })),
+  );
+}
+export type Delivery = ReturnType<typeof listDeliveries>[number];
+
+export const describeDelivery = ({ format }: Visit, { enterprise, quantity, weighedAt }: Delivery): string =>
+  [format.name(enterprise), format.quantity(quantity), format.day(weighedAt)].join(', ');
+
+export const actsFor = ({ who }: MemberVisit, enterpriseId: string | undefined): boolean =>
+  who.me?.enterprises.some(({ id }) => id === enterpriseId) ?? false;
+
+/** A former member still hands over what it promised. Nobody records the goods of a member for which they act. */
+export const listDeliverers = (visit: MemberVisit, { sale, members }: Pick<StaffData, 'sale' | 'members'>) =>
+  uniqBy([...sale.parts.flatMap(({ enterprise }) => enterprise ?? []), ...members], ({ id }) => id).filter(
+    ({ id }) => !actsFor(visit, id),
+  );
+
+export const listGrades = ({ contract }: StaffSale) =>
+  contract?.prices.map(({ grade }) => ({ id: grade, name: grade })) ?? [];
+
+export function Deliveries(data: StaffData) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const rows = listDeliveries(data.sale);
+  return (
+    <Table
+      id="deliveries"
+      title={t('sale.deliveries')}
+      rows={rows}
+      hasSearch={rows.length > 8}
+      pageSize={10}
+      empty={false}
+      columns={{
+        name: { ...nameColumn(visit), note: ({ grade }) => grade },
+        day: { label: t('sale.fields.deliveredOn'), day: 'weighedAt' },
+        lot: rows.some(({ lot }) => lot) && { label: t('sale.fields.lot'), value: ({ lot }) => lot?.reference },
+        advance: rows.some(({ advance }) => isAboveZero(advance)) && {
+          label: t('sale.advance'),
+          value: 'advance',
+          total: true,
+        },
+        quantity: { label: t('common.quantity'), value: 'quantity', total: true, place: 'key' },
+        mend: maySend(data.sale, 'recordSaleDelivery') && {
+          label: t('mend.correct'),
+          cell: (delivery) =>
+            !actsFor(visit, delivery.enterprise?.id) && <MendDelivery data={data} delivery={delivery} />,
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
+
+/** What follows from a correction, beside the delivery itself. */
+function Consequences({ sale, delivery: { advance, lot } }: OfSale & { readonly delivery: Delivery }) {
+  const { t, format } = useVisit();
+  const sentences = [
+    t('step.recordSaleDelivery.help'),
+    isAboveZero(advance) && t('sale.correct.advance', { amount: format.money(advance) }),
+    lot && t('sale.correct.inLot', { lot: lot.reference }),
+    sale.shares.some(({ proceeds }) => isAboveZero(proceeds)) && t('sale.correct.shares'),
+  ];
+  return <small>{sentences.filter(Boolean).join(' ')}</small>;
+}
+
+function MendDelivery({ data, delivery }: { readonly data: StaffData; readonly delivery: Delivery }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { sale } = data;
+  const { id: corrects, enterprise, grade, quantity, weighedAt } = delivery;
+  const { unit } = sale.item;
+  const form = { mutation: 'recordSaleDelivery', look: 'plain', done: t('sale.correct.deliveryDone') } as const;
+  const values = { saleId: sale.id, corrects };
+  const removal = {
+    ...values,
+    enterpriseId: enterprise?.id,
+    grade,
+    weighedAt,
+    'quantity.value': '0',
+    'quantity.unit': unit,
+  };
+  const slip = <Input name="evidence" label={t('sale.fields.deliveryNote')} required />;
+  return (
+    <>
+      <FoldedForm {...form} title={t('mend.correct')} values={values} submit={t('mend.saveCorrection')}>
+        <Consequences sale={sale} delivery={delivery} />
+        <Input name="enterpriseId" options={listDeliverers(visit, data)} value={enterprise?.id} />
+        <Input name="grade" options={listGrades(sale)} value={grade} />
+        <CorrectedQuantity name="quantity" label={t('sale.fields.weight', { unit })} recorded={quantity} />
+        <Input name="weighedAt" day="start" value={weighedAt} />
+        {slip}
+      </FoldedForm>
+      <FoldedForm {...form} title={t('mend.withdraw')} values={removal} submit={t('sale.withdraw.delivery')}>
+        <Consequences sale={sale} delivery={delivery} />
+        {slip}
+      </FoldedForm>
+    </>
+  );
+}

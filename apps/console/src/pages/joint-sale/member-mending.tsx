@@ -1,0 +1,62 @@
+// The forms on a member's row: its promise is corrected, or a shortfall is excused.
+import { maySend } from '../../api/mutations';
+import { FoldedForm, Input, SignedPaperInput } from '../../components';
+import { useMemberVisit, useVisit } from '../../visit';
+import { actsFor } from './deliveries';
+import { PromiseFields } from './promise';
+import type { OfSale, StaffSale } from './staff.query';
+
+type PartProps = OfSale & { readonly part: StaffSale['parts'][number] };
+
+export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort: boolean }) {
+  if (actsFor(useMemberVisit(), part.enterprise?.id)) return null;
+  return (
+    <>
+      {part.promised.length > 0 && <CorrectPromise sale={sale} part={part} />}
+      {(isShort || part.isExcused) && maySend(sale, 'excuseSalePromise') && <Excuse sale={sale} part={part} />}
+    </>
+  );
+}
+
+function CorrectPromise({ sale, part }: PartProps) {
+  const { t } = useVisit();
+  const mutation = sale.contract ? 'correctSalePromise' : 'promiseToSell';
+  if (!maySend(sale, mutation)) return null;
+  return (
+    <FoldedForm
+      title={t('mend.correct')}
+      mutation={mutation}
+      values={{ saleId: sale.id, enterpriseId: part.enterprise?.id }}
+      submit={t('mend.saveCorrection')}
+      done={t('sale.correct.promiseDone')}
+      look="plain"
+    >
+      <small>{t('sale.correct.promiseHelp')}</small>
+      <PromiseFields sale={sale} promised={part.promised} />
+      <SignedPaperInput />
+    </FoldedForm>
+  );
+}
+
+function Excuse({ sale, part: { enterprise, isExcused } }: PartProps) {
+  const { t } = useVisit();
+  const title = t(isExcused ? 'sale.excuse.withdraw' : 'sale.excuse.title');
+  return (
+    <FoldedForm
+      title={title}
+      mutation="excuseSalePromise"
+      values={{ saleId: sale.id, enterpriseId: enterprise?.id, isExcused: String(!isExcused) }}
+      submit={isExcused ? title : t('sale.excuse.submit')}
+      look="plain"
+    >
+      {!isExcused && <small>{t('sale.excuse.help')}</small>}
+      <Input
+        name="cause"
+        type="radio"
+        options={t.labels('sale.excuse.causes', ['WEATHER', 'DISEASE', 'ILLNESS', 'VIOLENCE'])}
+        required
+      />
+      <Input name="evidence" required />
+    </FoldedForm>
+  );
+}

@@ -1,0 +1,87 @@
+// The forms on the rows of the contract, of an offer and of traders' prices.
+import { maySend } from '../../api/mutations';
+import { FoldedForm, Input } from '../../components';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
+import { GatePriceFields, OfferFields, type GatePrices, type Offer } from './price-fields';
+import type { OfSale, StaffData } from './staff.query';
+
+export function MoveDate({ sale }: OfSale) {
+  const { t } = useVisit();
+  if (!maySend(sale, 'moveSaleDate')) return null;
+  return (
+    <FoldedForm
+      title={t('mend.moveDate')}
+      mutation="moveSaleDate"
+      values={{ saleId: sale.id }}
+      submit={t('sale.move.submit')}
+      look="plain"
+    >
+      <small>{t('sale.move.help')}</small>
+      <Input
+        name="deliveryDueAt"
+        day="end"
+        label={t('sale.fields.deliverUntil')}
+        value={sale.contract?.deliveryDueAt}
+      />
+    </FoldedForm>
+  );
+}
+
+export function MendOffer({
+  sale,
+  suppliers,
+  offer,
+}: Pick<StaffData, 'sale' | 'suppliers'> & { readonly offer: Offer }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const { buyer, deliveryDueAt, expiresAt, evidence } = offer;
+  const isContracted = sale.contract?.buyer?.id === buyer?.id;
+  const mayBeChosen = isContracted || sale.proposals.some(({ kind }) => kind === 'AWARD');
+  if (!buyer || !maySend(sale, 'recordSaleOffer') || (mayBeChosen && !isCoordinator(visit))) return null;
+  const form = { mutation: 'recordSaleOffer', look: 'plain' } as const;
+  const values = { saleId: sale.id, corrects: buyer.id };
+  return (
+    <>
+      <FoldedForm
+        {...form}
+        title={t('mend.correct')}
+        values={values}
+        submit={t('mend.saveCorrection')}
+        done={t('sale.correct.offerDone')}
+      >
+        {mayBeChosen && <small>{t('sale.correct.offerHelp')}</small>}
+        <OfferFields sale={sale} suppliers={suppliers} wrong={offer} />
+      </FoldedForm>
+      {/* Without prices, the mutation withdraws the offer. */}
+      {!isContracted && (
+        <FoldedForm
+          {...form}
+          title={t('mend.withdraw')}
+          values={{ ...values, buyerId: buyer.id, deliveryDueAt, expiresAt }}
+          submit={t('sale.withdraw.offer')}
+          done={t('sale.withdraw.offerDone')}
+        >
+          <EarlierPaper of={evidence} isHidden />
+        </FoldedForm>
+      )}
+    </>
+  );
+}
+
+export function CorrectGatePrices({ sale, noted }: OfSale & { readonly noted: GatePrices }) {
+  const { t } = useVisit();
+  if (!maySend(sale, 'noteGatePrices')) return null;
+  return (
+    <FoldedForm
+      title={t('mend.correct')}
+      mutation="noteGatePrices"
+      values={{ saleId: sale.id, corrects: noted.notedAt }}
+      submit={t('mend.saveCorrection')}
+      look="plain"
+    >
+      {(sale.offers.length > 0 || sale.contract) && <small>{t('sale.correct.gateHelp')}</small>}
+      <GatePriceFields sale={sale} wrong={noted} />
+    </FoldedForm>
+  );
+}

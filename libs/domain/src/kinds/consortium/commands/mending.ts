@@ -1,0 +1,49 @@
+// A proposed consortium is called off or gets more time, and its registration is corrected.
+import { accept, described, optional, recordAs } from '@jointly/kernel';
+import { coordinatorsOnly, rejectLapsedPapers } from '../../../authority';
+import { instantSchema, nameSchema, reasonSchema } from '../../../framework/schemas';
+import { evidenceSchema } from '../../../parts/evidence';
+import { refusal } from '../refusals';
+import { consortiumCommand, type ConsortiumRule } from './consortium-command';
+
+const bindsNobody: ConsortiumRule = ({ status }) => (status === 'PROPOSED' ? undefined : refusal('FOUNDERS_BOUND'));
+
+export const CallOffConsortium = consortiumCommand({
+  type: 'CallOffConsortium',
+  description:
+    'A coordinator calls off a consortium that is not founded yet. One person is enough: nobody owes anything before the founding.',
+  fields: { reason: described(reasonSchema, 'Why it is called off.') },
+  allowed: coordinatorsOnly,
+  rules: [bindsNobody],
+  decide: ({ data }, consortium) => ({
+    events: [...rejectLapsedPapers(consortium), { type: 'ConsortiumAbandoned', data: { ...data, charges: [] } }],
+  }),
+});
+
+export const MoveRegistrationDate = consortiumCommand({
+  type: 'MoveRegistrationDate',
+  description:
+    'A coordinator moves the deadline for the registration of a consortium that is not founded yet. One person is enough: every signer can still withdraw.',
+  fields: { registrationDueAt: described(instantSchema, 'The new deadline.') },
+  allowed: coordinatorsOnly,
+  rules: [
+    bindsNobody,
+    (_consortium, { data, now }) =>
+      data.registrationDueAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'registrationDueAt' }),
+  ],
+  decide: ({ data }, { registrationDueAt }) =>
+    data.registrationDueAt === registrationDueAt ? accept() : accept({ type: 'RegistrationDateMoved', data }),
+});
+
+export const CorrectRegistration = consortiumCommand({
+  type: 'CorrectRegistration',
+  description:
+    'A coordinator corrects the registration number of a consortium. One person is enough: it records a paper that members can check.',
+  fields: {
+    registrationNumber: described(nameSchema, 'Its public registration number.'),
+    evidence: optional(evidenceSchema, 'Another extract of the register. Absent if it stays the same.'),
+  },
+  allowed: coordinatorsOnly,
+  rules: [({ enterpriseId }) => (enterpriseId === undefined ? refusal('NOT_REGISTERED') : undefined)],
+  decide: recordAs('RegistrationCorrected'),
+});

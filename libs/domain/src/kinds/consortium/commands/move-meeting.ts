@@ -1,0 +1,39 @@
+import { isEqual, pick } from 'es-toolkit';
+import { accept, described, optional, type Instant } from '@jointly/kernel';
+import { isNotClusterAgent, type AssociationLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { idSchema, nameSchema } from '../../../framework/schemas';
+import { localTime } from '../../../parts/time-zone';
+import { calledFields } from '../events';
+import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
+import { endsAfterItBegins, hasNotBegun, isTimely, type OnMeeting, type Times } from './meeting-rules';
+
+/** Another day or an earlier hour needs the whole notice period again. Members were called in time for the rest. */
+const keepsItsNotice: ConsortiumRule<OnMeeting & Times, AssociationLookups> = (consortium, command, known) => {
+  const { startsAt: calledFor } = getOrThrow(consortium.meetings, command.data.meetingId);
+  const { timeZone } = requireExisting(known.association.state);
+  const dayOf = (at: Instant) => localTime(at, timeZone).toPlainDate();
+  const { startsAt } = command.data;
+  const isCalledAlready = startsAt >= calledFor && dayOf(startsAt).equals(dayOf(calledFor));
+  return (isCalledAlready ? endsAfterItBegins : isTimely)(consortium, command, known);
+};
+
+export const MoveMeeting = consortiumCommand({
+  type: 'MoveMeeting',
+  description:
+    'An officer or a coordinator gives a meeting another time or place before it begins. Its agenda and the proxies stay. Another day needs the whole notice period. One person is enough: only the members’ votes decide.',
+  fields: {
+    meetingId: described(idSchema, 'The meeting, by the id that it got when it was called.'),
+    title: optional(nameSchema, 'The kind of the meeting, and its location. Absent if they stay.'),
+    startsAt: calledFields.startsAt,
+    endsAt: calledFields.endsAt,
+  },
+  allowed: [isNotClusterAgent],
+  rules: [isOfficerOrCoordinator, hasNotBegun, keepsItsNotice],
+  decide: ({ data }, { meetings }) => {
+    const present = pick(getOrThrow(meetings, data.meetingId), ['title', 'startsAt', 'endsAt']);
+    const moved = { ...present, ...data };
+    return isEqual(moved, { ...data, ...present }) ? accept() : accept({ type: 'MeetingMoved', data: moved });
+  },
+});

@@ -1,0 +1,80 @@
+// The folds of a consortium's meetings and votes.
+import { Map, OrderedMap } from 'immutable';
+import { ifSet, type EnterpriseId, type EventOf, type RecordedEventOfType } from '@jointly/kernel';
+import { unchanged } from '../../../framework/fold-table';
+import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
+import type { Consortium, Item, Meeting } from './consortium';
+
+type MeetingEvent = EventOf<typeof import('../events/meeting')>;
+type MeetingFolds = {
+  readonly [Type in MeetingEvent['type']]: (
+    consortium: Consortium,
+    event: RecordedEventOfType<MeetingEvent, Type>,
+  ) => Consortium;
+};
+
+export const meetingFolds: MeetingFolds = {
+  MeetingCalled: (consortium, { data }) => {
+    const { meetingId, title, startsAt, endsAt, byTellers = false, secondCallOf, items } = data;
+    const agenda = items.map(({ itemId, motion }): [string, Item] => [itemId, { motion, ballots: Map() }]);
+    const proxies = OrderedMap<EnterpriseId, EnterpriseId>();
+    const meeting = {
+      title,
+      startsAt,
+      endsAt,
+      byTellers,
+      ...ifSet({ secondCallOf }),
+      proxies,
+      items: OrderedMap(agenda),
+    };
+    return { ...consortium, meetings: consortium.meetings.set(meetingId, meeting) };
+  },
+  MeetingCancelled: (consortium, { data }) => ({
+    ...consortium,
+    meetings: consortium.meetings.delete(data.meetingId),
+  }),
+  MeetingMoved: (consortium, { data: { meetingId, title, startsAt, endsAt } }) =>
+    withMeeting(consortium, meetingId, { title, startsAt, endsAt }),
+  MeetingOpened: (consortium, { data: { meetingId, electorate } }) => {
+    const { law, rules } = consortium;
+    const votes = Map(electorate.map(({ enterpriseId, votes }) => [enterpriseId, votes]));
+    return withMeeting(consortium, meetingId, { opened: { statutes: { law, rules }, electorate: votes } });
+  },
+  ProxyGiven: (consortium, { data: { meetingId, enterpriseId, holderId } }) => {
+    const others = getOrThrow(consortium.meetings, meetingId).proxies.delete(enterpriseId);
+    return withMeeting(consortium, meetingId, { proxies: holderId ? others.set(enterpriseId, holderId) : others });
+  },
+  BallotCast: (consortium, { data: { enterpriseId, choice, ...ids } }) =>
+    withItem(consortium, ids, ({ ballots }) => ({ ballots: ballots.set(enterpriseId, choice) })),
+  VotesReported: (consortium, { data, metadata: { actor: by } }) => {
+    const { reportId, votesFor, votesAgainst, abstained } = data;
+    return withItem(consortium, data, () => ({ report: { reportId, by, votesFor, votesAgainst, abstained } }));
+  },
+  ReportRejected: (consortium, { data }) => withItem(consortium, data, () => ({ report: undefined })),
+  ReportConfirmed: (consortium, { data }) =>
+    withItem(consortium, data, ({ report }) => ({ report: { ...report!, isConfirmed: true } })),
+  VotesCounted: (
+    consortium,
+    { data: { consortiumId: _consortium, reportId: _report, meetingId, itemId, ...result } },
+  ) => withItem(consortium, { meetingId, itemId }, () => ({ result })),
+  MinutesRecorded: unchanged,
+};
+
+const withMeeting = (consortium: Consortium, id: string, change: Partial<Meeting>): Consortium => ({
+  ...consortium,
+  meetings: updateOrThrow(consortium.meetings, id, change),
+});
+
+interface OfItem {
+  readonly meetingId: string;
+  readonly itemId: string;
+}
+
+const withItem = (
+  consortium: Consortium,
+  { meetingId, itemId }: OfItem,
+  change: (item: Item) => Partial<Item>,
+): Consortium => {
+  const { items } = getOrThrow(consortium.meetings, meetingId);
+  return withMeeting(consortium, meetingId, { items: updateOrThrow(items, itemId, change(getOrThrow(items, itemId))) });
+};

@@ -1,0 +1,79 @@
+// The costs of a sale.
+import {
+  accept,
+  described,
+  money,
+  negateMoney,
+  newIdOf,
+  optional,
+  partId,
+  subtractMoney,
+  ifSet,
+} from '@jointly/kernel';
+import { mayKeepBooks } from '../../../authority';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema } from '../../../framework/schemas';
+import { areValidAmounts } from '../../../parts/amounts';
+import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../../../parts/creditor';
+import { evidenceSchema } from '../../../parts/evidence';
+import { saleCostFields, type JointSaleEvent } from '../events';
+import type { SaleRule } from '../rules';
+import type { Cost } from '../state';
+import { saleCommand } from './sale-command';
+
+/** The id of the cost that this command records. */
+export const newSaleCostId = newIdOf('cost');
+
+/** A cost that replaces an earlier one must be owed to the same supplier. */
+const isOfTheSameParty: SaleRule<{ readonly costId?: string; readonly supplierId?: string }> = ({ costs }, { data }) =>
+  data.costId === undefined || (costs.has(data.costId) && costs.get(data.costId)!.supplierId === data.supplierId)
+    ? undefined
+    : noSuch('cost', 'costId');
+
+const correctsACost: SaleRule<{ readonly costId?: string; readonly corrects?: string }> = ({ costs }, { data }) =>
+  data.corrects === undefined || (costs.has(data.corrects) && data.costId === undefined)
+    ? undefined
+    : noSuch('cost', 'corrects');
+
+function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amount }: Cost): JointSaleEvent {
+  const removal = {
+    amount: money(0, amount.currency),
+    difference: negateMoney(amount),
+    itemId: partId('cost', costId, 'removal'),
+  };
+  return { type: 'SaleCostRecorded', data: { saleId, costId, what, borneBy, ...ifSet({ supplierId }), ...removal } };
+}
+
+export const RecordSaleCost = saleCommand({
+  type: 'RecordSaleCost',
+  description:
+    'A treasurer or coordinator records a cost of selling, or what a buyer deducts for short delivery. Recording the same cost again replaces it. Above the association’s limit, another person has to share the proceeds. It takes two people above the association’s limit.',
+  fields: {
+    costId: optional(idSchema, 'The earlier cost that this one replaces. Absent for a new cost.'),
+    corrects: optional(idSchema, 'In place of `costId`: the earlier cost, which may have named another creditor.'),
+    ...saleCostFields,
+    ...creditorFields,
+    supplierId: described(
+      creditorFields.supplierId,
+      'The supplier or buyer who is owed it. Absent for the association itself, whose reserve it goes into.',
+    ),
+    evidence: optional(evidenceSchema, 'The invoice or receipt.'),
+  },
+  lookups: withCreditor,
+  allowed: [...mayKeepBooks, supplierIsKnown],
+  rules: [isOfTheSameParty, correctsACost, areValidAmounts('amount')],
+  decide: (command, { costs, currency }, known) => {
+    const { id, data } = command;
+    const wrong = costs.get(data.corrects ?? '');
+    const isSameCreditor = wrong?.supplierId === data.supplierId;
+    const keptId = isSameCreditor ? wrong?.costId : undefined;
+    const { costId = keptId ?? newSaleCostId(id), dueAt: _dueAt, corrects: _corrects, ...cost } = data;
+    const difference = subtractMoney(cost.amount, costs.get(costId)?.amount ?? money(0, currency));
+    // The first amount is posted as the item `costId`. Each later difference is posted as an item with its own id.
+    const itemId = costs.has(costId) ? newSaleCostId(id) : costId;
+    return accept<JointSaleEvent>(...(wrong && !isSameCreditor ? [removedEvent(data.saleId, wrong)] : []), {
+      type: 'SaleCostRecorded',
+      data: { ...cost, ...supplierDebt(command, known), costId, difference, itemId },
+    });
+  },
+});

@@ -1,0 +1,52 @@
+// The last day for deliveries moves, and members answer.
+import { accept, described, recordAs, type Instant } from '@jointly/kernel';
+import { coordinatorsOnly, isNotClusterAgent, requiresRole } from '../../../authority';
+import { needsSecondPerson } from '../../../authority/second-person';
+import type { ByEnterprise } from '../../../framework/lookups';
+import { instantSchema } from '../../../framework/schemas';
+import { dateAnswerFields } from '../events';
+import { refusal } from '../refusals';
+import { findShortMembers, isContracted, isNotShared, noContractWaits, type SaleRule } from '../rules';
+import { memberSaleCommand, saleCommand } from './sale-command';
+
+const isInTheFuture: SaleRule<{ readonly deliveryDueAt: Instant }> = (_sale, { data, now }) =>
+  data.deliveryDueAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
+
+const moveSaleDate = saleCommand({
+  type: 'MoveSaleDate',
+  description:
+    'A coordinator moves the deadline for handing over, which also opens closed deliveries again. Members that still have to deliver may withdraw, and an earlier deadline binds them only once they agree. It takes two people.',
+  fields: { deliveryDueAt: described(instantSchema, 'The new deadline, as agreed with the buyer.') },
+  allowed: coordinatorsOnly,
+  rules: [isContracted, noContractWaits, isNotShared, isInTheFuture],
+  decide: ({ data }, sale) => {
+    // After the deadline, a new one is only a second chance. Nobody is bound for longer by it.
+    const isSameOrOver = sale.ended || data.deliveryDueAt === sale.contract?.deliveryDueAt;
+    return accept({ type: 'SaleDateMoved', data: { ...data, askedIds: isSameOrOver ? [] : findShortMembers(sale) } });
+  },
+});
+
+const mayApproveContracts = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
+
+export const MoveSaleDate = needsSecondPerson(
+  moveSaleDate,
+  () => true,
+  (...deciding) => mayApproveContracts(...deciding) ?? isNotClusterAgent(...deciding),
+);
+
+const isAsked: SaleRule<ByEnterprise & { readonly keepsPromise: boolean }> = ({ dateStandings, ended }, { data }) => {
+  if (!dateStandings?.has(data.enterpriseId)) return refusal('DATE_NOT_MOVED');
+  return ended ? refusal('DEADLINE_PASSED', { field: 'keepsPromise' }) : undefined;
+};
+
+export const AnswerSaleDate = memberSaleCommand({
+  type: 'AnswerSaleDate',
+  description:
+    'A member agrees to a moved deadline for handing over, or withdraws what it still has to deliver. This has no effect on its reliability. It takes two people unless the member’s own delegate does it.',
+  fields: dateAnswerFields,
+  mandate: 'COMMIT',
+  binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
+  rules: [isAsked],
+  decide: recordAs('SaleDateAnswered'),
+});

@@ -1,0 +1,23 @@
+// A member is excused from its promise.
+import { described, recordAs } from '@jointly/kernel';
+import { notInOwnMatter } from '../../../parts/another-person';
+import { SalePromiseExcused } from '../events';
+import { isContracted, isNotShared } from '../rules';
+import { memberSaleCommand } from './sale-command';
+
+const { isExcused, cause } = SalePromiseExcused.schema.properties;
+
+export const ExcuseSalePromise = memberSaleCommand({
+  type: 'ExcuseSalePromise',
+  description:
+    'A coordinator or a mediator excuses what a member can’t hand over for a cause beyond its control, such as a lost harvest. Once another person who does not act for the member has confirmed it, this has no effect on reliability.',
+  fields: {
+    cause,
+    isExcused: { ...described(isExcused, 'Whether it is excused. False withdraws an earlier excuse.'), default: true },
+  },
+  mandate: 'COMMIT',
+  binds: true,
+  witnesses: ['COORDINATOR', 'MEDIATOR'],
+  rules: [notInOwnMatter, isContracted, isNotShared],
+  decide: recordAs('SalePromiseExcused'),
+});

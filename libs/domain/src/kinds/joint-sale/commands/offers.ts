@@ -1,0 +1,152 @@
+// Buyers' offers, and the prices that traders pay.
+import { isEqual } from 'es-toolkit';
+import { accept, Decimal, described, firstRefusal, optional, type Command, type Instant } from '@jointly/kernel';
+import {
+  coordinatorsOnly,
+  requiresRole,
+  supplierIsActive,
+  listOfficers,
+  type AssociationLookups,
+  type SupplierLookups,
+  type PolicyOn,
+} from '../../../authority';
+import { isDelegate } from '../../../authority/delegates';
+import { withSupplier } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, instantSchema } from '../../../framework/schemas';
+import { amountRefusal } from '../../../parts/amounts';
+import { isNoDelegate } from '../../../parts/another-person';
+import { isPast } from '../../../parts/baseline';
+import { evidenceSchema } from '../../../parts/evidence';
+import { gatePriceFields, newSaleOfferFields, type JointSaleEvent, type PriceList } from '../events';
+import { refusal } from '../refusals';
+import { arePrices, poolValue, type SaleRule } from '../rules';
+import type { Offer, Sale } from '../state';
+import { contractProposedEvent } from './contract';
+import { saleCommand } from './sale-command';
+
+const buyerIsActive: PolicyOn<SupplierLookups> = (...asked) => {
+  const refusal = supplierIsActive(...asked);
+  return refusal && { ...refusal, field: 'buyerId' };
+};
+
+const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[] = [
+  requiresRole('COORDINATOR', 'CDA'),
+  buyerIsActive,
+];
+
+const isInTheFuture: SaleRule<PriceList & { readonly deliveryDueAt: Instant; readonly expiresAt: Instant }> = (
+  _sale,
+  { data, now },
+) => {
+  // An offer can be withdrawn after it has expired.
+  if (data.prices.length === 0) return undefined;
+  if (data.deliveryDueAt <= now) return refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
+  return data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined;
+};
+
+/** A contract that rests on a corrected offer is proposed again, which only a coordinator may do. */
+const canCorrectOffer: SaleRule<PriceList & { readonly corrects?: string }, AssociationLookups> = (
+  sale,
+  command,
+  known,
+) => {
+  const { corrects } = command.data;
+  if (corrects === undefined) return undefined;
+  if (!sale.offers.has(corrects)) return noSuch('offer', 'corrects');
+  if ((sale.proposed ?? sale.contract)?.buyerId !== corrects) return undefined;
+  const value = new Decimal(poolValue(sale, command.data).minor);
+  return firstRefusal(coordinatorsOnly, command, sale, known) ?? amountRefusal(value, 'prices');
+};
+
+const contractTerms = ({ buyerId, prices, exchange, deliveryDueAt }: Omit<Offer, 'expiresAt'>) => [
+  buyerId,
+  prices,
+  exchange,
+  deliveryDueAt,
+];
+
+/** The corrected offer takes the place of a contract that waits. An approved contract stands until another one is approved. */
+function proposeAgain(
+  sale: Sale,
+  offer: Offer,
+  { id, data }: Command<{ readonly corrects?: string }>,
+): JointSaleEvent[] {
+  const { saleId, proposed, contract } = sale;
+  if (data.corrects === undefined || (proposed ?? contract)?.buyerId !== data.corrects) return [];
+  const reason = 'The offer was corrected.';
+  const isAgreed = contract !== undefined && isEqual(contractTerms(contract), contractTerms(offer));
+  const isNeeded = !isAgreed && poolValue(sale, offer).minor > 0;
+  return [
+    ...(proposed
+      ? [{ type: 'SaleContractRejected' as const, data: { saleId, contractId: proposed.contractId, reason } }]
+      : []),
+    ...(isNeeded ? [contractProposedEvent(sale, offer, id, reason)] : []),
+  ];
+}
+
+export const RecordSaleOffer = saleCommand({
+  type: 'RecordSaleOffer',
+  description:
+    'A coordinator records a buyer’s price list by grade. It replaces the buyer’s earlier offer; without prices, that offer is withdrawn. One person is enough: prices count only once another person approves them.',
+  fields: {
+    ...newSaleOfferFields,
+    evidence: described(evidenceSchema, 'The offer as it was received.'),
+    corrects: optional(
+      idSchema,
+      'The buyer for whom a wrong offer was recorded. This one replaces it, and a contract that rests on it is proposed again.',
+    ),
+  },
+  // Buyers are entered among the suppliers.
+  lookups: ({ association, data }) => withSupplier({ association, data: { supplierId: data.buyerId } }),
+  allowed: mayRecordOffers,
+  rules: [isInTheFuture, arePrices(), canCorrectOffer],
+  decide: (command, sale) => {
+    const { exchange, corrects, evidence, ...terms } = command.data;
+    const isForeign = terms.prices[0]?.unitPrice.currency !== sale.currency;
+    const offer = { ...terms, ...(exchange && isForeign && { exchange }) };
+    const ofWrongBuyer = corrects && corrects !== offer.buyerId ? [{ ...terms, buyerId: corrects, prices: [] }] : [];
+    return accept<JointSaleEvent>(
+      ...[...ofWrongBuyer, offer].map((data) => ({ type: 'SaleOfferRecorded' as const, data: { ...data, evidence } })),
+      ...proposeAgain(sale, offer, command),
+    );
+  },
+});
+
+const couldVerify = requiresRole('VERIFIER', 'COORDINATOR', 'TREASURER');
+
+/** If all who could verify also sell, the sale would never get a buyer. One of them does it, and the gain stays unverified. */
+const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, command, known) =>
+  listOfficers(known, command.now).some(
+    (actor) => !isDelegate(sale, actor) && !couldVerify({ ...command, actor }, sale, known),
+  )
+    ? isNoDelegate(sale, command, known)
+    : undefined;
+
+const correctsNotedPrices: SaleRule<{ readonly corrects?: Instant }> = ({ gatePrices }, { data: { corrects } }) =>
+  corrects === undefined || gatePrices.some(({ notedAt }) => notedAt === corrects)
+    ? undefined
+    : noSuch('price list', 'corrects');
+
+export const NoteGatePrices = saleCommand({
+  type: 'NoteGatePrices',
+  description:
+    'A verifier who sells nothing in this sale records what traders pay at the gate, by the rule of the terms: before a contract, and when members hand over their goods. One person is enough: this person is impartial, and no payment depends on it.',
+  fields: {
+    ...gatePriceFields,
+    evidence: described(evidenceSchema, 'The traders whose prices they are.'),
+    corrects: optional(
+      instantSchema,
+      'The date of the wrong prices that these replace. After an offer, they are marked as corrected.',
+    ),
+  },
+  allowed: [requiresRole('VERIFIER')],
+  // With `all`, every grade needs a price.
+  rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ all: true }), correctsNotedPrices],
+  decide: ({ data }, { gatePrices, offers, proposed, contract }) => {
+    const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === (data.corrects ?? data.notedAt));
+    const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;
+    const mark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
+    return accept({ type: 'GatePricesNoted', data: { ...data, ...mark } });
+  },
+});

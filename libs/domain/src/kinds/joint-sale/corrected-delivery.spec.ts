@@ -1,0 +1,89 @@
+import { delegateOf, exporter, idIn, inspector, kg, memberId, SaleStory, treasurer } from '../../testing';
+import { CloseSaleDeliveries, SendSaleLot } from './commands';
+
+const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+
+/** Two members have delivered 100 kg each for an advance of 156, and their goods are sent as one lot. */
+function sent() {
+  const story = new SaleStory({ members: 3, terms: { advance: '0.6' } }).contracts(100, 100);
+  const [wrong, other] = [story.delivers(1, 100), story.delivers(2, 100)];
+  return { story, wrong, other, lotId: story.sends(wrong, other) };
+}
+
+const listLots = ({ sale }: SaleStory) =>
+  [...sale.lots.values()].map(({ grade, deliveries }) => [grade, ...deliveries.map(({ quantity }) => quantity.value)]);
+
+describe('A corrected delivery', () => {
+  it('changes its lot and its advance, also after the advance was paid and deliveries were closed', () => {
+    const { story, wrong } = sent();
+    story.pay(first, 156_00, { direction: 'OUT' });
+    story.does(CloseSaleDeliveries, {});
+    story.delivers(1, 50, { corrects: wrong });
+    expect([listLots(story), story.owes(first)]).toEqual([[['ordinary', '100', '50']], 78_00]);
+  });
+
+  it('keeps a second weight', () => {
+    const { story, wrong, lotId } = sent();
+    story.does(
+      SendSaleLot,
+      { lotId, reference: 'B', deliveries: [{ deliveryId: wrong, quantity: kg(49) }] },
+      inspector,
+    );
+    story.delivers(1, 50, { corrects: wrong });
+    expect(listLots(story)).toEqual([['ordinary', '49']]);
+  });
+
+  it('becomes a lot of its own if it has another grade, and leaves its lot if it is removed', () => {
+    const { story, wrong, other } = sent();
+    story.delivers(1, 100, { corrects: wrong, grade: 'fermented' });
+    expect(listLots(story).sort()).toEqual([
+      ['fermented', '100'],
+      ['ordinary', '100'],
+    ]);
+    story.delivers(2, 0, { corrects: other });
+    expect([listLots(story), story.owes(first), story.owes(second)]).toEqual([[['fermented', '100']], -192_00, 0]);
+  });
+
+  it('goes to another member with its advance and its proceeds, once an officer has confirmed it', () => {
+    const { story, wrong, lotId } = sent();
+    story.judges(lotId, 200);
+    story.buyerPays().ends().shares();
+    const moved = story.weighs(3, 100, { corrects: wrong });
+    expect(story.confirms(moved, delegateOf(third)).refusal?.code).toBe('OFFICER_NEEDED');
+    story.confirms(moved, treasurer);
+    story.shares();
+    expect([first, second, third, exporter].map((id) => story.owes(id))).toEqual([0, -260_00, -260_00, 0]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('is not moved by somebody who acts for its member', () => {
+    const { story, wrong } = sent();
+    story.grant(delegateOf(first), 'INSPECTOR');
+    const weighing = story.weighs(3, 100, { corrects: wrong }).events.at(-1)?.data;
+    const moved = { ...(weighing?.['said'] as object), evidence: weighing?.['evidence'] };
+    expect(story.weighsBy(delegateOf(first), moved).refusal?.code).toBe('OWN_MATTER');
+  });
+
+  it('must fit what the buyer accepted', () => {
+    const { story, wrong, lotId } = sent();
+    story.judges(lotId, 200);
+    expect(story.weighs(1, 50, { corrects: wrong }).refusal?.code).toBe('BELOW_ACCEPTED');
+    expect(story.weighs(1, 100, { corrects: wrong, grade: 'fermented' }).refusal?.code).toBe('LOT_JUDGED');
+    story.judges(lotId, 150);
+    const corrected = idIn(story.confirms(story.weighs(1, 50, { corrects: wrong })), 'deliveryId');
+    expect([story.sale.deliveries.get(corrected)?.quantity, story.owes(exporter)]).toEqual([kg(50), 390_00]);
+  });
+});
+
+it('A lot that the buyer has judged gets another waybill number, and keeps its result', () => {
+  const { story, wrong, other, lotId } = sent();
+  story.judges(lotId, 200);
+  const resent = (...ids: string[]) =>
+    story.tries(SendSaleLot, { lotId, reference: '71', deliveries: ids.map((deliveryId) => ({ deliveryId })) });
+  expect([resent(wrong).refusal?.code, resent(wrong, other).refusal]).toEqual(['LOT_JUDGED', undefined]);
+  expect(story.sale.lots.get(lotId)).toMatchObject({
+    reference: '71',
+    sentBy: inspector,
+    result: { accepted: kg(200) },
+  });
+});

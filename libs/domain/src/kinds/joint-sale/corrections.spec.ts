@@ -1,0 +1,100 @@
+import { days, later } from '@jointly/kernel';
+import {
+  committee,
+  delegateOf,
+  etb,
+  exporter,
+  idIn,
+  kg,
+  memberId,
+  paper,
+  price,
+  SaleStory,
+  treasurer,
+  verifier,
+} from '../../testing';
+import { ApproveSaleContract, CorrectSalePromise, NoteGatePrices, RecordSaleCost } from './commands';
+
+const first = memberId(1);
+
+const contractedGain = (story: SaleStory) =>
+  story.facts('saving').findLast(({ enterprise, stage }) => enterprise === first && stage === 'CONTRACTED');
+
+describe('A promise under a contract', () => {
+  const corrects = (story: SaleStory, ...weights: number[]) => {
+    const promised = weights.map((weight) => ({ grade: 'ordinary', quantity: kg(weight) }));
+    return story.does(CorrectSalePromise, { enterpriseId: first, promised, evidence: paper });
+  };
+  const outcome = (story: SaleStory) =>
+    story.facts('obligationDischarged').findLast(({ enterprise }) => enterprise === first)?.outcome;
+
+  it('is corrected by two people who do not act for the member, and then counts as kept', () => {
+    const story = new SaleStory().contracts(400);
+    story.delivers(1, 40);
+    const correction = corrects(story.ends(), 40);
+    expect(story.confirms(correction, delegateOf(first)).refusal?.code).toBe('OWN_MATTER');
+    story.confirms(correction);
+    expect([outcome(story), contractedGain(story)?.jointCost]).toEqual(['1', etb(104)]);
+  });
+
+  it('leaves no commitment and no expected gain if it is removed', () => {
+    const story = new SaleStory().contracts(400, 100).ends();
+    story.confirms(corrects(story));
+    expect([outcome(story), contractedGain(story)?.jointCost]).toEqual(['NEUTRAL', etb(0)]);
+    expect(story.facts('committed').findLast(({ enterprise }) => enterprise === first)?.binding).toBe(false);
+  });
+});
+
+describe('A corrected offer', () => {
+  it('takes the place of the contract that waits', () => {
+    const story = new SaleStory().gate();
+    story.promises(1, 100);
+    story.offers('26');
+    const wrongId = idIn(story.proposes(), 'contractId');
+    const contractId = idIn(story.offers('2.6', '3.2', { corrects: exporter }), 'contractId');
+    expect(story.tries(ApproveSaleContract, { contractId: wrongId }, committee).refusal?.code).toBe('NOT_FOUND');
+    story.does(ApproveSaleContract, { contractId }, committee);
+    expect(contractedGain(story)?.jointCost).toEqual(etb(260));
+  });
+
+  it('changes an approved contract only once another person approves', () => {
+    const story = new SaleStory().contracts(100);
+    story.offers('2.6', '3.2', { corrects: exporter });
+    expect(story.sale.proposed).toBeUndefined();
+    story.offers('2.9', '3.2', { corrects: exporter });
+    expect([story.sale.contract?.prices[0]?.unitPrice, story.sale.proposed?.estimatedValue]).toEqual([
+      price('2.6'),
+      etb(290),
+    ]);
+  });
+});
+
+describe('Corrected gate prices', () => {
+  const corrects = (story: SaleStory) => {
+    const prices = ['ordinary', 'fermented'].map((grade) => ({ grade, unitPrice: price('2') }));
+    const dates = { corrects: story.world.now, notedAt: later(story.world.now, -days(1)) };
+    story.does(NoteGatePrices, { prices, ...dates, evidence: paper }, verifier);
+    return story.sale.gatePrices.map(({ isCorrectedAfterOffer }) => isCorrectedAfterOffer);
+  };
+
+  it('replace the wrong ones, without a mark before the first offer', () => {
+    expect(corrects(new SaleStory().gate())).toEqual([undefined]);
+  });
+
+  it('are marked after an offer, and change the expected gain', () => {
+    const story = new SaleStory().contracts(100);
+    expect([corrects(story), contractedGain(story)?.baselineCost]).toEqual([[true], etb(200)]);
+  });
+});
+
+it('A corrected cost can be owed to another creditor', () => {
+  const story = new SaleStory().contracts(100);
+  const cost = { what: 'Transport', borneBy: 'ALL' as const };
+  const records = (more: object) =>
+    idIn(story.does(RecordSaleCost, { ...cost, amount: etb(50), ...more }, treasurer), 'costId');
+  const costId = records({ supplierId: exporter });
+  expect(records({ corrects: costId, supplierId: exporter, amount: etb(5) })).toBe(costId);
+  expect(story.owes(exporter)).toBe(-5_00);
+  records({ corrects: costId });
+  expect([story.owes(exporter), [...story.sale.costs.values()].map(({ amount }) => amount)]).toEqual([0, [etb(50)]]);
+});

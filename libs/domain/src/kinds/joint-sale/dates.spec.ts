@@ -1,0 +1,59 @@
+import { days, later, type PersonId } from '@jointly/kernel';
+import { allCommands } from '../../catalogue/catalogue';
+import { committee, coordinator, delegateOf, memberId, SaleStory, treasurer } from '../../testing';
+import { AnswerSaleDate, MoveSaleDate } from './commands';
+
+/** Proposes a deadline in so many days. The result approves it, and returns the code of a refusal. */
+function moves(story: SaleStory, dayCount: number) {
+  const { events } = story.world.ask(
+    MoveSaleDate,
+    { saleId: story.id, deliveryDueAt: later(story.world.now, days(dayCount)) },
+    coordinator,
+  );
+  const { changeId, said } = events.at(-1)?.data ?? {};
+  const [approval] = allCommands.filter(({ type }) => type === 'ApproveMoveSaleDate');
+  return (actor: PersonId = committee) =>
+    approval && story.world.ask(approval, { changeId, said }, actor).refusal?.code;
+}
+
+function answers(story: SaleStory, member: number, keepsPromise: boolean) {
+  const enterpriseId = memberId(member);
+  return story.tries(AnswerSaleDate, { enterpriseId, keepsPromise }, delegateOf(enterpriseId)).refusal?.code;
+}
+
+const outcomes = (story: SaleStory) =>
+  [1, 2].map(
+    (member) =>
+      story.facts('obligationDischarged').findLast(({ enterprise }) => enterprise === memberId(member))?.outcome,
+  );
+
+describe('The last day for deliveries', () => {
+  it('is moved by those who approve contracts', () => {
+    const story = new SaleStory().contracts(100, 100);
+    const approve = moves(story, 40);
+    expect([approve(coordinator), approve(treasurer), approve()]).toEqual(['SAME_PERSON', 'NOT_PERMITTED', undefined]);
+    expect(story.wait(35).sale.ended).toBe(false);
+  });
+
+  it('binds for longer only those who do not withdraw', () => {
+    const story = new SaleStory().contracts(100, 100);
+    expect(answers(story, 1, false)).toBe('DATE_NOT_MOVED');
+    moves(story, 40)();
+    answers(story, 1, false);
+    expect([outcomes(story.ends()), answers(story, 2, false)]).toEqual([['NEUTRAL', '0'], 'DEADLINE_PASSED']);
+  });
+
+  it('binds earlier only those who agree', () => {
+    const story = new SaleStory().contracts(100, 100);
+    moves(story, 20)();
+    answers(story, 2, true);
+    expect([answers(story, 2, false), outcomes(story.ends())]).toEqual(['DATE_NOT_MOVED', ['NEUTRAL', '0']]);
+  });
+
+  it('gives a second chance after it has passed, but no way out of a broken promise', () => {
+    const story = new SaleStory().contracts(100, 100).ends();
+    moves(story, 5)();
+    story.wait(1).delivers(1, 100);
+    expect([answers(story, 2, false), outcomes(story.ends())]).toEqual(['DATE_NOT_MOVED', ['1', '0']]);
+  });
+});

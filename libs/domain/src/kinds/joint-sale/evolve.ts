@@ -1,0 +1,185 @@
+// Makes the state of a joint sale from its events.
+import { Map, Set } from 'immutable';
+import { mapValues, sortBy } from 'es-toolkit';
+import { addMoney, ifSet, type RecordedEvent, type Money } from '@jointly/kernel';
+import { withDelegate } from '../../authority/delegates';
+import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
+import { evolveByType } from '../../framework/fold-table';
+import { withChangedPart, noProgress, withToldProgress } from '../../parts/progress';
+import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
+import type { JointSaleEvent, SaleData } from './events';
+import { withCorrectedTitle, withEditedText } from '../../parts/title';
+import { lotsAfterCorrection } from './corrected-lots';
+import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type GatePrices, type JointSaleState, type Sale } from './state';
+
+const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
+  JointSaleOpened: {
+    creates: ({ data, occurredAt, eventId }) => ({
+      ...data,
+      status: 'UNDERWAY',
+      openedAt: occurredAt,
+      openedIn: eventId,
+      ended: false,
+      borne: 0,
+      promises: Map(),
+      excused: Set(),
+      delegates: Map(),
+      words: Map(),
+      progress: noProgress,
+      offers: Map(),
+      gatePrices: [],
+      gatePricesThen: {},
+      deliveries: Map(),
+      lots: Map(),
+      costs: Map(),
+      credits: Map(),
+      items: Map(),
+      open: Map(),
+    }),
+  },
+  SalePromised: (sale, event) => {
+    const { enterpriseId, promised } = event.data;
+    const { promises } = sale;
+    const remaining = promised.length > 0 ? promises.set(enterpriseId, promised) : promises.delete(enterpriseId);
+    return { ...withoutSharedProceeds(sale), promises: remaining, progress: withChangedPart(sale.progress, event) };
+  },
+  SalePromiseLapsed: (sale, event) => ({
+    ...sale,
+    promises: sale.promises.delete(event.data.enterpriseId),
+    progress: withChangedPart(sale.progress, event),
+  }),
+  TitleCorrected: withCorrectedTitle,
+  TextEdited: withEditedText,
+  PoolProgressTold: withToldProgress,
+  SaleOfferRecorded: ({ offers, ...sale }, { data: { evidence: _, ...offer } }) => {
+    const { buyerId, prices } = offer;
+    return { ...sale, offers: prices.length > 0 ? offers.set(buyerId, offer) : offers.delete(buyerId) };
+  },
+  GatePricesNoted: (sale, { data }) => withGatePrices(sale, data),
+  SaleContractProposed: (sale, { data, metadata }) => ({
+    ...sale,
+    proposed: { ...data, proposedBy: metadata.actor },
+    gatePricesThen: { ...sale.gatePricesThen, proposed: sale.gatePrices.at(-1) },
+  }),
+  // A contract can replace an earlier one. It has a deadline of its own for handing over.
+  SaleContracted: ({ proposed: _, ...sale }, { data: contract, recordedAt: contractedAt }) => ({
+    ...sale,
+    contract,
+    contractedAt,
+    ended: false,
+    gatePricesThen: { contracted: sale.gatePrices.at(-1) },
+  }),
+  SaleContractRejected: ({ proposed: _, ...sale }) => sale,
+  SaleDelivered: (sale, { data }) => withDelivery(sale, data),
+  SaleDateMoved: (sale, { data }) => withMovedDate(sale, data),
+  SaleDateAnswered: ({ dateStandings = Map(), ...sale }, { data: { enterpriseId, keepsPromise } }) => ({
+    ...sale,
+    dateStandings: keepsPromise ? dateStandings.delete(enterpriseId) : dateStandings.set(enterpriseId, 'WITHDRAWN'),
+  }),
+  SaleHandOverEnded: (sale) => ({ ...sale, ended: true }),
+  SalePromiseExcused: ({ excused, ...sale }, { data: { enterpriseId, isExcused } }) => ({
+    ...sale,
+    excused: isExcused ? excused.add(enterpriseId) : excused.delete(enterpriseId),
+  }),
+  SaleLotSent: (sale, { data: { lotId, reference, deliveries }, metadata: { actor: sentBy } }) => {
+    const [first] = deliveries;
+    // An empty lot is dissolved.
+    if (!first) return { ...withoutSharedProceeds(sale), lots: sale.lots.delete(lotId) };
+    const { grade } = getOrThrow(sale.deliveries, first.deliveryId);
+    return { ...withoutSharedProceeds(sale), lots: sale.lots.set(lotId, { reference, grade, deliveries, sentBy }) };
+  },
+  SaleWaybillCorrected: (sale, { data: { lotId, reference } }) => ({
+    ...sale,
+    lots: updateOrThrow(sale.lots, lotId, { reference }),
+  }),
+  // `exchange` is the rate if the buyer pays in another currency.
+  SaleLotJudged: (sale, { data: { lotId, accepted, deduction, exchange, amount, difference, chargeId } }) => {
+    const { result: _, contract = sale.contract!, ...lot } = getOrThrow(sale.lots, lotId);
+    const result = accepted && { accepted, amount, ...ifSet({ deduction, exchange }) };
+    const lots = sale.lots.set(lotId, { ...lot, ...(result && { result, contract }) });
+    return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
+  },
+  SaleCostRecorded: (sale, { data, metadata: { actor: by } }) => {
+    const { costId, supplierId, difference, itemId } = data;
+    const costs = data.amount.minor > 0 ? sale.costs.set(costId, { ...data, by }) : sale.costs.delete(costId);
+    const changed = { ...withoutSharedProceeds(sale), costs };
+    return supplierId === undefined ? changed : withOpenItem(changed, itemId, ofSuppliers, difference);
+  },
+  SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
+    const { shareId, fromBuyer, fromReserve, lost, isFinal = false } = data;
+    const borne = sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor;
+    const shared = { shareId, by, isFinal, isVerified: false };
+    return withOpenItem({ ...sale, shared, borne }, shareId, ofBuyer, fromBuyer);
+  },
+  MemberProceedsShared: (sale, { data: share }) => {
+    const { enterpriseId, creditId, amount, due } = share;
+    const { advances } = creditedTo(sale, enterpriseId);
+    const credits = sale.credits.set(enterpriseId, { advances, inAll: due, share });
+    return withOpenItem({ ...sale, credits }, creditId, ofMembers, amount);
+  },
+  SaleGainVerified: (sale) => ({ ...sale, shared: { ...sale.shared!, isVerified: true } }),
+  SaleGainRejected: (sale) => (sale.shared ? { ...sale, shared: { ...sale.shared, isRejected: true } } : sale),
+  SaleSettlementRecorded: (sale, { data: { itemId, settled } }) =>
+    withItemStatus(sale, itemId, getOrThrow(sale.items, itemId).of, settled),
+  JointSaleCancelled: ({ proposed: _, ...sale }) => ({ ...sale, status: 'CANCELLED' }),
+});
+
+/** Also keeps the delegates of members and, as `words`, commands from signed papers that wait for another person. */
+export const evolveJointSale = withUnconfirmedCommands(
+  (state: JointSaleState, event: RecordedEvent<JointSaleEvent>): Sale =>
+    withDelegate(evolveSaleEvents(state, event), event),
+);
+
+function withGatePrices(sale: Sale, data: SaleData<'GatePricesNoted'>): Sale {
+  const { prices, notedAt, corrects, isCorrectedAfterOffer } = data;
+  const noted = { prices, notedAt, ...ifSet({ isCorrectedAfterOffer }) };
+  const others = sale.gatePrices.filter((other) => other.notedAt !== notedAt && other.notedAt !== corrects);
+  // Expected gains that were measured against the wrong prices are measured against the corrected ones.
+  const corrected = (then: GatePrices | undefined) => (then?.notedAt === corrects ? noted : then);
+  const gatePricesThen = corrects ? mapValues(sale.gatePricesThen, corrected) : sale.gatePricesThen;
+  return { ...sale, gatePricesThen, gatePrices: sortBy([...others, noted], ['notedAt']) };
+}
+
+function withMovedDate(sale: Sale, { deliveryDueAt, askedIds }: SaleData<'SaleDateMoved'>): Sale {
+  const { contract, offers, dateStandings: before = Map() } = sale;
+  if (!contract) return sale;
+  const standing = deliveryDueAt < contract.deliveryDueAt ? 'MUST_AGREE' : 'MAY_WITHDRAW';
+  // A member that has not agreed to an earlier deadline is not bound by the next one either.
+  const asked = Map(askedIds.map((id) => [id, before.get(id) === 'MUST_AGREE' ? 'MUST_AGREE' : standing] as const));
+  const { buyerId } = contract;
+  return {
+    ...withoutSharedProceeds(sale),
+    contract: { ...contract, deliveryDueAt },
+    offers: offers.has(buyerId) ? updateOrThrow(offers, buyerId, { deliveryDueAt }) : offers,
+    dateStandings: before.merge(asked),
+    ended: false,
+  };
+}
+
+function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
+  const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId } = data;
+  const earlier = sale.deliveries.get(corrects ?? '');
+  // For a corrected delivery, `amount` is only the change of its advance.
+  const advance = earlier ? addMoney(earlier.advance, amount) : amount;
+  const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...ifSet({ plots }) };
+  const others = sale.deliveries.delete(corrects ?? '');
+  const deliveries = quantity.value === '0' ? others : others.set(deliveryId, delivery);
+  const { advances, inAll, ...credit } = creditedTo(sale, enterpriseId);
+  const credited = { ...credit, advances: addMoney(advances, amount), inAll: addMoney(inAll, amount) };
+  const credits = sale.credits.set(enterpriseId, credited);
+  const lots = lotsAfterCorrection(sale, data);
+  return withOpenItem({ ...withoutSharedProceeds(sale), deliveries, credits, lots }, creditId, ofMembers, amount);
+}
+
+/** For a change after which the members' parts have to be calculated again. */
+const withoutSharedProceeds = ({ shared: _, ...sale }: Sale): Sale => sale;
+
+/** Notes an item that was posted to an account and is open. Items of zero are not posted. */
+const withOpenItem = (sale: Sale, itemId: string, purpose: string, { minor }: Money): Sale =>
+  minor === 0 ? sale : withItemStatus(sale, itemId, purpose, false);
+
+function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: boolean): Sale {
+  const wasOpen = sale.items.get(itemId)?.settled === false;
+  const openCounts = sale.open.update(purpose, 0, (count) => count + Number(!settled) - Number(wasOpen));
+  return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: openCounts };
+}

@@ -1,0 +1,114 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
+import { openTask, send, signIn, type Page } from '../driver';
+import { mend, rowOf } from './mend';
+
+test('The mistakes in a joint sale are mended on their rows', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { by } = village;
+  const [coordinator, approver, verifier, treasurer, first, second] = (await signIn(server, village, [
+    by.coordinator,
+    by.approver,
+    by.verifier,
+    by.treasurer,
+    ...village.members.slice(0, 2).map((member) => member.by),
+  ])) as [Page, Page, Page, Page, Page, Page];
+  const terms = {
+    target: { value: '120', unit: 'chair' },
+    grades: ['plain', 'carved'],
+    priceAlone: 'Two shops',
+    advance: '0.5',
+  };
+  const item = { name: 'Chairs', unit: 'chair', unitDecimals: 0 };
+  const { saleId } = await by.coordinator.does(
+    'openJointSale',
+    { clusterId: village.clusterId, title: 'Chairs', item, terms },
+    'saleId',
+  );
+  const at = async (page: Page) => (await page.goto(`${server.url}/village/sales/${saleId}`), page);
+  const approve = async (page = approver) => send(await at(page), 'Approve');
+  const corrects = async (
+    page: Page,
+    table: string,
+    text: string,
+    fields: Parameters<typeof mend>[3],
+    title = 'Correct',
+  ) => expect(await mend(await at(page), rowOf(page, table, text), title, fields)).toEqual([]);
+  const shown = async (table: string, text: string) => rowOf(await at(coordinator), table, text).innerText();
+
+  await step('a promise above the target is asked about once, and its correction is not', async () => {
+    await (await at(first)).getByLabel('Quantity (chair)').first().fill('400');
+    await first.getByRole('button', { name: 'Promise this' }).click();
+    expect(await first.getByRole('alert').innerText()).toContain('the target of the whole sale is 120');
+    await first.getByLabel('Yes, this quantity is right').check();
+    await send(first, 'Promise this for Presser 0');
+    await first.getByLabel('Quantity (chair)').first().fill('40');
+    await first
+      .getByRole('button', { name: /Presser 0$/ })
+      .first()
+      .click();
+    expect(await first.getByRole('alert').count()).toBe(0);
+    await send(await at(second), 'Promise this for Presser 1', { 'Quantity (chair)': '70' });
+  });
+
+  await step('an offer replaces the contract that waits, and gate prices are marked', async () => {
+    await send(await at(verifier), 'Save prices', { 'plain (ETB': '80', 'carved (ETB': '90' });
+    await (await at(coordinator)).getByLabel('Buyer').first().selectOption({ label: 'Seed Union' });
+    const dates = { 'Last day for deliveries': '2026-03-01', 'Valid until': '2026-02-01' };
+    await send(coordinator, 'Add offer', { 'plain (ETB': '110', 'carved (ETB': '120', ...dates });
+    await send(coordinator, 'Propose this buyer', { Why: 'It pays most.' });
+    await corrects(coordinator, 'Offers', 'Seed Union', { 'plain (ETB': '100' });
+    await approve();
+    await corrects(verifier, 'Offers', 'alone', { 'plain (ETB': '85' });
+    expect(await shown('Offers', 'Contract')).toContain('100.00');
+    expect(await shown('Offers', 'alone')).toMatch(/Corrected after an offer[^]*85\.00/);
+  });
+
+  await step('a binding promise is corrected, and the last day moves', async () => {
+    await corrects(coordinator, 'Members', 'Presser 1', { 'Quantity (chair)': '7' });
+    await approve();
+    expect(await shown('Members', 'Presser 1')).toMatch(/\b7 chair/);
+    await corrects(coordinator, 'Offers', 'Contract', { 'Last day': '2026-02-20' }, 'Move date');
+    expect(await (await at(approver)).getByRole('main').innerText()).toContain('Move the last day');
+    await approve();
+    await openTask(first, 'Answer the new day');
+    await send(first, 'Promise to deliver by this day');
+    await send(await at(second), 'Withdraw the rest of the promise');
+    expect(await shown('Members', 'Presser 1')).toContain('Withdrawn');
+  });
+
+  await step('a delivery that was sent gets its right weight and member', async () => {
+    await send(await at(coordinator), 'Record delivery', { 'Quantity (chair)': '40' });
+    await approve(first);
+    await send(await at(coordinator), 'Mark lot as sent', { 'Waybill number': '16' });
+    await corrects(coordinator, 'Lots', '16', { 'Waybill number': '17' });
+    await corrects(coordinator, 'Deliveries', 'Presser 0', { Member: { label: 'Presser 2' }, 'Quantity (chair)': '4' });
+    await approve();
+    expect(await shown('Deliveries', 'Presser 2')).toMatch(/17[^]*200\.00[^]*4 chair/);
+    expect(await shown('Lots', '17')).toMatch(/\b4 chair/);
+  });
+
+  await step('a result and a waybill are corrected, and the result is withdrawn', async () => {
+    await send(await at(treasurer), 'Save result');
+    await corrects(treasurer, 'Lots', '17', { Accepted: '3' });
+    await corrects(coordinator, 'Lots', '17', { 'Waybill number': '18' }, 'Edit waybill number');
+    expect(await shown('Lots', '18')).toContain('300.00');
+    await corrects(treasurer, 'Lots', '18', {}, 'Withdraw');
+    expect(await shown('Lots', '18')).not.toContain('300.00');
+  });
+
+  await step('a delivery is withdrawn, and its member is excused', async () => {
+    await corrects(coordinator, 'Deliveries', 'Presser 2', {}, 'Withdraw');
+    await approve();
+    expect(await (await at(coordinator)).getByRole('table', { name: 'Lots' }).count()).toBe(0);
+    const row = rowOf(coordinator, 'Members', 'Presser 0');
+    await row.locator('summary', { hasText: 'Excuse' }).click();
+    await row.getByLabel('Theft, fire or war').check();
+    await send(coordinator, 'Excuse this member');
+    await approve();
+    expect(await shown('Members', 'Presser 0')).toMatch(/excused/i);
+  });
+});
