@@ -44,13 +44,13 @@ export const whileRaising: Detours = {
 };
 
 export const afterRaising: Detours = {
+  'the grant is corrected after the call': correctGrant,
   'somebody advances the grant': (play, actionId) => {
     const bridge = { actionId, grantId: play.anyId(actionId, 'grantId'), evidence: paper };
     const partyId = play.dice.pick(members);
     if (play.dice.oneIn(2)) play.officer(domain.BridgeGrant, bridge);
     else play.send(domain.BridgeGrant, { ...bridge, partyId }, [delegateOf(partyId)]);
   },
-  'the grant is corrected after the call': correctGrant,
   'a called pledge is corrected': (play, actionId) => {
     const pledge = { actionId, enterpriseId: play.anyId<EnterpriseId>(actionId, 'enterpriseId'), evidence: paper };
     play.officer(domain.CorrectPledge, { ...pledge, amount: etb(play.dice.pick([400, 900])) });

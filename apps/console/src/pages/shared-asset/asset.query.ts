@@ -76,44 +76,6 @@ const pastFields = graphql(`
   }
 `);
 
-/** The running and coming bookings that the viewer may see. */
-export const bookingsDocument = graphql(`
-  query Bookings($id: ID!, $from: DateTime!, $after: String) {
-    sharedAsset(id: $id) {
-      bookings(
-        first: 100
-        start: $from
-        after: $after
-        statuses: [REQUESTED, HELD, CONFIRMED, IN_USE, WAITLISTED, DISPLACED]
-      ) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          id
-          start
-          end
-          status
-          purpose
-          cutOffAt
-          handOver {
-            isAsBooked
-          }
-          enterprise {
-            id
-            name
-          }
-          expectedCharge {
-            amount
-            currency
-          }
-        }
-      }
-    }
-  }
-`);
-
 /**
  * An asset with its calendar for two weeks, and what a member booked and saved. Each day has its whole `span`, the
  * times at which the asset is `open`, and those that are still `free`.
@@ -308,7 +270,6 @@ export const assetDocument = graphql(
   ],
 );
 
-export type Booking = ResultField<typeof bookingsDocument, 'sharedAsset'>['bookings']['nodes'][number];
 export type AssetData = ResultOf<typeof assetDocument>;
 export type Asset = ResultField<typeof assetDocument, 'sharedAsset'>;
 

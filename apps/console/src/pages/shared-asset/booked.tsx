@@ -12,7 +12,8 @@ import {
   TaskCard,
 } from '../../components';
 import { isStaff, isCoordinator, type MemberVisit } from '../../visit';
-import { bookingsDocument, type Asset, type AssetProps, type Booking } from './asset.query';
+import type { Asset, AssetProps } from './asset.query';
+import { bookingsDocument, type Booking } from './booked.query';
 import { buildChoice } from './hours';
 import { Times } from './times';
 import { useAssetVisit } from './asset-visit';

@@ -3,7 +3,8 @@ import type { Mutation } from '../../api/mutations';
 import { Card, FoldedForm, ReasonField } from '../../components';
 import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, isViewer, type MemberVisit } from '../../visit';
-import type { Asset, AssetProps, Booking } from './asset.query';
+import type { Asset, AssetProps } from './asset.query';
+import type { Booking } from './booked.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
