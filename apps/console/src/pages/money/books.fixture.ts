@@ -12,7 +12,7 @@ export const union = { __typename: 'Supplier', id: 'supplier_1', name: 'Union' }
 /** An unpaid bill of 100.00, with these differences. */
 export const item = (differences: object) => ({
   ...{ __typename: 'AccountItem', id: 'item_1', kind: 'CHARGE', status: 'POSTED', standing: 'DUE' },
-  ...{ purpose: null, categoryAccount: null, batch: null },
+  ...{ purpose: null, categoryAccount: null, batch: null, furtherParts: [] },
   ...{ inFavourOf: 'ASSOCIATION', party: member('Mill'), action: null, dueAt: null },
   ...{ belongsAt: null, datedAt: '2026-02-01T08:00:00Z', recordedAt: '2026-02-01T08:00:00Z' },
   ...{ amount: etb('100.00'), open: etb('100.00'), ...differences },
