@@ -4,7 +4,7 @@ import { SpawnedServer } from '../harness/spawned-server';
 import { afterTest, step } from '../harness/story';
 import { roles } from '../permissions/requests';
 import { paid, villageWithThingsToFind } from '../scenes/things-to-find';
-import { found, giveRole } from '../scenes/village';
+import { evidence, found, giveRole } from '../scenes/village';
 
 const document = `query ($text: String!, $group: SearchGroup, $first: Int = 50, $after: String) {
   search(text: $text, group: $group, first: $first, after: $after) {
@@ -124,10 +124,23 @@ test('The search', async () => {
       expect(await finds(neighbours.by.treasurer, text)).toEqual([]);
   });
 
+  await step('finds a bill by what is left of it after a correction, and by its first amount', async () => {
+    expect(await finds(treasurer, '106')).toEqual([]);
+    const members = [{ enterpriseId: rival.enterpriseId, lines: [{ article: 'S1', quantity: '20' }] }];
+    const others = [{ enterpriseId: owner.enterpriseId, lines: [{ article: 'S1', quantity: '80' }] }];
+    await coordinator.does('recordRoundHandOut', { roundId, members: [...members, ...others], evidence });
+    await treasurer.does('billRound', { roundId });
+    await caughtUp(server);
+    expect(await finds(rival.by, '106')).toEqual(['OTHER_ITEMS 159.00']);
+    expect(await finds(rival.by, '159', 'OTHER_ITEMS')).toEqual(['OTHER_ITEMS 159.00']);
+    expect(await finds(rival.by, '53', 'MEMBER_INVOICES')).toEqual(['MEMBER_INVOICES -53.00']);
+  });
+
   await step('finds a new payment at once, and neither its reference nor its payer after an erasure', async () => {
     const entered = await paid(village, 2, '77', 'Tigist Alemu', '2027-01-25');
     expect(await finds(treasurer, 'tigist')).toEqual(['PAYMENTS Tigist Alemu']);
     await cashier.does('decide', verdict(entered, 'AGAINST', 'Not on the statement'));
+    expect(await finds(treasurer, 'not on the statement')).toEqual(['PAYMENTS Tigist Alemu']);
     await coordinator.doesApproved('endMembership', { enterpriseId: idle.enterpriseId, reason: 'Closed down.' });
     expect(await finds(idle.by, 'harvest')).toEqual([]);
     expect(await finds(idle.by, 'tigist')).toEqual(['PAYMENTS Tigist Alemu']);

@@ -1,43 +1,67 @@
-// For those who keep something in memory about each document of a table, and bring it up to date.
+// For the search, which keeps something in memory about each item and invoice. It learns here what it has to read again.
+import { sql } from 'kysely';
 import type { accounts } from './accounts';
 import type { memberInvoices } from './invoices';
 import type { Reader } from './reader';
 
+/** How far a table was read. */
+export interface Bookmark {
+  /** The number of the last event that changed a document that was read. */
+  readonly sequence: number;
+  /** All documents that appeared before this event are posted, rejected or issued. They are not looked at again. */
+  readonly since: number;
+  /** The number of the last event that changed the financial years. */
+  readonly years?: number;
+}
+
+export const firstBookmark: Bookmark = { sequence: 0, since: 0 };
+
 export interface Changes {
   readonly ids: readonly string[];
-  /** The number of the last event that changed one of them. Give it to the next call. */
-  readonly sequence: number;
+  readonly bookmark: Bookmark;
 }
 
-interface ChangedRow {
+interface Row {
   readonly key: string;
   readonly sequence: number;
+  readonly since: number;
+  readonly status: unknown;
 }
 
-const toChanges = (rows: readonly ChangedRow[], keyPrefix: string, after: number): Changes => ({
-  ids: rows.map(({ key }) => key.slice(keyPrefix.length)),
-  sequence: rows.reduce((last, { sequence }) => Math.max(last, sequence), after),
-});
+const columns = ['key', 'sequence', sql<number>`since`.as('since'), 'status'] as const;
+
+/** @param rows those from the bookmark on, the earliest first */
+function toChanges(rows: readonly Row[], waitingStatus: string, keyPrefix: string, before: Bookmark): Changes {
+  const changed = rows.filter(({ sequence }) => sequence > before.sequence);
+  const { since } = rows.find(({ status }) => status === waitingStatus) ?? rows.at(-1) ?? before;
+  const sequence = changed.reduce((last, row) => Math.max(last, row.sequence), before.sequence);
+  return { ids: changed.map(({ key }) => key.slice(keyPrefix.length)), bookmark: { ...before, sequence, since } };
+}
+
+const isNewOrWaiting = ({ since, sequence }: Bookmark, waitingStatus: string) =>
+  sql<boolean>`since >= ${since} AND (sequence > ${sequence} OR status = ${waitingStatus})`;
 
 export class ItemChanges {
   constructor(private readonly reader: Reader<typeof accounts>) {}
 
-  /** The account items that events after this one made or changed. */
-  async after(sequence: number): Promise<Changes> {
-    const changed = this.reader.from('items').where('sequence', '>', sequence);
-    // In this order, SQLite follows an index that reads the file from start to end, which is four times faster.
-    const rows = await changed.orderBy('since').select(['key', 'sequence']).execute();
-    return toChanges(rows, this.reader.key(''), sequence);
+  /** The items that were entered or decided on since, or got another date. An item that they take back is not listed. */
+  async after(bookmark: Bookmark): Promise<Changes> {
+    const lastChange = this.reader.from('years').select(sql<number>`coalesce(max(sequence), 0)`.as('years'));
+    const { years } = await lastChange.executeTakeFirstOrThrow();
+    // Reopening a year moves the dates of items of any age.
+    const start = years === bookmark.years ? bookmark : { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
+    const items = this.reader.from('items').where(isNewOrWaiting(start, 'ENTERED'));
+    return toChanges(await items.select(columns).orderBy('since').execute(), 'ENTERED', this.reader.key(''), start);
   }
 }
 
 export class InvoiceChanges {
   constructor(private readonly reader: Reader<typeof memberInvoices>) {}
 
-  /** The members' invoices that events after this one made or changed. */
-  async after(sequence: number): Promise<Changes> {
-    const changed = this.reader.from('invoices').where('sequence', '>', sequence);
-    const rows = await changed.orderBy('book').orderBy('since').select(['key', 'sequence']).execute();
-    return toChanges(rows, this.reader.key(''), sequence);
+  /** The members' invoices that were made or got their numbers since. */
+  async after(bookmark: Bookmark): Promise<Changes> {
+    const invoices = this.reader.from('invoices').where(isNewOrWaiting(bookmark, 'UNISSUED'));
+    const rows = await invoices.select(columns).orderBy('since').execute();
+    return toChanges(rows, 'UNISSUED', this.reader.key(''), bookmark);
   }
 }

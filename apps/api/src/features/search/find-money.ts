@@ -49,7 +49,7 @@ async function findOpenPeriod(viewer: Viewer, { group, placeId }: MoneyEntry) {
 export async function findMoney(viewer: Viewer, terms: readonly Term[], parties: readonly Party[], models: ReadModels) {
   const matches = findMatches(await waitForEntries(models, parties), terms, parties);
   const own = new Set<string>(await viewer.ownEnterprises());
-  const byPlace = groupBy(matches, ({ entry }) => `${entry.group} ${entry.placeId}`);
+  const byPlace = groupBy(matches, ({ entry }) => entry.placeId ?? '');
   const hits = await mapAsync([...byPlace.values()], async (inPlace) => {
     const period = inPlace[0] && (await findOpenPeriod(viewer, inPlace[0].entry));
     return inPlace.flatMap(({ entry: { id, group, partyId, datedAt, since }, rank }): Hit[] => {

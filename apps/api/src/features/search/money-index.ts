@@ -1,12 +1,12 @@
 // Keeps in memory what invoices and account items are found by. References are sealed, so the database can't search
 // them, and opening them all for each search would take seconds.
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { chunk } from 'es-toolkit';
+import { chunk, compact } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
 import { makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { Instant } from '@jointly/kernel';
-import { accounts, memberInvoices, type ItemDocument, type MemberInvoiceDocument } from '@jointly/read-models';
+import { accounts, firstBookmark, memberInvoices, type Bookmark, type ItemDocument, type MemberInvoiceDocument } from '@jointly/read-models';
 import { groupOfItem, type Group } from './hits';
 import { toFindable, type Findable } from './terms';
 
@@ -31,6 +31,14 @@ function fromItem(item: ItemDocument, models: ReadModels): MoneyEntry {
   return { id, group: groupOfItem(item), partyId, placeId: bookId, datedAt, since, ...found };
 }
 
+/** These items, and those whose amounts they change by taking something back. */
+async function readItems(ids: readonly string[], models: ReadModels): Promise<MoneyEntry[]> {
+  if (ids.length === 0) return [];
+  const items = await models.accounts.itemsById(ids);
+  const undone = await readItems(compact(items.map(({ undoesId }) => undoesId)), models);
+  return [...items.map((item) => fromItem(item, models)), ...undone];
+}
+
 function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
   const { id, enterpriseId, actionId, issuedAt, since, number, paymentReference, total } = invoice;
   const found = toFindable({ numbers: [number], codes: [paymentReference], amounts: [total] });
@@ -40,8 +48,7 @@ function fromInvoice(invoice: MemberInvoiceDocument): MoneyEntry {
 interface Source {
   readonly changes: ReadModels['itemChanges' | 'invoiceChanges'];
   readonly read: (ids: readonly string[]) => Promise<MoneyEntry[]>;
-  /** The number of the last event whose changes were read. */
-  sequence: number;
+  bookmark: Bookmark;
 }
 
 /** Other requests are answered after this many documents. */
@@ -57,12 +64,10 @@ class MoneyIndex {
     models: ReadModels,
     readonly version: string,
   ) {
-    const readItems: Source['read'] = async (ids) =>
-      (await models.accounts.itemsById(ids)).map((item) => fromItem(item, models));
     const readInvoices: Source['read'] = async (ids) => (await models.memberInvoices.byIds(ids)).map(fromInvoice);
     this.sources = [
-      { changes: models.itemChanges, read: readItems, sequence: 0 },
-      { changes: models.invoiceChanges, read: readInvoices, sequence: 0 },
+      { changes: models.itemChanges, read: (ids) => readItems(ids, models), bookmark: firstBookmark },
+      { changes: models.invoiceChanges, read: readInvoices, bookmark: firstBookmark },
     ];
   }
 
@@ -75,12 +80,12 @@ class MoneyIndex {
 
   private async readChanges(): Promise<void> {
     for (const source of this.sources) {
-      const { ids, sequence } = await source.changes.after(source.sequence);
+      const { ids, bookmark } = await source.changes.after(source.bookmark);
       for (const someIds of chunk(ids, documentsAtOnce)) {
         for (const entry of await source.read(someIds)) this.entries.set(entry.id, entry);
         await nextTurn();
       }
-      source.sequence = sequence;
+      source.bookmark = bookmark;
     }
   }
 }
