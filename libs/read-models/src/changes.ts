@@ -49,7 +49,10 @@ export class ItemChanges {
     const lastChange = this.reader.from('years').select(sql<number>`coalesce(max(sequence), 0)`.as('years'));
     const { years } = await lastChange.executeTakeFirstOrThrow();
     // Reopening a year moves the dates of items of any age.
-    const start = years === bookmark.years ? bookmark : { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
+    const start =
+      years === bookmark.years
+        ? bookmark
+        : { ...bookmark, since: 0, sequence: Math.min(bookmark.sequence, years - 1), years };
     const items = this.reader.from('items').where(isNewOrWaiting(start, 'ENTERED'));
     return toChanges(await items.select(columns).orderBy('since').execute(), 'ENTERED', this.reader.key(''), start);
   }

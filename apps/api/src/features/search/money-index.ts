@@ -6,7 +6,14 @@ import { LRUCache } from 'lru-cache';
 import { makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import type { Instant } from '@jointly/kernel';
-import { accounts, firstBookmark, memberInvoices, type Bookmark, type ItemDocument, type MemberInvoiceDocument } from '@jointly/read-models';
+import {
+  accounts,
+  firstBookmark,
+  memberInvoices,
+  type Bookmark,
+  type ItemDocument,
+  type MemberInvoiceDocument,
+} from '@jointly/read-models';
 import { groupOfItem, type Group } from './hits';
 import { toFindable, type Findable } from './terms';
 

@@ -1,4 +1,4 @@
-import { money, type Currency } from '@jointly/kernel';
+import { money } from '@jointly/kernel';
 import { rank, ranks, readTerms, toFindable } from './terms';
 
 const invoice = toFindable({
@@ -8,8 +8,7 @@ const invoice = toFindable({
   amounts: [money(936_000, 'ETB')],
 });
 
-const rankOf = (search: string, found = invoice, currency = 'ETB') =>
-  rank(readTerms(search, currency as Currency), found);
+const rankOf = (search: string, found = invoice, currency = 'ETB') => rank(readTerms(search, currency), found);
 
 describe('A search', () => {
   it.each(['9360', '9,360', '9.360', '9360.00', '9 360,00', '9\u202f360', '9.360,00', "9'360", 'ETB 9,360', '٩٣٦٠'])(
@@ -40,7 +39,7 @@ describe('A search', () => {
   });
 
   it('has no terms without letters or digits, and never more than six', () => {
-    expect(readTerms(' % _ \n', 'ETB' as Currency)).toEqual([]);
-    expect(readTerms('a b c d e f g h', 'ETB' as Currency)).toHaveLength(6);
+    expect(readTerms(' % _ \n', 'ETB')).toEqual([]);
+    expect(readTerms('a b c d e f g h', 'ETB')).toHaveLength(6);
   });
 });

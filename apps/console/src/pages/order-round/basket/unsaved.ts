@@ -1,6 +1,7 @@
 // Changes to a basket that are not saved yet. They stay in the server's memory for the person who typed them, so a
 // shared phone holds nothing. Only the changed lines are kept, so that they fit what a colleague has saved since.
 import { Decimal } from 'decimal.js';
+import { uniq } from 'es-toolkit';
 import { LRUCache } from 'lru-cache';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
@@ -35,7 +36,7 @@ function isSameLine(typed: DraftLine | undefined, saved: DraftLine | undefined, 
 }
 
 export function findChanges(draft: Draft, saved: Draft, format: Formatter): Change[] {
-  return [...new Set([...saved.keys(), ...draft.keys()])]
+  return uniq([...saved.keys(), ...draft.keys()])
     .filter((code) => !isSameLine(draft.get(code), saved.get(code), format))
     .map((code) => [code, draft.get(code) ?? null]);
 }
