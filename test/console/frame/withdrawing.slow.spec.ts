@@ -3,6 +3,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, opening } from '../../scenes/village';
 import { hireRate, pressInService, slot } from '../../scenes/workshop';
+import { flawsOf } from '../browser/browser';
 import { send, signIn, type Page } from '../driver';
 
 const text = (page: Page) => page.locator('main').innerText();
@@ -42,8 +43,12 @@ test('An entry that waits for a second person', async () => {
   });
 
   await step('is replaced by a second entry of the same thing', async () => {
-    const price = { 'From quantity (kg)': '0', 'ETB per kg': '98', 'Shop or source': 'Merkato' };
-    await send(coordinator, 'Save shop price', price);
+    const quote = { basis: 'STANDALONE', source: 'Merkato', quotedAt: '2026-01-04T00:00:00Z', evidence };
+    await by.coordinator.does('declareBaseline', {
+      purchaseId,
+      ...quote,
+      schedule: [{ from: '0', unitPrice: birr(98) }],
+    });
     await verifier.goto(at('tasks'));
     expect(await text(verifier)).toContain('98.00');
     expect(await text(verifier)).not.toContain('89.00');
@@ -53,6 +58,7 @@ test('An entry that waits for a second person', async () => {
     const [{ id }] = await waitingFor(by.verifier);
     expect(await by.verifier.isRefused('decide', withdrawal(id))).toBe('NOT_PERMITTED');
     await coordinator.goto(at('tasks'));
+    expect(await flawsOf(coordinator)).toEqual([]);
     await send(coordinator, 'Withdraw');
     await verifier.goto(at('tasks'));
     expect(await text(verifier)).not.toContain('98.00');
@@ -61,6 +67,17 @@ test('An entry that waits for a second person', async () => {
     expect(await text(coordinator)).not.toContain('Rejected');
     await coordinator.goto(at('audit/history'));
     expect(await text(coordinator)).toContain('withdrew an entry before it took effect');
+  });
+
+  await step('leads to no form for a new record, if it corrects an approved one', async () => {
+    const declared = await by.coordinator.does('declareHireBaseline', { assetId, ...hireRate }, proposals);
+    await by.verifier.does('decide', verdict(declared));
+    const { sharedAsset } = await by.verifier.ask(`{ sharedAsset(id: "${assetId}") { hireBaselines { id } } }`);
+    const correction = { ...hireRate, rate: birr(310), corrects: sharedAsset.hireBaselines[0].id };
+    await by.coordinator.does('declareHireBaseline', { assetId, ...correction });
+    await coordinator.goto(at('tasks'));
+    expect(await coordinator.getByRole('button', { name: 'Enter it again', includeHidden: true }).count()).toBe(0);
+    await send(coordinator, 'Withdraw');
   });
 
   await step('is withdrawn by a member, if it is its request', async () => {

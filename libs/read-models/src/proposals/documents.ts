@@ -34,6 +34,7 @@ export const proposalShape = defineDocument(
     kind: described(proposalKindSchema, 'Its kind. Each value of the enum says what it means.'),
     status: described(proposalStatusSchema, 'How far it has come. Each value of the enum says what it means.'),
     isWithdrawn: described(Type.Boolean(), 'Whether its proposer withdrew it, or replaced it by a corrected one.'),
+    isCorrection: described(Type.Boolean(), 'Whether it names an earlier record that it corrects.'),
     mutation: nullable(Type.String(), 'The mutation that entered it. Null if it followed from a deadline.'),
     subjectId: described(
       idSchema,

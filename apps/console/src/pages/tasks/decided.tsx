@@ -15,6 +15,7 @@ const document = graphql(
         ...ProposalTaskFields
         id
         mutation
+        isCorrection
         status
         isWithdrawn
         proposedAt

@@ -5,7 +5,11 @@ import type { MemberVisit } from '../../visit';
 import { getDecisionPath } from '../tasks/proposal-place';
 import type { proposalTaskFields } from '../tasks/to-do.query';
 
-type Entry = ResultOf<typeof proposalTaskFields> & { readonly id: string; readonly mutation: string | null };
+type Entry = ResultOf<typeof proposalTaskFields> & {
+  readonly id: string;
+  readonly mutation: string | null;
+  readonly isCorrection: boolean;
+};
 
 /** The forms that are on a page of the joint action, by the path below it. */
 const formsOfActions: Readonly<Record<string, readonly string[]>> = {
@@ -39,8 +43,12 @@ const formsOfAssociation: Readonly<Record<string, readonly string[]>> = {
   proposePaymentAccount: ['money', 'details'],
 };
 
-/** The address of the form, filled in with the entry. Undefined if its place is not known. */
+/**
+ * The address of the form, filled in with the entry. Undefined if its place is not known, and for a correction: this form
+ * would enter a second record. A correction is entered again on the row of what it corrects.
+ */
 export function linkToForm({ linkTo }: MemberVisit, entry: Entry): string | undefined {
+  if (entry.isCorrection) return undefined;
   const mutation = entry.mutation ?? '';
   const [action, below] = [getDecisionPath(entry), formsOfActions[mutation]];
   const path = below && action.length > 1 ? [...action, ...below] : formsOfAssociation[mutation];

@@ -13,6 +13,7 @@ const document = graphql(
       proposals(mine: true, statuses: [OPEN], about: $about, first: $first, skip: $skip) {
         id
         mutation
+        isCorrection
         mayWithdraw
         proposedAt
         ...ProposalTaskFields
