@@ -18,6 +18,8 @@ export interface PageContent {
   readonly isNarrow?: boolean | undefined;
   /** For an address that has no page, but gives a text file. */
   readonly file?: { readonly name: string; readonly extension: string; readonly text: string } | undefined;
+  /** For an address that has no page any more, but leads to this one. */
+  readonly movedTo?: string;
   /** Shown on a large screen for a room: without the frame, and refreshed every ten seconds. */
   readonly isForWall?: boolean;
   /** The seconds after which the browser loads the page again. Only for a page in which nothing is typed. */

@@ -186,7 +186,8 @@ async function pageAt(path: string[], member: MemberVisit, request: Request): Pr
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
   const viewer = page ? await withOwnEntries(member, rest[0]) : member;
   const content = (page && choiceOfFirm(member, path)) ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
-  const { file } = content;
+  const { file, movedTo } = content;
+  if (movedTo) return sentTo(movedTo);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', Buffer.from(file.text));
   // While the page is rendered, a table whose download the address asks for hands over its sheet, which is sent
   // instead.

@@ -1,7 +1,7 @@
 // Forms that send a whole object, or whose fields decide where money is booked, as a browser would send them.
 import { h, type ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { MutationForm } from './components';
+import { Input, MutationForm } from './components';
 import { splitIntoRequests } from './forms/requests';
 import { VisitContext } from './visit';
 import { Revise } from './pages/programme/revise';
@@ -55,6 +55,12 @@ it('The form for a plan keeps the names of targets, a second target for one figu
     ...{ 'targets.0.name': 'Purchases', 'targets.22.name': 'At best', 'targets.22.indicator': 'JOINT_ACTIONS' },
     'activities.0.actionIds.0': 'purchase_9',
   });
+});
+
+it.each(['taxRate', 'depositTaxRate'])('The form for an article takes its %s as a percentage', (name) => {
+  const field = h(Input, { name: `article.${name}`, value: '0.19' });
+  const form = sent(rendered(h(MutationForm, { mutation: 'proposePriceChange' }, field)));
+  expect(form[`article.${name}.percent`]).toBe('19%');
 });
 
 describe('The cash form', () => {

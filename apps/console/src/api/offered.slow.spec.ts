@@ -1,13 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { translatorFor } from '@jointly/languages';
 import { buildSchema } from 'graphql';
-import { findLabel } from '../components';
-import { codeInWords } from '../pages/actions/inputs';
-import { declaredCommands } from './declared';
-import { forms } from './forms.generated';
-import type { InputField } from './input-field';
 import { hasForm } from './mutations';
 
 const root = join(__dirname, '../../../..');
@@ -35,17 +29,3 @@ it('The list of forms is what `npm run generated` writes from the pages and the 
   const written = execFileSync(process.execPath, ['apps/console/write-forms.mjs', '--print'], { cwd: root });
   expect(readFileSync(join(__dirname, 'forms.generated.ts'), 'utf8')).toBe(written.toString());
 }, 60_000);
-
-it('Every field and option of a rare command has a label', () => {
-  const t = translatorFor('en');
-  const filledByPage =
-    /^(action|asset|campaign|consortium|mark|purchase|sale|funding)Id$|^(termsVersion|undoes|bookingId)$/;
-  const unlabelled = ({ name, type, codes = [], fields = [] }: InputField): string[] => [
-    ...(filledByPage.test(name) || findLabel(t, name) ? [] : [name]),
-    ...codes.filter((code) => !codeInWords({ t }, code)),
-    ...(type === 'EvidenceInput' ? [] : fields.flatMap(unlabelled)),
-  ];
-  const inputs = declaredCommands.flatMap((command) => forms[command]);
-  expect(inputs.length).toBeGreaterThan(declaredCommands.length);
-  expect(inputs.flatMap(unlabelled)).toEqual([]);
-});

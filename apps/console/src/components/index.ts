@@ -16,5 +16,4 @@ export * from './status';
 export type { Column, FileCells, TableColumns } from './table/columns';
 export { loadPage, rowsPerForm } from './table/state';
 export { Table } from './table/table';
-export * from './more-actions';
 export * from './saving-bar';

@@ -53,7 +53,7 @@ import { fundingForms } from '../parts/funding/forms';
 /** Pages by the first part of their path within an association. Some addresses lead into two folders. */
 export const pages: Readonly<Record<string, Page>> = {
   home: (visit) => (isOnlyAuditor(visit) ? audit(visit) : home(visit)),
-  actions, // the rare commands on a joint action
+  actions, // saved links lead from here to the joint actions
   tasks,
   edit: needsId(edit), // the title and the other texts of anything
   rounds: withEdit(rounds),
