@@ -204,7 +204,10 @@ test('The first day of an association, by two people with their list of members'
     await coordinator.getByText('Add an officer').click();
     await coordinator.getByLabel('Search for a member or a person').fill('zaneta los');
     await coordinator.getByRole('button', { name: 'Search' }).click();
-    await coordinator.locator('select[name=personId]').first().selectOption({ label: 'Żaneta Łoś, Al-Hassan Press' });
+    await coordinator
+      .locator('select[name=personId], .only:has(+ [name=personId])')
+      .first()
+      .selectOption({ label: 'Żaneta Łoś, Al-Hassan Press' });
     await coordinator.getByLabel('Role').first().selectOption({ label: 'verifier' });
     await press(coordinator, 'Assign role');
     await coordinator.getByRole('row').filter({ hasText: 'Żaneta Łoś' }).getByText('verifier').waitFor();
@@ -212,7 +215,10 @@ test('The first day of an association, by two people with their list of members'
 
   await step('hands an office over to a successor, who gets a sign-in code from two officers', async () => {
     await coordinator.goto(`${server.url}/adama/people?q=sara`);
-    await coordinator.locator('select[name=personId]').first().selectOption({ label: 'Sara, Late Press' });
+    await coordinator
+      .locator('select[name=personId], .only:has(+ [name=personId])')
+      .first()
+      .selectOption({ label: 'Sara, Late Press' });
     await coordinator.getByLabel('Role').first().selectOption({ label: 'treasurer' });
     await coordinator.getByLabel('Takes over from').first().selectOption({ label: 'Bekele' });
     await press(coordinator, 'Assign role');

@@ -96,12 +96,12 @@ test('A coordinator and a treasurer, with nobody else', async () => {
     expect(await coordinator.getByRole('row').filter({ hasText: 'Trader' }).count()).toBe(0);
     await openTask(coordinator, 'Add an offer');
     const suppliers = coordinator.locator('select[name=supplierId]');
-    const names = () => suppliers.locator('option').allInnerTexts();
+    const names = () => suppliers.locator('option:not([value=""])').allInnerTexts();
     expect((await eventually(names, ({ length }) => length > 0)).length).toBe(100);
     for (const name of ['Late Grain', 'Seed Union']) {
       await coordinator.getByLabel('Search for a supplier or buyer').fill(name.toLowerCase());
       await coordinator.getByRole('button', { name: 'Search' }).click();
-      expect(await eventually(names, ([found]) => found === name)).toEqual([name]);
+      expect(await coordinator.locator('.only:has(+ [name=supplierId])').inputValue()).toBe(name);
     }
     await send(coordinator, 'Add offer', {
       'From quantity (kg)': '1',

@@ -4,7 +4,7 @@
  */
 export const movedForms: Readonly<Record<string, string>> = {
   // Bulk purchases
-  changeTerms: '',
+  changeTerms: 'terms',
   withdrawInspection: '',
 
   // Machines
