@@ -8,7 +8,7 @@ import { foundCompany } from '../../scenes/company';
 import { agreed } from '../../scenes/mill';
 import { statutes } from '../../scenes/statutes';
 import { birr, evidence, found, type Village } from '../../scenes/village';
-import { pressInService } from '../../scenes/workshop';
+import { pressInService, testingRun } from '../../scenes/workshop';
 import { send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
@@ -71,6 +71,12 @@ test('A coordinator edits the title of every kind on its page', async () => {
     await open(member, path);
     expect([path, await editLink(member).count()]).toEqual([path, 0]);
   }
+  const assetId = paths[2]!.split('/')[1]!;
+  await village.by.coordinator.does('scheduleRun', testingRun(assetId));
+  await open(coordinator, `equipment/${assetId}/runs`);
+  await coordinator.getByRole('link', { name: 'Edit', exact: true }).last().click();
+  await send(coordinator, 'Save', { 'Name or title': 'Testing sesame' });
+  expect(await readMain(coordinator)).toContain('Testing sesame');
   await edit(coordinator, paths[3]!, { Goal: 'To find hotels.' });
   expect(await readMain(coordinator)).toContain('To find hotels.');
   await edit(coordinator, `clusters/${village.clusterId}`, {

@@ -171,12 +171,12 @@ export const commonRefusals = {
     'At the bill’s rate, this payment is worth {worth}. Your amount is far from that. Check both amounts.',
     'amount',
   ],
-  PART_OF_PAYMENT: ['This difference belongs to a payment. Reverse the payment, and both are taken back.', 'itemId'],
+  PART_OF_PAYMENT: ['This difference belongs to a payment. Correct or withdraw the payment, and the difference follows.', 'itemId'],
   NOT_OVERDUE: ['This is due on {due}. It can’t be written off before that.', 'itemId', 'WAIT'],
   CONSORTIUM_OVER: 'This consortium was never founded, or has ended. No decisions can be taken in it any more.',
   ITEM_DISPUTED: ['This is disputed. It can be written off once the dispute is decided.', 'itemId', 'WAIT'],
   CORRECTED_ELSEWHERE: [
-    'This comes from a joint action. Correct it there: void the invoice or the cost, or correct the meter reading.',
+    'This comes from a joint action. Correct or withdraw the invoice, the cost or the meter reading on that page.',
     'itemId',
     'REFRESH',
   ],
@@ -229,10 +229,10 @@ export const commonRefusals = {
   ],
   INVOICE_VOIDED: ['This invoice was voided. Record the corrected one.', 'invoiceId', 'REFRESH'],
   ABOVE_INVOICE: [
-    'The credit note is larger than the rest of the invoice. Void the invoice, or enter a smaller amount.',
+    'The credit note is larger than the rest of the invoice. Withdraw the invoice, or enter a smaller amount.',
     'lines',
   ],
-  CREDITED: ['There is a credit note for this invoice. Void the credit note first.', 'invoiceId', 'REFRESH'],
+  CREDITED: ['There is a credit note for this invoice. Withdraw the credit note first.', 'invoiceId', 'REFRESH'],
 } as const satisfies RefusalTable;
 
 /** Makes the function that returns the refusals of this table, and the common ones. */

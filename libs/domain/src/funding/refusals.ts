@@ -18,7 +18,7 @@ export const fundingRefusals = {
     'WAIT',
   ],
   GRANT_SETTLED: [
-    'This grant was paid or written off. Reverse the payment or write-off first, then withdraw the grant.',
+    'This grant was paid or written off. Withdraw the payment or write-off first, and then the grant.',
     'grantId',
     'ASK_SOMEBODY',
   ],

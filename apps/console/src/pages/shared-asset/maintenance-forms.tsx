@@ -3,6 +3,7 @@ import { maySend } from '../../api/mutations';
 import { Input, type Some } from '../../components';
 import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
 import { hasRightTo } from '../../parts/funding/rights';
+import { titleForm } from '../../parts/texts/title-form';
 import { useVisit, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { WhenField } from './exchanges';
@@ -78,6 +79,7 @@ export function workForms(visit: MemberVisit, asset: Asset, { lastMaintenanceId 
       values: { maintenanceId },
       fields: <SlotFields asset={asset} slot={work} />,
     },
+    hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED') && titleForm(visit, asset.id, maintenanceId, work.title ?? ''),
     { ...mendingWords(visit, 'callOff', name), mutation: 'cancelMaintenance', values: { maintenanceId } },
   ];
 }

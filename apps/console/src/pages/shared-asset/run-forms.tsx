@@ -5,6 +5,7 @@ import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { hasRightTo } from '../../parts/funding/rights';
+import { titleForm } from '../../parts/texts/title-form';
 import { useVisit, type MemberVisit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
 import { WhenField } from './exchanges';
@@ -115,6 +116,7 @@ export function officerForms(
       values,
       fields: [<SlotFields asset={asset} slot={run} />, <Input name="joiningEndsAt" value={run.joiningEndsAt} />],
     },
+    titleForm(visit, asset.id, run.id, title),
     { ...mendingWords(visit, 'callOff', title), mutation: 'cancelRun', note: t('equipment.runs.callOffHelp'), values },
   ];
 }

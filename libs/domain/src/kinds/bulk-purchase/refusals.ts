@@ -79,7 +79,7 @@ export const purchaseRefusals = {
   ALREADY_AWARDED:
     'An offer has been awarded already, so no second one can be. Of the terms, only the dates can move and the minimum can fall.',
   MEMBERS_ARE_COMMITTED:
-    'Members are committed under these terms, so the terms can’t change. Award another offer, or cancel the purchase and open a new one.',
+    'Members are committed under these terms, so the terms can’t change. Award another offer, or call the purchase off and open a new one.',
   NOT_AWARDED: ['No award is approved, and none waits for a decision. Wait until an award is proposed.', 'WAIT'],
 
   NOT_COMMITTED: ['The enterprise has no commitment in this purchase.', 'enterpriseId', 'REFRESH'],
@@ -104,7 +104,7 @@ export const purchaseRefusals = {
   ORDER_NOT_WHOLE_PACKS:
     'Members committed to {quantity}, but the supplier delivers packages of {pack}. Ask them to commit again in whole packages, or choose another offer.',
   DIRECT_AWARD_LIMIT_EXCEEDED:
-    'The total is above {limit}, the limit for an award with one approval. Either members commit to less, or you cancel the purchase and have a new one awarded with more approvals.',
+    'The total is above {limit}, the limit for an award with one approval. Either members commit to less, or you call the purchase off and have a new one awarded with more approvals.',
   ALREADY_CONFIRMED: 'This purchase is confirmed already.',
 
   GOODS_ACCEPTED:
@@ -144,7 +144,7 @@ export const purchaseRefusals = {
     'lines',
   ],
   ABOVE_CONTRACT: [
-    'The invoices exceed the price of the accepted goods at the awarded price. Record a credit note, void an invoice, or ask a second person to approve it.',
+    'The invoices exceed the price of the accepted goods at the awarded price. Record a credit note, correct an invoice, or ask a second person to approve it.',
     'purchaseId',
   ],
   NOT_AWARDED_GOODS: [

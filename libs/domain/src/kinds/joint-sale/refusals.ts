@@ -48,7 +48,7 @@ export const saleRefusals = {
     'shareId',
     'ASK_SOMEBODY',
   ],
-  HANDED_OVER: 'Members have handed over goods already. Remove their deliveries first.',
+  HANDED_OVER: 'Members have handed over goods already. Withdraw their deliveries first.',
 } as const satisfies RefusalTable;
 
 export const refusal = refusalsWith(saleRefusals);

@@ -67,7 +67,7 @@ export const roundRefusals = {
   ],
 
   ROUND_CALLED_OFF: 'This round was cancelled, or was not ordered in time. Open a new one.',
-  BASKETS_CLOSED: ['The deadline has passed, so baskets can’t change. Ask a coordinator to move it.', 'ASK_SOMEBODY'],
+  BASKETS_CLOSED: ['The deadline has passed, so baskets can’t change. Ask a coordinator to move it or, if the order is placed, order in the next round.', 'ASK_SOMEBODY'],
   BASKETS_STILL_OPEN: ['Members can still change their baskets. Wait for the deadline, or close ordering now.', 'WAIT'],
   ROUND_FULL: 'A round can have {most} baskets at most. Open another round for the other members.',
   MEMBER_HAS_ANSWERED: [
@@ -79,9 +79,9 @@ export const roundRefusals = {
     'Some baskets on paper or by phone are not decided yet. Another person has to confirm or reject them first.',
     'ASK_SOMEBODY',
   ],
-  NOTHING_TO_ORDER: 'The baskets fill no case. Move the deadline, or cancel the round.',
+  NOTHING_TO_ORDER: 'The baskets fill no case. Move the deadline, or call the round off.',
   BELOW_MINIMUM_ORDER:
-    'The goods cost {goods}, and the supplier’s minimum order is {minimum}. Move the deadline, or cancel the round.',
+    'The goods cost {goods}, and the supplier’s minimum order is {minimum}. Move the deadline, or call the round off.',
   ABOVE_CEILING: [
     'With this order, the orders of the last 365 days would cost {total}. The agreed ceiling is {ceiling}. Propose terms with a higher ceiling.',
     'ASK_SOMEBODY',
@@ -110,7 +110,7 @@ export const roundRefusals = {
     'lines',
   ],
   RELIED_ON: [
-    'Without this paper, the later invoices ask for more than was agreed. Void them first, and record them again.',
+    'Without this paper, the later invoices ask for more than was agreed. Withdraw them first, and record them again.',
     'invoiceId',
   ],
   TOO_MANY_SHARED_LINES: ['Members can share {most} free lines in a round at most. Add some of them up.', 'freeLines'],
@@ -122,7 +122,7 @@ export const roundRefusals = {
   INVOICE_MISSING: ['The supplier’s invoice is missing. Record it first.', 'WAIT'],
   INVOICE_WAITS: ['The supplier’s invoice or credit note waits for approval. Ask another officer.', 'ASK_SOMEBODY'],
   INVOICE_ABOVE_RECEIPT:
-    'The receipt has changed, and the invoice now asks for more than was agreed. Record a credit note, or void the invoice and record it again for approval.',
+    'The receipt has changed, and the invoice now asks for more than was agreed. Record a credit note, or withdraw the invoice and record it again for approval.',
   MORE_THAN_RECEIVED:
     'Members take {taken} of {name} ({code}), but only {received} arrived. Correct the hand-out or the receipt.',
   NOTHING_TO_BILL: 'Members are billed already, and nothing has changed since.',
