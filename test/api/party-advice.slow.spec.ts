@@ -72,6 +72,15 @@ async function withdrawPayment(index: number): Promise<void> {
   await village.by.coordinator.doesApproved('reverseItem', { itemId, reason });
 }
 
+async function payBackShare(consortiumId: string, leaverId: string): Promise<void> {
+  const paidAt = '2026-01-08T08:00:00Z';
+  await moveClock(server, paidAt);
+  await caughtUp(server);
+  const paid = { direction: 'OUT', amount: birr(20_000), paidAt, reference: 'Shares' };
+  const payment = { ...paid, party: { kind: 'MEMBER', id: leaverId }, book: consortiumId };
+  await village.by.treasurer.doesApproved('enterPayments', { payments: [payment] });
+}
+
 describe('The advice on joining', () => {
   it('leads from the wrong direction, over dues that were paid, to one entry', async () => {
     await paysInFull(village, member(2));
@@ -148,7 +157,7 @@ describe('The advice on erasing and leaving', () => {
       },
       HOLDS_SHARES: async () => {
         await delegate.does('leaveConsortium', { consortiumId, enterpriseId });
-        await moveClock(server, '2026-01-08T08:00:00Z');
+        await payBackShare(consortiumId, enterpriseId);
       },
     });
     expect(codes).toEqual(['STILL_A_MEMBER', 'ACCOUNT_OPEN', 'HOLDS_SHARES']);

@@ -147,7 +147,7 @@ export const commonRefusals = {
   ACCOUNT_OPEN:
     'The party’s account has open items or entries that wait for approval, in the association’s book or in a consortium’s. Settle or withdraw them before you erase the party.',
   HOLDS_SHARES:
-    'The enterprise holds shares in a consortium. It has to leave the consortium or sell the shares before you erase it.',
+    'The enterprise holds shares in a consortium. It has to leave the consortium or sell the shares, and be paid for them, before you erase it.',
   OWN_PAYMENT: [
     'You act, or once acted, for this enterprise, so another officer has to do this. If there are only two officers, you can record money that it paid in: attach the receipt or the bank statement.',
     'ASK_SOMEBODY',
@@ -171,7 +171,10 @@ export const commonRefusals = {
     'At the bill’s rate, this payment is worth {worth}. Your amount is far from that. Check both amounts.',
     'amount',
   ],
-  PART_OF_PAYMENT: ['This difference belongs to a payment. Correct or withdraw the payment, and the difference follows.', 'itemId'],
+  PART_OF_PAYMENT: [
+    'This difference belongs to a payment. Correct or withdraw the payment, and the difference follows.',
+    'itemId',
+  ],
   NOT_OVERDUE: ['This is due on {due}. It can’t be written off before that.', 'itemId', 'WAIT'],
   CONSORTIUM_OVER: 'This consortium was never founded, or has ended. No decisions can be taken in it any more.',
   ITEM_DISPUTED: ['This is disputed. It can be written off once the dispute is decided.', 'itemId', 'WAIT'],

@@ -7,7 +7,10 @@ export const yearRefusals = {
   YEAR_NOT_OVER: ['This year has not ended yet. You can close it from {from}.', 'WAIT'],
   YEAR_ALREADY_CLOSED: ['This year is closed already. To change it, reopen it first.', 'yearEndsAt'],
   EARLIER_YEAR_OPEN: ['An earlier year is still open. Close that year first.', 'yearEndsAt'],
-  NOT_LATEST_CLOSED_YEAR: ['Only the latest closed year can be reopened. If later years are closed, reopen them first, beginning with the latest.', 'yearEndsAt'],
+  NOT_LATEST_CLOSED_YEAR: [
+    'Only the latest closed year can be reopened. If later years are closed, reopen them first, beginning with the latest.',
+    'yearEndsAt',
+  ],
   YEAR_CHANGE_PENDING: [
     'A proposal to close or reopen a year waits for a decision. Ask another person to approve or reject it first.',
     'ASK_SOMEBODY',

@@ -67,7 +67,10 @@ export const roundRefusals = {
   ],
 
   ROUND_CALLED_OFF: 'This round was cancelled, or was not ordered in time. Open a new one.',
-  BASKETS_CLOSED: ['The deadline has passed, so baskets can’t change. Ask a coordinator to move it or, if the order is placed, order in the next round.', 'ASK_SOMEBODY'],
+  BASKETS_CLOSED: [
+    'The deadline has passed, so baskets can’t change. Ask a coordinator to move it or, if the order is placed, order in the next round.',
+    'ASK_SOMEBODY',
+  ],
   BASKETS_STILL_OPEN: ['Members can still change their baskets. Wait for the deadline, or close ordering now.', 'WAIT'],
   ROUND_FULL: 'A round can have {most} baskets at most. Open another round for the other members.',
   MEMBER_HAS_ANSWERED: [
