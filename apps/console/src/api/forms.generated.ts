@@ -1135,6 +1135,12 @@ export const forms = {
     { name: 'startsAt', type: 'DateTime', isRequired: true },
     { name: 'title', type: 'String' },
   ] as Fields,
+  movePurchaseDates: [
+    { name: 'commitmentsCloseAt', type: 'DateTime' },
+    { name: 'deliveryAt', type: 'DateTime' },
+    { name: 'demandClosesAt', type: 'DateTime' },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
   moveRegistrationDate: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'registrationDueAt', type: 'DateTime', isRequired: true },
