@@ -77,7 +77,7 @@ const budget = {
   budgetId: idSchema,
   ...budgetFields,
   correctedAfterSpending: optional(
-    Type.Array(nameSchema),
+    Type.Array(nameSchema, { maxItems: 50 }),
     'The lines whose price alone is corrected after money was spent on them.',
   ),
 };
