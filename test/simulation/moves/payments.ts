@@ -3,7 +3,7 @@ import { delegateOf, etb, paper, supplierId } from '@jointly/domain/testing';
 import { money, type EnterpriseId } from '@jointly/kernel';
 import { isMembersBill, listDebts, listItems, type AccountItem } from '../books';
 import { members } from '../founding';
-import type { Play } from '../play';
+import { created, type Play } from '../play';
 import { reason, type Moves } from './course';
 
 type Payment = Parameters<typeof domain.EnterPayment.decide>[0]['data'];
@@ -64,9 +64,12 @@ export const paymentMoves: Moves = {
     enter(play, { ...whose, amount, direction: minor > 0 ? 'OUT' : 'IN', replaces });
   },
   'a payment moves to another member': (play) => {
-    const { whose, itemId: replaces, minor } = anyItem(play, 'PAYMENT');
-    if (minor < 0 && !whose.book)
-      payIn(play, play.dice.pick(members), -minor / 100, { replaces, formerParty: whose.party });
+    const wrongId = play.dice.pick(members);
+    const correction = {
+      replaces: created(payIn(play, wrongId, 80), 'itemId'),
+      formerParty: { kind: 'MEMBER', id: wrongId } as const,
+    };
+    payIn(play, play.dice.pick(members.filter((id) => id !== wrongId)), 80, correction);
   },
   'a wrong amount is paid': (play) => {
     const debt = anyDebt(play);
