@@ -1,0 +1,70 @@
+import { moveClock, proposals, verdict } from '../harness/client';
+import { SpawnedServer } from '../harness/spawned-server';
+import { afterTest, step } from '../harness/story';
+import { foundCompany } from '../scenes/company';
+import { statutes } from '../scenes/statutes';
+import { birr, evidence, found, kg } from '../scenes/village';
+import { local } from '../scenes/workshop';
+import { isReachedBy, Receivers } from './receivers';
+
+test('A seller and shareholder is told once', async () => {
+  const phone = '+251911000001';
+  const receivers = await Receivers.start();
+  const server = await SpawnedServer.here(undefined, receivers.settings);
+  afterTest(async () => {
+    await server.discard();
+    await receivers.stop();
+  });
+  const village = await found(server, 'village', 3);
+  const {
+    clusterId,
+    supplierId: buyerId,
+    members: [member],
+  } = village;
+  const { coordinator, approver, verifier } = village.by;
+  await isReachedBy(village, member?.personId ?? '', { phone });
+
+  await step('that a meeting has moved', async () => {
+    const proposal = { clusterId, title: 'REOP plc', rules: statutes(), registrationDueAt: '2027-01-01T00:00:00Z' };
+    const { consortiumId } = await coordinator.does('proposeConsortium', proposal, 'consortiumId');
+    await foundCompany(village, consortiumId);
+    const on = (day: string) => ({ startsAt: `${day}T08:00:00Z`, endsAt: `${day}T10:00:00Z` });
+    const meeting = { consortiumId, title: 'Assembly', agenda: [{ subject: 'RESOLUTION', text: 'Open on Sundays?' }] };
+    const { meetingId } = await coordinator.does('callMeeting', { ...meeting, ...on('2026-02-02') }, 'meetingId');
+    await coordinator.does('moveMeeting', { meetingId, ...on('2026-02-09') });
+    await moveClock(server, '2026-01-05T11:00:00.000Z');
+    await receivers.told(phone, 'has changed');
+  });
+
+  await step('that the last day for deliveries has moved', async () => {
+    const terms = { target: kg(100), grades: ['export'], priceAlone: 'Two traders' };
+    const item = { name: 'Beans', unit: 'kg', unitDecimals: 0 };
+    const { saleId } = await coordinator.does('openJointSale', { clusterId, title: 'Cocoa', item, terms }, 'saleId');
+    await member?.by.does('promiseToSell', {
+      saleId,
+      enterpriseId: member.enterpriseId,
+      promised: [{ grade: 'export', quantity: kg(40) }],
+    });
+    const priced = { saleId, prices: [{ grade: 'export', unitPrice: birr(3) }], evidence };
+    await verifier.does('noteGatePrices', { ...priced, notedAt: local(4, '00:00') });
+    await coordinator.does('recordSaleOffer', {
+      ...priced,
+      buyerId,
+      deliveryDueAt: local(20, '00:00'),
+      expiresAt: local(10, '00:00'),
+    });
+    await approver.does(
+      'decide',
+      verdict(await coordinator.does('proposeSaleContract', { saleId, buyerId, reason: 'It pays most.' }, proposals)),
+    );
+    await moveClock(server, '2026-01-06T11:00:00.000Z');
+    await receivers.told(phone, 'has a buyer');
+    await approver.does(
+      'decide',
+      verdict(await coordinator.does('moveSaleDate', { saleId, deliveryDueAt: local(25, '00:00') }, proposals)),
+    );
+    await moveClock(server, '2026-01-07T11:00:00.000Z');
+    await receivers.told(phone, 'is now 24 January');
+    expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('has changed'))).toHaveLength(1);
+  });
+});
