@@ -1,4 +1,3 @@
-import type { WithActions } from './declared';
 import { forms } from './forms.generated';
 import type { InputField } from './input-field';
 
@@ -6,6 +5,11 @@ import type { InputField } from './input-field';
 export type Mutation = keyof typeof forms;
 
 export const hasForm = (name: string): name is Mutation => Object.hasOwn(forms, name);
+
+/** A joint action, with the mutations that concern it. `refusal` is why the viewer can't send one now. */
+export interface WithActions {
+  readonly viewerActions: readonly { readonly command: string; readonly refusal: object | null }[];
+}
 
 /** Whether the viewer may send this mutation now. */
 export const maySend = ({ viewerActions }: WithActions, mutation: Mutation): boolean =>
