@@ -54,5 +54,5 @@ export class Phone {
 function hidden(page: string): Record<string, string> {
   const form = /<form[^>]* id="answer".*?<\/form>/s.exec(page)?.[0] ?? '';
   const fields = form.matchAll(/<input type="hidden" name="(.*?)" value="(.*?)"/g);
-  return Object.fromEntries([...fields].map(([, name, value]) => [name!, value!]));
+  return Object.fromEntries([...fields].map(([, name, value]) => [name!, value!.replaceAll('&quot;', '"')]));
 }

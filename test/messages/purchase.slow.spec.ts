@@ -90,6 +90,11 @@ test('A purchase of 15 members, who are told what concerns them', async () => {
     await enter('makeCommitment', { maximumLandedUnitPrice: birr('11') });
   });
 
+  await step('tells all once that the deadline has moved', async () => {
+    await village.by.coordinator.does('movePurchaseDates', { purchaseId, commitmentsCloseAt: '2026-02-11T00:00:00Z' });
+    await areTold(all, 'Your answer still counts', '2026-01-21T05:00:00.000Z');
+  });
+
   await step('tells all that it goes ahead, and then what they owe', async () => {
     const { coordinator, inspector, treasurer } = village.by;
     await moveClock(server, '2026-02-11T05:00:00.000Z');

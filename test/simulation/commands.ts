@@ -23,7 +23,7 @@ const reasons: Readonly<Record<string, string>> = {
   'A quality mark has no bills and no results.': 'qualityMark',
   'The API keeps sealed bids outside the log. A tender ends in offers, which are played as recorded ones.': `
     InviteSuppliers ApproveInvitation WithdrawInvitation AnswerBidder RemindSuppliers RecordLinksSent
-    OpenBids RecordBids ConfirmPaperBid RejectPaperBid`,
+    MoveBidDeadline ApproveMoveBidDeadline RejectMoveBidDeadline OpenBids RecordBids ConfirmPaperBid RejectPaperBid`,
   'It needs a messaging service. Orders by phone bind by a confirmation here, and never by silence.':
     'NotePhoneOrderTold',
   'It records only what does not fit into one append, which takes far more members or articles.': 'ContinueRound',

@@ -73,8 +73,8 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
     await coordinator.getByText('The correction is saved.').waitFor();
     await shows(verifier, 'Corrected after an offer');
     await send(verifier, 'Approve');
-    const { findings } = await by.coordinator.ask('{ findings { nodes { rule } } }');
-    expect(findings.nodes).toContainEqual({ rule: 'LATE_BASELINE' });
+    const { findings } = await by.coordinator.ask('{ findings { groups { rule } } }');
+    expect(findings.groups).toContainEqual({ rule: 'LATE_BASELINE' });
   });
 
   await step('has its chosen offer corrected and approved again, while the orders stand', async () => {

@@ -63,6 +63,10 @@ test('Members without a phone, whose answers a coordinator types in after a meet
 
   await step('say how much they need, and a wrongly typed row is corrected', async () => {
     expect(await typeIn({ 'Presser 0': '3000', 'Presser 1': '200', 'Presser 3': '200' })).toHaveLength(3);
+    await coordinator.getByLabel('Photos of the signed list').setInputFiles(paper);
+    await coordinator.getByRole('button', { name: /^Save \d/ }).click();
+    await coordinator.getByRole('alert').getByText('Presser 0: you entered 3,000 kg').waitFor();
+    await coordinator.getByLabel('Yes, this figure is right').check();
     await save();
     const corrected = await typeIn({ 'Presser 0': '300', 'Presser 2': '0' });
     expect(corrected.map((text) => text.replace(/\s+/g, ' '))).toEqual(['Presser 0 300 kg', 'Presser 2 Not ordering']);

@@ -32,7 +32,8 @@ export const buying: Area = {
   StateConflictOfInterest: by('EndConflictOfInterest'),
   EndConflictOfInterest: by('StateConflictOfInterest'),
 
-  InviteSuppliers: by('WithdrawInvitation'),
+  InviteSuppliers: by('MoveBidDeadline', 'WithdrawInvitation'),
+  MoveBidDeadline: sentAgain('WithdrawInvitation'),
   WithdrawInvitation: by('InviteSuppliers'),
   AnswerBidder: final('All invited suppliers have read the answer, and may have bid by it.'),
   OpenBids: final('Bids that were read can’t be sealed again.'),

@@ -1,6 +1,6 @@
 // A bulk purchase after its order.
 import * as domain from '@jointly/domain';
-import { etb, kg, paper, supplierId, testAssociation } from '@jointly/domain/testing';
+import { etb, kg, paper, supplierId, testAssociation, price } from '@jointly/domain/testing';
 import { listInvoices } from '../books';
 import { members } from '../founding';
 import { created, type Play } from '../play';
@@ -58,6 +58,21 @@ function inspectAgain(play: Play, purchaseId: string): void {
   play.officer(domain.DeclareDeliveryComplete, { purchaseId });
 }
 
+function correctInvoice(play: Play, purchaseId: string): void {
+  const corrects = play.anyId(purchaseId, 'invoiceId');
+  const number = purchaseOf(play, purchaseId).invoices.get(corrects)?.number ?? 'None';
+  const lines = [{ kind: 'GOODS' as const, amount: etb(7 * orderedKg(play, purchaseId)) }];
+  play.officer(domain.RecordInvoice, { purchaseId, supplierId, number, lines, evidence: paper, corrects });
+}
+
+function correctBaseline(play: Play, purchaseId: string): void {
+  const corrects =
+    purchaseOf(play, purchaseId).baselines.findKey(({ basis }) => basis === 'STANDALONE') ?? 'baseline_none';
+  const schedule = [{ from: '0', unitPrice: price('11.5') }];
+  const source = { source: 'The shop', quotedAt: play.now, evidence: paper };
+  play.officer(domain.DeclareBaseline, { purchaseId, basis: 'STANDALONE', schedule, ...source, corrects });
+}
+
 export const afterOrder: Detours = {
   'it is called off': ending((play, purchaseId) => play.officer(domain.CancelBulkPurchase, { purchaseId, reason })),
   'only a part ever arrives': ending((play, purchaseId) => {
@@ -88,6 +103,8 @@ export const afterInvoice: Detours = {
   'an invoice is voided': (play, purchaseId) =>
     play.officer(domain.VoidInvoice, { purchaseId, invoiceId: play.anyId(purchaseId, 'invoiceId'), reason }),
   'the goods are invoiced again': invoiceGoods,
+  'an invoice is corrected in one step': correctInvoice,
+  'the baseline is corrected after the bills': correctBaseline,
   'everybody pays': settleAction,
   'it is opened again': (play, previousPurchaseId) =>
     play.officer(domain.OpenBulkPurchaseAgain, { previousPurchaseId, demandClosesAt: play.inDays(10) }),

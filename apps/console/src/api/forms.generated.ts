@@ -1120,6 +1120,10 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'marks', type: 'SelectionMarkInput', isList: true, defaultValue: '[]', fields: SelectionMarkInput },
   ] as Fields,
+  moveBidDeadline: [
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+  ] as Fields,
   moveFundingDeadline: [
     { name: 'actionId', type: 'ID', isRequired: true },
     { name: 'closesAt', type: 'DateTime', isRequired: true },

@@ -4,7 +4,7 @@ import { money, type EnterpriseId, type EventMetadata, ifSet } from '@jointly/ke
 import { withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { changeFolds, withChangesWhere, type FoldsInto } from '../documents';
 import { consentFieldsOf } from '../consent';
-import type { ParticipantDocument } from './documents';
+import type { ParticipantDocument } from './participant-documents';
 import type { BulkPurchaseTables } from './tables';
 
 interface OfMember {

@@ -23,6 +23,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   SuppliersInvited: documentsUnchanged,
   InvitationApproved: documentsUnchanged,
   InvitationWithdrawn: documentsUnchanged,
+  BidDeadlineMoved: documentsUnchanged,
   BidderAnswered: documentsUnchanged,
   BidLinksSent: documentsUnchanged,
   SuppliersReminded: documentsUnchanged,

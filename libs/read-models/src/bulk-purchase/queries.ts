@@ -1,7 +1,8 @@
 import type { EnterpriseId } from '@jointly/kernel';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
-import type { ActionDocument, ParticipantDocument, PurchaseDocument } from './documents';
+import type { ActionDocument, PurchaseDocument } from './documents';
+import type { ParticipantDocument } from './participant-documents';
 import type { bulkPurchases } from './projection';
 
 export interface ActionFilter {

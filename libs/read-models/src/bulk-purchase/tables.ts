@@ -1,7 +1,8 @@
 // The database tables of the read model of bulk purchases.
 import { documents, type Writers } from '@jointly/projections';
 import { listed } from '../documents';
-import type { ActionDocument, ParticipantDocument, PurchaseDocument } from './documents';
+import type { ActionDocument, PurchaseDocument } from './documents';
+import type { ParticipantDocument } from './participant-documents';
 
 export const tables = {
   /** Purchases as lists of joint actions show them. */

@@ -23,6 +23,7 @@ export const bulkPurchaseForms = [
   defineForm('inviteSuppliers'),
   defineForm('leaveOutUnpaid'),
   defineForm('makeCommitment', { checks: [requireShownQuantity], questions: [askAboutQuantities] }),
+  defineForm('moveBidDeadline'),
   defineForm('movePurchaseDates', { replacesRecord: true }),
   defineForm('openBids'),
   defineForm('openBulkPurchase', { questions: [askAboutSecondAction('BulkPurchase')] }),

@@ -42,6 +42,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
       'LeaveOutUnpaid',
       'InviteSuppliers',
       'WithdrawInvitation',
+      'MoveBidDeadline',
       'AnswerBidder',
       'OpenBids',
       'RemindSuppliers',

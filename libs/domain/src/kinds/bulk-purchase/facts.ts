@@ -60,6 +60,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'SuppliersInvited',
     'InvitationApproved',
     'InvitationWithdrawn',
+    'BidDeadlineMoved',
     'BidderAnswered',
     'BidLinksSent',
     'SuppliersReminded',

@@ -43,6 +43,8 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
       return { baselines: known.baselines.filter(({ baselineId }) => baselineId !== event.data.baselineId) };
     case 'InvitationApproved':
       return { bidding: { ...step, closesAt: state.tender!.closesAt } };
+    case 'BidDeadlineMoved':
+      return { bidding: known.bidding && { ...known.bidding, closesAt: event.data.closesAt } };
     case 'InvitationWithdrawn':
       return { bidding: undefined };
     case 'OfferRecorded':

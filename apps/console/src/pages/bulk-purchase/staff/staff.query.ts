@@ -2,6 +2,7 @@ import { graphql } from '../../../api/graphql';
 import { dueFields } from '../../../parts/tasks/due';
 import { proposalFields } from '../../../parts/approvals/decisions';
 import { rejectedPaperFields } from '../../../parts/approvals/rejected-papers';
+import { recordFields } from './records.query';
 
 /**
  * A purchase with everything that officers need, and the actions that they can take now.
@@ -76,75 +77,7 @@ export const staffDocument = graphql(
             unit
           }
         }
-        baselines {
-          id
-          status
-          basis
-          source
-          quotedAt
-          correctsId
-          isAfterOffer
-          evidence {
-            uri
-            sha256
-          }
-
-          schedule {
-            from
-            unitPrice {
-              amount
-              currency
-            }
-          }
-        }
-        offers {
-          id
-          expired
-          expiresAt
-          receivedAt
-          exchange {
-            rate
-            source
-            publishedAt
-          }
-          pack {
-            value
-            unit
-          }
-
-          deliveryDays
-          payment
-          minimumOrder {
-            value
-            unit
-          }
-          charges {
-            kind
-            amount {
-              amount
-              currency
-            }
-          }
-          supplier {
-            id
-            name
-          }
-          evidence {
-            path
-            uri
-            sha256
-          }
-          paper {
-            path
-          }
-          tiers {
-            from
-            unitPrice {
-              amount
-              currency
-            }
-          }
-        }
+        ...PurchaseRecordFields
         offerComparison {
           quantity {
             value
@@ -246,47 +179,9 @@ export const staffDocument = graphql(
             currency
           }
         }
-        deliveries {
-          id
-          recordedAt
-          reference
-          recordedBy {
-            id
-          }
-
-          quantity {
-            value
-            unit
-          }
-          inspection {
-            accepted {
-              value
-              unit
-            }
-            rejected {
-              value
-              unit
-            }
-            rejectionReason
-            remark
-          }
-        }
         uninvoiced {
           kind
           amount {
-            amount
-            currency
-          }
-        }
-        invoices {
-          id
-          number
-          voided
-
-          creditsId
-          awaitsApproval
-          allocationId
-          total {
             amount
             currency
           }
@@ -331,5 +226,5 @@ export const staffDocument = graphql(
       }
     }
   `,
-  [dueFields, proposalFields, rejectedPaperFields],
+  [dueFields, proposalFields, recordFields, rejectedPaperFields],
 );

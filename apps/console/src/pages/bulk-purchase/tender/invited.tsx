@@ -1,5 +1,5 @@
 import { maySend } from '../../../api/mutations';
-import { Notice, Task, TaskCard } from '../../../components';
+import { Notice, Task, TaskCard, FoldedForm, Input } from '../../../components';
 import type { OfPurchase } from '../staff/data';
 import { Send } from '../../../parts/members/send';
 import { Answers } from './bid';
@@ -57,6 +57,22 @@ export function Invited({ purchase }: OfPurchase) {
           </Task>
         ))}
       </TaskCard>
+      {maySend(purchase, 'moveBidDeadline') && (
+        <FoldedForm
+          title={`${t('mend.moveDate')}: ${t('tender.invite.closesAt')}`}
+          submit={t('tender.move.submit')}
+          look="plain"
+          mutation="moveBidDeadline"
+          values={{ purchaseId: purchase.id }}
+        >
+          <Input
+            name="closesAt"
+            label={t('tender.invite.closesAt')}
+            hint={t('tender.move.help')}
+            value={tender.closesAt}
+          />
+        </FoldedForm>
+      )}
       {tender.answers.length > 0 && <Answers all={tender.answers} />}
     </>
   );

@@ -20,5 +20,6 @@ export * from './pooling/open-again';
 export * from './settling/prepayment';
 export * from '../hand-out/commands';
 export * from '../tender/commands';
+export * from '../tender/move-deadline';
 export * from './pooling/withdraw';
 export * from './awarding/withdraw-award';

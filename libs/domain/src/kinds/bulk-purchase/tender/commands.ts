@@ -30,7 +30,15 @@ import { refusal } from '../refusals';
 import { hasDemand, type PurchaseRule } from '../rules/purchase';
 import type { Purchase } from '../state/purchase';
 import { answerFields, invitationFields, mostSuppliers } from './events';
-import { canBeOpened, noOpenedBids, bidsAreNotSealed, tenderNotFound } from './rules';
+import {
+  canBeOpened,
+  noOpenedBids,
+  bidsAreNotSealed,
+  tenderNotFound,
+  closesInTime,
+  officers,
+  recordForTender,
+} from './rules';
 import { type Tender, isOpeningAgreed, areBidsSealed } from './tender';
 
 type SuppliersLookups = AssociationLookups & Readonly<Record<`supplier:${string}`, StreamState<SupplierState>>>;
@@ -38,14 +46,6 @@ type SuppliersLookups = AssociationLookups & Readonly<Record<`supplier:${string}
 const areActive: PurchaseRule<{ readonly supplierIds: readonly string[] }, SuppliersLookups> = (_, { data }, known) => {
   const inactiveIndex = data.supplierIds.findIndex((id) => known[`supplier:${id}`]!.state.status !== 'ACTIVE');
   return inactiveIndex < 0 ? undefined : refusal('SUPPLIER_INACTIVE', { field: `supplierIds.${inactiveIndex}` });
-};
-
-/** Members commit after the award, so bids close before commitments do. */
-const closesInTime: PurchaseRule<{ readonly closesAt: string }> = ({ terms }, { data, now }) => {
-  if (data.closesAt <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
-  return data.closesAt < terms.commitmentsCloseAt
-    ? undefined
-    : refusal('DEADLINES_OUT_OF_ORDER', { field: 'closesAt' });
 };
 
 export const InviteSuppliers = purchaseCommand({
@@ -75,7 +75,6 @@ export const InviteSuppliers = purchaseCommand({
   decide: ({ id, data }) => accept({ type: 'SuppliersInvited', data: { tenderId: newIdOf('tender')(id), ...data } }),
 });
 
-const officers = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
 const isProposedByAnother: PurchaseRule = ({ tender }, { actor }) => {
   if (!tender) return tenderNotFound;
   return tender.approvedById ? refusal('ALREADY_APPROVED') : secondPersonRefusal(actor, { by: tender.preparedBy });
@@ -83,13 +82,6 @@ const isProposedByAnother: PurchaseRule = ({ tender }, { actor }) => {
 
 const deadlineIsAhead: PurchaseRule = ({ tender }, { now }) =>
   tender!.closesAt <= now ? refusal('DEADLINE_PASSED') : undefined;
-
-/** Accepts a command, and records its data with the id of the latest invitation. */
-const recordForTender =
-  <const Type extends string>(type: Type) =>
-  <Data>({ data }: { readonly data: Data }, { tender }: Purchase) => ({
-    events: [{ type, data: { ...data, tenderId: tender!.tenderId } }],
-  });
 
 export const ApproveInvitation = purchaseCommand({
   type: 'ApproveInvitation',

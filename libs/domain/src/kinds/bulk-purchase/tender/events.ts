@@ -47,6 +47,12 @@ export const InvitationWithdrawn = defineEvent(
   { ...tender, reason: reasonSchema },
 );
 
+export const BidDeadlineMoved = defineEvent(
+  'BidDeadlineMoved',
+  'Two people moved the deadline for bids to a later time, before it had passed. Links and bids stay.',
+  { ...tender, closesAt: invitationFields.closesAt },
+);
+
 export const BidderAnswered = defineEvent(
   'BidderAnswered',
   'A supplier’s question was answered for all invited suppliers.',

@@ -1,4 +1,4 @@
-import { getRules, type AssociationLookups } from '../../../authority';
+import { getRules, type AssociationLookups, requiresRole } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { refusal } from '../refusals';
 import { demandPool, openOffers } from '../rules/pool';
@@ -6,6 +6,7 @@ import { landedTotal } from '../rules/pricing';
 import type { PurchaseRule } from '../rules/purchase';
 import { inPurchaseCurrency, type Priced } from '../state/exchange';
 import { areBidsSealed } from './tender';
+import { type Purchase } from '../state/purchase';
 
 export const bidsAreNotSealed: PurchaseRule = ({ tender }) =>
   areBidsSealed(tender) ? refusal('BIDS_ARE_SEALED', { until: tender.closesAt }) : undefined;
@@ -45,3 +46,20 @@ export const needsNoSealedBid: PurchaseRule<Priced, AssociationLookups> = (purch
   const total = landedTotal(inPurchaseCurrency(data, purchase), purchase, demandPool(purchase).quantity);
   return total.lte(limit.minor) ? undefined : refusal('SEALED_BIDS_NEEDED', { limit });
 };
+
+export const officers = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
+
+/** Members commit after the award, so bids close before commitments do. */
+export const closesInTime: PurchaseRule<{ readonly closesAt: string }> = ({ terms }, { data, now }) => {
+  if (data.closesAt <= now) return refusal('DEADLINE_PASSED', { field: 'closesAt' });
+  return data.closesAt < terms.commitmentsCloseAt
+    ? undefined
+    : refusal('DEADLINES_OUT_OF_ORDER', { field: 'closesAt' });
+};
+
+/** Accepts a command, and records its data with the id of the latest invitation. */
+export const recordForTender =
+  <const Type extends string>(type: Type) =>
+  <Data>({ data }: { readonly data: Data }, { tender }: Purchase) => ({
+    events: [{ type, data: { ...data, tenderId: tender!.tenderId } }],
+  });

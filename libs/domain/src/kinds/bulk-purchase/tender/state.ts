@@ -30,6 +30,9 @@ export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEven
   InvitationApproved: (purchase, { metadata, recordedAt: approvedAt }) =>
     withTenderChange(purchase, () => ({ approvedById: metadata.actor, approvedAt })),
   InvitationWithdrawn: ({ tender: _, ...purchase }) => purchase,
+  // Suppliers learn the new deadline when their links are sent again.
+  BidDeadlineMoved: (purchase, { data: { closesAt } }) =>
+    withTenderChange(purchase, () => ({ closesAt, linksSentByIds: [], reminded: [] })),
   BidderAnswered: (purchase, { data: { question, answer } }) =>
     withTenderChange(purchase, ({ answers }) => ({ answers: [...answers, { question, answer }] })),
   BidLinksSent: (purchase, { metadata }) =>
