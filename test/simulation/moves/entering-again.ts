@@ -1,4 +1,5 @@
 // What purchases and rounds have in common: a supplier's invoice is voided, and the same is entered again.
+import { omit } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import type { Deed, Play } from '../play';
 import { reason } from './course';
@@ -24,6 +25,7 @@ export function enterAgain(play: Play, actionId: string): void {
     : play.officer(domain.VoidRoundInvoice, { roundId: actionId, invoiceId, reason });
   if (voided.refusal || voided.events.length === 0) return;
   if (play.dice.oneIn(2)) billMembers(play, actionId);
-  play.officer(record as typeof domain.RecordInvoice, entry.data as never);
+  // The invoice that a correction named is voided already.
+  play.officer(record as typeof domain.RecordInvoice, omit(entry.data as { corrects?: string }, ['corrects']) as never);
   billMembers(play, actionId);
 }

@@ -152,7 +152,15 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     ChangeProposed: ({ changeId, command, said }) => ({
       id: changeId,
       kind: 'CHANGE',
-      ...(pick(said, ['assetId', 'consortiumId', 'enterpriseId', 'networkId', 'personId', 'purchaseId', 'saleId']) as object),
+      ...(pick(said, [
+        'assetId',
+        'consortiumId',
+        'enterpriseId',
+        'networkId',
+        'personId',
+        'purchaseId',
+        'saleId',
+      ]) as object),
       ...ifSet({ subjectId: said['actionId'] as string | undefined }),
       terms: toTerms({ command }),
       approve: `Approve${command}`,
