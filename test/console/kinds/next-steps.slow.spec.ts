@@ -63,16 +63,16 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
     return walk({ address, ...people, answers, isCurious, isAtEnd, pay: (list) => pay(village, id, list) });
   };
 
-  const startSale = () =>
+  const startSale = (name: string) =>
     start('sales', 'Create sale', {
-      ...{ Name: 'Stools', Product: 'Stool', Unit: 'stool', 'Target quantity': '20' },
+      ...{ Name: name, Product: 'Stool', Unit: 'stool', 'Target quantity': '20' },
       'Source of the price': 'The market',
     });
   const sale = { 'promised.0.quantity': '10', 'noteGatePrices prices': '8', 'recordSaleOffer prices': '12' };
 
   await step('a sale, from a buyer that has to be added', async () => {
     await by.coordinator.does('deactivateSupplier', { supplierId: village.supplierId });
-    const address = await startSale();
+    const address = await startSale('Stools');
     await treasurer.goto(address);
     await treasurer.getByText('Add a buyer’s offer: waiting for Almaz.').waitFor();
     const done = await play(address, 'CLOSED', sale);
@@ -87,10 +87,15 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
   await step(
     'a sale in which every folded form is sent too',
     async () =>
-      void (await play(await startSale(), 'CLOSED', { ...sale, 'registerSupplier name': 'Buyer {number}' }, true)),
+      void (await play(
+        await startSale('Benches'),
+        'CLOSED',
+        { ...sale, 'registerSupplier name': 'Buyer {number}' },
+        true,
+      )),
   );
 
-  const startFair = () => start('campaigns', 'Continue to budget', { Name: 'Fair', Goal: 'To find buyers.' });
+  const startFair = (name: string) => start('campaigns', 'Continue to budget', { Name: name, Goal: 'To find buyers.' });
   const fair = {
     'lines.0.name': 'Stands',
     'lines.0.amount.amount': '100',
@@ -100,14 +105,14 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
   };
 
   await step('a fair, whose savings count with the form’s defaults', async () => {
-    const address = await startFair();
+    const address = await startFair('Spring fair');
     await play(address, 'CLOSED', fair);
     await first!.goto(address);
     await first!.getByText('Alone this costs 80.00, together 50.00.').waitFor();
   });
   await step(
     'a fair in which every folded form is sent too',
-    async () => void (await play(await startFair(), 'CLOSED', fair, true)),
+    async () => void (await play(await startFair('Autumn fair'), 'CLOSED', fair, true)),
   );
 
   await step('a machine, until it can be booked', async () => {
