@@ -100,6 +100,7 @@ test('Sales, fairs and machines reach their end by what their pages offer, and n
     'lines.0.name': 'Stands',
     'lines.0.amount.amount': '100',
     'lines.0.alone': '80',
+    'openFunding target': '100',
     'pledge amount': '60',
     'Cost amount': '100',
   };
