@@ -140,16 +140,18 @@ export const DeclareDeliveryComplete = purchaseCommand({
 /**
  * Shares the accepted goods among the members, with one event for each. An append has a limited size, so
  * `ContinuePurchase` records the events that do not fit; `parts` is the number of appends.
+ * @param correctsQuantity whether invoices that are shared already were shared by a wrong quantity
  */
 export function deliveryCompletedEvents(
   purchase: Purchase,
   by: 'LAST_INSPECTION' | 'COORDINATOR',
+  correctsQuantity = false,
 ): BulkPurchaseEvent[] {
   const { purchaseId, item } = purchase;
   const accepted = totalAccepted(purchase);
   const members = deliveryEvents(purchase, accepted);
   const quantities = { accepted: quantityOf(accepted, item.unit), surplus: surplusGoods(purchase, accepted) };
-  const again = changesWhoPays(purchase, accepted) && { sharesAgain: true as const };
+  const again = (correctsQuantity || changesWhoPays(purchase, accepted)) && { sharesAgain: true as const };
   const data = { purchaseId, by, ...quantities, ...again, members: members.length, parts: appendCount(members) };
   return [{ type: 'DeliveryCompleted', data }, ...members.slice(0, maxMembersPerAppend())];
 }

@@ -12,6 +12,7 @@ import { refusal } from '../../refusals';
 import { closingEvents } from '../../rules/closing';
 import { sumQuantities } from '../../rules/pricing';
 import { everyMemberIsRecorded, isNotCalledOff, isOrdered, type PurchaseRule, isUnderway } from '../../rules/purchase';
+import { totalAccepted } from '../../rules/sharing';
 import { withoutAcceptedGoods, withInspection } from '../../state/evolve/settlement';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
@@ -75,10 +76,11 @@ export const InspectDelivery = purchaseCommand({
     const after = withInspection(purchase, inspection);
     // A correction completes a delivery again that was complete before.
     const isLast = purchase.accepted !== undefined || isAllInspected(after);
+    const correctsQuantity = isCorrection === true && !totalAccepted(after).eq(totalAccepted(purchase));
     return accept<BulkPurchaseEvent>(
       ...(isCorrection ? withdrawalEvents(purchase, { purchaseId, deliveryId, reason: replacedReason }) : []),
       { type: 'DeliveryInspected', data: inspection },
-      ...(isLast ? deliveryCompletedEvents(after, 'LAST_INSPECTION') : []),
+      ...(isLast ? deliveryCompletedEvents(after, 'LAST_INSPECTION', correctsQuantity) : []),
     );
   },
 });
