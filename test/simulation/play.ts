@@ -39,7 +39,7 @@ export class Play {
   readonly progress = new Map<string, { readonly kind: string; readonly stages: number }>();
   /** What nobody has decided on yet. */
   readonly waiting: Proposal[] = [];
-  /** Why each type of command was last refused. */
+  /** Why each type of command was refused since it was last accepted. */
   readonly refusals = new Map<string, Refusal>();
   dice = new Dice(0);
   /** Law 4 makes its mistake through this. */
@@ -116,6 +116,7 @@ export class Play {
     for (const actor of people) {
       answer = this.world.ask(definition, data, actor, occurredAt);
       if (!answer.refusal) {
+        this.refusals.delete(type);
         this.story.push({ at: this.now, actor, type, data: occurredAt ? [data, { occurredAt }] : data });
         return answer;
       }

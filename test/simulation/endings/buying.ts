@@ -7,7 +7,16 @@ import { invoiceAndBill, receive, roundOf } from '../moves/round-settling';
 import type { Play } from '../play';
 import { reason, type Ending } from './ending';
 
+/** An invoice that nobody has approved or rejected by now is withdrawn, after its credit notes. */
+function withdrawUndecided(play: Play, purchaseId: string): void {
+  const { invoices } = purchaseOf(play, purchaseId);
+  if (invoices.some(({ voided, approval = 'GIVEN' }) => !voided && approval !== 'GIVEN'))
+    for (const invoiceId of play.ids(purchaseId, 'invoiceId'))
+      play.officer(domain.VoidInvoice, { purchaseId, invoiceId, reason });
+}
+
 function settlePurchase(play: Play, purchaseId: string): void {
+  withdrawUndecided(play, purchaseId);
   for (const [deliveryId, { quantity, inspection }] of purchaseOf(play, purchaseId).deliveries)
     if (!inspection)
       play.officer(domain.InspectDelivery, { purchaseId, deliveryId, accepted: quantity, rejected: kg(0) });

@@ -1,8 +1,9 @@
+import { CallOffConsortium } from '@jointly/domain';
 import { etb } from '@jointly/domain/testing';
 import { consortium } from '../moves/consortium';
 import { consortiumOf, resolve } from '../moves/consortium-meetings';
 import type { Play } from '../play';
-import type { Ending } from './ending';
+import { reason, type Ending } from './ending';
 
 function windUp(play: Play, consortiumId: string): void {
   if (consortiumOf(play, consortiumId).status === 'DISSOLVING')
@@ -17,6 +18,7 @@ export const consortiumEnding: Ending = {
   },
   proceed: windUp,
   callOff(play, consortiumId) {
+    play.officer(CallOffConsortium, { consortiumId, reason });
     if (consortiumOf(play, consortiumId).status === 'FOUNDED') resolve(play, consortiumId, { subject: 'DISSOLVE' });
   },
 };

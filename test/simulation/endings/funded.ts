@@ -36,7 +36,8 @@ export const machineEnding: Ending = {
   proceed: endUses,
   callOff(play, assetId) {
     if (!assetOf(play, assetId).acquisition) cancelFundings(play, assetId);
-    play.officer(domain.RetireAsset, { assetId, reason });
+    if (play.officer(domain.CallOffAsset, { assetId, reason }).refusal)
+      play.officer(domain.RetireAsset, { assetId, reason });
   },
 };
 

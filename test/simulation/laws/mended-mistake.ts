@@ -1,7 +1,7 @@
 // Law 4. A mended mistake leaves no trace in the figures. An episode is played after the history, with and without it.
 import { sumBy } from 'es-toolkit';
-import { RecordRoundEmpties, RegisterSupplier } from '@jointly/domain';
-import { listItems } from '../books';
+import { CompleteRun, InspectDelivery, RecordRoundEmpties, RegisterSupplier } from '@jointly/domain';
+import { listItems, listPostings } from '../books';
 import { Dice } from '../dice';
 import { payDebts } from '../endings/ending';
 import { saleOf } from '../endings/sale';
@@ -30,13 +30,14 @@ export async function requireNoTrace(play: Play, name: string, variant: Variant,
   const prepared = play.fork().step('before the episode', (fork) => mistake.episode.prepare?.(fork), seed);
   const mended = prepared.fork();
   const erring = new Erring(mended, mistake, variant, new Dice(seed).pick([0.5, 1.5, 0.25, 10]));
-  const beforeMending = playEpisode(mended, mistake.episode, seed, erring);
+  playEpisode(mended, mistake.episode, seed, erring);
   if (!erring.isMade) return false;
   const plain = prepared.fork();
   pauseAt(plain, mistake, variant);
   playEpisode(plain, mistake.episode, seed);
-  const excepted = listExcepted({ erring, beforeMending, plain });
-  const subject = `The mistake "${name}", ${variant}, left a trace. ${erring.refusal?.message ?? ''}`.trim();
+  const excepted = listExcepted(erring, plain);
+  const refusals = listRefusals(erring).map(([type, { message }]) => `\n  ${type} was refused: ${message}`);
+  const subject = `The mistake "${name}", ${variant}, left a trace.${refusals.join('')}\n  The figures`;
   requireSame(subject, await readFiguresExcept(mended, excepted), await readFiguresExcept(plain, excepted), mended);
   return true;
 }
@@ -46,19 +47,16 @@ async function readFiguresExcept(play: Play, excepted: readonly RegExp[]): Promi
   return Object.fromEntries(figures.filter(([name]) => !excepted.some((pattern) => pattern.test(name))));
 }
 
-/** @returns the play as it stood before a late mending */
-function playEpisode(play: Play, { act, catchUp }: Episode, seed: number, erring?: Erring): Play {
+function playEpisode(play: Play, { act, catchUp }: Episode, seed: number, erring?: Erring): void {
   const choices = new Dice(seed);
   let actionId = '';
   play.step('an episode', () => (actionId = act(play) ?? ''), seed).wait(choices.pick([2, 0, 9]));
-  const beforeMending = play.fork();
   play.step('what was found late is mended', () => erring?.finish());
   play.step('officers catch up', () => actionId && catchUp?.(play, actionId));
   if (!choices.oneIn(3)) play.step('all debts are paid', payDebts);
   play.wait(choices.pick([50, 1]));
   // Commitments are judged at the last event, so both plays end with one.
   play.step('the end', () => play.officer(RegisterSupplier, { name: 'Last' }));
-  return beforeMending;
 }
 
 const billedTo = (member: string, { world }: Play): number =>
@@ -70,26 +68,42 @@ const everyFigure = /./;
 const movedMoney = /money (in|out)$| (bank|party:\S+) balance$/;
 const commitmentsOf = (member: string) => new RegExp(`${member} (due|kept|unpaid|reliability)$`);
 
-interface Compared {
-  readonly erring: Erring;
-  readonly beforeMending: Play;
-  readonly plain: Play;
-}
+const listRefusals = ({ mending }: Erring) => [...(mending?.after.refusals ?? [])];
 
 /** The names of the figures that may differ. */
-function listExcepted({ erring, beforeMending, plain }: Compared): RegExp[] {
+function listExcepted(erring: Erring, plain: Play): RegExp[] {
+  const { mending, mistake, variant, wasPaidOn } = erring;
+  if (!mending) return [];
+  const codes = listRefusals(erring).map(([, { code }]) => code);
+  const isLate = variant === 'mended late';
   // Exception: a tariff that was too low can be raised only with notice, since members may have booked by it.
-  if (erring.refusal?.code === 'TARIFF_NEEDS_NOTICE') return [everyFigure];
-  if (erring.variant !== 'mended late') return [];
+  if (codes.includes('TARIFF_NEEDS_NOTICE')) return [everyFigure];
+  // Exception: grants and pledges are final once a campaign has ended and the rest of its money has gone back.
+  if (codes.includes('FUNDING_OVER')) return [everyFigure];
+  // Exception: a promise is final once the sale's proceeds are shared out.
+  if (codes.includes('ALREADY_DECIDED')) return [everyFigure];
   // Exception: a sale's terms can let members keep what they were credited too much.
-  if (letsMembersKeep(plain, erring.mistake)) return [/sale_/, movedMoney];
+  if (isLate && letsMembersKeep(plain, mistake)) return [/sale_/, movedMoney];
   // Exception: more empties after the billing are a later return, whose credit leaves the earlier bill standing.
-  if (erring.mistake.command === RecordRoundEmpties) return [movedMoney, ...members.map(commitmentsOf)];
-  // Exception: what a correction adds to a member's bill is due later, and so is a commitment of its own.
-  const raised = members.filter((id) => billedTo(id, beforeMending) < billedTo(id, plain));
+  if (isLate && mistake.command === RecordRoundEmpties) return [movedMoney, ...members.map(commitmentsOf)];
+  // Exception: what a correction adds to a member's bill is billed later, and so is a commitment of its own.
+  const raised = members.filter((id) => billedTo(id, mending.before) < billedTo(id, isLate ? plain : mending.after));
+  // Exception: attendance at a run is weighted with the member's part of the cost when that was first shared.
+  // Exception: sharing an invoice again can move an odd cent, whose credit note counts as a part payment.
+  const weights =
+    mistake.command === CompleteRun || (isLate && mistake.command === InspectDelivery) ? [/reliability$/] : [];
+  // Exception: a bill or a credit that is entered again is set off on that later day, which counts as the day of payment.
+  const paidLater = isLate ? listPaidFromCredit(mending).map((id) => new RegExp(`${id} reliability$`)) : [];
   // Exception: what was really paid by a wrong figure has moved, and the party owes the difference or is owed it.
-  return [...raised.map(commitmentsOf), ...(erring.wasPaidOn ? [movedMoney] : [])];
+  return [...raised.map(commitmentsOf), ...weights, ...paidLater, ...(wasPaidOn ? [movedMoney] : [])];
 }
+
+const listPaidFromCredit = ({ before, after }: NonNullable<Erring['mending']>): string[] =>
+  listPostings(after.world)
+    .slice(listPostings(before.world).length)
+    .flatMap(({ party, kind, undoes, matches }) =>
+      kind === 'OBLIGATION' && !undoes && matches.length > 0 ? party.id : [],
+    );
 
 function letsMembersKeep(play: Play, { command }: Erring['mistake']): boolean {
   const [saleId] = listActions(play, 'jointSale');

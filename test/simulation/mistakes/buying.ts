@@ -1,16 +1,41 @@
 import * as domain from '@jointly/domain';
 import { basketLines, etb, kg, price } from '@jointly/domain/testing';
-import { addMoney } from '@jointly/kernel';
+import { addMoney, daysAfter, type Money, type Quantity } from '@jointly/kernel';
 import { billMembers } from '../moves/entering-again';
 import { purchase } from '../moves/purchase';
 import { round } from '../moves/round';
-import { courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
+import { corrects, courseOf, mistakeIn, reason, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
 const inPurchase = (detour?: string): Episode => ({ act: courseOf(purchase, detour), catchUp: billMembers });
 const inRound = (detour?: string): Episode => ({ act: courseOf(round, detour), catchUp: billMembers });
 
+const rejectTenMore = ({ accepted, rejected }: Record<'accepted' | 'rejected', Quantity>) => ({
+  accepted: kg(Number(accepted.value) - 10),
+  rejected: kg(Number(rejected.value) + 10),
+  rejectionReason: 'QUALITY' as const,
+});
+
+const wrongLines = <Line extends { readonly amount: Money }>(
+  { lines }: { lines: readonly Line[] },
+  factor: number,
+) => ({
+  lines: lines.map((line) => ({ ...line, ...wrongAmount(line, factor) })),
+});
+
+const moreFreight = ({ freight = etb(0), total }: { readonly freight?: Money; readonly total: Money }) => ({
+  freight: addMoney(freight, etb(5)),
+  total: addMoney(total, etb(5)),
+});
+
 export const purchaseMistakes: Mistakes = {
+  'a purchase has a wrong deadline': mistakeIn(domain.OpenBulkPurchase, {
+    episode: inPurchase(),
+    spoil: ({ terms }) => ({ terms: { ...terms, demandClosesAt: daysAfter(terms.demandClosesAt, -99) } }),
+    correct: ({ play, recorded }, { terms: { demandClosesAt } }) =>
+      play.officer(domain.MovePurchaseDates, { purchaseId: recorded('purchaseId'), demandClosesAt }),
+    isReliedOn: true,
+  }),
   'a demand has a wrong quantity': mistakeIn(domain.RegisterDemand, {
     episode: inPurchase(),
     spoil: wrongQuantity,
@@ -27,6 +52,18 @@ export const purchaseMistakes: Mistakes = {
   'a shop price is wrong': mistakeIn(domain.DeclareBaseline, {
     episode: inPurchase(),
     spoil: (_right, factor) => ({ schedule: [{ from: '0', unitPrice: price(String(12 * factor)) }] }),
+    correction: corrects('baselineId'),
+  }),
+  'an offer has a wrong price': mistakeIn(domain.RecordOffer, {
+    episode: inPurchase(),
+    spoil: (_right, factor) => ({ tiers: [{ from: '1', unitPrice: price(String(8 * factor)) }] }),
+    correction: corrects('offerId'),
+    isReliedOn: true,
+  }),
+  'a delivery has a wrong quantity': mistakeIn(domain.RecordDelivery, {
+    episode: inPurchase(),
+    spoil: wrongQuantity,
+    correction: corrects('deliveryId'),
     isReliedOn: true,
   }),
   'a commitment has a wrong quantity': mistakeIn(domain.MakeCommitment, {
@@ -36,18 +73,24 @@ export const purchaseMistakes: Mistakes = {
   }),
   'an inspection rejects good goods': mistakeIn(domain.InspectDelivery, {
     episode: inPurchase(),
-    spoil: ({ accepted, rejected }) => ({
-      accepted: kg(Number(accepted.value) - 10),
-      rejected: kg(Number(rejected.value) + 10),
-      rejectionReason: 'QUALITY' as const,
-    }),
+    spoil: rejectTenMore,
     withdraw: ({ play, wrong: { purchaseId, deliveryId } }) =>
       play.officer(domain.WithdrawInspection, { purchaseId, deliveryId, reason }),
     isReliedOn: true,
   }),
+  'an inspection is corrected': mistakeIn(domain.InspectDelivery, {
+    episode: inPurchase(),
+    spoil: rejectTenMore,
+    correction: () => ({ isCorrection: true as const }),
+  }),
+  'an invoice is corrected': mistakeIn(domain.RecordInvoice, {
+    episode: inPurchase(),
+    spoil: wrongLines,
+    correction: corrects('invoiceId'),
+  }),
   'an invoice has a wrong amount': mistakeIn(domain.RecordInvoice, {
     episode: inPurchase(),
-    spoil: ({ lines }, factor) => ({ lines: lines.map((line) => ({ ...line, ...wrongAmount(line, factor) })) }),
+    spoil: wrongLines,
     withdraw: ({ play, wrong: { purchaseId }, recorded }) =>
       play.officer(domain.VoidInvoice, { purchaseId, invoiceId: recorded('invoiceId'), reason }),
   }),
@@ -79,9 +122,14 @@ export const roundMistakes: Mistakes = {
   }),
   'a round’s invoice has too much freight': mistakeIn(domain.RecordRoundInvoice, {
     episode: inRound(),
-    spoil: ({ freight = etb(0), total }) => ({ freight: addMoney(freight, etb(5)), total: addMoney(total, etb(5)) }),
+    spoil: moreFreight,
     withdraw: ({ play, wrong: { roundId }, recorded }) =>
       play.officer(domain.VoidRoundInvoice, { roundId, invoiceId: recorded('invoiceId'), reason }),
+  }),
+  'a round’s invoice is corrected': mistakeIn(domain.RecordRoundInvoice, {
+    episode: inRound(),
+    spoil: moreFreight,
+    correction: corrects('invoiceId'),
   }),
   'returned empties are miscounted': mistakeIn(domain.RecordRoundEmpties, {
     episode: inRound('a member returns empties'),

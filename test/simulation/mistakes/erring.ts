@@ -2,7 +2,7 @@
 import { isUndefined, omitBy } from 'es-toolkit';
 import type { Proposal } from '@jointly/domain';
 import type { Answer } from '@jointly/domain/testing';
-import { later, systemActor, type Refusal } from '@jointly/kernel';
+import { later, systemActor } from '@jointly/kernel';
 import { listPostings } from '../books';
 import { Dice } from '../dice';
 import { created, type Play, type Send } from '../play';
@@ -18,14 +18,14 @@ export type Variant =
   | 'sent again while it waits'
   | 'entered twice';
 
-export function listVariants({ isReliedOn, isOnePerMember, withdraw, correction }: Mistake): Variant[] {
+export function listVariants({ isReliedOn, isOnePerMember, withdraw, correction, correct }: Mistake): Variant[] {
   const applies: Record<Variant, boolean> = {
     'mended late': !isReliedOn,
     'mended at once': true,
     'withdrawn while it waits': true,
-    'sent again while it waits': !withdraw && !correction,
+    'sent again while it waits': !withdraw && !correction && !correct,
     // A correction replaces an entry, so it can't remove a second one.
-    'entered twice': !correction && !isOnePerMember,
+    'entered twice': !correction && !correct && !isOnePerMember,
   };
   return (Object.keys(applies) as Variant[]).filter((variant) => applies[variant]);
 }
@@ -45,16 +45,16 @@ export function pauseAt(play: Play, { command }: Mistake, variant: Variant): voi
   play.interception = { type: command.type, instead };
 }
 
-/** A wrong command, with its answer and what it left waiting. */
-type Made = Slip<never> & { readonly answer: Answer; readonly waiting: readonly Proposal[] };
+/** A wrong command, with what it left waiting. */
+type Made = Slip<never> & { readonly waiting: readonly Proposal[] };
 
 export class Erring {
   /** Whether the wrong command was accepted. */
   isMade = false;
   /** Whether a bill was paid, in money or from credit, while the wrong figure stood. */
   wasPaidOn = false;
-  /** Why the right command was refused after the wrong one. */
-  refusal: Refusal | undefined;
+  /** The play around the mending of a wrong command that had taken effect. */
+  mending: { readonly before: Play; readonly after: Play } | undefined;
   private mendLate: (() => unknown) | undefined;
 
   constructor(
@@ -103,7 +103,9 @@ export class Erring {
     const eventCount = play.world.log.length;
     const waitingCount = play.waiting.length;
     const manner = this.variant.endsWith('while it waits') ? 'without approval' : 'plainly';
-    const answer = this.aside('mistake', () => send(wrong, manner));
+    // An entry that stays and is corrected has the same ids as without the mistake.
+    const origin = this.mistake.correct ? play.world.origin : 'mistake';
+    const answer = this.aside(origin, () => send(wrong, manner));
     pause(play);
     const events = play.world.log.slice(eventCount).filter(({ metadata }) => metadata.actor !== systemActor);
     this.isMade = !answer.refusal && events.length > 0;
@@ -127,10 +129,12 @@ export class Erring {
   }
 
   private mend(slip: Slip<never>, right: object, send: Send): Answer {
-    const { withdraw, correction } = this.mistake;
-    this.aside('mending', () => withdraw?.(slip));
-    const answer = send({ ...right, ...(correction?.(slip) as object | undefined) });
-    this.refusal = answer.refusal && this.play.refusals.get(this.mistake.command.type);
+    const { withdraw, correction, correct } = this.mistake;
+    const before = this.play.fork();
+    this.play.refusals.clear();
+    this.aside('mending', () => (correct ? correct(slip, right as never) : withdraw?.(slip)));
+    const answer = correct ? slip.answer : send({ ...right, ...(correction?.(slip) as object | undefined) });
+    this.mending = { before, after: this.play.fork() };
     return answer;
   }
 

@@ -1,14 +1,27 @@
 // Machines and campaigns, which both raise money.
 import * as domain from '@jointly/domain';
-import { price } from '@jointly/domain/testing';
+import { paper, price } from '@jointly/domain/testing';
+import { daysAfter } from '@jointly/kernel';
 import { campaign } from '../moves/campaign';
 import { machine } from '../moves/machine';
-import { courseOf, mistakeIn, reason, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
+import { corrects, courseOf, mistakeIn, reason, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
 const withMachine = (detour?: string): Episode => ({ act: courseOf(machine, detour) });
 
 export const machineMistakes: Mistakes = {
+  'a funding has a wrong target': mistakeIn(domain.OpenFunding, {
+    episode: withMachine(),
+    spoil: ({ target }, factor) => ({ target: times(factor, target) }),
+    correct: ({ play }, { actionId, target }) => play.officer(domain.CorrectFundingTarget, { actionId, target }),
+    isReliedOn: true,
+  }),
+  'a funding has a wrong deadline': mistakeIn(domain.OpenFunding, {
+    episode: withMachine(),
+    spoil: ({ closesAt }) => ({ closesAt: daysAfter(closesAt, -59) }),
+    correct: ({ play }, { actionId, closesAt }) => play.officer(domain.MoveFundingDeadline, { actionId, closesAt }),
+    isReliedOn: true,
+  }),
   'a pledge has a wrong amount': mistakeIn(domain.Pledge, {
     episode: withMachine(),
     spoil: wrongAmount,
@@ -41,7 +54,7 @@ export const machineMistakes: Mistakes = {
   'a hire rate is wrong': mistakeIn(domain.DeclareHireBaseline, {
     episode: withMachine(),
     spoil: (_right, factor) => ({ rate: price(String(300 * factor)) }),
-    isReliedOn: true,
+    correction: corrects('baselineId'),
   }),
   'a booking is made for the wrong member': mistakeIn(domain.RequestBooking, {
     episode: withMachine(),
@@ -60,6 +73,16 @@ export const machineMistakes: Mistakes = {
     withdraw: ({ play, wrong: { assetId }, recorded }) =>
       play.officer(domain.VoidAssetCost, { assetId, costId: recorded('costId'), reason }),
   }),
+  'the cost of a repair is corrected': mistakeIn(domain.RecordAssetCost, {
+    episode: withMachine('it is repaired'),
+    spoil: wrongAmount,
+    correction: corrects('costId'),
+  }),
+  'a run has a wrong cost': mistakeIn(domain.CompleteRun, {
+    episode: withMachine('members share a run'),
+    spoil: ({ cost }, factor) => ({ cost: times(factor, cost) }),
+    correct: ({ play }, { assetId, runId, cost }) => play.officer(domain.CorrectRunCost, { assetId, runId, cost }),
+  }),
   'a member joins a run with a wrong quantity': mistakeIn(domain.JoinRun, {
     episode: withMachine('members share a run'),
     spoil: wrongQuantity,
@@ -70,6 +93,10 @@ export const machineMistakes: Mistakes = {
 const inCampaign = (detour?: string): Episode => ({
   act: courseOf(campaign, detour),
   catchUp: (play, campaignId) => play.officer(domain.EndCampaign, { campaignId }),
+});
+
+const inEither = (detour?: string): Episode => ({
+  act: (play) => courseOf(play.dice.pick([machine, campaign]), detour)(play),
 });
 
 export const campaignMistakes: Mistakes = {
@@ -83,6 +110,24 @@ export const campaignMistakes: Mistakes = {
     spoil: wrongAmount,
     withdraw: ({ play, wrong: { campaignId }, recorded }) =>
       play.officer(domain.VoidCampaignCost, { campaignId, costId: recorded('costId'), reason }),
+  }),
+  'a campaign’s cost is corrected': mistakeIn(domain.RecordCampaignCost, {
+    episode: inCampaign(),
+    spoil: wrongAmount,
+    correction: corrects('costId'),
+  }),
+  'a called pledge was too high': mistakeIn(domain.Pledge, {
+    episode: inEither(),
+    spoil: ({ amount }) => ({ amount: times(10, amount) }),
+    correct({ play }, right) {
+      if (play.member(domain.Pledge, right).refusal) play.officer(domain.CorrectPledge, { ...right, evidence: paper });
+    },
+  }),
+  'a grant is corrected': mistakeIn(domain.RecordGrant, {
+    episode: inEither('the town gives a grant'),
+    spoil: wrongAmount,
+    correct: ({ play, recorded }, { actionId, amount }) =>
+      play.officer(domain.CorrectGrant, { actionId, grantId: recorded('grantId'), amount }),
   }),
   'a member reports wrong sales': mistakeIn(domain.ReportCampaignSales, {
     episode: inCampaign('a member reports its sales'),

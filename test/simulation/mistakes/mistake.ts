@@ -21,6 +21,7 @@ export interface Episode {
 export interface Slip<Data> {
   readonly play: Play;
   readonly wrong: Data;
+  readonly answer: Answer;
   /** The value of a field in its events, such as the id of what it created. */
   readonly recorded: (field: string) => string;
 }
@@ -33,6 +34,8 @@ export interface Mistake<Data = never> {
   readonly withdraw?: (slip: Slip<Data>) => Answer;
   /** The fields with which the right command replaces the wrong one. Absent if it does so by itself. */
   readonly correction?: (slip: Slip<Data>) => Partial<Data>;
+  /** Sends a command of its own that corrects it. The right command is then not sent. */
+  readonly correct?: (slip: Slip<Data>, right: Data) => unknown;
   /** Set if people decide by the wrong figure in the rest of the episode. Then it is mended before they go on. */
   readonly isReliedOn?: true;
   /** Set if a member has only one such entry, so that a second one replaces the first. */
@@ -60,6 +63,11 @@ function stageOf({ kind, stages }: Course, detour: string): number {
   if (place < 0) throw new Error(`There is no move "${kind}: ${detour}".`);
   return place;
 }
+
+/** The right command names the wrong record by the id in this field. */
+export const corrects =
+  (field: string) =>
+  ({ recorded }: Slip<unknown>) => ({ corrects: recorded(field) });
 
 export const times = (factor: number, { minor, currency }: Money): Money => money(Math.round(minor * factor), currency);
 

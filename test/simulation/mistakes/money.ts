@@ -43,6 +43,11 @@ const reverseBatch = ({ play, recorded }: Slip<object>) =>
 
 const replace = ({ recorded }: Slip<object>) => ({ replaces: recorded('itemId') });
 
+const wrongPayer = ({ party }: Required<Pick<Whose, 'party'>>) => ({
+  party: { kind: 'MEMBER' as const, id: neighbourOf(party.id) },
+  obligationId: undefined as never,
+});
+
 export const moneyMistakes: Mistakes = {
   'a payment has a wrong amount, and is reversed': mistakeIn(domain.EnterPayment, {
     episode: payment,
@@ -56,8 +61,18 @@ export const moneyMistakes: Mistakes = {
   }),
   'a payment is entered for the wrong member': mistakeIn(domain.EnterPayment, {
     episode: payment,
-    spoil: ({ party }) => ({ party: { ...party, id: neighbourOf(party.id) }, obligationId: undefined as never }),
+    spoil: wrongPayer,
     withdraw: reverse,
+  }),
+  'a payment moves to the right member': mistakeIn(domain.EnterPayment, {
+    episode: payment,
+    spoil: wrongPayer,
+    correction: (slip) => ({ ...replace(slip), formerParty: slip.wrong.party }),
+  }),
+  'a write-off is corrected': mistakeIn(domain.WriteOff, {
+    episode: writeOff,
+    spoil: () => ({ reason: 'It moved away.' }),
+    correction: replace,
   }),
   'a write-off has a wrong reason': mistakeIn(domain.WriteOff, {
     episode: writeOff,
@@ -68,6 +83,11 @@ export const moneyMistakes: Mistakes = {
     episode: transfer,
     spoil: wrongAmount,
     withdraw: reverse,
+  }),
+  'a transfer is corrected': mistakeIn(domain.EnterTransfer, {
+    episode: transfer,
+    spoil: wrongAmount,
+    correction: replace,
   }),
   'income has a wrong amount': mistakeIn(domain.EnterIncome, {
     episode: office,
@@ -83,6 +103,16 @@ export const moneyMistakes: Mistakes = {
     episode: moveOf('dues are charged'),
     spoil: () => ({ rates: [{ amount: etb(600) }] }),
     withdraw: reverseBatch,
+  }),
+  'the lines of wrong dues are corrected': mistakeIn(domain.ProposeDues, {
+    episode: moveOf('dues are charged'),
+    spoil: (_right, factor) => ({ rates: [{ amount: etb(60 * factor) }] }),
+    correct({ play, answer, recorded }) {
+      for (const { itemId, party } of (answer.events[0]?.data['lines'] ?? []) as domain.BatchLine[]) {
+        const line = { batchId: recorded('batchId'), itemId, ...(party && { partyId: party.id }) };
+        play.officer(domain.ReverseBatch, { ...line, amount: etb(60), reason });
+      }
+    },
   }),
   'a charge goes to the wrong members': mistakeIn(domain.ProposeCharges, {
     episode: moveOf('a training is charged'),

@@ -1,30 +1,69 @@
 import * as domain from '@jointly/domain';
-import { kg, price } from '@jointly/domain/testing';
+import { kg, paper, price } from '@jointly/domain/testing';
+import { daysAfter, type Quantity } from '@jointly/kernel';
+import { Dice } from '../dice';
+import { saleEnding, saleOf } from '../endings/sale';
 import { consortium } from '../moves/consortium';
+import { consortiumOf } from '../moves/consortium-meetings';
+import { advance } from '../moves/course';
 import { settleAction } from '../moves/payments';
 import { sale } from '../moves/sale';
-import { courseOf, mistakeIn, scaled, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
+import type { Play } from '../play';
+import { corrects, courseOf, mistakeIn, scaled, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
-const inSale = (detour?: string): Episode => ({
-  act: courseOf(sale, detour),
-  catchUp(play, saleId) {
-    settleAction(play, saleId);
-    play.officer(domain.ShareSaleProceeds, { saleId });
+/** Members' parts are final only when the time for deliveries is over, and the buyer has paid. */
+function complete(play: Play, saleId: string): void {
+  advance(play, sale, saleId);
+  play.world.passTime(saleOf(play, saleId).contract?.deliveryDueAt ?? play.now);
+  saleEnding.proceed(play, saleId);
+  settleAction(play, saleId);
+  saleEnding.proceed(play, saleId);
+}
+
+const inSale = (detour?: string): Episode => ({ act: courseOf(sale, detour), catchUp: complete });
+
+/** After the deliveries, the moves' choices depend on who has kept its promise. So the plainest ones are taken. */
+const afterDeliveries: Episode = {
+  act(play) {
+    const stages = play.dice.pick([3, 4, 5]);
+    const saleId = advance(play, sale, sale.open(play), 3);
+    play.dice = new Dice(0);
+    return advance(play, sale, saleId, stages);
   },
-});
+  catchUp: complete,
+};
 
 const wrongPrices = <Priced>({ prices }: { readonly prices: readonly Priced[] }) => ({
   prices: prices.map((priced) => ({ ...priced, unitPrice: price('0.26') })),
 });
 
+const wrongPromise = <Line extends { readonly quantity: Quantity }>(
+  { promised }: { promised: readonly Line[] },
+  factor: number,
+) => ({
+  promised: promised.map((line) => ({ ...line, ...wrongQuantity(line, factor) })),
+});
+
 export const saleMistakes: Mistakes = {
   'a promise has a wrong quantity': mistakeIn(domain.PromiseToSell, {
     episode: inSale(),
-    spoil: ({ promised }) => ({ promised: promised.map((line) => ({ ...line, quantity: kg(400) })) }),
+    spoil: wrongPromise,
     isReliedOn: true,
   }),
-  'a gate price is wrong': mistakeIn(domain.NoteGatePrices, { episode: inSale(), spoil: wrongPrices }),
+  'a binding promise is corrected': mistakeIn(domain.PromiseToSell, {
+    episode: afterDeliveries,
+    spoil: wrongPromise,
+    correct({ play }, right) {
+      if (play.member(domain.PromiseToSell, right).refusal)
+        play.officer(domain.CorrectSalePromise, { ...right, evidence: paper });
+    },
+  }),
+  'a gate price is wrong': mistakeIn(domain.NoteGatePrices, {
+    episode: inSale(),
+    spoil: wrongPrices,
+    correction: ({ wrong }) => ({ corrects: wrong.notedAt }),
+  }),
   'a buyer’s offer has a wrong price': mistakeIn(domain.RecordSaleOffer, {
     episode: inSale(),
     spoil: wrongPrices,
@@ -33,8 +72,13 @@ export const saleMistakes: Mistakes = {
   'a delivery to a sale has a wrong weight': mistakeIn(domain.RecordSaleDelivery, {
     episode: inSale(),
     spoil: wrongQuantity,
-    correction: ({ recorded }) => ({ corrects: recorded('deliveryId') }),
+    correction: corrects('deliveryId'),
     isReliedOn: true,
+  }),
+  'a delivery to a sale moves to the right member': mistakeIn(domain.RecordSaleDelivery, {
+    episode: afterDeliveries,
+    spoil: wrongMember,
+    correction: corrects('deliveryId'),
   }),
   'a delivery to a sale is entered for the wrong member': mistakeIn(domain.RecordSaleDelivery, {
     episode: inSale(),
@@ -50,7 +94,7 @@ export const saleMistakes: Mistakes = {
   'a sale’s cost is wrong': mistakeIn(domain.RecordSaleCost, {
     episode: inSale('transport is charged'),
     spoil: wrongAmount,
-    correction: ({ recorded }) => ({ costId: recorded('costId') }),
+    correction: corrects('costId'),
   }),
 };
 
@@ -64,6 +108,19 @@ export const consortiumMistakes: Mistakes = {
       play.member(domain.LeaveConsortium, { consortiumId, enterpriseId }),
     isReliedOn: true,
   }),
+  'a founder corrects its number of shares': mistakeIn(domain.SignStatutes, {
+    episode: inConsortium(),
+    spoil: ({ shares }) => ({ shares: shares + 1 }),
+    correction: () => ({ corrects: true as const }),
+    isReliedOn: true,
+  }),
+  'a meeting has a wrong day': mistakeIn(domain.CallMeeting, {
+    episode: inConsortium(),
+    spoil: ({ startsAt, endsAt }) => ({ startsAt: daysAfter(startsAt, 30), endsAt: daysAfter(endsAt, 30) }),
+    correct: ({ play, recorded }, { consortiumId, startsAt, endsAt }) =>
+      play.officer(domain.MoveMeeting, { consortiumId, meetingId: recorded('meetingId'), startsAt, endsAt }),
+    isReliedOn: true,
+  }),
   'a ballot is cast for the wrong side': mistakeIn(domain.CastBallot, {
     episode: inConsortium(),
     spoil: () => ({ choice: 'AGAINST' as const }),
@@ -72,6 +129,10 @@ export const consortiumMistakes: Mistakes = {
   'a guaranteed debt is wrong': mistakeIn(domain.RecordGuaranteedDebt, {
     episode: inConsortium('its guarantee for a member is called'),
     spoil: ({ debt }, factor) => ({ debt: times(factor, debt) }),
+    correct({ play }, { consortiumId, guaranteeId, debt }) {
+      const enterpriseId = consortiumOf(play, consortiumId).guarantees.get(guaranteeId)?.enterpriseId;
+      if (enterpriseId) play.officer(domain.CorrectGuaranteedDebt, { consortiumId, guaranteeId, enterpriseId, debt });
+    },
     isReliedOn: true,
   }),
 };

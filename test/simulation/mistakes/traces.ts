@@ -11,8 +11,10 @@ async function readResults({ results, indicators }: Figures): Promise<Map<string
   const figures = new Map<string, number>();
   for (const { action, enterprise, amounts } of await results.lines()) {
     const { deeds, ...sums } = amounts;
-    for (const [name, amount] of Object.entries(sums)) addTo(figures, `${action.id} ${enterprise} ${name}`, amount);
-    if (deeds) figures.set(`${action.id} ${enterprise} took part`, 1);
+    // A corrected run of dues keeps its id, and one that is entered again has a new one.
+    const subject = `${action.id.startsWith('batch_') ? 'dues' : action.id} ${enterprise}`;
+    for (const [name, amount] of Object.entries(sums)) addTo(figures, `${subject} ${name}`, amount);
+    if (deeds) figures.set(`${subject} took part`, 1);
   }
   for (const id of members)
     figures.set(`${id} reliability`, Number((await indicators.reliability(id)).figure.expected));

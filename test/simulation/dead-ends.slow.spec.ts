@@ -1,0 +1,14 @@
+import type { History } from './history';
+import { noDeadEnd } from './laws/no-dead-end';
+import { findBreach } from './search';
+
+const stories: Record<string, History['steps']> = {
+  'a consortium’s invoice that nobody may approve has a credit note': [
+    ['consortium', 'a member joins', 0, 'plainly'],
+    ['purchase', 'the supplier sends a credit note', 204770, 'plainly'],
+  ],
+};
+
+it.each(Object.entries(stories))('People can finish everything if %s', async (_title, steps) => {
+  expect((await findBreach({ seed: 0, steps }, [noDeadEnd]))?.report).toBeUndefined();
+});
