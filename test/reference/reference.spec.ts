@@ -22,6 +22,8 @@ describe('The reference of the API', () => {
       'BID_IS_LATE',
       'CODE_NOT_GOOD',
       'CODE_USED',
+      // Every proposal can be rejected now. Released programs know this code, so it stays in the schema.
+      'NOT_TURNED_DOWN',
       'OUTSIDE_PERMIT',
     ]);
   });

@@ -8,7 +8,7 @@ export const selling: Area = {
   MoveSaleDate: sentAgain(),
   AnswerSaleDate: sentAgain('CorrectSalePromise'),
   RecordSaleOffer: by('RecordSaleOffer.corrects'),
-  NoteGatePrices: by('NoteGatePrices.corrects'),
+  NoteGatePrices: by('NoteGatePrices.wrongNotedAt'),
   ProposeSaleContract: sentAgain(),
   RecordSaleDelivery: by('RecordSaleDelivery.corrects'),
   ExcuseSalePromise: by('ExcuseSalePromise.isExcused'),

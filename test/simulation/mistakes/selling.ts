@@ -62,7 +62,7 @@ export const saleMistakes: Mistakes = {
   'a gate price is wrong': mistakeIn(domain.NoteGatePrices, {
     episode: inSale(),
     spoil: wrongPrices,
-    correction: ({ wrong }) => ({ corrects: wrong.notedAt }),
+    correction: ({ wrong }) => ({ wrongNotedAt: wrong.notedAt }),
   }),
   'a buyer’s offer has a wrong price': mistakeIn(domain.RecordSaleOffer, {
     episode: inSale(),

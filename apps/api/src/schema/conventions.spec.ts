@@ -52,10 +52,12 @@ describe('the conventions of the API', () => {
   it('a field returns the entity, not only its id', () => {
     // Which line of an invoice, which reading of a meter, which sharing of costs, what took an asset away: names within one thing.
     const within =
-      /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|reportId|creditsId|insteadOf|undoes|reserve)$/;
+      /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|reportId|creditsId|insteadOf|undoes|corrects|lastMaintenanceId|reserve)$/;
     const bare = fieldsWhere(things, (field) => named(field) === 'ID');
     // The advances only mark rows of `accountItems`, and can be thousands: too many to load for a summary.
-    expect(bare.filter((field) => !within.test(field))).toEqual(['BookSummary.advances']);
+    // The ids of editable texts are input for `correctEntry`, and can name things of many types.
+    const exceptions = ['BookSummary.advances', 'EditableTexts.entry', 'EditableTexts.part'];
+    expect(bare.filter((field) => !within.test(field))).toEqual(exceptions);
   });
 
   it('an input that has the id of a part does not also need the id of its joint action', () => {

@@ -796,7 +796,6 @@ export const forms = {
     { name: 'grantId', type: 'ID', isRequired: true },
   ] as Fields,
   correctGuaranteedDebt: [
-    { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'debt', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'guaranteeId', type: 'ID', isRequired: true },
@@ -1164,11 +1163,11 @@ export const forms = {
     { name: 'custodians', type: 'ID', isRequired: true, isList: true },
   ] as Fields,
   noteGatePrices: [
-    { name: 'corrects', type: 'DateTime' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'notedAt', type: 'DateTime', isRequired: true },
     { name: 'prices', type: 'GradePriceInput', isRequired: true, isList: true, fields: GradePriceInput },
     { name: 'saleId', type: 'ID', isRequired: true },
+    { name: 'wrongNotedAt', type: 'DateTime' },
   ] as Fields,
   openBids: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -1940,7 +1939,6 @@ export const forms = {
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   withdrawDamageReport: [
-    { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'damageId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawDispute: [
@@ -1973,7 +1971,6 @@ export const forms = {
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   withdrawMaintenanceRecord: [
-    { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'maintenanceId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawPaymentNotice: [

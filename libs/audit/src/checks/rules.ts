@@ -12,6 +12,7 @@ import {
   type Refusal,
   type StoredEvent,
   type StreamId,
+  ifSet,
 } from '@jointly/kernel';
 import { digestOf, Figures, formulaOf } from '../figures/figures';
 import { History } from '../history';
@@ -159,6 +160,8 @@ function commandInput({ type, data, metadata }: RecordedEvent): JsonObject {
   if (mayPrecedeEntry({ type, metadata })) return { ...data, evidence: {} };
   // A delegate who stood in for an officer left the whole input.
   if (metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE') return metadata.lookups['input'] as JsonObject;
+  // Its events have the `id` of what was corrected under another name.
+  if (metadata.command === 'CorrectEntry') return ifSet({ id: data['subjectId'] ?? data['personId'] });
   const { consent } = data as { readonly consent?: JsonObject };
   return consent?.['evidence'] === undefined ? data : { ...data, evidence: consent['evidence'] };
 }

@@ -89,7 +89,7 @@ export const CorrectGrant = needsSecondPerson(
       'A coordinator or treasurer corrects a grant. Its grantor owes the difference or gets it back. After the funding has closed, members’ contributions are calculated again, within their pledges. It takes two people once the funding has closed.',
     fields: {
       grantId: described(idSchema, 'The grant, by the id that it got when it was recorded.'),
-      amount: described(amountSchema, 'The correct amount.'),
+      amount: described(amountSchema, 'What the grantor really gives in all.'),
       goesBack: optional(GrantCorrected.schema.properties.goesBack, 'The order of repayment. Absent to keep it.'),
     },
     allowed: coordinatorsAndTreasurers,

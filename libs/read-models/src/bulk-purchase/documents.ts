@@ -115,7 +115,7 @@ const baseline = defineDocument(
     ),
     declaredById: described(idSchema, 'The person who declared it.'),
     verifiedById: nullable(idSchema, 'The person who verified it.'),
-    correctsId: optional(idSchema, 'The verified baseline that it replaces, or will once it is verified.'),
+    corrects: optional(idSchema, 'The verified baseline that it replaces, or will once it is verified.'),
     isAfterOffer: optional(Type.Boolean(), 'True if it was corrected when an offer was known already.'),
   },
 );

@@ -96,9 +96,9 @@ export const purchaseFolds = {
       return { terms: termsWithDates(terms, data), movedAt: { ...movedAt, ...mapValues(moved, () => occurredAt) } };
     },
     BaselineDeclared: (event, { baselines }) => {
-      const { baselineId: id, corrects: correctsId, ...declared } = dataWithSealPlaces(event);
+      const { baselineId: id, ...declared } = dataWithSealPlaces(event);
       const status = { status: 'DECLARED', declaredById: event.metadata.actor, verifiedById: null } as const;
-      return { baselines: [...baselines, { id, ...declared, ...ifSet({ correctsId }), ...status }] };
+      return { baselines: [...baselines, { id, ...declared, ...status }] };
     },
     BaselineVerified: (event, { baselines }) => {
       const verification = { status: 'VERIFIED', verifiedById: event.metadata.actor } as const;

@@ -40,7 +40,7 @@ import { listChoicesSchema } from '../../core/fields/list-choices';
 import type { FieldRequest } from '../../core/fields/resolver';
 import { EvidenceFiles } from '../papers/evidence-files.service';
 import { evidenceAccess } from '../papers/evidence.fields';
-import { withFormerParty } from './former-party.queries';
+import { withFormerParty } from './former-party';
 import { areListed, type ListedPayment } from './listed-payments.queries';
 import { otherBook, type Paid } from './other-book.queries';
 import { partyOfBill } from './party-of-bill.queries';

@@ -1,5 +1,6 @@
 import {
   CallGuarantee,
+  CorrectGuaranteedDebt,
   CallMeeting,
   CancelMeeting,
   CastBallot,
@@ -45,6 +46,7 @@ export const consortiumMutations = [
   registerConsortium(returns),
 
   mutation(RecordGuaranteedDebt, { returns, part: guaranteePart }),
+  mutation(CorrectGuaranteedDebt, { returns, part: guaranteePart }),
   mutation(CallGuarantee, { returns, part: guaranteePart }),
 
   mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId], handle: byTheBooks(CallMeeting) }),

@@ -12,7 +12,7 @@ import { refusalNow } from '../../core/queries/refusal';
 
 const mostEdits = 20;
 
-const edited = described(editedTextSchema, 'Which text it is.');
+const edited = described(editedTextSchema, 'Says whether it is the title, the name of the goods or another wording.');
 
 const presentText = defineDocument('PresentText', 'A text as it reads now.', {
   edited,
@@ -23,14 +23,14 @@ const textEdit = defineDocument('TextEdit', 'One edit of a text.', {
   edited,
   text: described(Type.String(), 'What it said after the edit.'),
   formerText: nullable(Type.String(), 'What it said before. Null if there was none, or if that was not recorded.'),
-  editedAt: described(instantSchema, 'When it was edited.'),
+  editedAt: described(instantSchema, 'From this time on, pages and new papers have the new words.'),
 });
 
 const editableTextsShape = defineDocument('EditableTexts', 'The title and the other texts of one thing.', {
   entry: described(idSchema, 'The `id` for `correctEntry`.'),
   part: nullable(idSchema, 'The `partId` for `correctEntry`. Null for anything but a meeting, a run or maintenance.'),
   mayEdit: described(Type.Boolean(), 'Whether the viewer may edit them.'),
-  texts: described(Type.Array(presentText), 'The texts that it has.'),
+  texts: described(Type.Array(presentText), 'Each wording that can be edited, as it reads now.'),
   edits: described(Type.Array(textEdit), `The latest ${mostEdits} edits, the newest first.`),
 });
 

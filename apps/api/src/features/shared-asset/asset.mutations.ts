@@ -42,6 +42,8 @@ import {
   ReportBreakdown,
   MoveMaintenance,
   MoveRun,
+  WithdrawDamageReport,
+  WithdrawMaintenanceRecord,
 } from '@jointly/domain';
 import type { CommandId } from '@jointly/kernel';
 import { assetShape, bookingShape, readingShape } from '@jointly/read-models';
@@ -117,12 +119,14 @@ export const assetMutations = [
   mutation(RecordMeterReading, { returns, creates: ['readingId', newReadingId] }),
   mutation(CorrectMeterReading, { returns, part: readingPart }),
   mutation(ReportDamage, { returns, creates: ['damageId', newDamageId] }),
+  mutation(WithdrawDamageReport, { returns, part: { field: 'damageId', follows: ['assetId'] } }),
 
   mutation(ReportBreakdown, bookingOptions),
   mutation(ReportDowntime, { returns: [asset, displacedField] }),
   mutation(ScheduleMaintenance, { returns: [asset, displacedField], creates: ['maintenanceId', newMaintenanceId] }),
   mutation(MoveMaintenance, { returns: [asset, displacedField], part: maintenancePart }),
   mutation(CancelMaintenance, { returns, part: maintenancePart }),
+  mutation(WithdrawMaintenanceRecord, { returns, part: maintenancePart }),
 
   mutation(ScheduleRun, { returns, creates: ['runId', newRunId] }),
   mutation(MoveRun, { returns, part: runPart }),

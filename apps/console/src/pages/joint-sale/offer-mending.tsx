@@ -76,7 +76,7 @@ export function CorrectGatePrices({ sale, noted }: OfSale & { readonly noted: Ga
     <FoldedForm
       title={t('mend.correct')}
       mutation="noteGatePrices"
-      values={{ saleId: sale.id, corrects: noted.notedAt }}
+      values={{ saleId: sale.id, wrongNotedAt: noted.notedAt }}
       submit={t('mend.saveCorrection')}
       look="plain"
     >

@@ -75,9 +75,11 @@ describe('The list of an asset’s unused bookings', () => {
 
   it('offers to excuse a no-show or a late release, but not to somebody who acts for that member', () => {
     const excusable = (...own: string[]) =>
-      [...page('person_1', own).matchAll(/<summary>(\w+)[^<]*<\/summary><form[^>]*>[^>]*value="excuseBooking"/g)].map(
-        ([, name]) => name,
-      );
+      [
+        ...page('person_1', own).matchAll(
+          /<summary>(\w+)[^<]*<\/summary><form[^>]*>(?:<input[^>]*>)*<input[^>]*value="excuseBooking"/g,
+        ),
+      ].map(([, name]) => name);
     expect(excusable()).toEqual(['Mill', 'Bakery']);
     expect(excusable('mill')).toEqual(['Bakery']);
     expect(page('person_1').match(/name="reason"/g)).toHaveLength(2);

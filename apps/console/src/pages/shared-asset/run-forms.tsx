@@ -60,7 +60,7 @@ export function memberForms(visit: MemberVisit, asset: Asset, run: Run): Some<Ro
   const fields = (
     <Input
       name="quantity"
-      label={t('equipment.runs.quantity', { unit })}
+      label={t('equipment.runQuantity', { unit })}
       unit={unit}
       value={part?.quantity}
       expected={null}

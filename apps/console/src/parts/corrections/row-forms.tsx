@@ -85,6 +85,6 @@ export const mendingWords = (
   name: string,
 ) => ({
   label: t(`mend.${way}`),
-  title: t('mend.title', { way: t(`mend.${way}`), name }),
+  title: t('frame.mendingTitle', { way: t(`mend.${way}`), name }),
   isDangerous: way === 'withdraw' || way === 'callOff',
 });

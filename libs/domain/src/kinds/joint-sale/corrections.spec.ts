@@ -72,7 +72,7 @@ describe('A corrected offer', () => {
 describe('Corrected gate prices', () => {
   const corrects = (story: SaleStory) => {
     const prices = ['ordinary', 'fermented'].map((grade) => ({ grade, unitPrice: price('2') }));
-    const dates = { corrects: story.world.now, notedAt: later(story.world.now, -days(1)) };
+    const dates = { wrongNotedAt: story.world.now, notedAt: later(story.world.now, -days(1)) };
     story.does(NoteGatePrices, { prices, ...dates, evidence: paper }, verifier);
     return story.sale.gatePrices.map(({ isCorrectedAfterOffer }) => isCorrectedAfterOffer);
   };

@@ -43,7 +43,7 @@ export const {
   leavingCommand: leaverMarkCommand,
 } = commandsOn<QualityMark, QualityMarkEvent, 'markId'>({
   id: 'markId',
-  idDescription: 'The quality mark.',
+  idDescription: 'The id that `setUpQualityMark` returned.',
   stream: qualityMarkStream,
   notFound: noSuch('quality mark', 'markId'),
   isUnderway: ({ status }) => (status === 'CALLED_OFF' ? refusal('MARK_CALLED_OFF') : undefined),
@@ -66,7 +66,7 @@ export const CallOffQualityMark = markCommand({
   type: 'CallOffQualityMark',
   description:
     'A coordinator calls off a mark for which nobody has had a licence. One person is enough: it binds nobody yet.',
-  fields: { reason: described(reasonSchema, 'Why it is called off.') },
+  fields: { reason: described(reasonSchema, 'The history keeps this explanation.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [
     ({ holders }) => (holders.some(({ licences }) => licences.length > 0) ? refusal('MARK_LICENSED') : undefined),

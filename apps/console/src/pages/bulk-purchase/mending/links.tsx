@@ -9,8 +9,8 @@ import { validInvoices } from '../staff/invoices';
 const isRefusedAtMostWith = ({ viewerActions }: StaffPurchase, mutation: string, ...codes: string[]): boolean =>
   viewerActions.some(({ command, refusal }) => command === mutation && (!refusal || codes.includes(refusal.code)));
 
-export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, correctsId }: Baseline): boolean {
-  const isLate = status === 'VERIFIED' || correctsId !== null;
+export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, corrects }: Baseline): boolean {
+  const isLate = status === 'VERIFIED' || corrects !== null;
   const codes = isLate ? ['BASELINES_ARE_FIXED', ...(purchase.phase === 'CLOSED' ? ['PURCHASE_IS_OVER'] : [])] : [];
   return schedule !== null && isRefusedAtMostWith(purchase, 'declareBaseline', ...codes);
 }

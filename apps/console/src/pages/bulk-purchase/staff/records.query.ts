@@ -9,7 +9,7 @@ export const recordFields = graphql(`
       basis
       source
       quotedAt
-      correctsId
+      corrects
       isAfterOffer
       evidence {
         uri

@@ -12,7 +12,7 @@ export const invitationFields = {
     Type.Array(idSchema, { minItems: 1, maxItems: mostSuppliers, uniqueItems: true }),
     `The suppliers that are invited, ${mostSuppliers} at most.`,
   ),
-  closesAt: described(instantSchema, 'The deadline for bids.'),
+  closesAt: described(instantSchema, 'Suppliers can bid until this time.'),
   specification: optional(reasonSchema, 'What exactly is wanted, such as quality and packing.'),
   delivery: described(nameSchema, 'Where and when to deliver.'),
   currencies: optional(

@@ -12,7 +12,7 @@ export const CallOffConsortium = consortiumCommand({
   type: 'CallOffConsortium',
   description:
     'A coordinator calls off a consortium that is not founded yet. One person is enough: nobody owes anything before the founding.',
-  fields: { reason: described(reasonSchema, 'Why it is called off.') },
+  fields: { reason: described(reasonSchema, 'The history keeps this explanation.') },
   allowed: coordinatorsOnly,
   rules: [bindsNobody],
   decide: ({ data }, consortium) => ({

@@ -1,6 +1,6 @@
 // Buyers' offers, and the prices that traders pay.
 import { isEqual } from 'es-toolkit';
-import { accept, Decimal, described, firstRefusal, optional, type Command, type Instant } from '@jointly/kernel';
+import { accept, Decimal, described, firstRefusal, ifSet, optional, type Command, type Instant } from '@jointly/kernel';
 import {
   coordinatorsOnly,
   requiresRole,
@@ -123,10 +123,13 @@ const isImpartialIfAnyoneIs: SaleRule<unknown, AssociationLookups> = (sale, comm
     ? isNoDelegate(sale, command, known)
     : undefined;
 
-const correctsNotedPrices: SaleRule<{ readonly corrects?: Instant }> = ({ gatePrices }, { data: { corrects } }) =>
-  corrects === undefined || gatePrices.some(({ notedAt }) => notedAt === corrects)
+const correctsNotedPrices: SaleRule<{ readonly wrongNotedAt?: Instant }> = (
+  { gatePrices },
+  { data: { wrongNotedAt } },
+) =>
+  wrongNotedAt === undefined || gatePrices.some(({ notedAt }) => notedAt === wrongNotedAt)
     ? undefined
-    : noSuch('price list', 'corrects');
+    : noSuch('price list', 'wrongNotedAt');
 
 export const NoteGatePrices = saleCommand({
   type: 'NoteGatePrices',
@@ -135,7 +138,7 @@ export const NoteGatePrices = saleCommand({
   fields: {
     ...gatePriceFields,
     evidence: described(evidenceSchema, 'The traders whose prices they are.'),
-    corrects: optional(
+    wrongNotedAt: optional(
       instantSchema,
       'The date of the wrong prices that these replace. After an offer, they are marked as corrected.',
     ),
@@ -143,10 +146,10 @@ export const NoteGatePrices = saleCommand({
   allowed: [requiresRole('VERIFIER')],
   // With `all`, every grade needs a price.
   rules: [isImpartialIfAnyoneIs, isPast('notedAt'), arePrices({ all: true }), correctsNotedPrices],
-  decide: ({ data }, { gatePrices, offers, proposed, contract }) => {
-    const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === (data.corrects ?? data.notedAt));
+  decide: ({ data: { wrongNotedAt: corrects, ...data } }, { gatePrices, offers, proposed, contract }) => {
+    const replacesOthers = gatePrices.some(({ notedAt }) => notedAt === (corrects ?? data.notedAt));
     const hasOffer = !offers.isEmpty() || (proposed ?? contract) !== undefined;
     const mark = replacesOthers && hasOffer && { isCorrectedAfterOffer: true as const };
-    return accept({ type: 'GatePricesNoted', data: { ...data, ...mark } });
+    return accept({ type: 'GatePricesNoted', data: { ...data, ...ifSet({ corrects }), ...mark } });
   },
 });

@@ -40,7 +40,7 @@ export const WithdrawDamageReport = assetCommand({
   type: 'WithdrawDamageReport',
   description:
     'A custodian or coordinator withdraws a wrong report of damage. One person is enough: no money leaves, and the paper stays on record.',
-  fields: { damageId: described(idSchema, 'The report.') },
+  fields: { damageId: described(idSchema, 'The id that `reportDamage` returned.') },
   rules: [isCustodianOrCoordinator, mayBeWithdrawn],
   allowedWhenClosed: true,
   decide: recordAs('DamageReportWithdrawn'),
