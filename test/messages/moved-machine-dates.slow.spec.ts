@@ -1,4 +1,4 @@
-import { moveClock } from '../harness/client';
+import { moveClock, proposals, verdict } from '../harness/client';
 import { SpawnedServer } from '../harness/spawned-server';
 import { afterTest, step } from '../harness/story';
 import { birr, found, kg } from '../scenes/village';
@@ -27,6 +27,17 @@ test('A member is told once', async () => {
     await coordinator.does('moveFundingDeadline', { actionId: assetId, closesAt: local(13, '00:00') });
     await moveClock(server, '2026-01-05T11:00:00.000Z');
     await receivers.told(phone, 'is now 12 January');
+  });
+
+  await step('that the target of that funding was corrected', async () => {
+    const corrected = await coordinator.does(
+      'correctFundingTarget',
+      { actionId: assetId, target: birr(300) },
+      proposals,
+    );
+    await village.by.treasurer.does('decide', verdict(corrected));
+    await moveClock(server, '2026-01-05T15:00:00.000Z');
+    await receivers.told(phone, 'was corrected');
   });
 
   await step('that its joint run has moved, and until when it can leave', async () => {

@@ -63,7 +63,7 @@ export interface News {
     | ('SALE_MOVED' | 'MEETING_MOVED' | 'REGISTRATION_MOVED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
     | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'DEADLINE_MOVED' | 'BOOKING_LOST' | 'BOOKING_MISSED')
-    | ('FUNDING_MOVED' | 'RUN_MOVED')
+    | ('FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, a payment was made, or a booking was to begin. */
   readonly at?: string;

@@ -10,7 +10,14 @@ type Lookups = AssociationLookups & Partial<EnterpriseLookups>;
 type People = { has(person: PersonId): boolean };
 type State = { readonly status?: string; readonly custodians?: People; readonly officers?: People };
 
-const refusalsOfPerson = [...refusalsForInterest, 'NOT_PERMITTED', 'SAME_PERSON', 'TAKES_PART', 'CDA_IS_IMPARTIAL'];
+const refusalsOfPerson = [
+  ...refusalsForInterest,
+  'NOT_PERMITTED',
+  'SAME_PERSON',
+  'TAKES_PART',
+  'CDA_IS_IMPARTIAL',
+  'OFFICER_NEEDED',
+];
 
 /** Whether a command is refused because of who sends it, and not because of what it would do. */
 export const isRefusalOfPerson = ({ code }: Refusal): boolean => refusalsOfPerson.includes(code);

@@ -210,6 +210,7 @@ export const commonRefusals = {
   QUANTITY_TOO_LARGE: 'One member can take {most} at most. Enter a smaller quantity.',
   OFFER_EXPIRED: ['This offer has expired. Ask for a new one.', 'offerId'],
   MORE_THAN_DELIVERED: ['The accepted and rejected quantities together exceed the delivery. Correct them.', 'accepted'],
+  NO_TIME_TO_WITHDRAW: 'Members need time to withdraw after this change. Choose {earliest} or later.',
   DEADLINE_PASSED: 'A deadline has to be in the future. Choose a later one.',
   DEADLINES_OUT_OF_ORDER:
     'The deadlines are in the wrong order. Demand has to close before commitments close, and joining a run has to close before it begins. Correct this one.',

@@ -14,6 +14,7 @@ import {
 } from '../testing';
 import {
   BridgeGrant,
+  CloseFunding,
   CorrectFundingTarget,
   CorrectGrant,
   CorrectPledge,
@@ -71,7 +72,36 @@ it('The target of a funding is corrected by two people once a member has pledged
   expect(latest(story).target).toEqual(etb(700));
 });
 
+describe('A corrected target', () => {
+  it('leaves members a day to withdraw before the funding closes', () => {
+    const story = open();
+    story.does(CorrectFundingTarget, { target: etb(700) });
+    const closesAt = daysAfter(story.world.now, 0.5);
+    expect(story.tries(MoveFundingDeadline, { closesAt }).refusal?.code).toBe('NO_TIME_TO_WITHDRAW');
+    expect(story.tries(CloseFunding, {}).refusal?.code).toBe('TARGET_CORRECTED');
+    story.world.now = daysAfter(story.world.now, 1);
+    expect(story.tries(CloseFunding, {}).refusal).toBeUndefined();
+  });
+
+  it('moves a deadline that is less than a day away', () => {
+    const story = open();
+    story.world.now = daysAfter(story.world.now, 9.5);
+    story.does(CorrectFundingTarget, { target: etb(700) });
+    expect(latest(story).closesAt).toBe(daysAfter(story.world.now, 1));
+  });
+});
+
 describe('A corrected grant', () => {
+  it('is not paid while its increase is open', () => {
+    const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
+    const isPaid = () => latest(story).grants.first()?.settled;
+    story.pay(municipality, 1_200_00, { direction: 'IN' });
+    story.does(CorrectGrant, { grantId: grantIdOf(story), amount: etb(1_500) });
+    expect(isPaid()).toBe(false);
+    story.pay(municipality, 300_00, { direction: 'IN' });
+    expect([isPaid(), story.world.startOver()]).toEqual([true, []]);
+  });
+
   it('is owed in its new amount at once while the funding is open', () => {
     const story = open();
     story.approvesChanges = false;
@@ -119,6 +149,15 @@ describe('A pledge that is corrected after the call', () => {
     const confirms = correctsPledge(story, 1_200);
     expect([confirms(coordinator), ...debts(story)]).toEqual(['SAME_PERSON', 300, 300, 300]);
     expect([confirms(), ...debts(story)]).toEqual([undefined, 600, 150, 150]);
+  });
+
+  it('does not count as paid when an increase is corrected back', () => {
+    const story = new CampaignStory().budgets(900).raises(300, 0);
+    const isPaid = () => latest(story).contributions.get(first)?.settled;
+    for (const birr of [1_200, 300]) correctsPledge(story, birr)();
+    expect([isPaid(), ...debts(story)]).toEqual([false, 300, 300, 300]);
+    story.pay(first, 300_00);
+    expect([isPaid(), story.world.startOver()]).toEqual([true, []]);
   });
 
   it('raises nobody’s part if the target is no longer reached', () => {

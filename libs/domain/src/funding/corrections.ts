@@ -24,7 +24,7 @@ import { fundingCommand, isAnAmount, memberFundingCommand, type FundRule } from 
 import { findGrant, getGrant } from './grants';
 import { refusal } from './refusals';
 import { amountsAfterCorrection, currentFunding, fundingIds, withGranted, withPledged } from './rules';
-import type { Funding, FundingHistory } from './state';
+import { timeToWithdraw, type Funding, type FundingHistory } from './state';
 
 /** The differences to what was called. There are none while the funding is open. */
 function recalculationEvents(
@@ -62,14 +62,18 @@ export const CorrectFundingTarget = needsSecondPerson(
   fundingCommand({
     type: 'CorrectFundingTarget',
     description:
-      'A coordinator corrects the target of an open funding. Pledges stay, and can still be withdrawn. It takes two people once a member has pledged.',
+      'A coordinator corrects the target of an open funding. Pledges stay. Members are told, and the funding stays open for a day at least, so that they can withdraw. It takes two people once a member has pledged.',
     fields: { target: FundingOpened.schema.properties.target },
     allowed: coordinatorsOnly,
     rules: [isNotSetByMotion, isAnAmount('target')],
-    decide: ({ data: { target: amount } }, fund) => {
+    decide: ({ now, data: { target: amount } }, fund) => {
       const funding = currentFunding(fund);
-      const data = { ...fundingIds(fund, funding), was: funding.target, amount };
-      return accept({ type: 'FundingTargetCorrected', data });
+      const ids = fundingIds(fund, funding);
+      const closesAt = timeToWithdraw(funding, now) ?? funding.closesAt;
+      return accept<FundingEvent>(
+        { type: 'FundingTargetCorrected', data: { ...ids, was: funding.target, amount } },
+        ...(closesAt > funding.closesAt ? [{ type: 'FundingDeadlineMoved' as const, data: { ...ids, closesAt } }] : []),
+      );
     },
   }),
   (fund) => fund.status !== 'ABSENT' && !currentFunding(fund).contributions.isEmpty(),

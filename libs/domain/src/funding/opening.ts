@@ -93,14 +93,24 @@ export const OpenFunding = defineCommand<Static<typeof input>, FundingState, Loo
 const targetIsReached: FundRule = (fund) =>
   isReached(currentFunding(fund)) ? undefined : refusal('TARGET_NOT_REACHED');
 
+const membersHadTimeToWithdraw: FundRule = (fund, { now }) => {
+  const { staysOpenUntil: until = now } = currentFunding(fund);
+  return now < until ? refusal('TARGET_CORRECTED', { until }) : undefined;
+};
+
 export const CloseFunding = fundingCommand({
   type: 'CloseFunding',
   description:
     'A coordinator closes a funding that has reached its target. Members then owe what is needed of their pledges. One person is enough: it carries out what members agreed to.',
   allowed: coordinatorsOnly,
-  rules: [noWithdrawalWaits, targetIsReached],
+  rules: [noWithdrawalWaits, targetIsReached, membersHadTimeToWithdraw],
   decide: ({ now }, fund) => accept(...closingEvents(fund, 'COORDINATOR', now)),
 });
+
+const leavesTimeToWithdraw: FundRule<{ readonly closesAt: Instant }> = (fund, { data: { closesAt } }) => {
+  const { staysOpenUntil: earliest = closesAt } = currentFunding(fund);
+  return closesAt < earliest ? refusal('NO_TIME_TO_WITHDRAW', { earliest, field: 'closesAt' }) : undefined;
+};
 
 export const MoveFundingDeadline = fundingCommand({
   type: 'MoveFundingDeadline',
@@ -108,7 +118,7 @@ export const MoveFundingDeadline = fundingCommand({
     'A coordinator moves the deadline of an open funding. Pledges stay. Members that pledged are told, and can withdraw until the new deadline. One person is enough: it binds no member that does not agree.',
   fields: { closesAt },
   allowed: coordinatorsOnly,
-  rules: [(_fund, command) => endsInTheFuture(command)],
+  rules: [(_fund, command) => endsInTheFuture(command), leavesTimeToWithdraw],
   decide: ({ data }, fund) => {
     const funding = currentFunding(fund);
     const moved = { ...fundingIds(fund, funding), closesAt: data.closesAt };

@@ -13,6 +13,10 @@ export const fundingRefusals = {
   MONEY_IN_ASSET:
     'This money bought the asset, which is still shared. Retire the asset first. After that, calling off the funding returns what is left.',
   TARGET_NOT_REACHED: ['Pledges and grants are still below the target. Wait for more, or for the deadline.', 'WAIT'],
+  TARGET_CORRECTED: [
+    'The target was corrected, and members can withdraw until {until}. Close the funding after that.',
+    'WAIT',
+  ],
   TOO_MANY_PLEDGES: [
     'A funding can have {most} pledges and grants at most. Wait until one is withdrawn, or for the next funding.',
     'WAIT',

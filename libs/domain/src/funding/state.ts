@@ -1,6 +1,7 @@
 // All fundings of one joint action, with the pledges, grants and payments of each.
 import { Map, OrderedMap } from 'immutable';
 import {
+  daysAfter,
   ifSet,
   money,
   type Currency,
@@ -23,6 +24,8 @@ interface Contribution {
   /** The amount that the member was asked to pay, if any. */
   readonly called?: Money;
   readonly chargeId?: string;
+  /** The charges that corrections added. */
+  readonly increaseIds?: readonly string[];
   /** What the member owes in total: the called amount or, after a cancellation, its part of the loss. */
   readonly owed?: Money;
   readonly settled: boolean;
@@ -38,6 +41,8 @@ export interface Grant {
   readonly party?: Party;
   /** What the grantor owes in total: the grant or, after the rest was returned, the part that it bears. */
   readonly owed: Money;
+  /** The charges that corrections added. */
+  readonly increaseIds?: readonly string[];
   readonly settled: boolean;
   /** The party that advances the grant until its grantor pays, and the last item on that party's account. */
   readonly bridge?: { readonly party: Party; readonly itemId: string } | undefined;
@@ -48,6 +53,8 @@ export interface Funding {
   readonly target: Money;
   readonly openedAt: Instant;
   readonly closesAt: Instant;
+  /** Members that pledged for another target have until this time to withdraw. */
+  readonly staysOpenUntil?: Instant;
   /** The days from the close of the funding to the due date. */
   readonly paymentDueDays: number;
   readonly contributions: Map<EnterpriseId, Contribution>;
@@ -93,19 +100,25 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
       contributions: contributions.set(enterpriseId, { pledgeId, pledged, settled: false, boundBy }),
     })),
   FundingDeadlineMoved: (fund, { data: { fundingId, closesAt } }) => withFunding(fund, fundingId, () => ({ closesAt })),
-  FundingTargetCorrected: (fund, { data: { fundingId, amount: target } }) =>
-    withFunding(fund, fundingId, () => ({ target })),
+  FundingTargetCorrected: (fund, { data: { fundingId, amount: target }, occurredAt }) =>
+    withFunding(fund, fundingId, (funding) => ({
+      target,
+      ...ifSet({ staysOpenUntil: timeToWithdraw(funding, occurredAt) }),
+    })),
   PledgeCorrected: (fund, { data }) => withContribution(fund, data, { pledged: data.amount }),
-  GrantCorrected: (fund, { data: { amount, goesBack, ...ids } }) =>
-    withGrant(fund, ids, { amount, goesBack, owed: amount }),
-  // An increase is a new charge. Payments settle the oldest first, so the contribution is paid once this one is.
-  ContributionRecalculated: (fund, { data: { amount, difference, itemId, ...ids }, eventId: boundBy }) =>
-    withContribution(fund, ids, {
-      called: amount,
-      owed: amount,
-      boundBy,
-      ...(difference.minor > 0 && { chargeId: itemId, settled: false }),
-    }),
+  GrantCorrected: (fund, { data }) => {
+    const { amount, goesBack, difference, itemId } = data;
+    const grant = getOrThrow(getOrThrow(fund.fundings, data.fundingId).grants, data.grantId);
+    // A grant can be corrected only if nobody advances it any more. An earlier advance does not cover the increase.
+    const increase = difference.minor > 0 && { ...withIncrease(grant, itemId), bridge: undefined };
+    return withGrant(fund, data, { amount, goesBack, owed: amount, ...increase });
+  },
+  ContributionRecalculated: (fund, { data, eventId: boundBy }) => {
+    const { amount, difference, itemId } = data;
+    const contribution = getOrThrow(getOrThrow(fund.fundings, data.fundingId).contributions, data.enterpriseId);
+    const increase = difference.minor > 0 && withIncrease(contribution, itemId);
+    return withContribution(fund, data, { called: amount, owed: amount, boundBy, ...increase });
+  },
   PledgeWithdrawn: withoutPledge,
   PledgeLapsed: withoutPledge,
   GrantRecorded: (fund, { data: { fundingId, grantId, amount, goesBack, party } }) =>
@@ -139,6 +152,15 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
 
 /** Also keeps, as `words`, the pledges from signed papers that another person still has to confirm. */
 export const evolveFund = withUnconfirmedCommands(evolveByEvents);
+
+/** Until when members can withdraw if the target changes at this time. Undefined if nobody has pledged. */
+export const timeToWithdraw = ({ contributions }: Funding, at: Instant): Instant | undefined =>
+  contributions.isEmpty() ? undefined : daysAfter(at, 1);
+
+const withIncrease = ({ increaseIds = [] }: Contribution | Grant, itemId: string) => ({
+  increaseIds: [...increaseIds, itemId],
+  settled: false,
+});
 
 const withFunding = (
   fund: FundingHistory,

@@ -69,6 +69,7 @@ export const fundingShape = defineDocument(
 export interface FundingDocument extends ListedDocumentOf<typeof fundingShape> {
   /** When its deadline was last moved. */
   readonly movedAt?: Instant;
+  readonly targetCorrectedAt?: Instant;
   /** The joint action for which money is raised. */
   readonly action: { readonly kind: string; readonly id: string };
 }

@@ -82,7 +82,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
       return { grants: [...grants, grant] };
     },
     FundingDeadlineMoved: ({ data: { closesAt }, recordedAt: movedAt }) => ({ closesAt, movedAt }),
-    FundingTargetCorrected: ({ data }) => ({ target: data.amount }),
+    FundingTargetCorrected: ({ data, recordedAt: targetCorrectedAt }) => ({ target: data.amount, targetCorrectedAt }),
     GrantWithdrawn: ({ data }, { grants }) => ({ grants: grants.filter(({ id }) => id !== data.grantId) }),
     FundingClosed: (event, { pledges }) => {
       const outcome = event.data.reached ? 'REACHED' : 'FAILED';
@@ -123,7 +123,11 @@ const folds: FoldsInto<Tables, FundingEvent> = {
     // Somebody advances the grant until it is paid.
     GrantBridged: ({ data }) => ({ bridgeId: data.bridge?.party.id ?? null }),
     GrantSettlementRecorded: ({ data }) => ({ isPaid: data.settled }),
-    GrantCorrected: ({ data: { amount, goesBack } }) => ({ amount, goesBack }),
+    GrantCorrected: ({ data: { amount, goesBack, difference } }) => ({
+      amount,
+      goesBack,
+      ...(difference.minor > 0 && { isPaid: false, bridgeId: null }),
+    }),
     GrantReturned: ({ data }) => ({ borne: data.borne }),
   }),
 };

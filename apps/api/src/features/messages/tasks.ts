@@ -14,7 +14,7 @@ import { newsOfMarks } from './news/marks';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from '../joint-actions/news';
-import { newsOfFundings, newsOfFundingDeadlines } from './news/fundings';
+import { newsOfFundings, newsOfFundingDeadlines, newsOfFundingTargets } from './news/fundings';
 import { newsOfMovedDates, newsOfPurchases } from './news/purchases';
 import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRoundDeadlines, newsOfRounds } from './news/rounds';
 import { newsOfMeetings, newsOfMovedMeetings } from './news/meetings';
@@ -56,6 +56,7 @@ const newsFinders = [
   newsOfSaleDates,
   newsOfFundings,
   newsOfFundingDeadlines,
+  newsOfFundingTargets,
   newsOfMeetings,
   newsOfMovedMeetings,
   newsOfConsortia,

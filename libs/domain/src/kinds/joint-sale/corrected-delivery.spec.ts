@@ -1,3 +1,4 @@
+import { isRefusalOfPerson } from '../../authority';
 import { delegateOf, exporter, idIn, inspector, kg, memberId, SaleStory, treasurer } from '../../testing';
 import { CloseSaleDeliveries, SendSaleLot } from './commands';
 
@@ -62,6 +63,22 @@ describe('A corrected delivery', () => {
     const weighing = story.weighs(3, 100, { corrects: wrong }).events.at(-1)?.data;
     const moved = { ...(weighing?.['said'] as object), evidence: weighing?.['evidence'] };
     expect(story.weighsBy(delegateOf(first), moved).refusal?.code).toBe('OWN_MATTER');
+  });
+
+  it('is not moved with the confirmation of an officer whose own firm gains it', () => {
+    const { story, wrong } = sent();
+    story.grant(delegateOf(third), 'TREASURER');
+    const { refusal } = story.confirms(story.weighs(3, 100, { corrects: wrong }), delegateOf(third));
+    // Otherwise this person is asked to reject it, and sees the other member's figures.
+    expect([refusal?.code, refusal && isRefusalOfPerson(refusal)]).toEqual(['OFFICER_NEEDED', true]);
+  });
+
+  it('gets a larger part of a judged lot only with the confirmation of an officer', () => {
+    const { story, wrong, lotId } = sent();
+    story.judges(lotId, 200);
+    const raised = story.weighs(1, 300, { corrects: wrong });
+    expect(story.confirms(raised, delegateOf(first)).refusal?.code).toBe('OFFICER_NEEDED');
+    expect(story.confirms(raised, treasurer).refusal).toBeUndefined();
   });
 
   it('must fit what the buyer accepted', () => {

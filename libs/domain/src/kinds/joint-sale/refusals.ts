@@ -33,7 +33,7 @@ export const saleRefusals = {
     'quantity',
   ],
   OFFICER_NEEDED: [
-    'This takes a delivery away from another member, so somebody with a role in the association has to approve it.',
+    'Other members get less because of this, so an officer who does not act for this member has to approve it.',
     'ASK_SOMEBODY',
   ],
   DATE_NOT_MOVED:

@@ -136,6 +136,14 @@ describe('A run that is moved', () => {
     expect(leaves()).toBeUndefined();
   });
 
+  it('must give them a day also if it is put off shortly before its start', () => {
+    const { story, runId } = ready();
+    const { start } = inDays(3);
+    story.at(daysAfter(start, -0.25));
+    const putOff = { runId, ...inDays(9), joiningEndsAt: start };
+    expect(story.tries(commands.MoveRun, putOff).refusal?.code).toBe('NO_TIME_TO_LEAVE');
+  });
+
   it('must give its members a day to leave', () => {
     const { story, runId } = ready();
     const hasty = { runId, ...inDays(4), joiningEndsAt: tomorrow(10) };

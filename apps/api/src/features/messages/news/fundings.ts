@@ -1,4 +1,4 @@
-// Tells those who pledged money how the funding ended, or that its deadline has moved.
+// Tells those who pledged money how the funding ended, or that its deadline or its target has changed.
 import { mapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, titleOf, type FindNews } from '../../joint-actions/news';
 import type { FundingDocument } from '@jointly/read-models';
@@ -28,5 +28,17 @@ export const newsOfFundingDeadlines: FindNews = async (member, models, viewer) =
     became: 'FUNDING_MOVED' as const,
     version: closesAt,
     dueAt: closesAt,
+  }));
+};
+
+export const newsOfFundingTargets: FindNews = async (member, models, viewer) => {
+  const corrected = (await models.fundings.open()).filter(
+    (funding) => isRecent(funding.targetCorrectedAt ?? null, models) && hasPledged(member, funding),
+  );
+  return mapAsync(corrected, async ({ action, targetCorrectedAt: version = '' }) => ({
+    subjectId: action.id,
+    title: await titleOf(action.id, viewer, models),
+    became: 'TARGET_CORRECTED' as const,
+    version,
   }));
 };

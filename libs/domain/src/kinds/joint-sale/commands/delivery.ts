@@ -22,6 +22,7 @@ import {
   type MemberLookups,
   type OnBehalf,
 } from '../../../authority';
+import { notInOwnMatter } from '../../../parts/another-person';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { amountRefusal, inMinor } from '../../../parts/amounts';
@@ -101,11 +102,19 @@ const fitsTheResult: SaleRule<Weighed> = (sale, { data }) => {
 /** The member of the corrected delivery. It is looked up only when the correction is recorded. */
 type WrongMemberLookups = { readonly wrongMember?: StreamState<EnterpriseState> };
 
-/** The member that gains a delivery can't confirm that another member loses it. */
-const mayMoveToAnotherMember: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale, command, known) => {
-  const wrong = sale.deliveries.get(command.data.corrects ?? '');
-  if (!wrong || wrong.enterpriseId === command.data.enterpriseId) return undefined;
-  if (command.data.confirmed) return requiresOffice(command, sale, known) && refusal('OFFICER_NEEDED');
+/** Whether a correction moves a delivery to this member, or raises its part of what the buyer pays for a lot. */
+function takesFromOthers(sale: Sale, { corrects = '', enterpriseId, quantity }: Weighed): boolean {
+  const wrong = sale.deliveries.get(corrects);
+  if (!wrong) return false;
+  const isJudged = findLotOf(sale, corrects)?.[1].result !== undefined;
+  return wrong.enterpriseId !== enterpriseId || (isJudged && new Decimal(quantity.value).gt(wrong.quantity.value));
+}
+
+/** The member that gains can't confirm what others lose, and the member that loses a delivery can't record that. */
+const isImpartialCorrection: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale, command, known) => {
+  if (!takesFromOthers(sale, command.data)) return undefined;
+  if (command.data.confirmed)
+    return (requiresOffice(command, sale, known) ?? notInOwnMatter(sale, command, known)) && refusal('OFFICER_NEEDED');
   const { wrongMember } = known as WrongMemberLookups;
   return wrongMember && everMandated(wrongMember.state, command.actor) ? refusal('OWN_MATTER') : undefined;
 };
@@ -167,7 +176,7 @@ export const RecordSaleDelivery = memberSaleCommand({
     isValidDelivery,
     correctsADelivery,
     fitsTheResult,
-    mayMoveToAnotherMember,
+    isImpartialCorrection,
   ],
   decide: (command, sale) => {
     const { corrects = '', ...weighing } = command.data;

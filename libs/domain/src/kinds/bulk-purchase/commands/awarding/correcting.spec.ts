@@ -1,6 +1,26 @@
 import { days, later } from '@jointly/kernel';
-import { committee, idIn, memberId, morning, paper, PurchaseStory, supplierId, verifier } from '../../../../testing';
-import { ApproveAward, ConfirmPurchase, DeclareBaseline, RecordOffer, RejectBaseline, VerifyBaseline } from '..';
+import {
+  cda,
+  committee,
+  coordinator,
+  delegateOf,
+  idIn,
+  memberId,
+  morning,
+  paper,
+  PurchaseStory,
+  supplierId,
+  verifier,
+} from '../../../../testing';
+import {
+  ApproveAward,
+  ConfirmPurchase,
+  DeclareBaseline,
+  RecordOffer,
+  RejectBaseline,
+  VerifyBaseline,
+  WithdrawFromPurchase,
+} from '..';
 
 const prices = (story: PurchaseStory, amount: string) => [{ from: '0', unitPrice: story.price(amount) }];
 
@@ -58,17 +78,21 @@ describe('correcting a baseline', () => {
 });
 
 describe('correcting an offer', () => {
-  function correct(story: PurchaseStory, amount: string) {
+  function correct(story: PurchaseStory, amount: string, actor = coordinator) {
     const corrects = story.purchase.offers.findKey(({ expired }) => !expired) ?? '';
     const expiresAt = later(morning, days(20));
-    return story.tries(RecordOffer, {
-      supplierId,
-      tiers: prices(story, amount),
-      charges: [],
-      expiresAt,
-      evidence: paper,
-      corrects,
-    });
+    return story.tries(
+      RecordOffer,
+      {
+        supplierId,
+        tiers: prices(story, amount),
+        charges: [],
+        expiresAt,
+        evidence: paper,
+        corrects,
+      },
+      actor,
+    );
   }
 
   it('leaves only the corrected offer valid', () => {
@@ -85,6 +109,17 @@ describe('correcting an offer', () => {
     story.does(ApproveAward, {}, committee);
     story.does(ConfirmPurchase, {});
     expect(story.purchase.confirmation?.landedCost).toEqual(story.money(48_000_00));
+  });
+
+  it('lets members withdraw while the award waits again', () => {
+    const [story, enterpriseId] = [new PurchaseStory().commit(), memberId(1)];
+    correct(story, '80');
+    story.does(WithdrawFromPurchase, { enterpriseId, reason: 'Too late.' }, delegateOf(enterpriseId));
+    expect(story.purchase.commitments.has(enterpriseId)).toBe(false);
+  });
+
+  it('does not let a cluster development agent end an award', () => {
+    expect(correct(new PurchaseStory().commit(), '80', cda).refusal?.code).toBe('NOT_PERMITTED');
   });
 
   it('is refused after the order', () => {

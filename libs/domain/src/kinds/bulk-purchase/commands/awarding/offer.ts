@@ -1,5 +1,5 @@
 // Records a supplier's offer, or corrects one.
-import { accept, optional, described, firstRefusal, type Command } from '@jointly/kernel';
+import { accept, optional, described, firstRefusal } from '@jointly/kernel';
 import {
   requiresRole,
   supplierIsActive,
@@ -54,17 +54,16 @@ const canBeRecorded: PurchaseRule<Correcting> = (purchase, command, known) => {
   return refused ? { ...refused, field: 'corrects' } : bidsAreNotSealed(purchase, command, known);
 };
 
-/** A corrected offer is proposed again if its award would need no new reason, and the actor may propose it. */
-function proposedAgainEvents(
-  purchase: Purchase,
-  offerId: string,
-  command: Command<unknown>,
-  known: AssociationLookups,
-) {
+/** The correction of an awarded offer ends its award, which a cluster development agent may not do. */
+const mayEndAward: PurchaseRule<Correcting, AssociationLookups> = (purchase, command, known) =>
+  purchase.award && purchase.award.offerId === correctedId(command.data)
+    ? firstRefusal(coordinatorsOnly, command, purchase, known)
+    : undefined;
+
+/** A corrected offer is proposed again if its award would need no new reason. */
+function proposedAgainEvents(purchase: Purchase, offerId: string, known: AssociationLookups) {
   const total = awardValue(purchase, offerId);
-  const refused =
-    firstRefusal(coordinatorsOnly, command, purchase, known) ??
-    spendingRefusal(known, { on: purchase.purchaseId, total });
+  const refused = spendingRefusal(known, { on: purchase.purchaseId, total });
   return !refused && isBestOffer(purchase, offerId) ? [awardProposedEvent(purchase, offerId, known)] : [];
 }
 
@@ -97,6 +96,7 @@ export const RecordOffer = purchaseCommand({
     hasDemand,
     baselineIsVerified,
     canBeRecorded,
+    mayEndAward,
     undercutsNoKnownBid,
     isAnOffer,
     // Above the association's limit, an offer has to be a sealed bid.
@@ -114,7 +114,7 @@ export const RecordOffer = purchaseCommand({
     const wasAwarded = award !== undefined && award.offerId === data.corrects;
     return accept<BulkPurchaseEvent>(
       { type: 'OfferRecorded', data: offer },
-      ...(wasAwarded ? proposedAgainEvents(withRecordedOffer(purchase, offer), offer.offerId, command, known) : []),
+      ...(wasAwarded ? proposedAgainEvents(withRecordedOffer(purchase, offer), offer.offerId, known) : []),
     );
   },
 });

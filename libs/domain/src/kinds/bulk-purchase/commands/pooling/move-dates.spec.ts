@@ -31,6 +31,12 @@ describe('moving the dates of a purchase', () => {
     expect(withdraws().refusal).toBeUndefined();
   });
 
+  it('leaves committed members a day to withdraw', () => {
+    const story = new PurchaseStory().commit().wait(61);
+    const { refusal } = story.tries(MovePurchaseDates, { commitmentsCloseAt: day(61.01) });
+    expect(refusal?.code).toBe('NO_TIME_TO_WITHDRAW');
+  });
+
   it('moves the last day to pay ahead only if the deadline passes it', () => {
     const story = new PurchaseStory({ terms: { prepayment: { share: '1', dueAt: day(63) } } }).commit();
     story.does(MovePurchaseDates, { commitmentsCloseAt: day(62) });

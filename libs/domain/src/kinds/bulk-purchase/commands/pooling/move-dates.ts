@@ -1,5 +1,5 @@
 // Moves the dates of a purchase. Demands, offers and commitments stay.
-import { accept, ifSet, later, millisecondsBetween, type Instant } from '@jointly/kernel';
+import { accept, daysAfter, earliest, ifSet, later, millisecondsBetween, type Instant } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import type { FieldValues } from '../../../../framework/schemas';
 import { movedDates } from '../../events';
@@ -48,6 +48,16 @@ const datesAreAhead: PurchaseRule<Dates> = (purchase, { data, now }) => {
   return field === undefined ? undefined : refusal('DEADLINE_PASSED', { field });
 };
 
+/** Committed members get a day to withdraw. It can be less if the deadline was sooner, since they expected that. */
+const leavesTimeToWithdraw: PurchaseRule<Dates> = (purchase, { data, now }) => {
+  const { commitmentsCloseAt: moved } = findMoved(purchase, data);
+  const { commitmentsCloseAt: present } = purchase.terms;
+  const limit = present > now ? earliest(daysAfter(now, 1), present) : daysAfter(now, 1);
+  return moved && moved < limit && !purchase.commitments.isEmpty()
+    ? refusal('NO_TIME_TO_WITHDRAW', { earliest: limit, field: 'commitmentsCloseAt' })
+    : undefined;
+};
+
 /** Members state their demand, suppliers bid, members commit, and then they pay. */
 const deadlinesStayInOrder: PurchaseRule<Dates> = (purchase, { data }) => {
   const { tender } = purchase;
@@ -67,7 +77,7 @@ export const MovePurchaseDates = purchaseCommand({
     'A coordinator moves the deadlines for demand and commitments until the order, and then the day of delivery. A date that is left out stays. Members are told, and their answers stay. One person is enough: every member can withdraw until the new deadline.',
   fields: movedDates,
   allowed: [requiresRole('COORDINATOR')],
-  rules: [isNotDelivered, datesCanMove, datesAreAhead, deadlinesStayInOrder],
+  rules: [isNotDelivered, datesCanMove, datesAreAhead, deadlinesStayInOrder, leavesTimeToWithdraw],
   decide: ({ data }, purchase) => {
     const moved = findMoved(purchase, data);
     if (Object.keys(moved).length === 0) return accept();

@@ -18,6 +18,8 @@ const hasSomethingToWithdraw: PurchaseRule<Withdrawing> = (purchase, command, kn
   const { enterpriseId, confirmed } = command.data;
   if (!demandClosed) return demands.has(enterpriseId) ? undefined : refusal('NO_DEMAND', { field: 'enterpriseId' });
   if (!commitments.has(enterpriseId)) return refusal('NOT_COMMITTED');
+  // A member can also withdraw while a corrected or another offer waits for its award.
+  if (!confirmation && purchase.thresholdMet === undefined) return undefined;
   // What was recorded from a signed paper in time can be confirmed until the goods are ordered.
   return confirmed && !confirmation ? undefined : commitmentsAreOpen(purchase, command, known);
 };

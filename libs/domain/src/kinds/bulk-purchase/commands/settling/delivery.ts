@@ -40,6 +40,13 @@ export const newDeliveryId = newIdOf('delivery');
 
 type DeliveryInput = Correcting & { readonly quantity: Quantity };
 
+/** Whether the corrected quantity is the same as before, or the inspected one. */
+function inspectionHolds({ quantity, inspection }: Delivery, { value }: Quantity): boolean {
+  if (!inspection) return false;
+  const inspected = sumQuantities([inspection.accepted, inspection.rejected]);
+  return value === quantity.value || (inspected.gt(0) && inspected.eq(value));
+}
+
 /** Rejected goods can be replaced, so they do not count against the ordered quantity. */
 const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
   const invalidQuantity = quantityRefusal(purchase, data.quantity, 'quantity', { zero: data.corrects !== undefined });
@@ -50,7 +57,11 @@ const fitsTheOrder: PurchaseRule<DeliveryInput> = (purchase, { data }) => {
   // The accepted quantity of each inspected delivery, and the whole quantity of the others.
   const others = [...purchase.deliveries.delete(data.corrects ?? '').values()];
   const counted = others.map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
-  return sumQuantities(counted).plus(data.quantity.value).lte(most) ? undefined : refusal('ABOVE_TOLERANCE');
+  const corrected = purchase.deliveries.get(data.corrects ?? '');
+  const kept = corrected && inspectionHolds(corrected, data.quantity) ? corrected.inspection : undefined;
+  return sumQuantities([...counted, kept?.accepted ?? data.quantity]).lte(most)
+    ? undefined
+    : refusal('ABOVE_TOLERANCE');
 };
 
 /** One person alone can't make accepted goods disappear. */
@@ -62,13 +73,11 @@ const canBeCorrected: PurchaseRule<DeliveryInput> = ({ deliveries }, { data }) =
   return data.quantity.value === '0' && hasAcceptedGoods(delivery) ? refusal('DELIVERY_ACCEPTED') : undefined;
 };
 
-/** What a correction keeps: the time unless it names one, and the inspection if the quantity is the same or the inspected one. */
-function keptFields({ arrivedAt, quantity, inspection }: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) {
-  const inspected = inspection && sumQuantities([inspection.accepted, inspection.rejected]);
-  const isInspected =
-    inspected && (data.quantity.value === quantity.value || (inspected.gt(0) && inspected.eq(data.quantity.value)));
-  return { ...(occurredAt === now && { arrivedAt }), ...(isInspected && { keepsInspection: true as const }) };
-}
+/** What a correction keeps: the time unless it names one, and the inspection if that still holds. */
+const keptFields = (corrected: Delivery, { data, now, occurredAt }: Command<DeliveryInput>) => ({
+  ...(occurredAt === now && { arrivedAt: corrected.arrivedAt }),
+  ...(inspectionHolds(corrected, data.quantity) && { keepsInspection: true as const }),
+});
 
 export const RecordDelivery = purchaseCommand({
   type: 'RecordDelivery',

@@ -21,6 +21,14 @@ describe('correcting a delivery', () => {
     expect(story.purchase.accepted?.get(memberId(1))).toEqual(story.kg(100));
   });
 
+  it('is possible after its rejected goods were replaced', () => {
+    const story = new PurchaseStory().order().deliver('600', '400');
+    const corrects = deliveryOf(story);
+    story.deliver('200');
+    const corrected = story.tries(RecordDelivery, { quantity: story.kg(600), reference: 'N-2', corrects });
+    expect(corrected.refusal).toBeUndefined();
+  });
+
   it('withdraws one that was entered twice, and completes the delivery again', () => {
     const story = new PurchaseStory().order().deliver('600');
     story.does(RecordDelivery, { quantity: story.kg(20) });

@@ -1,5 +1,5 @@
 // A joint run gets another time. Its members keep their places, and may leave.
-import { accept, daysAfter, earliest } from '@jointly/kernel';
+import { accept, daysAfter, earliest, latest } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FieldValues } from '../../../../framework/schemas';
@@ -20,10 +20,10 @@ type Move = FieldValues<typeof fields>;
 const canMoveThere: AssetRule<Move> = (asset, { data, now }) =>
   joiningEndRefusal(data, now) ?? runRefusal({ ...asset, calendar: calendarWithoutRun(asset, data.runId) }, data, now);
 
-/** Members get a day to leave. It can be less if the run was to start sooner, since they expected that. */
+/** Members get a day to leave. It can be less only if both the old and the new start are sooner. */
 const leavesTimeToLeave = onRun<Move>(({ participants, start }, { data, now }) => {
   const inADay = daysAfter(now, 1);
-  const limit = start > now ? earliest(inADay, start) : inADay;
+  const limit = start > now ? earliest(inADay, latest(start, data.start)) : inADay;
   return participants.isEmpty() || data.joiningEndsAt >= limit
     ? undefined
     : refusal('NO_TIME_TO_LEAVE', { earliest: limit });
