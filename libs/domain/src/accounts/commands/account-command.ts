@@ -156,8 +156,9 @@ const mayChangeFormerAccount: Policy<WithOthers, unknown, PartyLookups> = (comma
   if (!party || !known.formerParty) return undefined;
   const there = { ...command, data: { ...command.data, party } };
   const knownThere = { ...known, party: known.formerParty };
-  const refused = keepsAccount(there, state, knownThere) ?? partyExists(there, state, knownThere);
-  return refused ?? (hasInterest(knownThere, command.actor) ? refusal('OWN_PAYMENT') : undefined);
+  if (hasInterest(knownThere, command.actor)) return refusal('OWN_PAYMENT');
+  // The role comes last, since a stand-in needs none.
+  return partyExists(there, state, knownThere) ?? keepsAccount(there, state, knownThere);
 };
 
 /** A rule about the account. */

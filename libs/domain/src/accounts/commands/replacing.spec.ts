@@ -1,8 +1,11 @@
 import { days, later } from '@jointly/kernel';
+import { withStandIn } from '../../authority';
 import { enterpriseStream } from '../../framework/streams';
 import {
   approvalsIn,
+  coordinator,
   delegateAppointed,
+  delegateOf,
   testAssociation,
   etb,
   idIn,
@@ -65,6 +68,16 @@ describe('A payment that was entered for the wrong member', () => {
     const withoutFormerParty = { party: memberParty(second), itemId: idIn(correction, 'itemId') };
     expect(story.confirm(correction).refusal?.code).toBe('OWN_PAYMENT');
     expect(story.tries(ConfirmItem, withoutFormerParty, secondTreasurer).refusal?.code).toBe('NOT_FOUND');
+  });
+
+  it('is approved by a delegate who stands in for the officers, unless its firm loses the payment', () => {
+    const { story, move } = entered();
+    const correction = { party: memberParty(second), itemId: idIn(move(), 'itemId'), formerParty: memberParty(first) };
+    for (const officer of [coordinator, secondTreasurer])
+      story.world.tell(enterpriseStream(testAssociation, second), delegateAppointed(officer, { enterpriseId: second }));
+    const standsIn = (firm: typeof first) =>
+      story.world.ask(withStandIn(ConfirmItem), { ...correction, memberId: firm }, delegateOf(firm)).refusal?.code;
+    expect([standsIn(first), standsIn(memberId(3))]).toEqual(['OWN_PAYMENT', undefined]);
   });
 });
 
