@@ -75,6 +75,12 @@ describe('A meeting that is moved', () => {
     expect(codes).toEqual(['SHORT_NOTICE', 'SHORT_NOTICE', undefined]);
   });
 
+  it('needs the whole notice period for an earlier end, which leaves members less time to vote', () => {
+    const { story, moves } = called();
+    const endsAt = later(story.world.now, days(2) + 60_000);
+    expect(moves(0, { endsAt }).refusal?.code).toBe('SHORT_NOTICE');
+  });
+
   it('gets another place or a later hour at short notice, and records nothing if nothing changes', () => {
     const { story, meetingId, moves } = called();
     expect(moves(0).events).toEqual([]);

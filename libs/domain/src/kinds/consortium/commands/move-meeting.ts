@@ -9,13 +9,13 @@ import { calledFields } from '../events';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 import { endsAfterItBegins, hasNotBegun, isTimely, type OnMeeting, type Times } from './meeting-rules';
 
-/** Another day or an earlier hour needs the whole notice period again. Members were called in time for the rest. */
+/** Another day, or an earlier beginning or end, needs the whole notice period again. */
 const keepsItsNotice: ConsortiumRule<OnMeeting & Times, AssociationLookups> = (consortium, command, known) => {
-  const { startsAt: calledFor } = getOrThrow(consortium.meetings, command.data.meetingId);
+  const { startsAt: calledFor, endsAt: calledUntil } = getOrThrow(consortium.meetings, command.data.meetingId);
   const { timeZone } = requireExisting(known.association.state);
   const dayOf = (at: Instant) => localTime(at, timeZone).toPlainDate();
-  const { startsAt } = command.data;
-  const isCalledAlready = startsAt >= calledFor && dayOf(startsAt).equals(dayOf(calledFor));
+  const { startsAt, endsAt } = command.data;
+  const isCalledAlready = startsAt >= calledFor && endsAt >= calledUntil && dayOf(startsAt).equals(dayOf(calledFor));
   return (isCalledAlready ? endsAfterItBegins : isTimely)(consortium, command, known);
 };
 
