@@ -76,6 +76,7 @@ export type introspection_types = {
       'paidAt': { name: 'paidAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'party': { name: 'party'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };
       'payTo': { name: 'payTo'; type: { kind: 'OBJECT'; name: 'PaymentAccount'; ofType: null; } };
+      'payer': { name: 'payer'; type: { kind: 'INTERFACE'; name: 'Party'; ofType: null; } };
       'paymentNotice': { name: 'paymentNotice'; type: { kind: 'OBJECT'; name: 'PaymentNotice'; ofType: null; } };
       'paymentReference': { name: 'paymentReference'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'purpose': { name: 'purpose'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };

@@ -193,6 +193,7 @@ export const itemShape = defineDocument(
       Type.Array(idSchema),
       'For one payment of several items: those that it names after `settles`.',
     ),
+    payerId: optional(idSchema, 'The enterprise or supplier that paid for the party, such as its guarantor.'),
     paidAt: nullable(instantSchema, 'When the payment was made.'),
     countedAt: optional(
       instantSchema,

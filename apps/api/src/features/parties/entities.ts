@@ -61,7 +61,7 @@ export const partyEntities: readonly Entity[] = [
   {
     shape: Party,
     // A bridge is the party that advances a grant until it is paid.
-    linkedAs: ['party', 'bridge'],
+    linkedAs: ['party', 'bridge', 'payer'],
     query: parties,
   },
 ];

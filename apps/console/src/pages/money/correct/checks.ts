@@ -23,14 +23,14 @@ export const keepRecordedPaper: Check = (form) => {
   return withFields(form, { [name]: undefined, [`${name}.sha256`]: sha256, [`${name}.uri`]: uri.join(' ') });
 };
 
-/** A payment that moves to another party names none of the first one's bills. */
+/** A payment that moves to another party names none of the first one's bills, and nobody who paid for that one. */
 export const fitPaymentToParty: Check = (form) => {
   const [recordedId, id] = [readText(form, 'recordedPartyId'), readText(form, 'payments.0.party.id')];
   if (!recordedId || id === recordedId) return form;
   const kind = id.startsWith('enterprise_') ? 'MEMBER' : id.startsWith('supplier_') ? 'SUPPLIER' : 'BOOK';
-  const bills = [...form.keys()].filter((name) => /obligationId/i.test(name));
+  const ofFirstParty = [...form.keys()].filter((name) => /obligationId|\.payer\./i.test(name));
   return withFields(form, {
-    ...Object.fromEntries(bills.map((name) => [name, undefined])),
+    ...Object.fromEntries(ofFirstParty.map((name) => [name, undefined])),
     'payments.0.party.kind': kind,
   });
 };

@@ -18,6 +18,10 @@ export const correctedDocument = graphql(
           settles {
             id
           }
+          payer {
+            __typename
+            id
+          }
           furtherBills {
             id
           }

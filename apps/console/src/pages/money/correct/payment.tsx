@@ -20,11 +20,12 @@ async function loadParties(visit: MemberVisit, { book, item }: CorrectedProps, p
   return [present, ...others.filter((party) => mayChangeAccount(visit, book, party))];
 }
 
-/** The bills that it names, and the joint action that it is an advance for. The API names a kind with a small letter. */
-function listPurposes({ settles, furtherBills, action }: CorrectedProps['item']) {
+/** The bills that it names, its payer, and the joint action that it is an advance for. A kind begins with a small letter. */
+function listPurposes({ settles, furtherBills, payer, action }: CorrectedProps['item']) {
   return {
     obligationId: settles?.id,
     ...Object.fromEntries(furtherBills.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
+    ...(payer && { 'payer.id': payer.id, 'payer.kind': payer.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER' }),
     'advanceFor.id': action?.id,
     'advanceFor.kind': action?.__typename.replace(/^./, (letter) => letter.toLowerCase()),
   };
