@@ -123,7 +123,11 @@ async function pageOfAssociation(request: Request, server: Server, visit: Visit,
   await adoptLanguage(request, server, member);
   if (form?.has('sentSheet')) return markingSent(member, form);
   const findPath = (address?: string) => (address ? address.replace(/\?.*/, '').split('/').slice(2) : path);
-  const render: RenderPage = (viewer, address) => pageAt(findPath(address), viewer, request).catch(ignoreWithheld);
+  // Pages leave out the fields of what the association does not use, which its sections say.
+  const render: RenderPage = async (viewer, address) => {
+    const sections = await sectionsFor(viewer, server, Object.keys(pages));
+    return pageAt(findPath(address), { ...viewer, sections }, request).catch(ignoreWithheld);
+  };
   const sent = form && (await receiveForm({ server, member, forms: declaredForms }, request, form, render));
   // A secret is shown in this answer, since a redirect would have to keep it somewhere.
   if (sent?.reasons.length === 0 && !sent.secret) return leadOn(member, path, sent);

@@ -29,6 +29,14 @@ test('A coordinator and a treasurer', async () => {
     expect(await coordinator.getByLabel('Invoices may exceed').inputValue()).toBe('5%');
   });
 
+  await step('keep a rule that was changed while the form was open', async () => {
+    await open(coordinator, 'people/settings');
+    await village.by.coordinator.does('changeRules', { invoiceTolerance: '0.01' });
+    await send(coordinator, 'Save rules', { 'Approvals for an award': '3' });
+    expect(await coordinator.getByLabel('Invoices may exceed').inputValue()).toBe('1%');
+    expect(await text(coordinator)).not.toContain('(before:');
+  });
+
   await step('add a second cluster, which a new member can join', async () => {
     await open(coordinator, 'people/clusters');
     await send(coordinator, 'Add cluster', { Name: 'Weavers', Trade: 'Weaving', Area: 'Ambo' });
