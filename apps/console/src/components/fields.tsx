@@ -106,7 +106,12 @@ function useFirstValueOf({ name, label, type, options, blank, value, required }:
   if (!choices) return noteFirstValue({ ...field, value });
   const hasPreset = type !== 'radio' && (blank === undefined || isOnlyChoice(choices, { blank, required }));
   const [chosen] = choices.find(([key]) => key === value) ?? (hasPreset ? choices[0] : undefined) ?? [];
-  noteFirstValue({ ...field, value: chosen, options: Object.fromEntries(choices) });
+  noteFirstValue({
+    ...field,
+    value: chosen,
+    options: Object.fromEntries(choices),
+    isPreset: hasPreset && chosen !== value,
+  });
 }
 
 /** Whether a list leaves nothing to choose. */

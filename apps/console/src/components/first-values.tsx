@@ -1,7 +1,13 @@
 // Collects the values with which a form begins, while its fields are rendered. See `mergeChanges`.
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import { firstValuesField, readFirstValues, writeFirstValues, type FirstValue } from '../forms/first-values';
+import {
+  entersNewRecord,
+  firstValuesField,
+  readFirstValues,
+  writeFirstValues,
+  type FirstValue,
+} from '../forms/first-values';
 import { useVisit } from '../visit';
 
 /** Only a form that replaces a record has a list. */
@@ -15,6 +21,7 @@ export function useFirstValues(): (value: FirstValue) => void {
 /** Stands after all fields. A form that is shown again as it was typed keeps the values with which it began. */
 export function FirstValuesField({ values }: { readonly values: readonly FirstValue[] }) {
   const { refused, onForm } = useVisit();
+  if (entersNewRecord(values)) return null;
   onForm?.(values);
   const earlier = refused ? readFirstValues(refused.form) : [];
   const earlierNames = new Set(earlier.map(({ name }) => name));

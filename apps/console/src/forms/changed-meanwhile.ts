@@ -19,10 +19,20 @@ const isForSameRecord = (form: FormData, values: readonly FirstValue[]): boolean
 const listTypedNames = (values: readonly FirstValue[]): string[] =>
   values.flatMap(({ kind, name }) => (kind === 'typed' || kind === 'tick' ? name.replaceAll(/\d+/g, '') : []));
 
+const hasFields = (values: readonly FirstValue[]): boolean => listTypedNames(values).length > 0;
+
+const listFixedNames = (values: readonly FirstValue[]): string[] =>
+  values.flatMap(({ kind, name }) => (kind === 'fixed' ? name : []));
+
+/** One mutation can enter, correct and withdraw. These forms differ in their fixed values, or in having fields at all. */
+const hasSamePurpose = (first: readonly FirstValue[], values: readonly FirstValue[]): boolean =>
+  xor(listFixedNames(first), listFixedNames(values)).length === 0 && hasFields(first) === hasFields(values);
+
 /** A page can have several forms for parts of one record. The one with the same fields is the same form. */
 function findSameForm(form: FormData, shown: readonly (readonly FirstValue[])[]): readonly FirstValue[] | undefined {
-  const names = listTypedNames(readFirstValues(form));
-  const candidates = shown.filter((values) => isForSameRecord(form, values));
+  const first = readFirstValues(form);
+  const names = listTypedNames(first);
+  const candidates = shown.filter((values) => isForSameRecord(form, values) && hasSamePurpose(first, values));
   return minBy(candidates, (values) => xor(names, listTypedNames(values)).length);
 }
 

@@ -13,7 +13,18 @@ export interface FirstValue {
   readonly label?: string | undefined;
   /** The words for each value that can be chosen. */
   readonly options?: Readonly<Record<string, string>> | undefined;
+  /** Set for a list that begins with its first option, because the record has no value for it. */
+  readonly isPreset?: boolean;
 }
+
+const choosesThing = ({ name, kind, isPreset }: FirstValue): boolean =>
+  name.endsWith('Id') && (isPreset === true || (kind === 'tick' && /\.\d+\./.test(name)));
+
+/**
+ * Whether the person chooses in the form what it is about, such as a member or the deliveries of a lot. Its values are
+ * then only suggestions for a new record, and nothing is merged into it.
+ */
+export const entersNewRecord = (values: readonly FirstValue[]): boolean => values.some(choosesThing);
 
 export const writeFirstValues = (values: readonly FirstValue[]): string =>
   JSON.stringify(values.map(({ name, kind, value }) => [name, kind, value]));

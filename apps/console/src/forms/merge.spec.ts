@@ -80,3 +80,11 @@ it('The line breaks that a browser sends are no change', () => {
   const { form, asked } = save([typed('note', 'a\nb')], [typed('note', 'a\r\nb')], [typed('note', '')]);
   expect([form.get('note'), asked]).toEqual(['', []]);
 });
+
+it('A form with very many lost rows is read only once', () => {
+  const first = lines(Object.fromEntries(Array.from({ length: 500 }, (_, place) => [`article ${place}`, '1'])));
+  const searches = jest.spyOn(FormData.prototype, 'getAll');
+  expect(save(first, first, []).hasLostRow).toBe(false);
+  expect(searches.mock.calls.length).toBeLessThan(10);
+  searches.mockRestore();
+});

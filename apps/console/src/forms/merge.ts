@@ -53,10 +53,15 @@ export function mergeChanges(sent: FormData, present: readonly FirstValue[]): Me
   );
   const clashes = groupByThing(versions, present).flatMap((thing) => mergeThing(form, thing));
   form.set(firstValuesField, writeFirstValues(present));
-  const hasLostRow = [...groupByName(first)].some(
-    ([name, fields]) => !rename(name) && !isEqual(tidy(sent.getAll(name)), listValues(fields)),
-  );
-  return { form, clashes, hasLostRow };
+  const inLostRows = first.filter(({ name }) => !rename(name));
+  return { form, clashes, hasLostRow: hasChangedAny(sent, inLostRows) };
+}
+
+/** The form is read once, since its sender decides how many fields there are. */
+function hasChangedAny(sent: FormData, first: readonly FirstValue[]): boolean {
+  const sentByName = groupBy([...sent], ([name]) => name);
+  const listSent = (name: string) => tidy((sentByName.get(name) ?? []).map(([, value]) => value));
+  return [...groupByName(first)].some(([name, fields]) => !isEqual(listSent(name), listValues(fields)));
 }
 
 /** Each field is merged by itself. A row that only has its place may be another row by now, so it is merged as one. */

@@ -1,0 +1,69 @@
+import { h, type ComponentChildren, type VNode } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { translatorFor } from '@jointly/languages';
+import type { Mutation } from '../api/mutations';
+import { Checkbox, Field, MutationForm } from '../components';
+import { Formatter } from '../texts/formatter';
+import { VisitContext, type MemberVisit } from '../visit';
+import { keepOthersChanges } from './changed-meanwhile';
+import { collectForms, defineForm } from './define-form';
+import { writeFirstValues, type FirstValue } from './first-values';
+import { toForm } from './requests';
+
+const mutation: Mutation = 'applyForMark';
+const t = translatorFor('en');
+const visit = {
+  t,
+  format: new Formatter(t, 'UTC', '2026-01-01T00:00:00Z'),
+  forms: collectForms([defineForm(mutation, { replacesRecord: true })]),
+} as MemberVisit;
+
+const formWith = (values: Record<string, string>, ...children: ComponentChildren[]) =>
+  h(MutationForm, { mutation, values, children });
+const field = (name: string, more: object) => h(Field, { name, label: name, ...more });
+const render = (value: MemberVisit, children: VNode<object>) =>
+  renderToString(h(VisitContext.Provider, { value, children }));
+
+/** Sends a form with these fields, when its page has only the `present` form left. */
+async function send(opened: object, fields: Record<string, string>, present: object) {
+  const sent = toForm(Object.entries({ do: mutation, ...fields }));
+  const onForm = (values: readonly FirstValue[]) => sent.set('firstValues', writeFirstValues(values));
+  render({ ...visit, onForm }, opened as VNode<object>);
+  const { form, reasons } = await keepOthersChanges(sent, visit, async (viewer) =>
+    render(viewer, present as VNode<object>),
+  );
+  return { fields: Object.fromEntries([...form]), codes: reasons.map(({ code }) => code) };
+}
+
+it('A field that the person left alone gets what somebody else has saved', async () => {
+  const named = (value: string) => formWith({ markId: 'mark' }, field('name', { value }));
+  const { fields, codes } = await send(named('Oil'), { markId: 'mark', name: 'Oil' }, named('Soap'));
+  expect([fields['name'], codes]).toEqual(['Soap', []]);
+});
+
+it('A form that withdraws never takes the values of the form that applies', async () => {
+  const application = formWith({ markId: 'mark' }, field('products.0', { value: 'Oil' }));
+  const { codes } = await send(formWith({ markId: 'mark' }), { markId: 'mark' }, application);
+  expect(codes).toEqual(['FORM_GONE']);
+});
+
+it('A form that corrects a record never takes the values of the form for a new one', async () => {
+  const correction = formWith({ corrects: 'cost' }, field('name', { value: 'Lorry' }));
+  const { codes } = await send(correction, { corrects: 'cost', name: 'Lorry' }, formWith({}, field('name', {})));
+  expect(codes).toEqual(['FORM_GONE']);
+});
+
+it('The member that was first in a list stays chosen when another one comes before it', async () => {
+  const listing = (options: object) => formWith({}, field('enterpriseId', { options }));
+  const [opened, present] = [listing({ b: 'Bekele', c: 'Chala' }), listing({ a: 'Abebe', b: 'Bekele' })];
+  const { fields, codes } = await send(opened, { enterpriseId: 'b' }, present);
+  expect([fields['enterpriseId'], codes]).toEqual(['b', []]);
+});
+
+it('A lot gets no delivery that arrived after its form was opened', async () => {
+  const tick = (value: string, place: number) =>
+    h(Checkbox, { name: `deliveries.${place}.deliveryId`, value, checked: true, children: value });
+  const lotOf = (...ids: string[]) => formWith({}, ...ids.map(tick));
+  const { fields, codes } = await send(lotOf('a'), { 'deliveries.0.deliveryId': 'a' }, lotOf('a', 'b'));
+  expect([fields['deliveries.0.deliveryId'], fields['deliveries.1.deliveryId'], codes]).toEqual(['a', undefined, []]);
+});
