@@ -1,5 +1,5 @@
 // Joint sales, consortia, quality marks and programmes.
-import { by, calledOff, final, gap, sentAgain, type Area } from '../ways';
+import { by, calledOff, final, sentAgain, type Area } from '../ways';
 
 export const selling: Area = {
   OpenJointSale: by('CorrectEntry', 'CancelJointSale'),
@@ -33,7 +33,8 @@ export const selling: Area = {
   RecordRelation: sentAgain(),
   RecordGuaranteedDebt: by('CorrectGuaranteedDebt'),
   CorrectGuaranteedDebt: sentAgain(),
-  CallGuarantee: gap('A creditor’s claim with a wrong amount can’t be corrected.'),
+  CallGuarantee: by('WithdrawGuaranteeClaim'),
+  WithdrawGuaranteeClaim: by('CallGuarantee'),
   CallMeeting: by('MoveMeeting', 'CancelMeeting'),
   MoveMeeting: sentAgain(),
   CancelMeeting: by('CallMeeting'),
@@ -41,7 +42,9 @@ export const selling: Area = {
   GiveProxy: sentAgain('CastBallot'),
   CastBallot: sentAgain(),
   ReportVotes: final('Another person has compared the count with the signed list. Only a new vote changes the result.'),
-  MakeOfficerDecision: gap('A decision with a wrong amount or supplier can’t be corrected or withdrawn.'),
+  // A guarantee ends with a debt of zero. Shares need the member's signature, and it can leave again.
+  MakeOfficerDecision: by('WithdrawOfficerDecision', 'RecordGuaranteedDebt', 'LeaveConsortium'),
+  WithdrawOfficerDecision: by('MakeOfficerDecision'),
 
   SetUpQualityMark: by('CorrectEntry', 'ChangeMarkCriteria', 'CallOffQualityMark'),
   ChangeMarkCriteria: sentAgain(),

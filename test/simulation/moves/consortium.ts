@@ -84,6 +84,13 @@ const businessDetours: Detours = {
       consortiumId,
       motion: { subject: 'SPEND', amount: etb(80), supplierId },
     }),
+  'its officers withdraw their spending': (play, consortiumId) => {
+    play.officer(domain.MakeOfficerDecision, {
+      consortiumId,
+      motion: { subject: 'SPEND', amount: etb(800), supplierId },
+    });
+    play.officer(domain.WithdrawOfficerDecision, { consortiumId, decisionId: play.anyId(consortiumId, 'decisionId') });
+  },
   'it borrows': (play, consortiumId) =>
     resolve(play, consortiumId, { subject: 'BORROW', supplierId, amount: etb(500), dueAt: play.inDays(90) }),
   'it calls for capital': (play, consortiumId) => {
@@ -124,6 +131,8 @@ const membershipDetours: Detours = {
       debt: debt.debt,
     });
     play.officer(domain.CallGuarantee, debt);
+    if (play.dice.oneIn(3))
+      play.officer(domain.WithdrawGuaranteeClaim, { consortiumId, guaranteeId: debt.guaranteeId, enterpriseId });
     if (!play.dice.oneIn(2)) settleAction(play, consortiumId);
   },
   'a member gives notice': (play, consortiumId) =>

@@ -1962,6 +1962,11 @@ export const forms = {
     { name: 'grantId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
+  withdrawGuaranteeClaim: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'guaranteeId', type: 'ID', isRequired: true },
+  ] as Fields,
   withdrawInspection: [
     { name: 'deliveryId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
@@ -1972,6 +1977,10 @@ export const forms = {
   ] as Fields,
   withdrawMaintenanceRecord: [
     { name: 'maintenanceId', type: 'ID', isRequired: true },
+  ] as Fields,
+  withdrawOfficerDecision: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'decisionId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawPaymentNotice: [
     { name: 'itemId', type: 'ID', isRequired: true },

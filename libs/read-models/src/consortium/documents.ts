@@ -56,11 +56,23 @@ const guarantee = defineDocument('Guarantee', 'A consortium’s guarantee for a 
     moneySchema,
     'What the member still owes the consortium after it paid for the member. Null before that.',
   ),
+  isClaimWithdrawable: described(Type.Boolean(), 'Whether it was called, and that claim can still be withdrawn.'),
   earlierDebt: nullable(
     moneySchema,
     'The debt before it was last recorded, which limits a correction. Null if it never was.',
   ),
 });
+
+const officerDecision = defineDocument(
+  'OfficerDecision',
+  'A decision of a consortium’s officers to spend or to borrow.',
+  {
+    id,
+    subject: motionSchema.properties.subject,
+    amount: described(moneySchema, 'What is spent or borrowed.'),
+    supplierId: optional(idSchema, 'The supplier who is paid, or the lender.'),
+  },
+);
 
 export const consortiumShape = defineDocument('Consortium', 'A consortium, which enterprises found and own together.', {
   id,
@@ -90,6 +102,10 @@ export const consortiumShape = defineDocument('Consortium', 'A consortium, which
   repaidGuarantees: perEnterprise(
     Type.Array(guarantee),
     'The guarantees that ended because their debt was recorded as zero.',
+  ),
+  withdrawableDecisions: described(
+    Type.Array(officerDecision),
+    'The decisions that an officer can still withdraw, newest first.',
   ),
   relations: perEnterprise(
     Type.Array(

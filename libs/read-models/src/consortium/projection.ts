@@ -6,6 +6,8 @@ import {
   isCounted,
   rulePack,
   turnoutOf,
+  withdrawableClaim,
+  withdrawableDecisions,
   type Consortium,
   type ConsortiumEvent,
   type ConsortiumState,
@@ -49,7 +51,7 @@ const tables = {
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 8,
+  foldVersion: 9,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,
@@ -96,11 +98,20 @@ const timesOfNews = (event: Recorded<ConsortiumEvent>, stored: ConsortiumDocumen
     movedAt: event.type === 'RegistrationDateMoved' ? event.occurredAt : stored?.movedAt,
   });
 
-function toGuarantees({ guarantees, earlierGuarantees, currency }: Consortium) {
+const toDecisions = (consortium: Consortium) =>
+  [...withdrawableDecisions(consortium)]
+    .flatMap(([id, { subject, amount, supplierId }]) =>
+      amount ? { id, subject, amount, ...ifSet({ supplierId }) } : [],
+    )
+    .toReversed();
+
+function toGuarantees(consortium: Consortium) {
+  const { guarantees, earlierGuarantees, currency } = consortium;
   const toRow = ([id, { claimed, loss: _, ...guarantee }]: [string, Guarantee]) => ({
     id,
     ...guarantee,
     claimed: claimed ?? null,
+    isClaimWithdrawable: withdrawableClaim(consortium)?.guaranteeId === id,
     earlierDebt: earlierGuarantees?.get(id)?.debt ?? null,
   });
   const repaid = [...(earlierGuarantees ?? [])].filter(([id]) => !guarantees.has(id));
@@ -132,6 +143,7 @@ function toDocument(consortium: Consortium, since: number): ConsortiumDocument {
     shares: sum([...shares.values()]),
     accounts: accounts ?? null,
     ...toGuarantees(consortium),
+    withdrawableDecisions: toDecisions(consortium),
     relations: [...relations].flatMap(([memberId, relation]) =>
       Object.keys(relation).length > 0 ? [{ enterpriseId: memberId, ...relation }] : [],
     ),

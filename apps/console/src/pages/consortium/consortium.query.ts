@@ -45,6 +45,17 @@ export const consortiumDocument = graphql(
         repaidGuarantees {
           ...GuaranteeFields
         }
+        withdrawableDecisions {
+          id
+          subject
+          supplier {
+            name
+          }
+          amount {
+            amount
+            currency
+          }
+        }
         capTable {
           shares
           enterprise {

@@ -34,6 +34,7 @@ import type { PageContent } from '../../frame';
 import { Contributors } from '../../parts/funding/contributors';
 import { loadAdvancers } from '../../parts/funding/mending';
 import { Guarantees } from './guarantees';
+import { OfficerDecisions } from './officer-decisions';
 import { CallOff, Registration } from './registration';
 import { Shares, ShareTransfers } from './shares';
 
@@ -71,6 +72,7 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           <ShareTransfers of={found} />
           <Meetings of={found} />
           <Officers of={found} />
+          <OfficerDecisions of={found} />
           <Shares of={found} />
           {/* Those who call meetings also record guaranteed debts. */}
           <Guarantees

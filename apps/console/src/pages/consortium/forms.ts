@@ -26,4 +26,6 @@ export const consortiumForms = [
   defineForm('registerConsortium'),
   defineForm('reportVotes'),
   defineForm('signStatutes'),
+  defineForm('withdrawGuaranteeClaim'),
+  defineForm('withdrawOfficerDecision'),
 ];

@@ -11,6 +11,7 @@ export const guaranteeFields = graphql(`
   fragment GuaranteeFields on Guarantee {
     id
     part
+    isClaimWithdrawable
     enterprise {
       id
       name
@@ -62,7 +63,12 @@ export function Guarantees({ consortiumId, guarantees, mayRecord }: GuaranteesPr
         },
         mend: mayRecord && {
           label: t('mend.correct'),
-          cell: (guarantee) => !guarantee.claimed && <Forms consortiumId={consortiumId} guarantee={guarantee} />,
+          cell: (guarantee) =>
+            guarantee.claimed ? (
+              <WithdrawClaim consortiumId={consortiumId} guarantee={guarantee} />
+            ) : (
+              <Forms consortiumId={consortiumId} guarantee={guarantee} />
+            ),
           place: 'end',
         },
       }}
@@ -70,7 +76,28 @@ export function Guarantees({ consortiumId, guarantees, mayRecord }: GuaranteesPr
   );
 }
 
-function Forms({ consortiumId, guarantee }: { readonly consortiumId: string; readonly guarantee: Guarantee }) {
+interface RowProps {
+  readonly consortiumId: string;
+  readonly guarantee: Guarantee;
+}
+
+function WithdrawClaim({ consortiumId, guarantee: { id: guaranteeId, enterprise, isClaimWithdrawable } }: RowProps) {
+  const { t, format } = useVisit();
+  if (!isClaimWithdrawable) return null;
+  return (
+    <FoldedForm
+      title={t('mend.withdraw')}
+      mutation="withdrawGuaranteeClaim"
+      values={{ consortiumId, guaranteeId, enterpriseId: enterprise?.id }}
+      submit={t('consortium.guarantees.withdraw')}
+      look="danger"
+    >
+      <small>{t('consortium.guarantees.withdrawHelp', { member: format.name(enterprise) })}</small>
+    </FoldedForm>
+  );
+}
+
+function Forms({ consortiumId, guarantee }: RowProps) {
   const { t, format } = useVisit();
   const { id: guaranteeId, enterprise, debt, earlierDebt, part } = guarantee;
   const { currency } = debt;

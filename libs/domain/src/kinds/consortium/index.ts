@@ -9,6 +9,7 @@ export { laws } from './packs/laws';
 export { leverageRefusal } from './rules/guarantees';
 export { afterAccounts, freeSurplus, redemptionValue } from './state/share-value';
 export { ballotsOn, isCounted, turnoutOf } from './rules/votes';
+export { withdrawableClaim, withdrawableDecisions } from './state/withdrawing';
 export { compareWithRule } from './state/statutes';
 export {
   consortiumPhase,

@@ -26,6 +26,13 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
     },
   },
   changesOfPapers: {
+    WithdrawGuaranteeClaim: {
+      effects: ({ guaranteeId }, { guarantees, claims = [] }) => {
+        const claim = claims.find((candidate) => candidate.guaranteeId === guaranteeId);
+        const supplierId = guarantees.get(guaranteeId as string)?.supplierId;
+        return { guaranteeId: undefined, supplierId, amount: claim?.amount, shares: claim?.forfeit?.shares };
+      },
+    },
     CorrectGuaranteedDebt: {
       effects: () => ({ guaranteeId: undefined }),
       before: ({ guaranteeId }, { guarantees, currency }) => ({

@@ -128,6 +128,14 @@ export const consortiumRefusals = {
     'The outstanding debt was {debt} before, and later additions are not covered. Enter what is left of that amount.',
     'debt',
   ],
+  CLAIM_STANDS: [
+    'Only the last claim can be withdrawn, and only until a meeting approves the accounts or a payout. A claim that cancelled unpaid shares stays too. Withdraw later claims first, if there are any.',
+    'guaranteeId',
+  ],
+  DECISION_STANDS: [
+    'This decision can’t be withdrawn. Officers can withdraw their spending until the next accounts are approved, and a loan until it is paid out. Reload the page to see which decisions are left.',
+    'decisionId',
+  ],
   CAPITAL_CALL_OPEN: ['Capital is being raised until {until}. Wait until then.', 'amount', 'WAIT'],
 } as const satisfies RefusalTable;
 

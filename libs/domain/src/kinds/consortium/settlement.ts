@@ -1,5 +1,5 @@
 import { ifSet, partId, negateMoney, type JsonObject, type Money } from '@jointly/kernel';
-import type { AccountEvent, Action } from '../../accounts/events';
+import type { AccountEvent, Action, Party } from '../../accounts/events';
 import {
   creditor,
   postCredit,
@@ -16,7 +16,7 @@ import { associationBook } from '../../framework/streams';
 import type { FundingEvent } from '../../funding/events';
 import type { ConsortiumEvent, RecordedConsortiumEvent } from './events';
 import { claimItemId } from './rules/guarantees';
-import { loanItemId } from './state/evolve';
+import { loanItemId } from './state/withdrawing';
 
 /**
  * Connects consortia with accounts and fundings, as a table of reactions without state: members owe the price of their
@@ -72,6 +72,18 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       return postCredit(supplierParty(supplierId), { itemId, action: consortiumAction(event.data), amount, dueAt });
     },
     GuaranteeCalled: ({ data }) => postCalledGuarantee(data),
+    GuaranteeClaimWithdrawn: ({ data }) => cancelCalledGuarantee(data),
+    OfficerDecisionWithdrawn: ({ data }) => {
+      const {
+        consortiumId,
+        decisionId,
+        motion: { subject, supplierId },
+      } = data;
+      const action = consortiumAction(data);
+      const itemId =
+        subject === 'BORROW' ? loanItemId(decisionId) : spentItemId(decisionId, supplierId ?? consortiumId);
+      return voidItem(creditor(action, supplierId), itemId, { action });
+    },
     ConsortiumAbandoned: ({ data }) =>
       data.charges.flatMap((charge) => cancelCharge(consortiumAction(data), charge, data.book)),
     DecisionTaken: ({ data }) => {
@@ -79,7 +91,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       const { subject, amount, supplierId, closesAt } = motion;
       if (subject === 'SPEND')
         return postCredit(creditor(consortiumAction(data), supplierId), {
-          itemId: partId('spent', decisionId, supplierId ?? actionId),
+          itemId: spentItemId(decisionId, supplierId ?? actionId),
           action: consortiumAction(data),
           against: 'cost',
           amount: amount!,
@@ -167,6 +179,29 @@ function postCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeCalled'>['
     ...postDebt(memberParty(companyId), { ...inAssociation('due'), dueAt }),
   ];
 }
+
+function cancelCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeClaimWithdrawn'>['data']): Reaction[] {
+  const { guaranteeId, enterpriseId, supplierId, companyId, redemptionId } = claim;
+  const member = memberParty(enterpriseId);
+  const action = { ...consortiumAction(claim), part: guaranteeId };
+  const inOwnBook = [
+    ...voidItem(member, claimItemId(guaranteeId), { action }),
+    ...(redemptionId === undefined ? [] : voidItem(member, redemptionId, { action: consortiumAction(claim) })),
+    ...voidItem(supplierId === undefined ? ownAccount() : supplierParty(supplierId), `${guaranteeId}_paid`, { action }),
+  ];
+  if (supplierId !== undefined) return inOwnBook;
+  return [
+    ...inOwnBook,
+    ...voidItem(member, `${guaranteeId}_settled`, { action, ...inAssociationBook }),
+    ...voidItem(memberParty(companyId), `${guaranteeId}_due`, { action, ...inAssociationBook }),
+  ];
+}
+
+/** Cancels an item that was posted by mistake. */
+const voidItem = (party: Party, undoes: string, place: { readonly action: Action; readonly book?: string }) =>
+  postCancellation(party, { ...place, itemId: cancellationId(undoes), undoes, isVoid: true });
+
+const spentItemId = (decisionId: string, payeeId: string): string => partId('spent', decisionId, payeeId);
 
 type OfOfficer = RecordedConsortiumEvent<'OfficerElected' | 'OfficerDismissed'>;
 

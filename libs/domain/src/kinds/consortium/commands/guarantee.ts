@@ -1,5 +1,15 @@
 // The consortium guarantees debts of its members, and pays if a member does not.
-import { accept, ifSet, money, described, type Money, recordAs } from '@jointly/kernel';
+import {
+  accept,
+  ifSet,
+  money,
+  described,
+  type CommandDefinition,
+  type DomainEvent,
+  type Money,
+  recordAs,
+  type StreamState,
+} from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import {
   isStillTrue,
@@ -17,6 +27,7 @@ import { guaranteeFields, type ConsortiumEvent } from '../events';
 import { refusal } from '../refusals';
 import { sharesRedeemedEvent } from '../rules/decisions';
 import { claimItemId, guaranteedAmount, coverLoss, leverageRefusal } from '../rules/guarantees';
+import type { ConsortiumState } from '../state/consortium';
 import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
 
 interface Owing {
@@ -78,13 +89,19 @@ const correctGuaranteedDebt = consortiumCommand({
   decide: ({ data: { enterpriseId: _, ...data } }) => accept({ type: 'GuaranteedDebtCorrected', data }),
 });
 
-export const CorrectGuaranteedDebt = needsSecondPerson(
-  correctGuaranteedDebt,
-  () => true,
-  (command, state, known) =>
-    isNotClusterAgent(command, state, known) ??
-    (state.status === 'ABSENT' ? noSuch('consortium') : isOfficerOrCoordinator(state, command, known)),
-);
+/** Another officer or coordinator has to approve the command. */
+export const needsSecondOfficer = <Data, Known extends Record<string, StreamState>, Event extends DomainEvent>(
+  definition: CommandDefinition<Data, ConsortiumState, Known, Event>,
+) =>
+  needsSecondPerson(
+    definition,
+    () => true,
+    (command, state, known) =>
+      isNotClusterAgent(command, state, known) ??
+      (state.status === 'ABSENT' ? noSuch('consortium') : isOfficerOrCoordinator(state, command, known)),
+  );
+
+export const CorrectGuaranteedDebt = needsSecondOfficer(correctGuaranteedDebt);
 
 export const CallGuarantee = consortiumCommand({
   ...outstandingDebt,

@@ -1,9 +1,10 @@
 export * from './founding';
-export * from './guarantee';
+export { CallGuarantee, CorrectGuaranteedDebt, RecordGuaranteedDebt, RecordRecovery } from './guarantee';
 export * from './meeting';
 export * from './members';
 export * from './mending';
 export * from './move-meeting';
-export * from './officers';
+export { MakeOfficerDecision } from './officers';
 export * from './relation';
 export * from './vote';
+export * from './withdrawing';

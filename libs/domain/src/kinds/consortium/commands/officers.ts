@@ -17,7 +17,7 @@ interface Deciding {
 /** `concerned` is the enterprise that the motion is about, if any. Nobody who ever acted for it may decide. */
 type ConcernedLookups = NamedLookups & { readonly concerned: StreamState<EnterpriseState> };
 
-const isOfficer: ConsortiumRule = ({ officers }, { actor }) =>
+export const isOfficer: ConsortiumRule = ({ officers }, { actor }) =>
   officers.has(actor)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'an officer of the consortium, or by its meeting' });

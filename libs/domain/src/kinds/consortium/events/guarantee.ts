@@ -52,6 +52,20 @@ export const GuaranteeCalled = defineEvent(
   },
 );
 
+export const GuaranteeClaimWithdrawn = defineEvent(
+  'GuaranteeClaimWithdrawn',
+  'Two people withdrew a creditor’s claim. Its bills are cancelled, and the member has its shares again. A GuaranteeIssued follows.',
+  {
+    ...ofGuarantee,
+    enterpriseId: enterpriseIdSchema,
+    supplierId: optional(idSchema),
+    /** The consortium's own record among the enterprises. */
+    companyId: enterpriseIdSchema,
+    /** Set if the member lost its shares by the claim. */
+    redemptionId: optional(idSchema),
+  },
+);
+
 export const GuaranteeRecovered = defineEvent(
   'GuaranteeRecovered',
   'A member paid back a part of what the consortium had paid for it. The reserves get back what they bore of it.',

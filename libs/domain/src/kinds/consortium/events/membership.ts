@@ -28,6 +28,12 @@ export const relationFields = {
 };
 const shares = integerBetween(1, 1_000_000);
 
+export const OfficerDecisionWithdrawn = defineEvent(
+  'OfficerDecisionWithdrawn',
+  'An officer withdrew a decision of officers to spend or to borrow. Its bill is cancelled.',
+  { consortiumId: idSchema, decisionId: idSchema, motion: motionSchema },
+);
+
 export const DecisionTaken = defineEvent(
   'DecisionTaken',
   'A meeting took a decision, or officers did within their limits by the statutes. The system carries it out.',

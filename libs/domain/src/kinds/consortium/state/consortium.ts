@@ -82,6 +82,25 @@ export interface Guarantee {
   readonly loss?: { readonly all: number; readonly fromReserves: number };
 }
 
+/** The shares that a member lost because its guarantee was called. */
+interface Forfeit {
+  readonly enterpriseId: EnterpriseId;
+  readonly redemptionId: string;
+  readonly shares: number;
+  /** Whether the member was a founder that had not paid for all of them. */
+  readonly wasUnpaid: boolean;
+  /** The end of its notice period, if it had given notice. */
+  readonly leavesAt: Instant | undefined;
+}
+
+/** A creditor's claim, with what its withdrawal restores. */
+export interface Claim {
+  readonly guaranteeId: string;
+  readonly amount: Money;
+  readonly perShareBefore: Money;
+  readonly forfeit: Forfeit | undefined;
+}
+
 /** A loan that was decided on and not paid out yet. */
 export interface Loan {
   readonly supplierId: string;
@@ -128,6 +147,12 @@ export interface Consortium extends BookOwner {
   readonly guarantees: Map<string, Guarantee>;
   /** Each guarantee as it was before its outstanding debt was last recorded. It limits a correction. */
   readonly earlierGuarantees?: Map<string, Guarantee>;
+  /** The claims since the last accounts or payout, in their order. */
+  readonly claims?: readonly Claim[];
+  /** Set only between the two events of a claim: the loss of the shares, and the call. */
+  readonly forfeit?: Forfeit | undefined;
+  /** What officers decided to borrow, or to spend since the last accounts, by the id of the decision. */
+  readonly officerDecisions?: Map<string, Motion>;
   readonly loans: Map<string, Loan>;
   readonly relations: Map<EnterpriseId, Relation>;
   /** The end of the time in which members may pledge towards the last call for capital. */

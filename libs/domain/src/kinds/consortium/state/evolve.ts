@@ -1,14 +1,15 @@
 // Makes the state of a consortium from its events.
 import { Map, OrderedMap } from 'immutable';
-import { addMoney, ifSet, money, partId, subtractMoney, type EnterpriseId, type Money } from '@jointly/kernel';
+import { addMoney, ifSet, money, subtractMoney, type EnterpriseId, type Money } from '@jointly/kernel';
 import { withUnconfirmedCommands } from '../../../authority';
 import { evolveByType, unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, Motion } from '../events';
-import { shareCapital, withApprovedAccounts } from './share-value';
+import { redemptionValue, shareCapital, withApprovedAccounts } from './share-value';
 import { sharesWithValue, type AnnualAccounts, type Consortium, type ConsortiumState, type Loan } from './consortium';
 import { meetingFolds } from './evolve-meetings';
 import { sharePrice, multiplyMoney } from './statutes';
+import { loanItemId, withoutDecision, withoutLastClaim } from './withdrawing';
 import { withCorrectedTitle } from '../../../parts/title';
 
 const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
@@ -72,7 +73,12 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
       consortium.bookSurplus !== undefined && { bookSurplus: consortium.bookSurplus - motion.amount!.minor }),
     ...(motion.subject === 'DISSOLVE' && { status: 'DISSOLVING' }),
     ...(motion.subject === 'CALL_CAPITAL' && { calledUntil: motion.closesAt! }),
+    ...(by === 'OFFICERS' &&
+      (motion.subject === 'SPEND' || motion.subject === 'BORROW') && {
+        officerDecisions: (consortium.officerDecisions ?? OrderedMap<string, Motion>()).set(decisionId, motion),
+      }),
   }),
+  OfficerDecisionWithdrawn: (consortium, { data }) => withoutDecision(consortium, data),
   SharesIssued: (consortium, { data }) => {
     const {
       enterpriseId,
@@ -107,8 +113,17 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     leaving: consortium.leaving.set(enterpriseId, leavesAt),
   }),
   LeaveWithdrawn: (consortium, { data }) => ({ ...consortium, leaving: consortium.leaving.delete(data.enterpriseId) }),
-  SharesRedeemed: (consortium, { data: { enterpriseId, redemptionId, unpaid, amount } }) => ({
+  SharesRedeemed: (consortium, { data: { enterpriseId, redemptionId, cause, unpaid, amount } }) => ({
     ...consortium,
+    ...(cause === 'DEFAULTED' && {
+      forfeit: {
+        enterpriseId,
+        redemptionId,
+        shares: consortium.shares.get(enterpriseId, 0),
+        wasUnpaid: unpaid.length > 0,
+        leavesAt: consortium.leaving.get(enterpriseId),
+      },
+    }),
     // The charges stay, since a payment can still bounce.
     charges: unpaid.reduce(
       (all, { chargeId, paid }) => updateOrThrow(all, chargeId, { amount: paid, open: money(0, paid.currency) }),
@@ -131,7 +146,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     bookSurplus: netAssets.minor - shareCapital(consortium).minor,
   }),
   DividendShared: (consortium, { data: { amount } }) =>
-    withAccounts(consortium, ({ netAssets }) => ({ netAssets: subtractMoney(netAssets, amount) })),
+    withAccounts({ ...consortium, claims: [] }, ({ netAssets }) => ({ netAssets: subtractMoney(netAssets, amount) })),
   LoanReceived: ({ loans, approved, ...consortium }, { data: { consortiumId, loanId, amount } }) => ({
     ...consortium,
     loans: loans.delete(loanId),
@@ -151,7 +166,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     return withDebt({ ...consortium, earlierGuarantees: earlierGuarantees.set(data.guaranteeId, earlier) }, data);
   },
   GuaranteedDebtCorrected: (consortium, { data }) => withDebt(consortium, data),
-  GuaranteeCalled: (consortium, { data: { guaranteeId, open: claimed, reserves, perShare } }) => ({
+  GuaranteeCalled: (consortium, { data: { guaranteeId, amount, open: claimed, reserves, perShare } }) => ({
     ...withAccounts(consortium, ({ netAssets }) => ({
       netAssets: subtractMoney(netAssets, claimed),
       reserves,
@@ -161,7 +176,13 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
       claimed,
       loss: { all: claimed.minor, fromReserves: (consortium.accounts?.reserves.minor ?? 0) - reserves.minor },
     }),
+    claims: [
+      ...(consortium.claims ?? []),
+      { guaranteeId, amount, perShareBefore: redemptionValue(consortium, 1), forfeit: consortium.forfeit },
+    ],
+    forfeit: undefined,
   }),
+  GuaranteeClaimWithdrawn: withoutLastClaim,
   /** What the member pays goes to the reserves until they have back what they bore. The rest belongs to the members. */
   GuaranteeRecovered: (consortium, { data: { guaranteeId, amount, open: claimed } }) => {
     const { all, fromReserves } = getOrThrow(consortium.guarantees, guaranteeId).loss!;
@@ -186,9 +207,6 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
 
 /** Also keeps, as `words`, the commands from signed papers that another person still has to confirm. */
 export const evolveConsortium = withUnconfirmedCommands(evolveConsortiumEvents);
-
-/** The id of the loan that a decision leads to. There is only one, so its part of the decision has a fixed name. */
-export const loanItemId = (decisionId: string): string => partId('loan', decisionId, 'lender');
 
 /** A smaller amount does not replace a larger one that was approved before, since the money may be spent already. */
 function withApproved(approved: Consortium['approved'], { assetId, purchaseId, amount }: Motion) {

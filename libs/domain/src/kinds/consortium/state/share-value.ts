@@ -1,6 +1,6 @@
 // What a share is worth. The consortium's `accounts` are its last annual accounts, not the accounts in its book.
 import { sumBy } from 'es-toolkit';
-import { Decimal, money, sumAmounts, type Money } from '@jointly/kernel';
+import { Decimal, ifSet, money, sumAmounts, type Money } from '@jointly/kernel';
 import { ruleOn } from '../../../book-owner/statutes';
 import { sharesWithValue, type Consortium, type AnnualAccounts } from './consortium';
 import { multiplyMoney, sharePrice, fractionOfAmount } from './statutes';
@@ -97,6 +97,8 @@ export const withApprovedAccounts = (consortium: Consortium, approved: Omit<Annu
   ...consortium,
   accounts: { ...approved, shares: sharesWithValue(consortium) },
   redeemed: consortium.redeemed.clear(),
+  claims: [],
+  ...ifSet({ officerDecisions: consortium.officerDecisions?.filter(({ subject }) => subject !== 'SPEND') }),
 });
 
 /** The consortium as it would be if a meeting approved these net assets. */

@@ -1,0 +1,41 @@
+// The decisions of officers to spend or to borrow that an officer can still withdraw.
+import { FoldedForm, Table } from '../../components';
+import { isViewer, useMemberVisit } from '../../visit';
+import type { Consortium } from './consortium.query';
+
+export function OfficerDecisions({ of }: { readonly of: Consortium }) {
+  const { t, who } = useMemberVisit();
+  if (!of.officers.some(({ person }) => isViewer(who, person))) return null;
+  return (
+    <Table
+      id="decisions"
+      title={t('consortium.decisions.title')}
+      rows={of.withdrawableDecisions}
+      pageSize={10}
+      empty={false}
+      columns={{
+        decision: {
+          label: t('consortium.decisions.decision'),
+          cell: ({ subject }) => t(subject === 'BORROW' ? 'meeting.subjects.BORROW' : 'meeting.subjects.SPEND'),
+          note: ({ supplier }) => supplier?.name,
+        },
+        amount: { label: t('common.amount'), value: 'amount', place: 'key' },
+        mend: {
+          label: t('mend.withdraw'),
+          cell: ({ id: decisionId }) => (
+            <FoldedForm
+              title={t('mend.withdraw')}
+              mutation="withdrawOfficerDecision"
+              values={{ consortiumId: of.id, decisionId }}
+              submit={t('consortium.decisions.withdraw')}
+              look="danger"
+            >
+              <small>{t('consortium.decisions.withdrawHelp')}</small>
+            </FoldedForm>
+          ),
+          place: 'end',
+        },
+      }}
+    />
+  );
+}
