@@ -30,8 +30,7 @@ export async function withReadModels<Answer>(
     return await look((model) => {
       const file = openReadModel(directory, model);
       files.push(file);
-      // TypeScript can't follow which tables belong to which read model.
-      return new Reader(model, file as never, testAssociation, new AnswerCache({ position: () => 0n }));
+      return new Reader(model, file, testAssociation, new AnswerCache({ position: () => 0n }));
     });
   } finally {
     for (const file of files) await file.destroy();

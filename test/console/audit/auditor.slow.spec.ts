@@ -270,7 +270,7 @@ test('An auditor', async () => {
       expect(await text(page)).not.toMatch(/7,777|12,167|13,617|chairs/);
     };
     await open(page, 'audit');
-    await see('Read the books', 'Repair of the store', 'Travel', 'Money out 5,840.00');
+    await see('Read the books', 'Repair of the store', 'Travel', 'Money out 5,090.00');
     await see('Statement', /Expenses 5,090\.00/);
     await see('Journal', 'Repair of the store');
     await open(page, 'audit');

@@ -65,7 +65,7 @@ class SmallAssociation extends AssetStory {
   decides({ events }: Answer, actor: PersonId, memberId?: string, step: 'approve' | 'reject' = 'approve'): Answer {
     const proposal = lookUp(allProposals.opened, events.at(-1)!)!;
     const data = { ...proposal.data, ...(memberId && { memberId }) };
-    const { definition, input } = decidingCommand(proposal[step]!, { ...proposal, data });
+    const { definition, input } = decidingCommand(proposal[step], { ...proposal, data });
     return this.world.ask(definition, input, actor);
   }
 

@@ -23,7 +23,7 @@ describe('A corrected record of a cluster', () => {
     ],
   ])('replaces the wrong %s in one step, and only once', (field, command, record, voided) => {
     const records = (more: object = {}) =>
-      story.tries(command as never, { clusterId, ...record, evidence: paper, ...more } as never);
+      story.tries(command as never, { clusterId, ...record, evidence: paper, ...more });
     const corrects = idIn(records(), field);
     expect(records({ corrects }).events.map(({ type }) => type)).toEqual([
       voided,

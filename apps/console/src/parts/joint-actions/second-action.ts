@@ -27,7 +27,10 @@ const mostMistyped = 2;
 
 /** Titles with other numbers, such as "Week 12" and "Week 13", are meant to differ. */
 export function isNearlySame(title: string, otherTitle: string): boolean {
-  const [shorter = '', longer = ''] = [title, otherTitle].map(simplify).sort((a, b) => a.length - b.length);
+  const simple = simplify(title);
+  const otherSimple = simplify(otherTitle);
+  const shorter = simple.length <= otherSimple.length ? simple : otherSimple;
+  const longer = shorter === simple ? otherSimple : simple;
   if (shorter === longer) return true;
   if (shorter.replace(/\D/g, '') !== longer.replace(/\D/g, '') || shorter.length < 6) return false;
   let sameAtStart = 0;
