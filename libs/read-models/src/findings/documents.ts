@@ -10,6 +10,7 @@ export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is wo
   LATE_BASELINE: 'A baseline was corrected when an offer was known already.',
   SINGLE_OFFER: 'Awards were proposed with an offer of only one supplier. One finding has all of that supplier.',
   NOT_CHEAPEST: 'An award was proposed for an offer that was not the cheapest.',
+  CORRECTED_OFFER: 'An award was proposed after an offer was corrected, and several suppliers had made offers.',
   IDENTICAL_PRICES: 'Two suppliers offered the same price.',
   SHORT_BIDDING: 'Suppliers had very little time to bid.',
   DOMINANT_SUPPLIER: 'One supplier won nearly all purchases.',

@@ -62,6 +62,8 @@ export interface Purchase {
   /** The verified corrections that were declared after an offer, each with the baseline that it replaced. */
   readonly lateBaselines?: readonly { readonly before: Priced; readonly after: Priced }[];
   readonly offers: readonly Offer[];
+  /** The offers that corrections have replaced. */
+  readonly wrongOffers?: readonly Offer[];
   readonly bidding?: (Step & { readonly closesAt: Instant }) | undefined;
   readonly award?: Award | undefined;
   readonly paid?: Priced;

@@ -1,5 +1,5 @@
 import * as domain from '@jointly/domain';
-import { article, committee, etb, RoundStory, Story, supplierId, treasurer } from '@jointly/domain/testing';
+import { article, committee, etb, idIn, RoundStory, Story, supplierId, treasurer } from '@jointly/domain/testing';
 import { later, partId } from '@jointly/kernel';
 import { awarded, foundBy, newPaper, newSupplier, offer, prepared, wait } from './findings.fixture';
 
@@ -96,7 +96,18 @@ describe('Offers', () => {
     expect(await foundBy('IDENTICAL_PRICES', story)).toEqual([]);
   });
 
-  it.each(['SINGLE_OFFER', 'NOT_CHEAPEST', 'IDENTICAL_PRICES'] as const)(
+  it('give the finding CORRECTED_OFFER if a rival’s cheaper offer was corrected into one of the winner', async () => {
+    const association = new Story();
+    const story = prepared(association, {});
+    const corrects = offer(story, newSupplier(association), '80');
+    const tiers = [{ from: '1', unitPrice: story.price('90') }];
+    const corrected = { supplierId, tiers, charges: [], expiresAt: later(story.world.now, 1e9), evidence: newPaper() };
+    const offerId = idIn(story.does(domain.RecordOffer, { ...corrected, corrects }), 'offerId');
+    story.does(domain.AwardDirectly, { offerId, reason: 'The only offer.' });
+    expect(await foundBy('CORRECTED_OFFER', story)).toMatchObject([{ count: 1 }]);
+  });
+
+  it.each(['SINGLE_OFFER', 'NOT_CHEAPEST', 'CORRECTED_OFFER', 'IDENTICAL_PRICES'] as const)(
     'of two suppliers give no %s if the chosen one costs one cent less',
     async (rule) => expect(await foundBy(rule, withPrices('90', '90.01'))).toEqual([]),
   );

@@ -51,7 +51,8 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
     case 'PaperBidConfirmed': {
       const { offerId, supplierId, corrects } = { corrects: undefined, ...event.data };
       const offers = [...known.offers.filter((offer) => offer.offerId !== corrects), { ...step, offerId, supplierId }];
-      return { offers, award: known.award?.offerId === corrects ? undefined : known.award };
+      const wrongOffers = [...(known.wrongOffers ?? []), ...known.offers.filter((offer) => offer.offerId === corrects)];
+      return { offers, wrongOffers, award: known.award?.offerId === corrects ? undefined : known.award };
     }
     case 'AwardProposed':
       return { award: toAward(event, known, state, tables) };
@@ -88,7 +89,7 @@ function withoutCorrectedBaseline({ data }: RecordedBulkPurchaseEvent<'BaselineV
 
 function toAward(
   event: PurchaseEvent & RecordedBulkPurchaseEvent<'AwardProposed'>,
-  { offers }: Purchase,
+  { offers, wrongOffers = [] }: Purchase,
   state: PurchaseState,
   tables: Tables,
 ): Award {
@@ -104,7 +105,11 @@ function toAward(
   ]
     .flatMap((byPrice) => [...byPrice.values()])
     .find((group) => group.some((one) => one.supplierId !== group[0]!.supplierId));
+  // One person can correct an offer, and so make a rival dearer or let it vanish.
+  const hasRivals = [...offers, ...wrongOffers].some((offer) => offer.supplierId !== supplierId);
   const found = {
+    CORRECTED_OFFER: hasRivals &&
+      wrongOffers.length > 0 && { steps: [...wrongOffers, ...offers], count: wrongOffers.length },
     SINGLE_OFFER: offers.every((one) => one.supplierId === supplierId) && { steps: offers, supplierId, amount: value },
     NOT_CHEAPEST: !isBestOffer(state, offerId) &&
       extra.minor > 0 && { steps: compared, supplierId, reason, amount: extra },

@@ -16,6 +16,7 @@ const rules: Readonly<Record<FindingRule, Rule>> = {
   LATE_BASELINE: lateBaseline,
   SINGLE_OFFER: singleOffer,
   NOT_CHEAPEST: foundAtAward,
+  CORRECTED_OFFER: foundAtAward,
   IDENTICAL_PRICES: foundAtAward,
   SHORT_BIDDING: shortBidding,
   DOMINANT_SUPPLIER: dominantSupplier,
