@@ -64,8 +64,4 @@ describe.each(Object.entries(areas))('In areas/%s.ts', (_name, area) => {
   it('each way to mend exists, and has a form in the pages', () => {
     expect(listObstacles(area)).toEqual([]);
   });
-
-  it('no command lacks both a way to mend it and a reason why it is final', () => {
-    expect(Object.entries(area).flatMap(([type, { gap }]) => (gap ? `${type}: ${gap}` : []))).toEqual([]);
-  });
 });

@@ -6,8 +6,6 @@ export interface Mending {
   readonly isSentAgain?: true;
   /** Why nobody may change it afterwards, or why there is nothing to change. */
   readonly finalBecause?: string;
-  /** What can't be mended yet, for no good reason. The spec fails for it. */
-  readonly gap?: string;
 }
 
 /** Each command of an area, by its type. */
@@ -19,8 +17,6 @@ export const by = (...commands: [string, ...string[]]): Mending => ({ commands }
 export const sentAgain = (...commands: string[]): Mending => ({ commands, isSentAgain: true });
 
 export const final = (finalBecause: string): Mending => ({ finalBecause });
-
-export const gap = (missing: string): Mending => ({ gap: missing });
 
 /** For a command that ends a joint action. */
 export const calledOff = final('Members are released and told. Only their new consent binds them again.');

@@ -8,7 +8,6 @@ import type { frame } from './api/frame';
 import type { Draft } from './components/draft';
 import type { Section } from './components/shell/section';
 import type { Sheet, Format } from './download';
-import type { DeclaredForms } from './forms/define-form';
 import type { FirstValue } from './forms/first-values';
 import type { Formatter } from './texts/formatter';
 
@@ -46,7 +45,7 @@ export interface Visit {
   readonly draft?: Draft | undefined;
   /** What the form that led to this page did. */
   readonly done?: string | undefined;
-  readonly forms?: DeclaredForms;
+  readonly forms?: ReadonlyMap<string, { readonly replacesRecord: boolean }>;
   /** Gets the first values of each form that replaces a record. */
   readonly onForm?: (values: readonly FirstValue[]) => void;
   /** Gets the sheet that the address asks for. */

@@ -1,11 +1,15 @@
 // Fills a form with what a person entered before, so that they change only what was wrong.
-import type { Visit } from '../visit';
 import type { GivenFigure } from './expected';
 
 /** The values of an earlier entry, by their paths in the input of its mutation. */
 export interface Draft {
   readonly mutation: string;
   readonly values: ReadonlyMap<string, GivenFigure>;
+}
+
+interface WithDraft {
+  readonly draft?: Draft | undefined;
+  readonly forms?: ReadonlyMap<string, { readonly replacesRecord: boolean }>;
 }
 
 /** The id of the form that is filled in. Links to its page end with it. */
@@ -20,7 +24,7 @@ interface FormIdentity {
  * The draft, if it is for this form. If a page has several forms for one mutation, their fixed ids tell them apart. A
  * form that replaces a record keeps its present values, since changes are found by comparing with them.
  */
-export function draftFor({ draft, forms }: Visit, { mutation, values = {} }: FormIdentity): Draft | undefined {
+export function draftFor({ draft, forms }: WithDraft, { mutation, values = {} }: FormIdentity): Draft | undefined {
   if (draft?.mutation !== mutation || forms?.get(mutation)?.replacesRecord) return undefined;
   const fits = ([name, value]: [string, unknown]) =>
     !name.endsWith('Id') || (draft.values.get(name) ?? value) === value;
@@ -28,7 +32,7 @@ export function draftFor({ draft, forms }: Visit, { mutation, values = {} }: For
 }
 
 /** The draft's value for a field. A figure in another currency or unit than the field's is left out. */
-export function draftValue({ draft }: Visit, name: string, measure: string | undefined): GivenFigure {
+export function draftValue({ draft }: WithDraft, name: string, measure: string | undefined): GivenFigure {
   const value = draft?.values.get(name);
   const { currency, unit } = (value ?? {}) as { readonly currency?: string; readonly unit?: string };
   return measure === undefined || (currency ?? unit ?? measure) === measure ? value : undefined;

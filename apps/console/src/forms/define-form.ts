@@ -2,15 +2,14 @@
 import type { Refusal } from '@jointly/console-contract';
 import type { introspection_types } from '../api/schema';
 import type { MemberVisit } from '../visit';
-import type { Question } from './questions';
+import type { Ask } from './questions';
+
+export type { Ask };
 
 type MutationName = keyof introspection_types['Mutation']['fields'];
 
 /** Gives the form to send, or a refusal. */
 export type Check = (form: FormData, visit: MemberVisit) => FormData | Refusal | Promise<FormData | Refusal>;
-
-/** Gives the questions about a form. The form needs no field for the answers. */
-export type Ask = (form: FormData, visit: MemberVisit) => Question[] | Promise<Question[]>;
 
 /**
  * Checks and questions run in their order on every form for the mutation, so they must pass a form that lacks their

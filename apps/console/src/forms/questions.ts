@@ -3,7 +3,6 @@ import { flatMapAsync, uniqBy } from 'es-toolkit';
 import type { Refusal } from '@jointly/console-contract';
 import { groupBy } from '@jointly/kernel';
 import type { MemberVisit } from '../visit';
-import type { FormDeclaration } from './define-form';
 import { questionsAboutFigures } from './far-off';
 
 /** Its text is `formError.<code>`, and that of its tick box `frame.confirm.<code>`. */
@@ -11,6 +10,9 @@ export interface Question extends Refusal {
   /** What a tick agrees to, such as this amount from this member. If it changes, the question comes again. */
   readonly answer: string;
 }
+
+/** Gives the questions about a form. The form needs no field for the answers. */
+export type Ask = (form: FormData, visit: MemberVisit) => Question[] | Promise<Question[]>;
 
 /** @param values the values in its text */
 export const question = (code: string, answer: string, values: Record<string, string>, path?: string): Question => ({
@@ -26,7 +28,7 @@ export const question = (code: string, answer: string, values: Record<string, st
  * form's field `asked` gets the value of each tick box: a code and the answers to it.
  */
 export async function findOpenQuestions(
-  declaration: FormDeclaration,
+  declaration: { readonly questions: readonly Ask[] },
   form: FormData,
   visit: MemberVisit,
   aboutRepeat: readonly Question[] = [],

@@ -6,7 +6,7 @@ import { readPage, type Page, type PageRequest } from '../paging';
 import type { Reader } from '../reader';
 import type { Mention } from './documents';
 import type { history } from './projection';
-import { TextQueries } from './texts';
+import { TextQueries } from './text-queries';
 
 export class HistoryQueries {
   readonly events: EventQueries;

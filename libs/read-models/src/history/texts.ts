@@ -1,10 +1,7 @@
 // Keeps every version of the titles and other texts that can be edited.
-import { sql } from 'kysely';
 import { titledStream, type EditedText, type TitleEvent } from '@jointly/domain';
 import { parseStreamId, type Instant, type JsonObject } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import type { Reader } from '../reader';
-import type { history } from './projection';
 
 /** One version of a text. */
 export interface TextRow {
@@ -66,30 +63,4 @@ export function textsIn(event: Recorded): TextRow[] {
   return (Object.entries(texts) as [EditedText, string | null | undefined][]).flatMap(([edited, text]) =>
     text === undefined ? [] : { ...common, id: subjectId, edited, text, formerText: null, isEdit: 0 },
   );
-}
-
-export class TextQueries {
-  constructor(private readonly reader: Reader<typeof history>) {}
-
-  /** The latest version of each text of these things. With `before`, the latest one before the event with that number. */
-  async of(ids: readonly string[], before = Number.MAX_SAFE_INTEGER) {
-    if (ids.length === 0) return [];
-    // With max(), SQLite takes the other columns from the latest row.
-    return this.reader
-      .from('texts', { id: ids })
-      .select(['id', 'owner', 'edited', 'text', sql<number>`max(sequence)`.as('sequence')])
-      .where('sequence', '<', before)
-      .groupBy(['id', 'edited'])
-      .execute();
-  }
-
-  /** The latest edits of a thing's texts, the newest first. */
-  edits(id: string, most: number) {
-    return this.reader
-      .from('texts', { id, isEdit: 1 })
-      .select(['edited', 'text', 'formerText', 'at'])
-      .orderBy('sequence', 'desc')
-      .limit(most)
-      .execute();
-  }
 }
