@@ -1,3 +1,4 @@
+import { proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
@@ -44,6 +45,7 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     await member.goto(mark);
     await send(member, 'Apply for these products', { 'Product 2': 'Soap' });
     expect(await standing()).toMatch(/valid\s*Applied/);
+    expect(await member.getByRole('main').innerText()).toContain('Edit the application');
     await send(member, 'Withdraw the application');
     expect(await standing()).not.toContain('Applied');
   });
@@ -73,4 +75,25 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     await member.goto(`${server.url}/village/marks`);
     expect(await member.getByRole('main').innerText()).toMatch(/^(?![^]*Fine soap)[^]*Pure oil/);
   });
+});
+
+test('An inspector who acts for a member checks the products of other members', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const [own, other] = members;
+  if (!own || !other) throw new Error('The village needs two members.');
+  const granted = await by.coordinator.does('grantRole', { personId: own.personId, role: 'INSPECTOR' }, proposals);
+  await by.treasurer.does('decide', verdict(granted, 'FOR', undefined, own.login));
+  const [coordinator, inspector, applicant] = await signIn(server, village, [by.coordinator, own.by, other.by]);
+  await coordinator.goto(`${server.url}/village/marks/new`);
+  await send(coordinator, 'Create mark', { 'Name of the mark': 'Pure oil', Requirements: 'No additives.' });
+  await applicant.goto(coordinator.url());
+  await send(applicant, 'Apply for these products', { 'Product 1': 'Niger seed oil' });
+
+  await openTask(inspector, 'Record a check of products');
+  await send(inspector, 'Record check', { Findings: 'No additives.' });
+
+  expect(await rowOf(inspector, 'Checks', 'Presser 1').innerText()).toMatch(/Criteria met[^]*Correct/);
 });

@@ -21,6 +21,7 @@ export function Apply({ mark, members }: ApplyProps) {
   if (firm ? !maySend(mark, 'applyForMark') : members.length === 0) return null;
   const products = [...((holder?.application ?? holder?.licences.at(-1))?.products ?? []), ...Array<undefined>(10)];
   const notice = holder && openNotice(holder, format.now);
+  const applying = isHeld ? 'qualityMark.apply.renew' : firm ? 'qualityMark.apply.title' : 'qualityMark.apply.onPaper';
   const ending = t(holder?.application ? 'qualityMark.apply.withdraw' : 'qualityMark.apply.giveUp');
   return (
     <>
@@ -38,7 +39,7 @@ export function Apply({ mark, members }: ApplyProps) {
         </Card>
       )}
       <FoldedForm
-        title={t(isHeld ? 'qualityMark.apply.renew' : firm ? 'qualityMark.apply.title' : 'qualityMark.apply.onPaper')}
+        title={t(holder?.application ? 'qualityMark.apply.edit' : applying)}
         isOpen={firm !== undefined && !holder}
         mutation="applyForMark"
         values={values}

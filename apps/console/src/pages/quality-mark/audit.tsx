@@ -13,6 +13,9 @@ interface OfMark {
 
 type RecordedAudit = NonNullable<Holder['audits']>[number] & Pick<Holder, 'enterprise'>;
 
+/** `viewerActions` are about the viewer's own firm, which they may never check. */
+const mayAudit = ({ actionsOnOthers }: Mark) => maySend({ viewerActions: actionsOnOthers }, 'recordMarkAudit');
+
 /** Nobody checks a member for which they act. Applications that wait for a check come first. */
 function findCandidates({ who }: MemberVisit, mark: Mark) {
   const others = mark.holders.filter(({ enterprise }) => !who.me?.enterprises.some(({ id }) => id === enterprise?.id));
@@ -59,7 +62,7 @@ export function Audit({ mark }: OfMark) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { hasApplicants, members } = findCandidates(visit, mark);
-  if (members.length === 0 || !maySend(mark, 'recordMarkAudit')) return null;
+  if (members.length === 0 || !mayAudit(mark)) return null;
   return (
     <FoldedForm
       title={t('step.recordMarkAudit.title')}
@@ -81,8 +84,7 @@ export function Audits({ mark }: OfMark) {
   const audits = mark.holders.flatMap(
     ({ enterprise, audits }) => audits?.map((audit) => ({ ...audit, enterprise })) ?? [],
   );
-  const mayCorrect = ({ isOpen, auditedBy }: RecordedAudit) =>
-    isOpen && isViewer(who, auditedBy) && maySend(mark, 'recordMarkAudit');
+  const mayCorrect = ({ isOpen, auditedBy }: RecordedAudit) => isOpen && isViewer(who, auditedBy) && mayAudit(mark);
   return (
     <Table
       id="audits"

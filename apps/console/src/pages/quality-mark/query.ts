@@ -61,6 +61,12 @@ export const markDocument = graphql(
             }
           }
         }
+        actionsOnOthers: viewerActions {
+          command
+          refusal {
+            code
+          }
+        }
         viewerActions(enterpriseId: $firm) {
           command
           refusal {

@@ -24,7 +24,6 @@ export function TariffFields({ asset }: AssetProps) {
           label={t('equipment.tariffFields.startsAt')}
           hint={t('equipment.tariffFields.notice')}
           value={earliest}
-          required
         />
       )}
       <Input
