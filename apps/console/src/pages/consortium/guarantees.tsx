@@ -2,6 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { FoldedForm, Input, Table } from '../../components';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { nameColumn } from '../../parts/members/member-column';
 import { isAboveZero } from '../../parts/money/amounts';
@@ -67,7 +68,9 @@ export function Guarantees({ consortiumId, guarantees, mayRecord }: GuaranteesPr
             guarantee.claimed ? (
               <WithdrawClaim consortiumId={consortiumId} guarantee={guarantee} />
             ) : (
-              <Forms consortiumId={consortiumId} guarantee={guarantee} />
+              <FormsInCell>
+                <Forms consortiumId={consortiumId} guarantee={guarantee} />
+              </FormsInCell>
             ),
           place: 'end',
         },

@@ -1,6 +1,7 @@
 // The signatures under the statutes, with the forms that give, correct and withdraw one.
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import type { Named } from '../../parts/pickers/parties';
 import { keepsBooks, useMemberVisit } from '../../visit';
@@ -66,7 +67,12 @@ function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
         },
         mend: {
           label: t('mend.correct'),
-          cell: (signature) => mayMend(signature.enterprise?.id) && <MendSignature of={of} signature={signature} />,
+          cell: (signature) =>
+            mayMend(signature.enterprise?.id) && (
+              <FormsInCell>
+                <MendSignature of={of} signature={signature} />
+              </FormsInCell>
+            ),
           place: 'end',
         },
       }}

@@ -2,6 +2,7 @@
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, Table } from '../../components';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
 import type { StaffData, StaffSale } from './staff.query';
@@ -21,7 +22,11 @@ export function Costs({ sale, suppliers }: StaffData) {
         amount: { label: t('sale.cost'), value: 'amount', total: true, place: 'key' },
         mend: maySend(sale, 'recordSaleCost') && {
           label: t('mend.correct'),
-          cell: (cost) => <MendCost sale={sale} suppliers={suppliers} cost={cost} />,
+          cell: (cost) => (
+            <FormsInCell>
+              <MendCost sale={sale} suppliers={suppliers} cost={cost} />
+            </FormsInCell>
+          ),
           place: 'end',
         },
       }}

@@ -2,6 +2,7 @@
 import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, Table } from '../../components';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import { isAboveZero } from '../../parts/money/amounts';
 import { useMemberVisit, useVisit, type MemberVisit, type Visit } from '../../visit';
@@ -57,7 +58,11 @@ export function Deliveries(data: StaffData) {
         mend: maySend(data.sale, 'recordSaleDelivery') && {
           label: t('mend.correct'),
           cell: (delivery) =>
-            !actsFor(visit, delivery.enterprise?.id) && <MendDelivery data={data} delivery={delivery} />,
+            !actsFor(visit, delivery.enterprise?.id) && (
+              <FormsInCell>
+                <MendDelivery data={data} delivery={delivery} />
+              </FormsInCell>
+            ),
           place: 'end',
         },
       }}

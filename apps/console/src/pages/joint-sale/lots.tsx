@@ -1,6 +1,7 @@
 // What was sent to the buyer, and what the buyer accepted.
 import { maySend } from '../../api/mutations';
 import { Checkbox, FoldedForm, Hidden, Input, Table } from '../../components';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Rate } from '../../parts/money/exchange';
 import { isViewer, useMemberVisit, useVisit } from '../../visit';
@@ -29,10 +30,10 @@ export function Lots({ sale }: OfSale) {
         mend: {
           label: t('mend.correct'),
           cell: (lot) => (
-            <>
+            <FormsInCell>
               <MendResult sale={sale} lot={lot} />
               {maySend(sale, 'sendSaleLot') && <MendLot sale={sale} lot={lot} />}
-            </>
+            </FormsInCell>
           ),
           place: 'end',
         },

@@ -1,5 +1,6 @@
 import Decimal from 'decimal.js';
 import { Table } from '../../components';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Quantity } from '../../texts/formatter';
 import { isAboveZero } from '../../parts/money/amounts';
 import type { OfSale, StaffSale } from './staff.query';
@@ -85,7 +86,9 @@ export function Members({ sale }: OfSale) {
         mend: {
           label: t('mend.correct'),
           cell: ({ part, status }) => (
-            <MendPart sale={sale} part={part} isShort={status === 'missing' || status === 'short'} />
+            <FormsInCell>
+              <MendPart sale={sale} part={part} isShort={status === 'missing' || status === 'short'} />
+            </FormsInCell>
           ),
           place: 'end',
         },

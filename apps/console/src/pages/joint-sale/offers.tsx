@@ -1,6 +1,7 @@
 import { orderBy } from 'es-toolkit';
 import type { ComponentChildren } from 'preact';
 import { Badge, present, Table, type Column } from '../../components';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Money } from '../../texts/formatter';
 import { describeRate } from '../../parts/money/exchange';
 import { joinWithDots } from '../../texts/join';
@@ -92,7 +93,11 @@ export function Offers(data: StaffData) {
           value: 'value',
           place: 'full',
         },
-        mend: { label: t('mend.correct'), cell: ({ forms }) => forms, place: 'end' },
+        mend: {
+          label: t('mend.correct'),
+          cell: ({ forms }) => forms && <FormsInCell>{forms}</FormsInCell>,
+          place: 'end',
+        },
       }}
     />
   );

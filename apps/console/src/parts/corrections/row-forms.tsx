@@ -44,6 +44,13 @@ export function FormLinks({ row, forms }: { readonly row: Identified; readonly f
   return links.length > 0 ? <Row>{links}</Row> : null;
 }
 
+/** Folded forms in a table's last column. They wrap where the cell has no room for them side by side. */
+export const FormsInCell = ({ children }: { readonly children: ComponentChildren }) => (
+  <div>
+    <Row>{children}</Row>
+  </div>
+);
+
 /** The last column of a table, with the links. A table without any has none. */
 export const linksColumn = <Entry extends Identified>(
   { t }: Visit,
@@ -52,7 +59,13 @@ export const linksColumn = <Entry extends Identified>(
 ): Column<Entry> | false =>
   rows.some((row) => formsOf(row).some(Boolean)) && {
     label: t('equipment.booking.actions'),
-    cell: (row) => <FormLinks row={row} forms={formsOf(row)} />,
+    // The cell lays out its own child as a block, which would remove the gaps between the links.
+    cell: (row) =>
+      formsOf(row).some(Boolean) && (
+        <div>
+          <FormLinks row={row} forms={formsOf(row)} />
+        </div>
+      ),
     place: 'end',
   };
 
