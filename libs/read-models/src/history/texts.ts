@@ -22,6 +22,7 @@ export const categoryKey = (book: string, account: string): string => `${book}/$
 /** The field with the id of the part that each of these events gives a title. */
 const partIdFields: Readonly<Record<string, string>> = {
   MeetingCalled: 'meetingId',
+  MeetingMoved: 'meetingId',
   RunScheduled: 'runId',
   MaintenanceScheduled: 'maintenanceId',
 };

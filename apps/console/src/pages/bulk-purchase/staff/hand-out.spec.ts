@@ -1,3 +1,5 @@
+import { toForm } from '../../../forms/requests';
+import { declaredForms } from '../..';
 import { noMore, shown, visitBy } from '../../../shown-pages.fixture';
 
 const participants = Array.from({ length: 250 }, (_, place) => ({
@@ -35,8 +37,22 @@ describe('The hand-out form for 250 members', () => {
     expect([quantities.size, quantities.get(99), quantities.get(200)]).toEqual([101, '', '10']);
   });
 
+  it('is compared with the recorded quantities, and not with what was typed', async () => {
+    const form = toForm([['members.200.quantity.value', '7']]);
+    const onForm = jest.fn();
+    const visit = visitBy(['COORDINATOR'], () => ({ bulkPurchase }), { form, forms: declaredForms, onForm });
+    await shown(visit, 'purchases', 'purchase_1', 'hand-out');
+    const recorded = expect.objectContaining({ name: 'members.200.quantity.value', value: '10' });
+    expect(onForm).toHaveBeenCalledWith(expect.arrayContaining([recorded]));
+  });
+
   it('carries what was typed to the next page', async () => {
-    const quantities = await quantitiesAfter({ page: '1', 'members.3.quantity.value': '7' });
+    const quantities = await quantitiesAfter({
+      page: '1',
+      do: 'recordHandOut',
+      isSignedList: 'true',
+      'members.3.quantity.value': '7',
+    });
     expect([quantities.size, quantities.get(3), quantities.get(100)]).toEqual([101, '7', '']);
   });
 });

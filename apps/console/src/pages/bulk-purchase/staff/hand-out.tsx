@@ -1,5 +1,6 @@
 import { maySend } from '../../../api/mutations';
-import { Expected, Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
+import { Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
+import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -25,7 +26,7 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
       ),
       isNarrow: true,
     },
-    <>
+    <KeepingTyped>
       {isHandOutWaiting(purchase) && <Notice tone="wait">{t('purchase.handOut.replaces')}</Notice>}
       {/* Members can't open the photo of a signed list, since it shows what the others took. */}
       <Form
@@ -38,7 +39,7 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
         <Taken purchase={purchase} />
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} />
       </Form>
-    </>,
+    </KeepingTyped>,
   );
 }
 
@@ -52,8 +53,16 @@ function buildRows(visit: MemberVisit, purchase: StaffPurchase) {
       // After a hand-out, the accepted quantity is the figure that may be wrong.
       const planned = isHandedOut ? commitment?.quantity : acceptedQuantity;
       const earlier = isHandedOut ? format.typed(acceptedQuantity!.value) : '';
-      const typed = form ? readText(form, `${field}.quantity.value`) : earlier;
-      return { name: format.name(enterprise), id: enterprise?.id, share: acceptedQuantity, planned, field, typed };
+      const isFilled = Boolean(earlier || (form && readText(form, `${field}.quantity.value`)));
+      return {
+        name: format.name(enterprise),
+        id: enterprise?.id,
+        share: acceptedQuantity,
+        planned,
+        field,
+        earlier,
+        isFilled,
+      };
     });
 }
 
@@ -71,18 +80,11 @@ function Taken({ purchase }: OfPurchase) {
     <>
       {pages.length > 1 && <TurnPage pages={pages} shown={pages.indexOf(shown)} />}
       {rows
-        .filter((row) => row.typed && !shown.includes(row))
-        .map(({ field, id, typed, name, planned }) => (
-          <>
-            <Hidden
-              values={{
-                [`${field}.enterpriseId`]: id,
-                [`${field}.quantity.value`]: typed,
-                [`${field}.quantity.unit`]: unit,
-              }}
-            />
-            <Expected name={`${field}.quantity.value`} label={name} unit={unit} figure={planned} />
-          </>
+        .filter((row) => row.isFilled && !shown.includes(row))
+        .map((row) => (
+          <div hidden>
+            <TakenInput row={row} unit={unit} />
+          </div>
         ))}
       <Table
         name={t('purchase.handOut.title')}
@@ -94,21 +96,32 @@ function Taken({ purchase }: OfPurchase) {
           taken: {
             label: t('purchase.handOut.taken', { unit }),
             place: 'full',
-            cell: ({ field, name, id, typed, planned }) => (
-              <>
-                <Hidden values={{ [`${field}.enterpriseId`]: id }} />
-                <Input
-                  name={`${field}.quantity`}
-                  label={`${name}: ${t('purchase.handOut.taken', { unit })}`}
-                  isLabelHidden
-                  unit={unit}
-                  text={typed}
-                  expected={planned}
-                />
-              </>
-            ),
+            cell: (row) => <TakenInput row={row} unit={unit} />,
           },
         }}
+      />
+    </>
+  );
+}
+
+function TakenInput({
+  row: { field, name, id, earlier, planned },
+  unit,
+}: {
+  readonly row: Row;
+  readonly unit: string;
+}) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Hidden values={{ [`${field}.enterpriseId`]: id }} />
+      <Input
+        name={`${field}.quantity`}
+        label={`${name}: ${t('purchase.handOut.taken', { unit })}`}
+        isLabelHidden
+        unit={unit}
+        text={earlier}
+        expected={planned}
       />
     </>
   );
