@@ -21,7 +21,7 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
     const proposal = {
       title,
       clusterId,
-      rules: statutes({ GUARANTEES_UP_TO: '5' }),
+      rules: [...statutes({ GUARANTEES_UP_TO: '5' }), { rule: 'OFFICERS_UP_TO', subject: 'SPEND', value: '500', clause: 'art. 20' }],
       registrationDueAt: '2027-01-01T00:00:00Z',
     };
     return (await by.coordinator.does('proposeConsortium', proposal, 'consortiumId')).consortiumId;
@@ -84,6 +84,23 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
     await send(await at(first), 'Approve');
     await at(coordinator);
     expect(await row.innerText()).toContain('800.00');
+  });
+
+  await step('a creditor’s claim is withdrawn by two people, and the member has its share again', async () => {
+    await send(await at(coordinator), 'Record the claim');
+    expect(await rowOf(coordinator, 'Shareholders', /^\s*Presser 2/).count()).toBe(0);
+    await send(coordinator, 'Withdraw the claim');
+    await send(await at(first), 'Approve');
+    expect(await text(await at(coordinator))).not.toContain('Claimed.');
+    expect(await rowOf(coordinator, 'Shareholders', /^\s*Presser 2/).count()).toBe(1);
+  });
+
+  await step('an officer withdraws a decision to spend', async () => {
+    const motion = { subject: 'SPEND', supplierId: village.supplierId, amount: birr(70) };
+    await members[0]?.by.does('makeOfficerDecision', { consortiumId, motion });
+    expect(await rowOf(await at(first), 'Decisions of officers', 'spending').innerText()).toContain('70.00');
+    await send(first, 'Withdraw the decision');
+    expect(await text(first)).not.toContain('Decisions of officers');
   });
 
   await step('a seller agrees to transfer its share, and withdraws that', async () => {
