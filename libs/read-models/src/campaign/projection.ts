@@ -39,8 +39,10 @@ const folds: {
       { enterpriseId, amount, isVerified: false },
     ],
   }),
-  CampaignSalesRejected: ({ data }, { sales }) => ({
-    sales: sales.filter(({ enterpriseId }) => enterpriseId !== data.enterpriseId),
+  CampaignSalesRejected: ({ data: { enterpriseId, restores } }, { sales }) => ({
+    sales: restores
+      ? withChangesWhere(sales, { enterpriseId }, { amount: restores, isVerified: true })
+      : sales.filter((report) => report.enterpriseId !== enterpriseId),
   }),
   CampaignSalesVerified: ({ data: { enterpriseId } }, { sales }) => ({
     sales: withChangesWhere(sales, { enterpriseId }, { isVerified: true }),
@@ -89,7 +91,7 @@ function phaseOf({ ended, open, isFunding, budget }: CampaignDocument): Campaign
 /** Campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 2,
+  foldVersion: 3,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),

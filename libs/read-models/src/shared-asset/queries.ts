@@ -125,6 +125,13 @@ export class SharedAssetQueries {
     return runs.filter(({ status, movedAt = at }) => movedAt > at && (status === 'JOINING' || status === 'READY'));
   }
 
+  /** The joint runs of all assets that took place and have no cost that counts. */
+  runsWithoutCost(): Promise<RunDocument[]> {
+    const lacksCost = sql`AND document ->> 'status' = 'COMPLETED' AND document ->> 'cost' ISNULL`;
+    const read = () => this.reader.find('blocks', { of: 'RUN' }, lacksCost);
+    return this.reader.cached(['runsWithoutCost'], read) as Promise<RunDocument[]>;
+  }
+
   /** Meter readings, the latest recorded first. */
   readings(asset: string, page: PageRequest): Promise<Page<ReadingDocument>> {
     return this.reader.newestFirst('readings', page, { asset });

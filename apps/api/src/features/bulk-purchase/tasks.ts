@@ -12,7 +12,7 @@ import {
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type ActionDocument, type ParticipantDocument } from '@jointly/read-models';
-import { flatMapAsync } from 'es-toolkit';
+import { flatMapAsync, union } from 'es-toolkit';
 import { idsOf } from '@jointly/kernel';
 import { refusalNow } from '../../core/queries/refusal';
 import { stateLoader } from '../../core/queries/states';
@@ -45,8 +45,22 @@ const steps: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> =
 
 const loadPurchase = stateLoader<Purchase>(bulkPurchaseStream);
 
-export const listPurchaseSteps = async (id: string, models: ReadModels, { phase }: ActionDocument): Promise<Steps> =>
-  steps[phase]?.(await loadPurchase(id, models)) ?? [];
+export async function listPurchaseSteps(id: string, models: ReadModels, { phase }: ActionDocument): Promise<Steps> {
+  const due = steps[phase]?.(await loadPurchase(id, models)) ?? [];
+  return phase === 'SETTLING' && (await lacksInvoice(id, models)) ? union(['recordInvoice'], due) : due;
+}
+
+/**
+ * A correction voids its invoice at once. If the correction is then withdrawn or rejected, neither counts, until the
+ * next invoice of that supplier is recorded.
+ */
+async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
+  const { invoices } = await loadPurchase(id, models);
+  const lost = invoices.filter(({ corrects, voided, approval }) => corrects && voided && approval === 'AWAITED');
+  if (lost.isEmpty()) return false;
+  const inOrder = (await models.bulkPurchases.purchase(id))?.invoices ?? [];
+  return lost.some(({ supplierId }, invoiceId) => inOrder.findLast((invoice) => invoice.supplierId === supplierId)?.id === invoiceId);
+}
 
 export const findPurchaseSteps: FindTasks = async (search) => {
   const { viewer, models } = search;

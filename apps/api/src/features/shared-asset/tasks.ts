@@ -1,8 +1,8 @@
 // What officers, custodians and members have to do with shared assets.
-import { ConfirmBooking, RecordHandOver, RecordReturn, sharedAsset } from '@jointly/domain';
+import { ConfirmBooking, CorrectRunCost, RecordHandOver, RecordReturn, sharedAsset } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type AssetDocument } from '@jointly/read-models';
-import { flatMapAsync } from 'es-toolkit';
+import { flatMapAsync, uniqBy } from 'es-toolkit';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
@@ -16,8 +16,20 @@ export const findAssetTasks: FindTasks = async (search) => {
   return [
     ...(await findNextSteps(kept, search)),
     ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
+    ...(viewer.hasOfficeAnywhere ? await findMissingRunCosts(models) : []),
   ];
 };
+
+/** One task for each asset with a run whose only cost was withdrawn or rejected. */
+async function findMissingRunCosts(models: ReadModels): Promise<PossibleTask[]> {
+  const runs = await models.sharedAssets.runsWithoutCost();
+  const tasks = await flatMapAsync(runs, async ({ id: runId, assetId, estimatedCost: cost }) => {
+    const { entries } = await models.proposals.open(wholeList, assetId);
+    const waits = entries.some(({ data }) => data['runId'] === runId);
+    return waits ? [] : [{ definition: CorrectRunCost, input: { assetId, runId, cost }, subjectId: assetId }];
+  });
+  return uniqBy(tasks, ({ subjectId }) => subjectId);
+}
 
 /** What is due before members can book an asset, for the first time or after a breakdown. */
 export async function listAssetSteps(

@@ -52,6 +52,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
     };
   if (!subject) return undefined;
   const { id } = subject;
+  if (command === 'correctRunCost') return { ...words, path: ['equipment', id, 'runs'] };
   switch (subject.__typename) {
     case 'Proposal':
       return {

@@ -158,8 +158,13 @@ export const CampaignSalesReported = defineEvent(
 
 export const CampaignSalesRejected = defineEvent(
   'CampaignSalesRejected',
-  'A report of sales that waited for a verifier was rejected or withdrawn. The member has no report then.',
-  { ...ofCampaign, enterpriseId: enterpriseIdSchema, amount: amountSchema },
+  'A report of sales that waited for a verifier was rejected or withdrawn. The member has no report then, unless a verified one is restored.',
+  {
+    ...ofCampaign,
+    enterpriseId: enterpriseIdSchema,
+    amount: amountSchema,
+    restores: optional(amountSchema, 'The verified amount that the report was to correct. It counts again.'),
+  },
 );
 
 export const CampaignSalesVerified = defineEvent(

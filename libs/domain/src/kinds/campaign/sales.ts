@@ -1,5 +1,5 @@
 // What members sold because of a campaign.
-import { accept, money, described, recordAs, type EnterpriseId, type Money } from '@jointly/kernel';
+import { accept, ifSet, money, described, recordAs, type EnterpriseId, type Money } from '@jointly/kernel';
 import { requiresMembership, requiresRole } from '../../authority';
 import { waitingProposal } from '../../framework/approval';
 import { withEnterprise } from '../../framework/lookups';
@@ -54,7 +54,7 @@ export const VerifyCampaignSales = campaignCommand({
 
 export const RejectCampaignSales = campaignCommand({
   type: 'RejectCampaignSales',
-  description: 'Another person rejects a report of sales that is not verified yet, or its proposer withdraws it.',
+  description: 'Another person rejects a report of sales that is not verified yet, or its proposer withdraws it. A verified report that it was to correct counts again.',
   fields: { enterpriseId: memberIdSchema, amount: described(amountSchema, 'The reported amount.') },
   lookups: withEnterprise,
   allowed: [requiresRole('VERIFIER')],
@@ -65,5 +65,8 @@ export const RejectCampaignSales = campaignCommand({
     },
     [notInOwnMatter, isReported],
   ),
-  decide: recordAs('CampaignSalesRejected'),
+  decide: ({ data }, { sales }) => {
+    const restores = sales.get(data.enterpriseId)?.corrects?.amount;
+    return accept({ type: 'CampaignSalesRejected', data: { ...data, ...ifSet({ restores }) } });
+  },
 });

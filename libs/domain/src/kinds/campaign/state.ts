@@ -1,6 +1,6 @@
 import { Map } from 'immutable';
 import { omit, sumBy } from 'es-toolkit';
-import type { Currency, EnterpriseId, EventId, RecordedEvent, Money, PersonId } from '@jointly/kernel';
+import { ifSet, type Currency, type EnterpriseId, type EventId, type RecordedEvent, type Money, type PersonId } from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
@@ -18,8 +18,10 @@ export type CampaignCost = Omit<CampaignData<'CampaignCostApproved'>, 'campaignI
 interface CampaignSales {
   readonly amount: Money;
   readonly reportedBy: PersonId;
-  /** The event by which a verifier confirmed the sales. */
+  /** The event by which a verifier confirmed the sales, or by which confirmed sales were restored. */
   readonly verifiedIn?: EventId;
+  /** The verified report that this one corrects, while this one waits for a verifier. */
+  readonly corrects?: CampaignSales | undefined;
 }
 
 export interface Campaign {
@@ -76,14 +78,20 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     ...campaign,
     costs: updateOrThrow(campaign.costs, costId, { voided: true }),
   }),
-  CampaignSalesReported: (campaign, { data: { enterpriseId, amount }, metadata: { actor: reportedBy } }) => ({
-    ...campaign,
-    sales: campaign.sales.set(enterpriseId, { amount, reportedBy }),
-  }),
-  CampaignSalesRejected: (campaign, { data }) => ({ ...campaign, sales: campaign.sales.delete(data.enterpriseId) }),
+  CampaignSalesReported: (campaign, { data: { enterpriseId, amount }, metadata: { actor: reportedBy } }) => {
+    const earlier = campaign.sales.get(enterpriseId);
+    const verified = earlier?.verifiedIn ? earlier : earlier?.corrects;
+    // Zero withdraws the verified report too.
+    const corrects = amount.minor > 0 ? verified : undefined;
+    return { ...campaign, sales: campaign.sales.set(enterpriseId, { amount, reportedBy, ...ifSet({ corrects }) }) };
+  },
+  CampaignSalesRejected: ({ sales, ...campaign }, { data: { enterpriseId, restores }, eventId: verifiedIn }) => {
+    const restored = restores && sales.get(enterpriseId)?.corrects;
+    return { ...campaign, sales: restored ? sales.set(enterpriseId, { ...restored, verifiedIn }) : sales.delete(enterpriseId) };
+  },
   CampaignSalesVerified: (campaign, { data: { enterpriseId }, eventId: verifiedIn }) => ({
     ...campaign,
-    sales: updateOrThrow(campaign.sales, enterpriseId, { verifiedIn }),
+    sales: updateOrThrow(campaign.sales, enterpriseId, { verifiedIn, corrects: undefined }),
   }),
   CampaignEnded: (campaign, { data: ended }) => ({
     ...(ended.lapsedBudgetId ? omit(campaign, ['proposed']) : campaign),

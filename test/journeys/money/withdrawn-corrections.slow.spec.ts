@@ -1,0 +1,51 @@
+import { moveClock, proposals, verdict, type Client } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest } from '../../harness/story';
+import { cheeseDelivered } from '../../scenes/cheese';
+import { birr, evidence, found, kg } from '../../scenes/village';
+import { pressInService, testingRun } from '../../scenes/workshop';
+
+async function startVillage() {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  return { server, village: await found(server, 'village', 2) };
+}
+
+async function listTasks(officer: Client): Promise<string[]> {
+  const { me } = await officer.ask('{ me { toDo { command } } }');
+  return me.toDo.map(({ command }: { command: string }) => command);
+}
+
+test('a task asks for an invoice whose correction was withdrawn, although another invoice stands', async () => {
+  const { server, village } = await startVillage();
+  const purchaseId = await cheeseDelivered(server, village);
+  const { treasurer } = village.by;
+  async function record(number: string, total: number, correction: object = {}): Promise<string> {
+    const lines = [{ kind: 'GOODS', amount: birr(total) }];
+    const invoice = { purchaseId, supplierId: village.supplierId, number, lines, evidence, ...correction };
+    const { bulkPurchase } = await treasurer.does('recordInvoice', invoice, 'bulkPurchase { invoices { id } }');
+    return bulkPurchase.invoices.at(-1).id;
+  }
+  await record('D-1', 40);
+  const invoiceId = await record('D-2', 4_000, { corrects: await record('D-2', 40) });
+  expect(await listTasks(treasurer)).not.toContain('recordInvoice');
+  await treasurer.does('voidInvoice', { invoiceId, reason: 'A typing error.' });
+  expect(await listTasks(treasurer)).toContain('recordInvoice');
+  await record('D-2', 40);
+  expect(await listTasks(treasurer)).not.toContain('recordInvoice');
+});
+
+test('a task asks for the cost of a run whose only cost was withdrawn', async () => {
+  const { server, village } = await startVillage();
+  const { coordinator } = village.by;
+  const run = testingRun(await pressInService(village));
+  const { runId } = await coordinator.does('scheduleRun', run, 'runId');
+  for (const { by, enterpriseId } of village.members) await by.does('joinRun', { runId, enterpriseId, quantity: kg(30) });
+  await moveClock(server, new Date(run.end).toISOString());
+  const completed = await coordinator.does('completeRun', { runId, cost: birr(90_000) }, proposals);
+  expect(await listTasks(coordinator)).not.toContain('correctRunCost');
+  await coordinator.does('decide', verdict(completed, 'AGAINST', 'A typing error.'));
+  expect(await listTasks(coordinator)).toContain('correctRunCost');
+  await coordinator.does('correctRunCost', { runId, cost: birr(90) });
+  expect(await listTasks(coordinator)).not.toContain('correctRunCost');
+});
