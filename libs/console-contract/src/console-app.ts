@@ -63,7 +63,7 @@ export interface News {
     | ('SALE_MOVED' | 'MEETING_MOVED' | 'REGISTRATION_MOVED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
     | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'DEADLINE_MOVED' | 'BOOKING_LOST' | 'BOOKING_MISSED')
-    | ('FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED')
+    | ('FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED' | 'QUALITY_EDITED' | 'SALES_RULE_EDITED')
     | ('ARRIVED' | 'CUT' | 'TOOK' | 'PAYMENT_RECEIVED' | 'INVOICE' | 'CREDIT_NOTE' | 'CREDIT_WRITTEN_OFF');
   /** When goods arrived, a payment was made, or a booking was to begin. */
   readonly at?: string;
@@ -74,6 +74,8 @@ export interface News {
   /** The lines of an order by phone. */
   readonly goods?: readonly { readonly name: string; readonly quantity: Quantity }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
+  /** What an edited text says now. */
+  readonly wording?: string | null | undefined;
   /** The number of an invoice. */
   readonly number?: string;
   /** When an unpaid invoice or a delivery is due, or when a licence ends. */

@@ -94,6 +94,9 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
       const day = news.at && t('message.goodsExpected', { time: format.dayAndTime(news.at) });
       return { sentences: [day && withFullStop(day), place && withFullStop(t('message.collectAt', { place }))] };
     }
+    case 'QUALITY_EDITED':
+    case 'SALES_RULE_EDITED':
+      return { details: news.wording ? [t('message.newWording', { wording: news.wording })] : [] };
     case 'MEETING_MOVED':
       return { sentences: [news.at && withFullStop(t('message.meetingBegins', { time: format.dayAndTime(news.at) }))] };
     case 'INVOICE':

@@ -231,6 +231,8 @@ export const purchaseDetailsShape = defineDocument('BulkPurchase', 'A bulk purch
 /** The details of a purchase. `ActionDocument` has its title and phase, and `ParticipantDocument` a member's part. */
 export interface PurchaseDocument extends ListedDocumentOf<typeof purchaseDetailsShape> {
   readonly disclosure: Disclosure;
+  /** When the required quality was last edited, after members were invited. */
+  readonly qualityEditedAt?: Instant;
   /** When each date was last moved. */
   readonly movedAt?: Partial<Record<'demandClosesAt' | 'commitmentsCloseAt' | 'deliveryAt', Instant>>;
 

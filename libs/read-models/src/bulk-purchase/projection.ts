@@ -43,7 +43,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
 export const bulkPurchases = defineProjection({
   // The database file has this name. With another name, every server would fold all purchases again.
   name: 'action-board',
-  foldVersion: 9,
+  foldVersion: 10,
   categories: [bulkPurchase.category],
   aggregates: [bulkPurchase],
   tables,
@@ -53,6 +53,8 @@ export const bulkPurchases = defineProjection({
     applyFold(folds, event, tables);
     const key = parseStreamId(event.stream).id;
     if (phaseOf(before) !== phaseOf(after)) tables.purchases.update(key, { phaseSince: event.occurredAt });
+    if (event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION' && phaseOf(after) !== 'DRAFT')
+      tables.purchases.update(key, { qualityEditedAt: event.occurredAt });
     const purchase = tables.purchases.getOrThrow(key);
     tables.actions.putLazily(key, () => toAction(event.association, after, purchase));
     if (event.type === 'MemberDeliveryShared') updateHandOut(event, tables, after);

@@ -1,7 +1,7 @@
 // What the read model of campaigns stores and the API shows. `perEnterprise` limits who may see a field.
 import { Type, type Static } from '@sinclair/typebox';
 import { budgetFields, campaignCostFields, campaignFields, idSchema, memberIdSchema } from '@jointly/domain';
-import { moneySchema, perEnterprise, optional, nullable, described, enumSchema } from '@jointly/kernel';
+import { moneySchema, perEnterprise, optional, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
 import { evidence, id, defineDocument, currency, openedAt, type ListedDocumentOf } from '../document';
 
 const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows from what happened and is never set.', {
@@ -61,5 +61,7 @@ export interface CampaignDocument extends ListedDocumentOf<typeof campaignShape>
   /** The ids of the account items for this campaign that are not settled yet. */
   readonly open: readonly string[];
   readonly isFunding: boolean;
+  /** When the rule for sales was last edited, after the planning. */
+  readonly salesRuleEditedAt?: Instant;
   readonly ended: 'CLOSED' | 'CANCELLED' | null;
 }

@@ -15,7 +15,8 @@ const folds: {
   ) => Partial<CampaignDocument>;
 } = {
   TitleCorrected: ({ data: { title } }) => ({ title }),
-  TextEdited: ({ data: { edited, text } }) => (edited === 'PURPOSE' ? { purpose: text } : { salesRule: text }),
+  TextEdited: ({ data: { edited, text }, occurredAt }, { phase }) =>
+    edited === 'PURPOSE' ? { purpose: text } : { salesRule: text, ...(phase !== 'PLANNED' && { salesRuleEditedAt: occurredAt }) },
   CampaignBudgetProposed: (event, { budget }) => {
     const { lines, assetIds, evidence, correctedAfterSpending: corrected = [] } = dataWithSealPlaces(event);
     const correctedAfterSpending = union(budget?.correctedAfterSpending ?? [], corrected);
@@ -91,7 +92,7 @@ function phaseOf({ ended, open, isFunding, budget }: CampaignDocument): Campaign
 /** Campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),

@@ -53,6 +53,8 @@ export interface JointSaleDocument extends ListedDocumentOf<typeof jointSaleShap
   readonly phaseSince: Instant;
   /** When the deadline for handing over was last moved. */
   readonly movedAt?: Instant;
+  /** When the required quality was last edited, after members had promised goods. */
+  readonly qualityEditedAt?: Instant;
 }
 
 const offer = defineDocument('SaleOffer', 'A buyer’s price list.', {

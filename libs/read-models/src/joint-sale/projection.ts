@@ -22,6 +22,7 @@ interface Extras {
   readonly since: number;
   readonly phaseSince: Instant;
   readonly movedAt?: Instant;
+  readonly qualityEditedAt?: Instant;
   /** The documents of offers by the buyer's id, of gate prices by their date, and of results by the lot's id. */
   readonly papers: Readonly<Record<string, SaleDetails['offers'][number]['evidence']>>;
 }
@@ -37,7 +38,7 @@ const tables = {
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -50,7 +51,9 @@ export const jointSales = defineProjection({
     const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before as Sale) === salePhase(sale);
     const phaseSince = isSamePhase ? known.phaseSince : event.occurredAt;
     const moved = event.type === 'SaleDateMoved' && { movedAt: event.occurredAt };
-    const extras = { ...known, ...moved, phaseSince, papers: withPaper(known, event) };
+    const isQualityEdited = event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION';
+    const edited = isQualityEdited && !sale.promises.isEmpty() && { qualityEditedAt: event.occurredAt };
+    const extras = { ...known, ...moved, ...edited, phaseSince, papers: withPaper(known, event) };
     tables.beside.put(sale.saleId, extras);
     tables.sales.putLazily(sale.saleId, () => toDocument(sale, extras));
     tables.details.putLazily(sale.saleId, () => toDetails(sale, extras));
@@ -84,7 +87,7 @@ function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras[
 const totalQuantity = ({ item }: Sale, all: readonly { readonly quantity: Quantity }[]): Quantity =>
   quantityOf(totalOf(all), item.unit);
 
-function toDocument(sale: Sale, { since, phaseSince, movedAt }: Extras): JointSaleDocument {
+function toDocument(sale: Sale, { since, phaseSince, movedAt, qualityEditedAt }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
   return {
     id,
@@ -96,7 +99,7 @@ function toDocument(sale: Sale, { since, phaseSince, movedAt }: Extras): JointSa
     openedAt,
     since,
     phaseSince,
-    ...ifSet({ movedAt }),
+    ...ifSet({ movedAt, qualityEditedAt }),
     phase: salePhase(sale),
     // All participants see the same coarse step, so that it reveals no member's quantity.
     progress: progress.told,

@@ -10,6 +10,7 @@ import type { ToDo } from '../joint-actions/tasks';
 import { officersWhoMayDecide } from '../proposals/who-may-decide.fields';
 import { loadReports } from '../sign-in/lost-phone.fields';
 import { isReminderHeldBack } from './held-back';
+import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './news/edited-terms';
 import { newsOfMarks } from './news/marks';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfInvoices, newsOfPayments } from './news/money';
@@ -57,6 +58,9 @@ const newsFinders = [
   newsOfFundings,
   newsOfFundingDeadlines,
   newsOfFundingTargets,
+  newsOfPurchaseQuality,
+  newsOfSaleQuality,
+  newsOfSalesRules,
   newsOfMeetings,
   newsOfMovedMeetings,
   newsOfConsortia,

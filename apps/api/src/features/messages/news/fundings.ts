@@ -3,7 +3,7 @@ import { mapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, titleOf, type FindNews } from '../../joint-actions/news';
 import type { FundingDocument } from '@jointly/read-models';
 
-const hasPledged = (member: string, { pledges }: FundingDocument): boolean =>
+export const hasPledged = (member: string, { pledges }: FundingDocument): boolean =>
   pledges.some(({ enterpriseId, status }) => enterpriseId === member && status !== 'WITHDRAWN');
 
 export const newsOfFundings: FindNews = async (member, models, viewer) => {
