@@ -14,7 +14,10 @@ test('A member who takes part is told once', async () => {
     await receivers.stop();
   });
   const village = await found(server, 'village', 2);
-  const { clusterId, members: [member] } = village;
+  const {
+    clusterId,
+    members: [member],
+  } = village;
   const { coordinator } = village.by;
   const purchaseId = await cheeseDelivered(server, village);
   await isReachedBy(village, member?.personId ?? '', { phone });
@@ -29,8 +32,15 @@ test('A member who takes part is told once', async () => {
     const opening = { clusterId, title: 'Fair', purpose: 'Find buyers', salesRule: 'Orders at the fair' };
     const { campaignId } = await coordinator.does('openCampaign', opening, 'campaignId');
     const budget = { campaignId, lines: [{ name: 'Stands', amount: birr(900) }], assetIds: [], evidence };
-    await village.by.approver.does('decide', verdict(await coordinator.does('proposeCampaignBudget', budget, proposals)));
-    await coordinator.does('openFunding', { actionId: campaignId, target: birr(900), closesAt: '2026-06-01T00:00:00Z' });
+    await village.by.approver.does(
+      'decide',
+      verdict(await coordinator.does('proposeCampaignBudget', budget, proposals)),
+    );
+    await coordinator.does('openFunding', {
+      actionId: campaignId,
+      target: birr(900),
+      closesAt: '2026-06-01T00:00:00Z',
+    });
     await member?.by.does('pledge', { actionId: campaignId, enterpriseId: member.enterpriseId, amount: birr(300) });
     await coordinator.does('correctEntry', { id: campaignId, salesRule: 'Orders within a month' });
     await moveClock(server, '2026-02-13T11:00:00.000Z');

@@ -21,7 +21,10 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
     const proposal = {
       title,
       clusterId,
-      rules: [...statutes({ GUARANTEES_UP_TO: '5' }), { rule: 'OFFICERS_UP_TO', subject: 'SPEND', value: '500', clause: 'art. 20' }],
+      rules: [
+        ...statutes({ GUARANTEES_UP_TO: '5' }),
+        { rule: 'OFFICERS_UP_TO', subject: 'SPEND', value: '500', clause: 'art. 20' },
+      ],
       registrationDueAt: '2027-01-01T00:00:00Z',
     };
     return (await by.coordinator.does('proposeConsortium', proposal, 'consortiumId')).consortiumId;

@@ -86,6 +86,16 @@ test('Corrections in the pages of an order round', async () => {
     expect(await textAt(coordinator, agreement)).not.toContain('My brother owns it');
   });
 
+  await step('a version that its proposer withdraws reads "Withdrawn"', async () => {
+    await coordinator.goto(agreement);
+    for (const name of ['Change one article', 'White flour']) await coordinator.getByRole('link', { name }).click();
+    await coordinator.getByLabel('Price', { exact: true }).first().fill('101');
+    await send(coordinator, 'Send for approval');
+    await coordinator.goto(agreement);
+    await send(coordinator, 'Withdraw');
+    expect(await textAt(coordinator, agreement)).toContain('Version 2 · Withdrawn');
+  });
+
   await step('every role gets 200, 403 or 404 at every address, and never a server error', async () => {
     const parts = [
       '',

@@ -40,7 +40,8 @@ test('a task asks for the cost of a run whose only cost was withdrawn', async ()
   const { coordinator } = village.by;
   const run = testingRun(await pressInService(village));
   const { runId } = await coordinator.does('scheduleRun', run, 'runId');
-  for (const { by, enterpriseId } of village.members) await by.does('joinRun', { runId, enterpriseId, quantity: kg(30) });
+  for (const { by, enterpriseId } of village.members)
+    await by.does('joinRun', { runId, enterpriseId, quantity: kg(30) });
   await moveClock(server, new Date(run.end).toISOString());
   const completed = await coordinator.does('completeRun', { runId, cost: birr(90_000) }, proposals);
   expect(await listTasks(coordinator)).not.toContain('correctRunCost');

@@ -4805,6 +4805,7 @@ export type introspection_types = {
       'basis': { name: 'basis'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'BaselineBasis'; ofType: null; }; } };
       'evidence': { name: 'evidence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; }; } };
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'isWithdrawn': { name: 'isWithdrawn'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'priceList': { name: 'priceList'; type: { kind: 'OBJECT'; name: 'PriceList'; ofType: null; } };
       'pricesAloneAt': { name: 'pricesAloneAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'pricesAloneEvidence': { name: 'pricesAloneEvidence'; type: { kind: 'OBJECT'; name: 'Evidence'; ofType: null; } };

@@ -16,7 +16,9 @@ const folds: {
 } = {
   TitleCorrected: ({ data: { title } }) => ({ title }),
   TextEdited: ({ data: { edited, text }, occurredAt }, { phase }) =>
-    edited === 'PURPOSE' ? { purpose: text } : { salesRule: text, ...(phase !== 'PLANNED' && { salesRuleEditedAt: occurredAt }) },
+    edited === 'PURPOSE'
+      ? { purpose: text }
+      : { salesRule: text, ...(phase !== 'PLANNED' && { salesRuleEditedAt: occurredAt }) },
   CampaignBudgetProposed: (event, { budget }) => {
     const { lines, assetIds, evidence, correctedAfterSpending: corrected = [] } = dataWithSealPlaces(event);
     const correctedAfterSpending = union(budget?.correctedAfterSpending ?? [], corrected);

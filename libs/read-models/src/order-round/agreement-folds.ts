@@ -54,6 +54,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
       ...(pricesAlone && { pricesAloneAt: pricesAlone.quotedAt, pricesAloneEvidence: pricesAlone.evidence }),
       ...ifSet({ pricesAloneAt: proven?.pricesAloneAt, pricesAloneEvidence: proven?.pricesAloneEvidence }),
       status: 'PROPOSED',
+      isWithdrawn: false,
       replaces: known.versions.find(({ status }) => status === 'CURRENT' || status === 'REPLACED')?.version ?? null,
       proposedById: event.metadata.actor,
       proposedAt: event.occurredAt,
@@ -75,7 +76,11 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
     },
     SupplyTermsRejected: (event, known) => {
       const { version, reason: rejection } = dataWithSealPlaces(event);
-      return withVersion(known, version, { status: 'REJECTED', rejection });
+      return withVersion(known, version, ({ proposedById }) => ({
+        status: 'REJECTED',
+        rejection,
+        isWithdrawn: proposedById === event.metadata.actor,
+      }));
     },
     SupplyTermsLapsed: ({ data }, known) => withVersion(known, data.version, { status: 'LAPSED' }),
     SupplyAgreementEnded: (event, known) => {

@@ -59,7 +59,9 @@ async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
   const lost = invoices.filter(({ corrects, voided, approval }) => corrects && voided && approval === 'AWAITED');
   if (lost.isEmpty()) return false;
   const inOrder = (await models.bulkPurchases.purchase(id))?.invoices ?? [];
-  return lost.some(({ supplierId }, invoiceId) => inOrder.findLast((invoice) => invoice.supplierId === supplierId)?.id === invoiceId);
+  return lost.some(
+    ({ supplierId }, invoiceId) => inOrder.findLast((invoice) => invoice.supplierId === supplierId)?.id === invoiceId,
+  );
 }
 
 export const findPurchaseSteps: FindTasks = async (search) => {

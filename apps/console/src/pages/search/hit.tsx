@@ -46,9 +46,10 @@ function linkForMember({ linkAs, format }: MemberVisit, item: Subject<'AccountIt
   return `${linkAs(firmId, 'print', 'statement', firmId)}&${query}#${item.id}`;
 }
 
-function ItemStatus({ of: { status, amount } }: { readonly of: Subject<'AccountItem'> }) {
+function ItemStatus({ of: { status, isWithdrawn, amount } }: { readonly of: Subject<'AccountItem'> }) {
   const { t } = useMemberVisit();
   if (status === 'ENTERED') return <Badge tone="wait">{t('money.status.waiting')}</Badge>;
+  if (isWithdrawn) return <Badge>{t('ownEntries.status')}</Badge>;
   if (status === 'REJECTED') return <Badge tone="bad">{t('money.status.rejected')}</Badge>;
   return isZero(amount) ? <Badge>{t('money.status.reversed')}</Badge> : null;
 }

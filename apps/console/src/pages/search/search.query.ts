@@ -49,6 +49,7 @@ const hitsFields = graphql(`
         ... on AccountItem {
           kind
           status
+          isWithdrawn
           isPrepayment
           purpose
           invoiceNumber

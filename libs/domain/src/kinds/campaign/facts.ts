@@ -38,7 +38,9 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
   },
   CampaignSalesRejected: (_before, { data: { campaignId, enterpriseId, amount, restores }, eventId }) => [
     salesFact(campaignId, enterpriseId, restores ?? money(0, amount.currency), 'REALISED'),
-    ...(restores ? [{ ...salesFact(campaignId, enterpriseId, restores, 'VERIFIED'), id: verifiedFactId(eventId) }] : []),
+    ...(restores
+      ? [{ ...salesFact(campaignId, enterpriseId, restores, 'VERIFIED'), id: verifiedFactId(eventId) }]
+      : []),
   ],
   CampaignSalesVerified: (_before, { data: { campaignId, enterpriseId, amount }, eventId }) => [
     { ...salesFact(campaignId, enterpriseId, amount, 'VERIFIED'), id: verifiedFactId(eventId) },

@@ -20,7 +20,9 @@ export const campaignResults: ResultTable<CampaignState, CampaignEvent> = {
   },
 
   CampaignSalesReported: (_before, { data, occurredAt }) => [comparedSales(data, -data.amount.minor, occurredAt)],
-  CampaignSalesRejected: (_before, { data, occurredAt }) => [comparedSales(data, data.restores ? -data.restores.minor : 0, occurredAt)],
+  CampaignSalesRejected: (_before, { data, occurredAt }) => [
+    comparedSales(data, data.restores ? -data.restores.minor : 0, occurredAt),
+  ],
 };
 
 function comparedSales(report: CampaignData<'CampaignSalesRejected'>, compared: number, at: Instant): ResultFact {

@@ -54,7 +54,8 @@ export const VerifyCampaignSales = campaignCommand({
 
 export const RejectCampaignSales = campaignCommand({
   type: 'RejectCampaignSales',
-  description: 'Another person rejects a report of sales that is not verified yet, or its proposer withdraws it. A verified report that it was to correct counts again.',
+  description:
+    'Another person rejects a report of sales that is not verified yet, or its proposer withdraws it. A verified report that it was to correct counts again.',
   fields: { enterpriseId: memberIdSchema, amount: described(amountSchema, 'The reported amount.') },
   lookups: withEnterprise,
   allowed: [requiresRole('VERIFIER')],

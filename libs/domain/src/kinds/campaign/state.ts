@@ -1,6 +1,14 @@
 import { Map } from 'immutable';
 import { omit, sumBy } from 'es-toolkit';
-import { ifSet, type Currency, type EnterpriseId, type EventId, type RecordedEvent, type Money, type PersonId } from '@jointly/kernel';
+import {
+  ifSet,
+  type Currency,
+  type EnterpriseId,
+  type EventId,
+  type RecordedEvent,
+  type Money,
+  type PersonId,
+} from '@jointly/kernel';
 import { withDelegate, type Delegates } from '../../authority/delegates';
 import { evolveByType, unchanged } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
@@ -87,7 +95,10 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
   },
   CampaignSalesRejected: ({ sales, ...campaign }, { data: { enterpriseId, restores }, eventId: verifiedIn }) => {
     const restored = restores && sales.get(enterpriseId)?.corrects;
-    return { ...campaign, sales: restored ? sales.set(enterpriseId, { ...restored, verifiedIn }) : sales.delete(enterpriseId) };
+    return {
+      ...campaign,
+      sales: restored ? sales.set(enterpriseId, { ...restored, verifiedIn }) : sales.delete(enterpriseId),
+    };
   },
   CampaignSalesVerified: (campaign, { data: { enterpriseId }, eventId: verifiedIn }) => ({
     ...campaign,

@@ -19,11 +19,16 @@ export const newsOfPurchaseQuality: FindNews = async (member, models) => {
 
 export const newsOfSaleQuality: FindNews = async (member, models) => {
   const { entries } = await models.jointSales.sales(wholeList);
-  return flatMapAsync(entries, async ({ id: subjectId, title, item, phase, qualityEditedAt: version }): Promise<FoundNews[]> => {
-    if (!version || !isRecent(version, models) || phase === 'CANCELLED') return [];
-    const [part] = await models.jointSales.memberParts(subjectId, [member]);
-    return part?.promised.length ? [{ subjectId, title, became: 'QUALITY_EDITED', version, wording: item.specification }] : [];
-  });
+  return flatMapAsync(
+    entries,
+    async ({ id: subjectId, title, item, phase, qualityEditedAt: version }): Promise<FoundNews[]> => {
+      if (!version || !isRecent(version, models) || phase === 'CANCELLED') return [];
+      const [part] = await models.jointSales.memberParts(subjectId, [member]);
+      return part?.promised.length
+        ? [{ subjectId, title, became: 'QUALITY_EDITED', version, wording: item.specification }]
+        : [];
+    },
+  );
 };
 
 export const newsOfSalesRules: FindNews = async (member, models) => {

@@ -40,6 +40,7 @@ const agreementFields = graphql(
         basis
         unprovenArticles
         status
+        isWithdrawn
         proposedAt
         rejection
         proposedBy {
@@ -124,6 +125,10 @@ export const agreementDocument = graphql(
   `,
   [agreementFields, proposalFields],
 );
+
+/** The key of the text that says where a version stands. Without a version, a price list was never proposed. */
+export const statusText = (version: Pick<Agreement['versions'][number], 'status' | 'isWithdrawn'> | undefined) =>
+  version?.isWithdrawn ? 'ownEntries.status' : (`round.version.${version?.status ?? 'NONE'}` as const);
 
 export const versionWith = ({ versions }: Agreement, status: 'CURRENT' | 'PROPOSED') =>
   versions.find((version) => version.status === status);

@@ -7,7 +7,7 @@ import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide, type Proposal } from '../../../parts/approvals/decisions';
 import { isCoordinator, roundsTable } from '../list';
 import { joinWithDots } from '../../../texts/join';
-import { agreementDocument, versionWith, type Agreement } from './agreement.query';
+import { agreementDocument, versionWith, type Agreement, statusText } from './agreement.query';
 import { articlePage } from './article';
 import { loadChanges, changesTable, ChangeSummary } from './changes';
 import { editedRowsTable } from './edited-rows';
@@ -22,7 +22,8 @@ export function StatusBadge({ agreement }: { readonly agreement: Agreement }) {
   const { t, format } = useVisit();
   const current = versionWith(agreement, 'CURRENT');
   if (versionWith(agreement, 'PROPOSED')) return <Badge tone="wait">{t('round.version.PROPOSED')}</Badge>;
-  if (!current) return <Badge>{t(agreement.hasEnded ? 'round.agreement.ended' : 'round.version.REJECTED')}</Badge>;
+  if (!current)
+    return <Badge>{t(agreement.hasEnded ? 'round.agreement.ended' : statusText(agreement.versions[0]))}</Badge>;
   const { expiresAt } = current.terms;
   if (Date.parse(expiresAt) <= Date.parse(format.now)) return <Badge tone="bad">{t('round.agreement.expired')}</Badge>;
   return <Badge tone="good">{t('round.agreement.until', { day: format.lastDay(expiresAt) })}</Badge>;
@@ -91,12 +92,12 @@ function CurrentTerms({ agreement }: AgreementProps) {
 
 function Versions({ agreement }: AgreementProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const entries = agreement.versions.map(({ version, status, priceList, evidence, approvedBy, ...one }) => ({
+  const entries = agreement.versions.map(({ version, priceList, evidence, approvedBy, ...one }) => ({
     at: one.proposedAt,
     text: (
       <>
         <a href={linkTo('rounds', priceList!.id)}>{t('round.agreement.version', { version })}</a>
-        {` · ${t(`round.version.${status}`)} `}
+        {` · ${t(statusText(one))} `}
         {evidence.path && <a href={evidence.path}>{t('round.propose.offer')}</a>}
         {one.pricesAloneEvidence?.path && (
           <>
@@ -109,7 +110,7 @@ function Versions({ agreement }: AgreementProps) {
     note: joinWithDots(
       format.name(one.proposedBy),
       approvedBy.length > 0 && t('round.agreement.approvedBy', { names: format.list(approvedBy.map(format.name)) }),
-      one.rejection,
+      !one.isWithdrawn && one.rejection,
     ),
   }));
   return (

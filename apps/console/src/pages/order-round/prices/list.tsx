@@ -6,7 +6,7 @@ import type { Page } from '../../../page';
 import type { MemberVisit } from '../../../visit';
 import { RoundsHeader } from '../list';
 import { StatusBadge } from './agreement';
-import { allAgreements, versionWith } from './agreement.query';
+import { allAgreements, versionWith, statusText } from './agreement.query';
 
 const document = graphql(`
   query PriceLists($after: String) {
@@ -34,8 +34,8 @@ export const allPriceLists = async ({ query }: MemberVisit) =>
 export const pricesPage: Page = async (visit) => {
   const { t, format, linkTo } = visit;
   const [agreements, lists] = await Promise.all([allAgreements(visit), allPriceLists(visit)]);
-  const statusOf = (id: string) =>
-    agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id)?.status;
+  const versionOf = (id: string) =>
+    agreements.flatMap(({ versions }) => versions).find(({ priceList }) => priceList?.id === id);
   const supplier: Column<(typeof agreements | typeof lists)[number]> = {
     label: t('common.supplier'),
     value: (one) => format.name(one.supplier),
@@ -71,7 +71,7 @@ export const pricesPage: Page = async (visit) => {
           supplier,
           status: {
             label: t('common.status'),
-            cell: (one) => <Badge>{t(`round.version.${statusOf(one.id) ?? 'NONE'}`)}</Badge>,
+            cell: (one) => <Badge>{t(statusText(versionOf(one.id)))}</Badge>,
             place: 'key',
           },
           importedAt: {
