@@ -1,7 +1,7 @@
 // The columns and fields of tables that have a line for each article.
-import { Hidden, Input, type Column } from '../../components';
+import { Hidden, Input, Notice, type Column } from '../../components';
 import type { InputProps } from '../../components/input';
-import { useVisit, type Visit } from '../../visit';
+import { useMemberVisit, useVisit, type Visit } from '../../visit';
 import type { Article } from './fields.query';
 
 type LineWith<Field extends keyof Article> = { readonly article: Pick<Article, Field> };
@@ -33,6 +33,12 @@ export const LineInput = ({ at, code, ...input }: Omit<InputProps, 'name'> & Rec
     <Input name={`${at}.quantity`} {...input} />
   </>
 );
+
+/** An association with one treasurer can't bill a hand-out that this treasurer recorded. */
+export function TreasurerWarning() {
+  const { t, who } = useMemberVisit();
+  return who.me?.roles.includes('TREASURER') ? <Notice tone="wait">{t('round.handOut.byTreasurer')}</Notice> : null;
+}
 
 export function SlipInput() {
   const { t } = useVisit();

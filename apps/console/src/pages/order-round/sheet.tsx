@@ -14,7 +14,7 @@ import { isCalledOff } from './progress';
 import { subpage } from './staff/head';
 import { roundFields } from './fields.query';
 import { isPositive } from './words';
-import { LineInput, SlipInput } from './article-lines';
+import { LineInput, SlipInput, TreasurerWarning } from './article-lines';
 
 const roundDocument = graphql(
   `
@@ -172,6 +172,7 @@ function Weights({ round, articles }: SheetProps) {
         <>
           <Hidden values={Object.fromEntries(members)} />
           <SlipInput />
+          <TreasurerWarning />
           <button class="primary">{t('round.handOut.submit')}</button>
         </>
       }

@@ -11,3 +11,7 @@ it.each([
 ])('valueInWords writes the %s %s as %s', (field, text, words) => {
   expect(valueInWords(visitBy([]), { field, type: 'NUMBER', text } as Value)).toBe(words);
 });
+
+it('valueInWords writes the payment terms of an offer in words', () => {
+  expect(valueInWords(visitBy([]), { field: 'payment', type: 'TEXT', text: 'IN_30_DAYS' } as Value)).toBe('in 30 days');
+});

@@ -185,7 +185,7 @@ function Lines({ book, batch: { lines, status, dues, proposal } }: Props) {
           value: (line) => (isOpen(line) ? line.item!.open : null),
           place: 'brief',
         },
-        status: isApproved && { label: t('common.status'), cell: statusOf, place: 'end' },
+        status: isApproved && { label: t('common.status'), cell: statusOf, place: 'brief' },
         correct: isApproved &&
           book.mayRecord &&
           !proposal && { label: t('mend.correct'), cell: offerCorrection, place: 'end' },

@@ -4,7 +4,7 @@ import { Badge, Card, Facts, LinkButton, Notice } from '../../../components';
 import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
-import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
 import { loadBook, withQuery } from '../book';
 import { CorrectButton, mayChangeAccount, mayCorrect } from '../correct/offer';
 import { CheckNotice } from './check-notice';
@@ -59,6 +59,7 @@ const document = graphql(
             id
           }
           enteredBy {
+            id
             name
           }
           decidedBy {
@@ -81,7 +82,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
   const { name, kind, details } = getItemWords(visit, book, item);
   const [flaw, isOpen] = [findFlaw(item), isAboveZero(item.open)];
   const back = isOpen ? book.backTo(item.inFavourOf === 'PARTY' ? 'payables' : 'receivables') : book.back;
-  const personOf = (person: typeof node.enteredBy) => person && format.name(person);
+  const personOf = (person: typeof node.decidedBy) => person && format.name(person);
   const nameOf = (account: string | null) =>
     account &&
     (t.optional(`money.till.${account.toUpperCase()}`) ?? t.optional(`money.transfer.${account.toUpperCase()}`));
@@ -102,6 +103,11 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
           {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
         </Notice>
       ))}
+      {item.status === 'ENTERED' && isViewer(visit.who, node.enteredBy) && (
+        <Notice tone="wait">
+          <a href={visit.linkTo('tasks')}>{t('money.item.withdrawInTasks')}</a>
+        </Notice>
+      )}
       {isCorrected && <Notice tone="wait">{t('money.correct.waits')}</Notice>}
       <Card>
         <Facts

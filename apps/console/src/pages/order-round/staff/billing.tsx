@@ -19,6 +19,7 @@ export function BillingCard({ round }: StaffProps) {
   const isBeforeInvoice = nextStep?.command === 'recordRoundInvoice';
   const action = viewerActions.find(({ command }) => command === 'billRound');
   const refusal = isDue && action?.refusal?.code !== 'INVOICE_MISSING' && action?.refusal;
+  const isLeftToOthers = action?.refusal?.code === 'SAME_PERSON';
   const borne = Number(billing.borne.amount);
   const submit = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount: format.money(billing.total) });
   return (
@@ -40,6 +41,7 @@ export function BillingCard({ round }: StaffProps) {
       )}
       {isDue && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
       {isDue && <SellerWarning missing={round.missingSellerDetails} />}
+      {isLeftToOthers && <Notice tone="wait">{t('step.billRound.waits')}</Notice>}
       {refusal && <Notice tone="bad">{t.refusal(refusal)}</Notice>}
       <Row>
         {isDue && !refusal && (

@@ -5,7 +5,7 @@ import { priced } from '../../../parts/money/amounts';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { leftoversOf, tabPage, type RoundPage } from './head';
 import type { OrderLine } from './query';
-import { articleColumn, LineInput, quantityColumn, SlipInput } from '../article-lines';
+import { articleColumn, LineInput, quantityColumn, SlipInput, TreasurerWarning } from '../article-lines';
 
 export const leftoversPage: RoundPage = async (visit, round) => {
   const { t } = visit;
@@ -27,6 +27,7 @@ export const leftoversPage: RoundPage = async (visit, round) => {
     <Stack isTight>
       <Input name="members.0.enterpriseId" options={members} blank="" required />
       <SlipInput />
+      <TreasurerWarning />
       <Row>
         <button class="primary">{t('round.handOut.submit')}</button>
       </Row>

@@ -10,7 +10,7 @@ import { subpage, type RoundPage } from './head';
 import { OtherArticles } from './other-articles';
 import type { StaffProps } from './query';
 import { keepsBooks, useMemberVisit } from '../../../visit';
-import { LineInput, SlipInput } from '../article-lines';
+import { LineInput, SlipInput, TreasurerWarning } from '../article-lines';
 import { graphql } from '../../../api/graphql';
 
 const basketDocument = graphql(
@@ -52,6 +52,7 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
         ))}
         <OtherArticles title={t('round.handOut.other')} list="members.0.lines" start={lines.length} articles={others} />
         <SlipInput />
+        <TreasurerWarning />
       </Form>
     </Card>
   );
