@@ -50,9 +50,10 @@ describe('The hand-out form for 250 members', () => {
     const quantities = await quantitiesAfter({
       page: '1',
       do: 'recordHandOut',
+      purchaseId: 'purchase_1',
       isSignedList: 'true',
       'members.3.quantity.value': '7',
     });
-    expect([quantities.size, quantities.get(3), quantities.get(100)]).toEqual([101, '7', '']);
+    expect([quantities.size, quantities.get(3), quantities.get(100)]).toEqual([102, '7', '']);
   });
 });
