@@ -84,6 +84,9 @@ describeInBrowser('The console', () => {
     const fermented = page.getByRole('group', { name: 'fermented' }).getByLabel('Quantity (kg)');
     await fermented.fill('1,250');
     await page.getByRole('button', { name: 'Promise this for Presser 0' }).click();
+    // The promise is above the sale's target.
+    await page.getByRole('checkbox', { name: /^Yes/ }).check();
+    await page.getByRole('button', { name: 'Promise this for Presser 0' }).click();
     await page.getByRole('heading', { name: 'Your promise' }).waitFor();
     expect(await fermented.inputValue()).toBe('1,250');
 
