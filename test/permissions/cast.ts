@@ -75,6 +75,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     costId: assetId,
     figureId: village.clusterId,
     maintenanceId: assetId,
+    damageId: assetId,
     readingId: reading.id,
     runId: assetId,
     lotId: saleId,

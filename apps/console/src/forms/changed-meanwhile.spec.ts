@@ -16,7 +16,7 @@ const visit = {
   t,
   format: new Formatter(t, 'UTC', '2026-01-01T00:00:00Z'),
   forms: collectForms([defineForm(mutation, { replacesRecord: true })]),
-} as MemberVisit;
+} as unknown as MemberVisit;
 
 const formWith = (values: Record<string, string>, ...children: ComponentChildren[]) =>
   h(MutationForm, { mutation, values, children });

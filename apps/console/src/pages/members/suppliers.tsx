@@ -90,7 +90,7 @@ export async function suppliers(visit: MemberVisit, list: 'suppliers' | 'buyers'
           remove: keepsBooks(visit) && {
             label: t('people.suppliers.remove'),
             cell: (supplier) => <Changes of={supplier} />,
-            place: 'end',
+            place: 'full',
           },
         }}
         empty={<EmptyState icon="truck" title={t(`people.${list}.empty`)} />}

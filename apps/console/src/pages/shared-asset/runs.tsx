@@ -48,8 +48,11 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
           own: firm && { label: firm.name, value: (run) => findOwnPart(visit, run)?.quantity },
           joined: !firm && { label: t('equipment.runs.joined'), value: 'joined' },
           capacity: { label: t('equipment.runs.capacity'), value: 'capacity' },
-          cost: { label: t('equipment.runs.estimate'), value: 'estimatedCost' },
-          actual: rows.nodes.some(({ cost }) => cost) && { label: t('funding.cost'), value: 'cost' },
+          cost: {
+            label: t('funding.cost'),
+            value: ({ cost, estimatedCost }) => cost ?? estimatedCost,
+            note: ({ cost }) => !cost && t('equipment.runs.estimate'),
+          },
           actions: linksColumn(visit, rows.nodes, formsOf),
         }}
       />
