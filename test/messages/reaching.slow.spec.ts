@@ -32,7 +32,7 @@ async function send(who: Browsing, path: string, typed: Record<string, string>):
   const form = forms.find((one) => one.includes(`name="${Object.keys(typed)[0]}"`))!;
   const hidden = [...form.matchAll(/type="hidden" name="([\w.]+)" value="(.*?)"/g)].map(([, name, value]) => [
     name!,
-    value!,
+    value!.replaceAll('&quot;', '"'),
   ]);
   return who(path, new URLSearchParams({ ...Object.fromEntries(hidden), ...typed }));
 }

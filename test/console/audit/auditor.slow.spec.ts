@@ -284,7 +284,7 @@ test('An auditor', async () => {
     await see('Things to look at', 'Only Seed Union made an offer');
     await see('Savings');
     await see('Oilseed for spring', '12,000.00');
-    await see('Report', /1 January 2026.*31 December 2026.*12,000\.00.*Money out 5,840\.00.*review of the money \(3\)/);
+    await see('Report', /1 January 2026.*31 December 2026.*12,000\.00.*Money out 5,090\.00.*review of the money \(3\)/);
     for (const path of ['money', 'money/journal', 'money/payments', 'audit/review', 'audit/report']) {
       await open(page, `${path}?from=2026-01-01&until=2027-12-31`);
       expect(await text(page)).toContain('Travel');

@@ -39,15 +39,16 @@ test('A bill of 40.00 that was entered again with 10.00 more, which is due later
     expect(await text(member)).toMatch(/Open the part of 40\.00 ETB.*Open dispute/);
   });
 
-  await step('has a line of its own in the annual statement once mediators reduce it', async () => {
+  await step('is named in the annual statement’s figures once mediators reduce it', async () => {
     const claim = { enterpriseId, lineId: billId, reason: 'WRONG_FIGURE', statement: 'Too much.' };
     const { disputeId } = await delegate.does('openDispute', claim, 'disputeId');
     const outcome = { disputeId, amount: birr(25), grounds: 'It was mouldy.' };
     await approver.does('decide', verdict(await proposer.does('proposeDisputeOutcome', outcome, proposals)));
     await caughtUp(server);
-    await open(treasurer, 'money/statement');
-    expect(await text(treasurer)).toContain('Bills reduced by mediators 15.00');
-    expect(await text(treasurer)).not.toContain('Written off');
+    const { annualStatement } = await by.treasurer.ask(
+      '{ annualStatement(year: 2026) { reducedByMediators { amount { amount } } } }',
+    );
+    expect(annualStatement.reducedByMediators.amount.amount).toBe('15.00');
   });
 
   await step('offers no dispute about the reduction itself', async () => {

@@ -9,6 +9,7 @@ import { defineField } from '../../core/fields/define-field';
 import { userErrorShape } from '../../core/graphql/types/mutation-payload';
 import { actionsOn, type ViewerAction } from './actions-on';
 import { kindOf } from './kinds';
+import { inReleasedOrder } from './order-of-actions';
 
 export const viewerActionShape = defineDocument('ViewerAction', 'An action, and whether the viewer can take it.', {
   command: described(Type.String(), 'The mutation that does it: "registerDemand".'),
@@ -37,7 +38,9 @@ export const viewerActions = defineField(JointAction, 'viewerActions', {
   // Some actions name a supplier, which is looked up in the directory.
   waitsFor: [directory],
   answer: async (viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> =>
-    await flatMapAsync(kindOf(id).targets, (target) =>
-      actionsOn(target, { [target.id]: id, ...(enterpriseId && { enterpriseId }) }, viewer, models),
+    inReleasedOrder(
+      await flatMapAsync(kindOf(id).targets, (target) =>
+        actionsOn(target, { [target.id]: id, ...(enterpriseId && { enterpriseId }) }, viewer, models),
+      ),
     ),
 });

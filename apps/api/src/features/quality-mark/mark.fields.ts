@@ -20,6 +20,7 @@ import { fieldName } from '../../core/graphql/types/field-name';
 import { actionsOn, type ViewerAction } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import { ViewerActionsArgs, viewerActionShape } from '../joint-actions/viewer-actions.fields';
+import { inReleasedOrder } from '../joint-actions/order-of-actions';
 import { searchLimit } from '../joint-actions/tasks';
 import { PageArgs } from '../../core/fields/general.args';
 import { defineCacheId } from '../../core/fields/cache-id';
@@ -42,8 +43,10 @@ export const markActions = defineField(qualityMarkShape, 'viewerActions', {
   args: ViewerActionsArgs,
   cost: 100,
   waitsFor: [],
-  answer: (viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> =>
-    actionsOn(target, { markId: id, ...(enterpriseId && { enterpriseId }) }, viewer, models, actions),
+  answer: async (viewer, { id, enterpriseId }, models): Promise<ViewerAction[]> =>
+    inReleasedOrder(
+      await actionsOn(target, { markId: id, ...(enterpriseId && { enterpriseId }) }, viewer, models, actions),
+    ),
 });
 
 /** Everything that people do with an existing mark. */

@@ -99,14 +99,6 @@ const document = graphql(
         previousSurplus {
           ...YearMoney
         }
-        reducedByMediators {
-          amount {
-            ...YearMoney
-          }
-          previous {
-            ...YearMoney
-          }
-        }
         borneByAssociation {
           amount {
             ...YearMoney
@@ -188,18 +180,6 @@ function listSavings(t: Visit['t'], { membersSaved, borneByAssociation: borne, s
   ];
 }
 
-/** What mediators took off bills was never owed, so it stands apart from what was written off. */
-function listLosses(t: Visit['t'], { expenses, reducedByMediators: reduced }: Statement): Line[] {
-  const losses = expenses.rows.find(({ group }) => group === 'LOSSES');
-  const rest = (year: 'amount' | 'previous') =>
-    losses ? subtract(losses[year], reduced[year]) : negate(reduced[year]);
-  const lines = [
-    { label: groupName(t, 'LOSSES'), amount: rest('amount'), previous: rest('previous') },
-    { label: t('year.reducedByMediators'), ...reduced },
-  ];
-  return lines.filter(({ amount, previous }) => !isZero(amount) || !isZero(previous));
-}
-
 export function buildParts({ t }: Visit, statement: Statement) {
   const { surplus, previousSurplus } = statement;
   const linesOf = (section: Section, groups = /./): Line[] =>
@@ -229,7 +209,7 @@ export function buildParts({ t }: Visit, statement: Statement) {
   const result = { label: t('year.result'), amount: surplus, previous: previousSurplus, isOfYear: true };
   return {
     income: part('income'),
-    expenses: { ...part('expenses', [...linesOf('expenses', /^(?!LOSSES)/), ...listLosses(t, statement)]), result },
+    expenses: { ...part('expenses'), result },
     assets: part('assets', [
       ...withSubtotal('money', linesOf('assets', /^(BANK|CASH|MOBILE)$/)),
       ...withSubtotal('receivables', linesOf('assets', /^(MEMBERS|SUPPLIERS|OTHER_PARTIES)$/)),

@@ -1,0 +1,32 @@
+// Released programs may rely on the place of an action in `viewerActions`. So actions that came later stand last.
+import { partition } from 'es-toolkit';
+import type { ViewerAction } from './actions-on';
+
+const laterActions = new Set([
+  'answerSaleDate',
+  'callOffAsset',
+  'callOffConsortium',
+  'callOffQualityMark',
+  'correctFundingTarget',
+  'correctGrant',
+  'correctGuaranteedDebt',
+  'correctPledge',
+  'correctRegistration',
+  'correctSalePromise',
+  'moveBidDeadline',
+  'moveFundingDeadline',
+  'moveMaintenance',
+  'moveMeeting',
+  'movePurchaseDates',
+  'moveRegistrationDate',
+  'moveRun',
+  'moveSaleDate',
+  'withdrawDamageReport',
+  'withdrawGuaranteeClaim',
+  'withdrawMaintenanceRecord',
+  'withdrawOfficerDecision',
+  'withdrawShare',
+]);
+
+export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>
+  partition(actions, ({ command }) => !laterActions.has(command)).flat();
