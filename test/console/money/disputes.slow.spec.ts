@@ -46,7 +46,7 @@ test('A bill of 40.00 that was entered again with 10.00 more, which is due later
     await approver.does('decide', verdict(await proposer.does('proposeDisputeOutcome', outcome, proposals)));
     await caughtUp(server);
     const { annualStatement } = await by.treasurer.ask(
-      '{ annualStatement(year: 2026) { reducedByMediators { amount { amount } } } }',
+      '{ annualStatement { reducedByMediators { amount { amount } } } }',
     );
     expect(annualStatement.reducedByMediators.amount.amount).toBe('15.00');
   });

@@ -19,6 +19,7 @@ import { refusal } from './refusals';
 import type { Batches } from './state';
 
 function findBatchOrReversal(state: Batches, data: OnBatch): Proposed | Refusal {
+  if (!state.batches.has(data.batchId)) return noSuch('proposal');
   const { isApproved, postings, reversal, proposedBy } = getBatch(state, data);
   if (data.reversalId !== undefined)
     return reversal?.reversalId === data.reversalId ? { by: reversal.proposedBy } : noSuch('proposal');
