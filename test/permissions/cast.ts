@@ -88,6 +88,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     voidCampaignCost: campaignId,
     itemId: consortiumId,
     guaranteeId: consortiumId,
+    decisionId: consortiumId,
     meetingId: consortiumId,
     // By the questions that are about one thing.
     sharedAsset: assetId,

@@ -1963,7 +1963,6 @@ export const forms = {
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   withdrawGuaranteeClaim: [
-    { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'guaranteeId', type: 'ID', isRequired: true },
   ] as Fields,
@@ -1979,7 +1978,6 @@ export const forms = {
     { name: 'maintenanceId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawOfficerDecision: [
-    { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'decisionId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawPaymentNotice: [

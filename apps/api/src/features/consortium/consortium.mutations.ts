@@ -14,6 +14,8 @@ import {
   RecordMinutes,
   ReportVotes,
   WriteRulePack,
+  WithdrawGuaranteeClaim,
+  WithdrawOfficerDecision,
 } from '@jointly/domain';
 import type { AnyCommandDefinition } from '@jointly/kernel';
 import { consortiumShape } from '@jointly/read-models';
@@ -48,6 +50,8 @@ export const consortiumMutations = [
   mutation(RecordGuaranteedDebt, { returns, part: guaranteePart }),
   mutation(CorrectGuaranteedDebt, { returns, part: guaranteePart }),
   mutation(CallGuarantee, { returns, part: guaranteePart }),
+  mutation(WithdrawGuaranteeClaim, { returns, part: guaranteePart }),
+  mutation(WithdrawOfficerDecision, { returns, part: { field: 'decisionId', follows: ['consortiumId'] } }),
 
   mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId], handle: byTheBooks(CallMeeting) }),
   mutation(CancelMeeting, { returns, part: meetingPart }),
