@@ -21,7 +21,7 @@ export interface Walk {
 }
 
 /** These would end the story early, or undo what it needs. */
-const endsStory = /^(cancel|retire|withdraw|decline|void|endCampaign|decide)/;
+const endsStory = /^(cancel|callOff|retire|withdraw|decline|void|endCampaign|decide)/;
 
 const mostRounds = 40;
 
@@ -39,6 +39,8 @@ function fillIn(form: Element, answers: Answers): void {
     const [, answer] =
       Object.entries(answers).find(([key]) => new RegExp(key).test(`${mutationOf(form)} ${field.name}`)) ?? [];
     if (answer !== undefined) field.value = answer.replace('{number}', () => `${++lastNumber}`);
+    else if (field.type === 'radio' && field.hasAttribute('required'))
+      field.checked ||= !form.querySelectorAll(`[name="${field.name}"]:checked`).length;
     else if (!field.hasAttribute('required') || field.value) continue;
     else if (field.type === 'file') chosenFiles.set(field, [paper]);
     else if (field.localName === 'select') [...field.options].at(-1)!.selected = true;

@@ -61,9 +61,11 @@ export function MutationForm({
   return (
     <form method="post" encType="multipart/form-data" id={visitOfThisForm.draft && draftId} {...props}>
       <VisitContext.Provider value={visitOfThisForm}>
-        <Hidden values={{ idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, correctionPage }} />
         <FirstValuesContext.Provider value={firstValues}>
           <Hidden values={{ do: mutation, ...values }} isFixed />
+          <FirstValuesContext.Provider value={undefined}>
+            <Hidden values={{ idempotencyKey: keyFor(visitOfThisForm), then, 'notice.done': done, correctionPage }} />
+          </FirstValuesContext.Provider>
           {!buttons && <Answers />}
           <MutationContext.Provider value={mutation}>{children}</MutationContext.Provider>
           {buttons && <Answers />}

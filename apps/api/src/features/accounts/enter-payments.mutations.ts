@@ -150,7 +150,7 @@ export const enterPayments = defineMutation(
       const bankRows = {
         file,
         text: file ? null : bankList,
-        book: payments[0]!.book ?? null,
+        book: payments[0]?.book ?? null,
         choices: { ...choices, cells: [] },
       };
       // Undefined for the photo of a sheet, which serves all payments.

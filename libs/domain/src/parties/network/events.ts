@@ -1,5 +1,5 @@
 // The events of a network of enterprises.
-import { Type, type Static } from '@sinclair/typebox';
+import type { Static } from '@sinclair/typebox';
 import { defineEvent, optional, described, type EventOf } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
 import {
@@ -73,7 +73,7 @@ export const NetworkListsRejected = defineEvent(
   'What was recorded from signed lists was rejected or withdrawn. These enterprises never were in the network.',
   {
     networkId: idSchema,
-    enterpriseIds: Type.Array(enterpriseIdSchema),
+    enterpriseIds,
     othersWait: optionalFlag('Set if lists that other people recorded still wait for confirmation.'),
     parentId,
   },

@@ -66,8 +66,8 @@ export function readTotal(form: FormData, { format }: Visit, currency: string): 
 /** Members are billed as soon as an invoice is saved, so any difference from the agreed sum is asked about. */
 export const askAboutTotal: Ask = (form, visit) => {
   const agreed = { amount: readText(form, 'agreed.amount'), currency: readText(form, 'agreed.currency') };
-  const typed =
-    /^\d+(\.\d+)?$/.test(agreed.amount) && !readText(form, 'credits') && readTotal(form, visit, agreed.currency);
+  const isKnown = /^\d+(\.\d+)?$/.test(agreed.amount) && agreed.currency !== '';
+  const typed = isKnown && !readText(form, 'credits') && readTotal(form, visit, agreed.currency);
   if (!typed || isZero(subtract(typed, agreed))) return [];
   const amounts = { typed, agreed, difference: withoutSign(subtract(typed, agreed)) };
   const values = mapValues(amounts, (amount) => visit.format.money(amount));
