@@ -44,6 +44,7 @@ const longest: Readonly<Record<string, number>> = {
   'OpeningListProposed.editedRows': 500,
   'MeetingOpened.electorate': members,
   'ConsortiumAbandoned.charges': members,
+  'QualityMarkCalledOff.applicantIds': members,
   'CampaignEnded.fundingIds': 1_000,
   'CampaignEnded.enterpriseIds': 1_000,
   'CampaignEnded.parts': 1_000,

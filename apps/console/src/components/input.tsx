@@ -28,8 +28,8 @@ export interface InputProps extends Omit<FieldProps, 'label' | 'value'> {
   /** For money and prices. */
   readonly currency?: string;
   /** For a quantity: its unit, or the name of the field in which the person enters the unit. */
-  readonly unit?: string;
-  readonly unitFrom?: string;
+  readonly unit?: string | undefined;
+  readonly unitFrom?: string | undefined;
   /** For a moment: people enter only a day, and the form sends its start or its end. */
   readonly day?: 'start' | 'end';
 }

@@ -32,12 +32,12 @@ interface TermsProps {
 
 export function MinimumFields({ terms }: TermsProps) {
   const { t } = useVisit();
-  const unit = terms ? { unit: terms.minimumQuantity.unit } : { unitFrom: 'item.unit' };
   return (
     <FieldGroup label={t('purchase.open.minimum')}>
       <Input
         name="terms.minimumQuantity"
-        {...unit}
+        unit={terms?.minimumQuantity.unit}
+        unitFrom={terms ? undefined : 'item.unit'}
         label={t('purchase.open.minimumQuantity')}
         value={terms?.minimumQuantity}
         expected={null}
