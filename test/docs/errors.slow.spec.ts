@@ -11,7 +11,8 @@ describe('docs/reference/errors.md', () => {
   it('explains every code that the product can answer with, and no other', () => {
     // Only pages show this one. The API answers INVALID_INPUT.
     const codes = errorCodes(root, ['apps/api/src', 'libs']).filter((code) => code !== 'NOT_A_PHONE');
-    expect([...new Set(documented)].sort()).toEqual(codes);
+    // Nothing answers with this one any more. It stays in the schema for released programs.
+    expect([...new Set(documented)].sort()).toEqual([...codes, 'NOT_TURNED_DOWN'].sort());
   });
 
   it('explains each once among faults, and once among refusals', () => {

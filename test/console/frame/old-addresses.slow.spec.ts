@@ -20,7 +20,8 @@ test('A saved link to "More actions" leads to the page that has the form now', a
 
   expect([await follow(purchaseId), page.url()]).toEqual([200, `${server.url}/village/purchases/${purchaseId}`]);
   expect([await follow(`${purchaseId}/changeTerms`), await countForms('changeTerms')]).toEqual([200, 1]);
-  expect([await follow(`${assetId}/nameCustodians`), await countForms('nameCustodians')]).toEqual([200, 1]);
+  expect(await follow(`${assetId}/nameCustodians`)).toBe(200);
+  expect(await page.locator('a[href*="form=nameCustodians"]').count()).toBe(1);
   expect(await follow(`${assetId}/constructor`)).toBe(200);
   expect(await follow('purchase_unknown')).toBe(404);
 });

@@ -18,6 +18,7 @@ describe('A figure that can be read in two ways', () => {
     await coordinator.goto(`${server.url}/village/purchases/new?language=fr`);
     await fill('title', 'Graines');
     await fill('item.name', 'Niger');
+    await fill('item.unit', 'kg');
     await fill('terms.minimumQuantity.value', '2.000');
     await fill('terms.minimumMembers', '2');
     await fill('terms.demandClosesAt.end', '2026-01-20');

@@ -43,7 +43,7 @@ test('Officers mend what they entered about members, suppliers and officers', as
     await details.getByRole('button', { name: 'Save' }).click();
     expect(await approve()).toMatch(/Presser 0.*Ana’s Press/);
     await open(`members/${firmId}`);
-    await coordinator.locator('summary').filter({ hasText: 'Edit size or cluster' }).click();
+    await coordinator.locator('summary').filter({ hasText: 'Edit size' }).click();
     await coordinator.getByLabel('Size').selectOption('SMALL');
     await send(coordinator, 'Ask for approval');
     expect(await approve()).toContain('Change this member’s size or cluster');

@@ -1,5 +1,5 @@
 // What a coordinator can change about a member.
-import { Card, FoldedForm, Form, Input } from '../../components';
+import { Card, FoldedForm, Hidden, Form, Input } from '../../components';
 import { useMemberVisit } from '../../visit';
 import { DelegateFields } from './add';
 import { currentMandates } from '../../parts/members/current-mandates';
@@ -61,6 +61,7 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
 function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
   const { t, address } = useMemberVisit();
   const { id, name, village, sector, size, cluster } = enterprise;
+  const hasClusters = clusters.length > 1;
   const sizes = t.labels('code.size', ['MICRO', 'SMALL', 'MEDIUM']);
   return (
     <>
@@ -77,13 +78,17 @@ function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
         <Input name="sector" label={t('people.clusters.sector')} value={sector} size={32} required />
       </FoldedForm>
       <FoldedForm
-        title={t('people.members.reclassify')}
+        title={t(hasClusters ? 'people.members.reclassify' : 'people.members.editSize')}
         mutation="reclassifyEnterprise"
         values={{ enterpriseId: id }}
         submit={t('people.members.reclassifySubmit')}
       >
         <Input name="size" options={sizes} value={size} hint={t('people.members.reclassifyHelp')} required />
-        <Input name="clusterId" options={clusters} value={cluster?.id} required />
+        {hasClusters ? (
+          <Input name="clusterId" options={clusters} value={cluster?.id} required />
+        ) : (
+          <Hidden values={{ clusterId: cluster?.id }} />
+        )}
       </FoldedForm>
     </>
   );
