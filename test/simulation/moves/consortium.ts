@@ -131,8 +131,10 @@ const membershipDetours: Detours = {
       debt: debt.debt,
     });
     play.officer(domain.CallGuarantee, debt);
-    if (play.dice.oneIn(3))
+    if (play.dice.pick([true, false, false])) {
       play.officer(domain.WithdrawGuaranteeClaim, { consortiumId, guaranteeId: debt.guaranteeId, enterpriseId });
+      play.officer(domain.CallGuarantee, { ...debt, guaranteeId: play.anyId(consortiumId, 'guaranteeId') });
+    }
     if (!play.dice.oneIn(2)) settleAction(play, consortiumId);
   },
   'a member gives notice': (play, consortiumId) =>

@@ -60,6 +60,9 @@ export const afterRaising: Detours = {
   'the funding is cancelled and begun again': (play, actionId) => {
     play.officer(domain.CancelFunding, { actionId, fundingId: play.anyId(actionId, 'fundingId'), reason });
     raise(play, actionId);
+    const hasWrongGrant = play.dice.pick([true, false, false]);
+    if (hasWrongGrant) grant(play, actionId);
     callPledges(play, actionId);
+    if (hasWrongGrant) correctGrant(play, actionId);
   },
 };
