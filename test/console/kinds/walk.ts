@@ -40,7 +40,7 @@ function fillIn(form: Element, answers: Answers): void {
       Object.entries(answers).find(([key]) => new RegExp(key).test(`${mutationOf(form)} ${field.name}`)) ?? [];
     if (answer !== undefined) field.value = answer.replace('{number}', () => `${++lastNumber}`);
     else if (field.type === 'radio' && field.hasAttribute('required'))
-      field.checked ||= !form.querySelectorAll(`[name="${field.name}"]:checked`).length;
+      field.checked ||= [...form.querySelectorAll(`[name="${field.name}"]:checked`)].length === 0;
     else if (!field.hasAttribute('required') || field.value) continue;
     else if (field.type === 'file') chosenFiles.set(field, [paper]);
     else if (field.localName === 'select') [...field.options].at(-1)!.selected = true;

@@ -46,7 +46,7 @@ const changesLatestVersion: PurchaseRule<{ readonly termsVersion: number }> = ({
 /** Once others build on the terms, only the minimum can fall. Members' maximum prices still protect them. */
 const areChangeable: PurchaseRule<{ readonly terms: Terms }> = (purchase, command, known) => {
   const { award, commitments, item, thresholdMet } = purchase;
-  if (thresholdMet !== undefined) return refusal('COMMITMENTS_CLOSED');
+  if (thresholdMet !== undefined) return refusal(award ? 'ALREADY_AWARDED' : 'COMMITMENTS_CLOSED');
   const { terms } = command.data;
   if (!isDemandFixed(purchase)) return termsRefusal(item, terms, command.now);
   if (onlyLowersMinimum(purchase.terms, terms))
