@@ -2,7 +2,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBaseline, askAboutOffer } from '../../parts/prices-alone/questions';
 import { requireShownQuantity } from './member/answer';
-import { keepEarlierPaper } from '../../parts/joint-actions/earlier-paper';
+import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutQuantities } from './planned-quantity';
 import { askAboutTotal } from './staff/invoices';
 
@@ -14,7 +14,7 @@ export const bulkPurchaseForms = [
   defineForm('changeTerms', { replacesRecord: true }),
   defineForm('closeDemand'),
   defineForm('confirmPurchase'),
-  defineForm('declareBaseline', { checks: [keepEarlierPaper], questions: [askAboutBaseline] }),
+  defineForm('declareBaseline', { checks: [citeEarlierPaper], questions: [askAboutBaseline] }),
   defineForm('declareDeliveryComplete'),
   defineForm('declineInvitation'),
   defineForm('endConflictOfInterest'),
@@ -30,9 +30,9 @@ export const bulkPurchaseForms = [
   defineForm('openBulkPurchaseAgain'),
   defineForm('recordDelivery'),
   defineForm('recordHandOut', { replacesRecord: true }),
-  defineForm('recordInvoice', { checks: [keepEarlierPaper], questions: [askAboutTotal] }),
+  defineForm('recordInvoice', { checks: [citeEarlierPaper], questions: [askAboutTotal] }),
   defineForm('recordLinksSent'),
-  defineForm('recordOffer', { checks: [keepEarlierPaper], questions: [askAboutOffer] }),
+  defineForm('recordOffer', { checks: [citeEarlierPaper], questions: [askAboutOffer] }),
   defineForm('registerDemand', { questions: [askAboutQuantities] }),
   defineForm('remindSuppliers'),
   defineForm('stateConflictOfInterest'),

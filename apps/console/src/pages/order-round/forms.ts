@@ -5,7 +5,7 @@ import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
 import { forgetUnsaved } from './basket/unsaved';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
-import { keepEarlierPaper } from '../../parts/joint-actions/earlier-paper';
+import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const orderRoundForms = [
   defineForm('billRound'),
@@ -22,7 +22,7 @@ export const orderRoundForms = [
   defineForm('recordPhoneOrder'),
   defineForm('recordRoundEmpties', { checks: [refuseUnnoticedReplacement], replacesRecord: true }),
   defineForm('recordRoundHandOut', { checks: [requireQuantity], replacesRecord: true }),
-  defineForm('recordRoundInvoice', { checks: [keepEarlierPaper] }),
+  defineForm('recordRoundInvoice', { checks: [citeEarlierPaper] }),
   defineForm('recordRoundReceipt', { replacesRecord: true }),
   defineForm('setBasket', { checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),

@@ -1,7 +1,5 @@
 // Lets a correction keep the paper of the entry that it corrects.
 import { Hidden, Input } from '../../components';
-import type { Check } from '../../forms/define-form';
-import { readText } from '../../forms/form-text';
 import { useVisit } from '../../visit';
 
 interface PaperInputProps {
@@ -10,7 +8,7 @@ interface PaperInputProps {
   readonly label?: string;
 }
 
-/** The field `evidence`. Its form needs the check `keepEarlierPaper`. */
+/** The field `evidence`. Its form needs the check `citeEarlierPaper`. */
 export function PaperInput({ earlier, label }: PaperInputProps) {
   const { t } = useVisit();
   if (!earlier?.uri) return <Input name="evidence" label={label} />;
@@ -21,10 +19,3 @@ export function PaperInput({ earlier, label }: PaperInputProps) {
     </>
   );
 }
-
-export const keepEarlierPaper: Check = (form) => {
-  const hasNewPaper = form.getAll('evidence').some((file) => typeof file !== 'string' && file.size > 0);
-  if (hasNewPaper || !form.has('earlierPaper.uri')) return form;
-  for (const field of ['uri', 'sha256']) form.set(`evidence.${field}`, readText(form, `earlierPaper.${field}`));
-  return form;
-};
