@@ -15,7 +15,8 @@ import { observeApprovals, observeRules } from './observe/controls';
 import { observeChanges, observePayment, observeRelief } from './observe/money';
 import { observePapers } from './observe/papers';
 import { observePurchase, observeRound } from './observe/purchases';
-import { followBills } from './review/fold';
+import { followReversals } from './review/fold';
+import { followBills } from './review/mark-fold';
 import { allRules, applyRules } from './rules';
 import { tables, type Tables } from './tables';
 
@@ -40,6 +41,7 @@ export const findings = defineProjection({
     observeRelief(event as never, tables);
     observePapers(event, tables);
     observeApprovals(event, tables);
+    followReversals(event as never, tables);
     followBills(event as never, tables);
   },
 });

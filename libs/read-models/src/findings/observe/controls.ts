@@ -9,7 +9,8 @@ import {
 } from '@jointly/domain';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
 import { toStep } from '../observed';
-import { addMarks, letCount, noteEntry } from '../review/fold';
+import { letCount, noteEntry } from '../review/fold';
+import { addMarks } from '../review/mark-fold';
 import { observation, tally, type Tables } from '../tables';
 
 /** For each rule that controls something, a number that is higher when the rule is looser. */

@@ -1,9 +1,10 @@
 // The review of the money: one list of what people entered, with marks on what deserves a look.
-import { Type, type Static, type TObject } from '@sinclair/typebox';
+import { Type, type TObject } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, type Instant, type Money, type SealedAt } from '@jointly/kernel';
 import type { DocumentOf } from '../../document';
 import type { Step } from '../observed';
+import { markingFields } from './mark-documents';
 
 const kindSchema = enumSchema('ReviewKind', 'What happened to the money, such as an expense or a write-off.', {
   EXPENSE: 'An expense of a book, income that it paid back, or a cost of an asset, a sale or a campaign.',
@@ -16,22 +17,6 @@ const kindSchema = enumSchema('ReviewKind', 'What happened to the money, such as
   OTHER: 'Any other payment, invoice or decision on money. It is listed only with a mark.',
 });
 
-const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a look. None is an accusation.', {
-  NO_PAPER: 'An expense or a shortfall has no paper.',
-  PAPER_REUSED: 'An earlier bill or payment has the same paper.',
-  REFERENCE_REUSED: 'An earlier bill or payment has the same reference.',
-  BACKDATED: 'It is dated more than 60 days before its entry.',
-  BEFORE_DUE: 'It was written off before it was due.',
-  AFTER_REVERSAL: 'It was written off after a payment of it was reversed.',
-  LESS_THAN_REPORTED: 'It was written off after less was entered than the member reported as paid.',
-  INTERESTED_OFFICER: 'An officer had an interest in it, and there was no third officer to decide.',
-  PRICE_JUMP: 'A price or a price alone rose by a quarter more than other prices did.',
-  SPLIT: 'With other purchases from the same supplier within 21 days, it passes a limit that each stays within.',
-  SOLE_SUPPLIER:
-    'One supplier won all purchases of these goods in two years, at least three, and its price rose by a tenth.',
-});
-export type ReviewMark = Static<typeof markSchema>;
-
 export const reviewLineFields = {
   kind: kindSchema,
   amount: nullable(moneySchema, 'Its amount, without a sign. Null for a price list.'),
@@ -40,21 +25,13 @@ export const reviewLineFields = {
     Type.String(),
     'What it is for, the reason that was given, or else the name of its joint action. Null if there is none.',
   ),
-  marks: described(Type.Array(markSchema), 'Why it deserves a look. Empty for most lines, and if it is reversed.'),
+  ...markingFields,
   isReversed: described(Type.Boolean(), 'Whether it was reversed, corrected or voided by the end of the period.'),
-  repeats: nullable(Type.Integer(), 'The number of the earlier event with the same paper or reference.'),
 };
 
 /** `since` is the number of the event that entered it. */
 export type ReviewLine = DocumentOf<TObject<typeof reviewLineFields>> &
   Pick<Entry, 'paper'> & { readonly since: number };
-
-/** A mark that follows from comparing the entry of this event with others. */
-export interface Marked {
-  readonly sequence: number;
-  readonly mark: ReviewMark;
-  readonly repeats?: number;
-}
 
 /** Gives the text of a sealed field, or null if it was erased. */
 export type Unseal = (text: SealedAt | string | undefined) => string | null;

@@ -5,7 +5,8 @@ import type { Observed, Step } from '../observed';
 import { sameGoods } from '../rules/goods';
 import { hoursBetween, listAwards } from '../rules/rule';
 import { splitBySupplier } from '../rules/split';
-import type { Entry, Marked, ReviewMark, Rise } from './documents';
+import type { Entry, Rise } from './documents';
+import type { Marked, ReviewMark } from './mark-documents';
 
 const jump = { factor: 1.25, days: 183 };
 const sole = { leastEarlier: 2, factor: 1.1, days: 730 };

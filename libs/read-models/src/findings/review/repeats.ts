@@ -2,7 +2,8 @@
 import { groupBy } from '@jointly/kernel';
 import { compact, uniqBy } from 'es-toolkit';
 import { hoursBetween, inOrder } from '../rules/rule';
-import { isOfSupplier, type Entry, type Marked, type ReviewMark, type Unseal } from './documents';
+import { isOfSupplier, type Entry, type Unseal } from './documents';
+import type { Marked, ReviewMark } from './mark-documents';
 
 /** A standing order has the same text each month, and a bank statement shows the payments of several months. */
 const monthlyAfterDays = 25;
