@@ -4225,7 +4225,8 @@ export type introspection_types = {
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewKind'; ofType: null; }; } };
       'marks': { name: 'marks'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewMark'; ofType: null; }; }; }; } };
       'purpose': { name: 'purpose'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
-      'repeats': { name: 'repeats'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
+      'repeats': { name: 'repeats'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'routine': { name: 'routine'; type: { kind: 'ENUM'; name: 'ReviewRoutine'; ofType: null; } }; }; };
     'ReviewLineConnection': { kind: 'OBJECT'; name: 'ReviewLineConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLineEdge'; ofType: null; }; }; }; } };
       'nodes': { name: 'nodes'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLine'; ofType: null; }; }; }; } };
       'pageInfo': { name: 'pageInfo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'PageInfo'; ofType: null; }; } };
@@ -4233,6 +4234,7 @@ export type introspection_types = {
     'ReviewLineEdge': { kind: 'OBJECT'; name: 'ReviewLineEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLine'; ofType: null; }; } }; }; };
     'ReviewMark': { name: 'ReviewMark'; enumValues: 'AFTER_REVERSAL' | 'BACKDATED' | 'BEFORE_DUE' | 'INTERESTED_OFFICER' | 'LESS_THAN_REPORTED' | 'NO_PAPER' | 'PAPER_REUSED' | 'PRICE_JUMP' | 'REFERENCE_REUSED' | 'SOLE_SUPPLIER' | 'SPLIT'; };
+    'ReviewRoutine': { name: 'ReviewRoutine'; enumValues: 'OWN_PAYMENT' | 'SAME_CONTRACT' | 'SAME_STATEMENT'; };
     'RevokeProgramKeyInput': { kind: 'INPUT_OBJECT'; name: 'RevokeProgramKeyInput'; isOneOf: false; inputFields: [{ name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'programKeyId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }]; };
     'RevokeProgramKeyPayload': { kind: 'OBJECT'; name: 'RevokeProgramKeyPayload'; fields: { 'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };
       'proposals': { name: 'proposals'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Proposal'; ofType: null; }; }; }; } };
