@@ -12,8 +12,12 @@ import type { Play } from './play';
 /** The login of a treasurer who has no firm. */
 export const reader = 'treasurer';
 
-/** Adds the reader's login to the play. */
-export async function writeDataDirectory({ world }: Play, directory: string): Promise<void> {
+/**
+ * Adds the reader's login to the play.
+ * @param keptEvents how many of the play's events are written, for a server as it was then
+ */
+export async function writeDataDirectory({ world }: Play, directory: string, keptEvents = Infinity): Promise<void> {
+  const played = [...world.log];
   const keys = openKeys(join(directory, 'keys'));
   const identity = keys.secrets.identityKey(testAssociation, localIssuerName, reader);
   const personId = 'person_reader' as PersonId;
@@ -25,9 +29,19 @@ export async function writeDataDirectory({ world }: Play, directory: string): Pr
   world.tell(associationStream(testAssociation), roleGranted(personId, 'TREASURER'));
   const sealer = createSealer(keys.store, keys.secrets);
   const store = await openSqliteEventStore({ directory: join(directory, 'log'), clock: 'controlled' });
-  await appendLog(world, store, sealer);
+  await appendLog(continued(played.slice(0, keptEvents), world.log.slice(played.length)), store, sealer);
   for (const opened of [store, keys.store]) await opened.close();
   await skipConsequences(directory);
+}
+
+/** A log in which the later events follow the earlier ones at once. */
+function continued(earlier: World['log'], later: World['log']): Pick<World, 'log'> {
+  const { recordedAt } = earlier.at(-1) ?? {};
+  const renumbered = later.map((event) => {
+    const revision = earlier.filter(({ stream }) => stream === event.stream).length;
+    return { ...event, revision, ...(recordedAt && { recordedAt, occurredAt: recordedAt }) };
+  });
+  return { log: [...earlier, ...renumbered] };
 }
 
 /** The play has carried out all consequences, so the server's processes begin at the end of the log. */
@@ -44,7 +58,7 @@ async function skipConsequences(directory: string): Promise<void> {
 }
 
 export async function appendLog(
-  { log }: World,
+  { log }: Pick<World, 'log'>,
   store: EventStore,
   sealer: ReturnType<typeof createSealer>,
 ): Promise<void> {

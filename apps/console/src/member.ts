@@ -1,4 +1,4 @@
-import type { Server, Answer, Asker } from '@jointly/console-contract';
+import type { Server, Answer, Asker, PastMoment } from '@jointly/console-contract';
 import { hasCutList } from './api/all';
 import { frame } from './api/frame';
 import { unavailableBy } from './api/unavailable';
@@ -12,11 +12,13 @@ export async function loadMember(
   association: string,
 ): Promise<MemberVisit> {
   const lists = { areCut: false };
-  const query = async (document: unknown, variables: unknown = {}) => {
-    const answer = await server.ask(document as string, variables as object);
-    lists.areCut ||= hasCutList(answer.data, document as string);
-    return unwrapData(answer);
-  };
+  const queryAt =
+    (past?: PastMoment) =>
+    async (document: unknown, variables: unknown = {}) => {
+      const answer = await server.ask(document as string, variables as object, past);
+      lists.areCut ||= hasCutList(answer.data, document as string);
+      return unwrapData(answer);
+    };
   // The query `frame` asks for the person, their roles and firms, and the association.
   const who = unwrapViewer(await server.ask(frame as unknown as string));
   const firms = who.me?.enterprises ?? [];
@@ -34,7 +36,8 @@ export async function loadMember(
     linkAs,
     lists,
     readList: server.readList,
-    query: query as MemberVisit['query'],
+    query: queryAt() as MemberVisit['query'],
+    queryAt: queryAt as MemberVisit['queryAt'],
   };
 }
 

@@ -3,7 +3,7 @@ import type { Translate } from '@jointly/languages';
 import type { ResultOf, TadaDocumentNode } from 'gql.tada';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import type { ApiError, Refusal, Server } from '@jointly/console-contract';
+import type { ApiError, PastMoment, Refusal, Server } from '@jointly/console-contract';
 import type { frame } from './api/frame';
 import type { Draft } from './components/draft';
 import type { Section } from './components/shell/section';
@@ -78,6 +78,8 @@ export interface MemberVisit extends Visit {
     document: TadaDocumentNode<Data, Variables>,
     ...variables: object extends Variables ? [Variables?] : [Variables]
   ): Promise<Data>;
+  /** Like `query`, about a joint action as it was. */
+  queryAt(moment: PastMoment): MemberVisit['query'];
 }
 
 /** Whether the person has a role, a mandate or another task in the association now. */

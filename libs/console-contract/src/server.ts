@@ -17,6 +17,13 @@ export interface ApiError {
   readonly extensions?: Readonly<Record<string, unknown>>;
 }
 
+/** A joint action as it was after the event `upTo`, at the time `asOf`. Both come from the answer of `replayAction`. */
+export interface PastMoment {
+  readonly actionId: string;
+  readonly upTo: number;
+  readonly asOf: string;
+}
+
 /** A text that can't be read, or that can be read in two ways, so that the person has to be asked. */
 export type Unclear = Required<Sentence>;
 
@@ -76,7 +83,7 @@ export interface Server {
   /** The associations in which this browser is signed in, each with its API. Only for the route `myDay`. */
   everywhere(): Promise<readonly { readonly association: string; readonly ask: Server['ask'] }[]>;
   /** Sends a query to the API, with the rights of the person who is signed in. */
-  ask(document: string, variables?: object): Promise<Answer>;
+  ask(document: string, variables?: object, past?: PastMoment): Promise<Answer>;
   /** Sends a form as the input of a mutation. `reading` converts the figures and days that people typed. */
   act(mutation: string, form: FormData, reading: FieldReader): Promise<Sent>;
   /** Reads a list, or says why it can't be read. The work counts against the budget of the person. */

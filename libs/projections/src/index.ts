@@ -5,6 +5,8 @@ export * from './projection';
 export { projectionPath } from './folding/projection-file';
 export type { Repairs } from './reading/read-model-file';
 export * from './reading/open-read-model';
+export { ProjectionInMemory } from './reading/in-memory';
+export type { PreparedEvent } from './folding/incoming';
 export { rebuildProjections } from './rebuilding/rebuild';
 export { withRebuiltFile } from './rebuilding/rebuilt-files';
 export { runProjections } from './running/run';

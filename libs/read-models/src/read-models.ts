@@ -2,11 +2,13 @@
 import {
   AnswerCache,
   openReadModel,
+  ProjectionInMemory,
   type AnyProjection,
+  type PreparedEvent,
   type ProjectionStatus,
   type Repairs,
 } from '@jointly/projections';
-import type { AssociationId } from '@jointly/kernel';
+import { getOrAdd, type AssociationId } from '@jointly/kernel';
 import { accounts, AccountQueries, PromptnessQueries } from './accounts';
 import { batches, BatchQueries } from './batches';
 import { bulkPurchases, BulkPurchaseQueries } from './bulk-purchase';
@@ -77,6 +79,41 @@ export const readModels: readonly AnyProjection[] = [...new Set(Object.values(qu
 
 /** The queries on all read models. They answer for one association, and find nothing of another. */
 export type ReadModels = { readonly [Name in keyof typeof queries]: InstanceType<(typeof queries)[Name][1]> };
+
+/** The read models that need only the events of a joint action and its funding. */
+const modelsOfActions: readonly AnyProjection[] = [
+  bulkPurchases,
+  orderRounds,
+  sharedAssets,
+  consortia,
+  jointSales,
+  qualityMarks,
+  campaigns,
+  fundings,
+];
+
+/** The read models of one joint action, for a replay. */
+export class ActionInMemory {
+  private readonly folded = new Map<AnyProjection, ProjectionInMemory<AnyProjection>>();
+
+  fold(events: readonly PreparedEvent[]): void {
+    for (const model of modelsOfActions) this.tablesOf(model).fold(events);
+  }
+
+  queries(association: AssociationId): Partial<ReadModels> {
+    const bound = Object.entries(queries)
+      .filter(([, [model]]) => modelsOfActions.includes(model))
+      .map(([name, [model, Queries]]) => {
+        const reader = new Reader<AnyProjection>(model, this.tablesOf(model).read(), association);
+        return [name, new Queries(reader as never)];
+      });
+    return Object.fromEntries(bound) as Partial<ReadModels>;
+  }
+
+  private tablesOf(model: AnyProjection) {
+    return getOrAdd(this.folded, model, () => new ProjectionInMemory(model));
+  }
+}
 
 /** The open files of all read models. */
 export interface ReadModelFiles {

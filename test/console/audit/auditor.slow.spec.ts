@@ -153,9 +153,11 @@ test('An auditor', async () => {
     'replays a purchase, the books and the indicators to a past day, and steps to the next event',
     async () => {
       await open(auditor, `audit/replay?of=${purchaseId}&day=2026-01-06`);
-      expect(await text(auditor)).toMatch(/Phase committing.*The last event until then/);
+      expect(await text(auditor)).toMatch(/Status Order.*The last event until then/);
       await follow(auditor, 'Next event');
-      expect(await text(auditor)).toMatch(/Presser 0 committed to 300 kg.*What it changed.*Orders.*Presser 0, 300 kg/);
+      expect(await text(auditor)).toMatch(
+        /Presser 0 committed to 300 kg.*What it changed.*Presser 0: Ordered – 300 kg/,
+      );
       expect(await text(auditor)).not.toContain('Progress');
       for (const [of, figure] of [
         ['books', 'To receive 48,000.00 ETB'],

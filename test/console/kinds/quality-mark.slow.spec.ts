@@ -65,6 +65,14 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     expect(await standing()).toContain('given up');
   });
 
+  await step('is replayed with the rows of its own page', async () => {
+    await coordinator.goto(mark);
+    const holder = coordinator.getByRole('row').filter({ hasText: 'given up' });
+    const shown = await holder.first().innerText();
+    await coordinator.goto(`${server.url}/village/audit/replay?of=${/mark_\w+/.exec(mark)?.[0]}`);
+    expect(shown).toContain(await holder.last().innerText());
+  });
+
   await step('gets other requirements, and a second mark is called off', async () => {
     await coordinator.goto(mark);
     await send(coordinator, 'Save requirements', { Requirements: 'Cold pressed.' });

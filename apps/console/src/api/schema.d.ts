@@ -4068,7 +4068,8 @@ export type introspection_types = {
       'lastEntry': { name: 'lastEntry'; type: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; } };
       'next': { name: 'next'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'previous': { name: 'previous'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
-      'state': { name: 'state'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedField'; ofType: null; }; }; }; } }; }; };
+      'state': { name: 'state'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'RecordedField'; ofType: null; }; }; }; } };
+      'upTo': { name: 'upTo'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ReportBreakdownInput': { kind: 'INPUT_OBJECT'; name: 'ReportBreakdownInput'; isOneOf: false; inputFields: [{ name: 'bookingId'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; }; defaultValue: null }, { name: 'evidence'; type: { kind: 'INPUT_OBJECT'; name: 'EvidenceInput'; ofType: null; }; defaultValue: null }, { name: 'idempotencyKey'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }, { name: 'summary'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; defaultValue: null }]; };
     'ReportBreakdownPayload': { kind: 'OBJECT'; name: 'ReportBreakdownPayload'; fields: { 'booking': { name: 'booking'; type: { kind: 'OBJECT'; name: 'Booking'; ofType: null; } };
       'consistencyToken': { name: 'consistencyToken'; type: { kind: 'SCALAR'; name: 'ConsistencyToken'; ofType: null; } };

@@ -26,7 +26,7 @@ export function Figure({ value, unit }: FigureProps) {
   );
 }
 
-interface StatProps extends FigureProps, WithChildren {
+export interface StatProps extends FigureProps, WithChildren {
   readonly label: string;
   readonly href?: string | undefined;
   readonly note?: ComponentChildren;

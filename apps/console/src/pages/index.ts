@@ -3,7 +3,7 @@ import { route, needsId, type Page } from '../page';
 import { isOnlyAuditor } from '../visit';
 import { actions } from './actions';
 import { withEdit } from '../parts/texts/editable';
-import { audit } from './audit';
+import { auditPages } from './audit';
 import { benefits } from './benefits';
 import { purchase } from './bulk-purchase';
 import { campaign } from './campaign';
@@ -49,6 +49,23 @@ import { settingsForms } from './settings/forms';
 import { sharedAssetForms } from './shared-asset/forms';
 import { approvalForms } from '../parts/approvals/forms';
 import { fundingForms } from '../parts/funding/forms';
+import { purchaseSummary } from './bulk-purchase/summary';
+import { campaignSummary } from './campaign/summary';
+import { consortiumSummary } from './consortium/summary';
+import { saleSummary } from './joint-sale/summary';
+import { roundSummary } from './order-round/summary';
+import { markSummary } from './quality-mark/summary';
+import { assetSummary } from './shared-asset/summary';
+
+const audit = auditPages({
+  purchase: purchaseSummary,
+  round: roundSummary,
+  asset: assetSummary,
+  sale: saleSummary,
+  campaign: campaignSummary,
+  consortium: consortiumSummary,
+  mark: markSummary,
+});
 
 /** Pages by the first part of their path within an association. Some addresses lead into two folders. */
 export const pages: Readonly<Record<string, Page>> = {

@@ -1,5 +1,6 @@
 // How queries read the files of projections.
-import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler, type Driver } from 'kysely';
+import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from 'kysely';
+import type { DatabaseConnection, Driver } from 'kysely';
 import { LRUCache } from 'lru-cache';
 import type { Position } from '@jointly/event-store';
 import type { AnyProjection, Projection } from '../projection';
@@ -11,8 +12,10 @@ import type { Schema } from '../tables';
 type TablesOf<P> = P extends { readonly tables: infer Tables } ? Tables : never;
 export type SchemaOf<P> = Schema<TablesOf<P>>;
 
+type Connection = DatabaseConnection & { close(): unknown };
+
 /** Kysely's own driver lets one query in at a time. SQLite answers at once, so here no query waits for another. */
-const readingDriver = (file: ReadModelFile): Driver =>
+const readingDriver = (file: Connection): Driver =>
   Object.assign(new DummyDriver(), {
     acquireConnection: async () => file,
     beginTransaction: async () => {
@@ -31,8 +34,11 @@ export function openReadModel<P extends Pick<Projection, 'name' | 'foldVersion' 
   repairs?: Repairs,
 ): Kysely<SchemaOf<P>> {
   const path = projectionPath(directory, projection as unknown as AnyProjection);
-  const file = new ReadModelFile(path, projection.name, repairs);
-  return new Kysely<SchemaOf<P>>({
+  return readWith(new ReadModelFile(path, projection.name, repairs));
+}
+
+export function readWith<Database>(file: Connection): Kysely<Database> {
+  return new Kysely<Database>({
     dialect: {
       createAdapter: () => new SqliteAdapter(),
       createDriver: () => readingDriver(file),

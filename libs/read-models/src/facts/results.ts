@@ -29,15 +29,24 @@ const pageSize = 2_000;
 export class ResultQueries {
   private readonly indicators: IndicatorQueries;
 
-  constructor(private readonly reader: Reader<typeof facts>) {
+  constructor(
+    private readonly reader: Reader<typeof facts>,
+    private readonly limit: Known = {},
+  ) {
     this.indicators = new IndicatorQueries(reader);
+  }
+
+  /** The same queries, whose `lines` know only what had been recorded by then. */
+  knownAt(limit: Known): ResultQueries {
+    return new ResultQueries(this.reader, limit);
   }
 
   /** The lines of what happened in a period, or at any time. */
   async lines(
     { action, enterprise }: Subject = {},
-    { period, ...known }: Known & { readonly period?: Period | undefined } = {},
+    { period, ...asked }: Known & { readonly period?: Period | undefined } = {},
   ): Promise<ResultLine[]> {
+    const known = { ...asked, ...this.limit };
     const lines = enterprise
       ? await this.linesOfMember(enterprise, action, known)
       : await this.linesOfActions(action, period, known);

@@ -1,4 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
+import type { PastMoment } from '@jointly/console-contract';
 import type { Permit } from '@jointly/domain';
 import type { Position } from '@jointly/event-store';
 import type { TokenHolder } from '@jointly/installation';
@@ -19,6 +20,8 @@ export interface RequestContext {
   readonly acceptLanguage?: string | undefined;
   /** A person opens a page. It should show what others have just recorded. */
   readonly isPage?: true;
+  /** The page replays a joint action. */
+  readonly past?: PastMoment | undefined;
   /**
    * The receiver of a message that the server is writing. The server reads with the rights of this person, who is not
    * signed in. Such a request can't change anything.

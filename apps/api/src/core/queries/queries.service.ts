@@ -11,6 +11,7 @@ import type { RequestContext } from '../graphql/context';
 import { badInput, forbidden } from '../http/fault';
 import { INSTALLATION, READ_MODELS } from '../installation/tokens';
 import { limitedTo } from '../rights/limit';
+import { modelsAt } from './past-models';
 import { readModelNames, type QueryDefinition } from './query';
 import { loadReader, type Reader } from '../rights/taking-part';
 import type { Viewer } from '../rights/viewer';
@@ -23,6 +24,7 @@ class Question<Args = unknown> {
     readonly args: Args,
     readonly atLeast: Position | undefined,
     readonly recorded?: Recorded,
+    readonly past?: RequestContext['past'],
   ) {}
 }
 
@@ -60,12 +62,13 @@ export class QuestionHandler implements IQueryHandler<Question> {
     }
   }
 
-  private async answer({ definition, viewer, args, atLeast, recorded }: Question): Promise<unknown> {
+  private async answer({ definition, viewer, args, atLeast, recorded, past }: Question): Promise<unknown> {
     const projections = readModelNames(definition.waitsFor);
     await waitForOthers(this.models, projections, recorded);
     const position = definition.latest ? await this.models.head() : atLeast;
     await this.models.status.waitFor(projections, position ?? 0n, maxWaitMs);
-    return definition.answer(viewer, args, this.models.of(viewer.association));
+    const models = this.models.of(viewer.association);
+    return definition.answer(viewer, args, past ? await modelsAt(past, models) : models);
   }
 }
 
@@ -103,7 +106,7 @@ export class Queries {
     const { viewer, takesPart, limit, atLeast, recorded } = await asking;
     if (!takesPart && !definition.isAboutViewer?.(viewer, args)) throw associationUnknown();
     if (limit?.allows && !(await limit.allows(args as object))) throw forbidden(limit.message);
-    const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded);
+    const question = new Question(definition, viewer, args, context.written ?? atLeast, recorded, context.past);
     const answer = viewer.once(definition, JSON.stringify(args), () =>
       this.bus.execute<Question<Args>, Answer>(question),
     );

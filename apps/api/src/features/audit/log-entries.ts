@@ -18,6 +18,7 @@ import { findCountedAmounts } from './counted-amounts';
 import { decisionsAround, type NumberedEvent, type Step } from './decisions';
 import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
+import { withAmounts } from './minor-units';
 import { loadNames } from './names';
 import { shownFields } from './recorded-fields';
 
@@ -90,7 +91,8 @@ const personWhoActed = ({ metadata: { actor } }: RecordedEvent) => (actor === sy
 /** What people tell a mediator, and what the register knows of a person, is not for an audit. */
 const isConfidential = ({ stream }: RecordedEvent): boolean => ['DISPUTES', 'ACCESS'].includes(topicOf(stream));
 
-function describeContent(event: RecordedEvent, { names, open }: Awaited<ReturnType<typeof loadSurroundings>>) {
+function describeContent(event: RecordedEvent, surroundings: Awaited<ReturnType<typeof loadSurroundings>>) {
+  const { names, open, association } = surroundings;
   // The joint action or cluster that the event belongs to.
   const id = actionsOf(event).findLast((one) => names.has(one) && !/^(enterprise|person|supplier)_/.test(one));
   return {
@@ -104,7 +106,8 @@ function describeContent(event: RecordedEvent, { names, open }: Awaited<ReturnTy
     reliedOn: listAuthority(event),
     // Lists don't ask for these two, which are most of the work.
     get details() {
-      const fields = listEventFields(event).slice(0, mostDetails);
+      const currency = findAmount(event)?.currency ?? association.currency;
+      const fields = withAmounts(listEventFields(event).slice(0, mostDetails), currency);
       return shownFields(fields, names, (field, sealed) => open(field, sealed, event));
     },
     get detailCount(): number {

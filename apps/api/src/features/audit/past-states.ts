@@ -20,7 +20,7 @@ import {
   type RecordedFact,
   type Scope,
 } from '@jointly/read-models';
-import { badInput, Fault } from '../../core/http/fault';
+import { eventsUpTo, foldedAtOnce, mostFolded, tooLong } from '../../core/queries/past-models';
 import { requireAssociation } from '../../core/queries/states';
 import { eventNumbered, type VisibleLog } from './log-entries';
 
@@ -34,25 +34,15 @@ export interface Replayed {
   totals?(upTo: number): Promise<object>;
 }
 
-export const mostFolded = 15_000;
-const foldedAtOnce = 500;
-
-function tooLong(): Fault {
-  const message = `More than ${mostFolded} events or facts lead to this moment. Choose an earlier one or the indicators of one member, or replay an export with \`jointly audit\`.`;
-  return badInput(message, { field: 'sequence' });
-}
-
 /**
  * The states of a stream before and after the event `upTo`. Other requests are answered meanwhile.
  * @throws Fault BAD_USER_INPUT for a stream that is too long
  */
 async function foldStream(stream: StreamId, upTo: number, log: VisibleLog) {
-  const page = { first: mostFolded, after: upTo + 1, backward: true };
-  const found = await log.models.history.events.find({ owner: parseStreamId(stream).id }, page);
-  if (found.hasNextPage) throw tooLong();
+  const sequences = await eventsUpTo(parseStreamId(stream).id, upTo, log.models);
   const history = new History();
   let states: ReturnType<History['add']> = { before: {}, after: {} };
-  for (const [index, sequence] of found.entries.toReversed().entries()) {
+  for (const [index, sequence] of sequences.entries()) {
     const event = eventNumbered(sequence, log.models)!;
     // Other streams, such as that of a joint action's funding, can have the same id.
     states = event.stream === stream ? history.add(event) : { before: states.after, after: states.after };

@@ -18,7 +18,8 @@ type RecordedField = Static<typeof recordedFieldShape>;
 type Opens = (field: string, sealed: SealedField) => string | null | undefined;
 
 /** Some fields are named by a code, such as "allocation.FREIGHT". */
-const toLabel = (field: string): string => inWords(field.replace(/\b[A-Z_]{2,}\b/g, (code) => code.toLowerCase()));
+const toLabel = (field: string): string =>
+  inWords(field.replace(/\b[A-Z_]{2,}\b/g, (code) => code.toLowerCase()).replace(/\bminor$/, 'amount'));
 
 /** Ids of events and hashes say nothing to people. */
 const isTechnical = (text: string): boolean => /^[0-9a-f-]{32,64}$|^[\w-]{43}$/.test(text);

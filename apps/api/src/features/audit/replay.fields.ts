@@ -10,13 +10,16 @@ import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery, type ReadModel } from '../../core/queries/query';
+import { mostFolded } from '../../core/queries/past-models';
+import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
 import { inspectAll, inspectOnce } from '../../core/rights/inspect';
 import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
 import { logEntryShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
+import { withAmounts } from './minor-units';
 import { loadNames } from './names';
-import { books, indicators, jointAction, mostFolded, type Replayed } from './past-states';
+import { books, indicators, jointAction, type Replayed } from './past-states';
 import { recordedFieldShape, shownFields } from './recorded-fields';
 import { compareStates, listState, mostRows } from './state-rows';
 import { requireAction } from './trace.fields';
@@ -28,6 +31,7 @@ const cutShape = defineDocument('CutList', 'A list of which only the last rows a
 
 const replayShape = defineDocument('Replay', 'Something as it was at a moment in the past.', {
   asOf: described(instantSchema, 'The moment. It is never after now, or after the period of a permit.'),
+  upTo: described(Type.Integer(), 'The number of the last event of the whole log until then.'),
   state: described(Type.Array(recordedFieldShape), `What was known then, with ${mostRows} rows of each list at most.`),
   cut: described(Type.Array(cutShape), 'The lists that have more rows.'),
   lastEntry: nullable(logEntryShape, 'The last event that counts. Null if nothing had happened yet.'),
@@ -80,12 +84,14 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const { fields, cut } = listState({ ...after, ...totals });
   const changes = compareStates(before, after);
   const names = await loadNames([fields, changes], log.scope, log.models);
+  const { currency } = await requireAssociation(log.models);
   return {
     asOf,
-    state: shownFields(fields, names),
+    upTo: last,
+    state: shownFields(withAmounts(fields, currency), names),
     cut,
     lastEntry: sequence ? (await logEntriesAt([sequence], log))[0] : null,
-    changes: shownFields(changes, names),
+    changes: shownFields(withAmounts(changes, currency), names),
     previous,
     next: next && isWithin(log.scope, eventNumbered(next, log.models)!.recordedAt) ? next : null,
   };

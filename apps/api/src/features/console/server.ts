@@ -46,14 +46,14 @@ export async function serverFor(
   if (renewed) cookies.remember(association, renewed);
   const askAs =
     (who: SessionGrant | undefined): Server['ask'] =>
-    async (document, variables = {}) => {
+    async (document, variables = {}, past = undefined) => {
       if (!who) throw new Fault('UNAUTHENTICATED', 'Sign in first.', 401);
       const holder = holderOfSession(who);
       const { association } = who;
       const context = { holder, correlationId: request.id, association, atLeast: cookies.written, isPage: true };
       // A reply to GET runs no mutation. The one exception is that reading a page sets the language of messages.
       const runner = String(document).includes('done: chooseMessages(') ? http : reply;
-      const answer = (await runner.graphql(document, context, variables)) as Answer;
+      const answer = (await runner.graphql(document, { ...context, past }, variables)) as Answer;
       cookies.noteErrors(answer.errors);
       return answer;
     };

@@ -5,6 +5,7 @@ import type { ComponentChildren } from 'preact';
 import { graphql, type ResultField } from '../../api/graphql';
 import { PageHeader, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
+import type { SummaryLoaders } from '../../parts/joint-actions/summary';
 import { keepsBooks, type MemberVisit } from '../../visit';
 
 export const accessDocument = graphql(`
@@ -26,6 +27,7 @@ export type Access = ResultField<typeof accessDocument, 'auditAccess'>;
 /** A request by somebody who may read the log, or a part of it. */
 export interface AuditVisit extends MemberVisit {
   readonly access: Access;
+  readonly summaries: SummaryLoaders;
 }
 
 export type AuditPage = (visit: AuditVisit, ...path: string[]) => PageContent | Promise<PageContent | undefined>;

@@ -1,4 +1,5 @@
 import type { Page } from '../../page';
+import type { SummaryLoaders } from '../../parts/joint-actions/summary';
 import { auditors } from './auditors';
 import { entryPage } from './entry';
 import { logExport } from './export';
@@ -26,7 +27,9 @@ const parts: Readonly<Record<string, AuditPage>> = {
 };
 
 /** The pages for auditors, which coordinators and treasurers can read too. */
-export const audit: Page = async (visit, part = '', ...path) => {
-  const { auditAccess: access } = await visit.query(accessDocument);
-  return access && Object.hasOwn(parts, part) ? parts[part]!({ ...visit, access }, ...path) : undefined;
-};
+export const auditPages =
+  (summaries: SummaryLoaders): Page =>
+  async (visit, part = '', ...path) => {
+    const { auditAccess: access } = await visit.query(accessDocument);
+    return access && Object.hasOwn(parts, part) ? parts[part]!({ ...visit, access, summaries }, ...path) : undefined;
+  };

@@ -8,12 +8,14 @@ import { QueryFailed, useMemberVisit, type MemberVisit } from '../../visit';
 import { entryFields, formatMoment, Papers, describeDecisions, describeWithLink } from './entry-parts';
 import { Differences, Fields, recordedFields } from './fields';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
+import { ActionChanges, ActionSummary, loadPastAction, type PastAction } from './past-action';
 import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 
 const replayFields = graphql(
   `
     fragment ReplayFields on Replay {
       asOf
+      upTo
       previous
       next
       lastEntry {
@@ -67,7 +69,7 @@ const ofIndicators = graphql(
   [replayFields],
 );
 
-type Replay = ResultOf<typeof replayFields>;
+type Replay = ResultOf<typeof replayFields> & { readonly action?: PastAction | undefined };
 
 /** The books and the indicators follow from all joint actions, so they need a full permit. */
 const buildChoices = (
@@ -119,7 +121,8 @@ async function loadReplay(visit: AuditVisit, of: string, end: string | null): Pr
   const moment = { asOf: end && lastMomentBefore(end), sequence: entry ? Number(entry) : null };
   try {
     const data = await queryReplay(visit, of, moment);
-    return unlessWithheld(() => data.replay) ?? visit.t('audit.outsidePeriod');
+    const found = unlessWithheld(() => data.replay);
+    return found ? { ...found, action: await loadPastAction(visit, of, found) } : visit.t('audit.outsidePeriod');
   } catch (error) {
     if (error instanceof QueryFailed && error.errors[0]?.extensions?.['field'] === 'sequence')
       return visit.t('audit.replay.tooLong');
@@ -153,7 +156,7 @@ interface PastProps {
   readonly replay: Replay;
 }
 
-function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, state, cut } }: PastProps) {
+function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, state, cut, action } }: PastProps) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const step = (sequence: number | null, label: string) =>
@@ -170,21 +173,26 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
         <EmptyState icon="clock" title={t('audit.replay.nothingYet', { day: format.day(asOf) })} action={steps} />
       </Card>
     );
-  return (
-    <Fields
-      title={t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) })}
-      of={state}
-      cut={cut}
-    >
-      <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, lastEntry.recordedAt)} action={steps} isFlush>
-        <div class="body stack tight">
-          <p>{describeWithLink(visit, lastEntry)}</p>
-          <small>{describeDecisions(visit, lastEntry)}</small>
-          <Papers of={lastEntry} />
-          {changes.length === 0 && <small>{t('audit.replay.noChanges')}</small>}
-        </div>
-        {changes.length > 0 && <Differences of={changes} />}
-      </Card>
+  const title = t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) });
+  const hasChanges = (action?.changes ?? changes).length > 0;
+  const lastEvent = (
+    <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, lastEntry.recordedAt)} action={steps} isFlush>
+      <div class="body stack tight">
+        <p>{describeWithLink(visit, lastEntry)}</p>
+        <small>{describeDecisions(visit, lastEntry)}</small>
+        <Papers of={lastEntry} />
+        {!hasChanges && <small>{t('audit.replay.noChanges')}</small>}
+      </div>
+      {hasChanges && (action ? <ActionChanges of={action.changes} /> : <Differences of={changes} />)}
+    </Card>
+  );
+  return action ? (
+    <ActionSummary title={title} of={action.summary}>
+      {lastEvent}
+    </ActionSummary>
+  ) : (
+    <Fields title={title} of={state} cut={cut}>
+      {lastEvent}
     </Fields>
   );
 }

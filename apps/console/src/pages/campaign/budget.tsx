@@ -1,22 +1,55 @@
-import { Badge, CheckboxList, FieldGroup, Input, Meter, showsNextRow, Table, Row, type Some } from '../../components';
+import {
+  Badge,
+  CheckboxList,
+  FieldGroup,
+  Input,
+  Meter,
+  present,
+  showsNextRow,
+  Table,
+  Row,
+  type Some,
+} from '../../components';
 import type { Money } from '../../texts/formatter';
-import { useVisit } from '../../visit';
-import { isAboveZero, plus, priced, subtract } from '../../parts/money/amounts';
+import { useVisit, type Visit } from '../../visit';
+import { isAboveZero, plus, priced, subtract, withoutSign } from '../../parts/money/amounts';
 import type { Campaign, CampaignData, CampaignProps } from './query';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../api/mutations';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 
-export const sumAmounts = ({ currency }: Campaign, all: readonly { readonly amount: Money }[]): Money =>
-  priced({ amount: all.reduce((sum, { amount }) => plus(sum, amount.amount), '0'), currency });
+export const sumAmounts = (
+  { currency }: Pick<Campaign, 'currency'>,
+  all: readonly { readonly amount: Money }[],
+): Money => priced({ amount: all.reduce((sum, { amount }) => plus(sum, amount.amount), '0'), currency });
+
+interface Budgeted extends Pick<Campaign, 'currency'> {
+  readonly budget: { readonly lines: readonly { readonly amount: Money }[] } | null;
+  readonly costs: readonly Pick<Campaign['costs'][number], 'line' | 'status' | 'amount'>[];
+  readonly sales: readonly { readonly amount: Money }[];
+}
 
 /** What was spent on one budget line, or on all. */
-export const spentOn = (campaign: Campaign, name?: string): Money =>
+export const spentOn = (campaign: Budgeted, name?: string): Money =>
   sumAmounts(
     campaign,
     campaign.costs.filter(({ line, status }) => status === 'COUNTED' && line === (name ?? line)),
   );
+
+/** The figures at the top of a campaign's page. */
+export function budgetFigures({ t }: Visit, campaign: Budgeted): (readonly [label: string, value: Money])[] {
+  if (!campaign.budget) return [];
+  const planned = sumAmounts(campaign, campaign.budget.lines);
+  const spent = spentOn(campaign);
+  const left = subtract(planned, spent);
+  return present([
+    [t('campaign.budget'), planned],
+    [t('campaign.spent'), spent],
+    [t(Number(left.amount) < 0 ? 'campaign.overBudget' : 'campaign.unspent'), withoutSign(left)],
+    campaign.sales.length > 0 && [t('campaign.sales'), sumAmounts(campaign, campaign.sales)],
+  ]);
+}
 
 interface BudgetProps extends CampaignProps {
   /** The fields of the form that corrects it. Absent for viewers who don't run the campaign. */

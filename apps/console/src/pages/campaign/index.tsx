@@ -13,7 +13,7 @@ import { Gain, realisedGain } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Waiting } from '../../parts/tasks/due';
-import { Budget, BudgetFields, spentOn, sumAmounts } from './budget';
+import { Budget, BudgetFields, budgetFigures, sumAmounts } from './budget';
 import { campaignDocument, type CampaignData, type CampaignProps } from './query';
 import { Costs } from './costs';
 import { Sales, SalesReport } from './sales';
@@ -24,7 +24,7 @@ import { withHeader } from '../../parts/page-content';
 import { campaignList } from './list';
 import { route } from '../../page';
 import type { PageContent } from '../../frame';
-import { isAboveZero, subtract, withoutSign } from '../../parts/money/amounts';
+import { isAboveZero } from '../../parts/money/amounts';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
 export const campaign = route({ '': campaignList, new: startCampaign }, oneCampaign);
@@ -128,16 +128,13 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
 }
 
 function Figures({ campaign: found }: CampaignProps) {
-  const { t } = useVisit();
-  if (!found.budget) return null;
-  const [planned, spent] = [sumAmounts(found, found.budget.lines), spentOn(found)];
-  const left = subtract(planned, spent);
+  const figures = budgetFigures(useVisit(), found);
+  if (figures.length === 0) return null;
   return (
     <Stats>
-      <Stat label={t('campaign.budget')} value={planned} />
-      <Stat label={t('campaign.spent')} value={spent} />
-      <Stat label={t(Number(left.amount) < 0 ? 'campaign.overBudget' : 'campaign.unspent')} value={withoutSign(left)} />
-      {found.sales.length > 0 && <Stat label={t('campaign.sales')} value={sumAmounts(found, found.sales)} />}
+      {figures.map(([label, value]) => (
+        <Stat label={label} value={value} />
+      ))}
     </Stats>
   );
 }

@@ -4,7 +4,8 @@ import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Quantity } from '../../texts/formatter';
 import { isAboveZero } from '../../parts/money/amounts';
 import type { OfSale, StaffSale } from './staff.query';
-import { useMemberVisit } from '../../visit';
+import type { TableColumns } from '../../components/table/columns';
+import { useMemberVisit, type Visit } from '../../visit';
 import { memberColumn, nameColumn } from '../../parts/members/member-column';
 import { inGrade } from './grades';
 import { MendPart } from './member-mending';
@@ -97,30 +98,41 @@ export function Members({ sale }: OfSale) {
   );
 }
 
-/** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
-export function Shares({ sale: { shares } }: OfSale) {
-  const visit = useMemberVisit();
-  const { t } = visit;
+type Share = Pick<StaffSale['shares'][number], 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount'> & {
+  readonly enterprise: { readonly name: string | null } | null;
+};
+
+export function shareColumns(visit: Visit, shares: readonly Share[]): TableColumns<Share> {
   const column = (name: 'quantity' | 'proceeds' | 'costs' | 'due' | 'amount') => ({
-    label: t(`sale.shares.${name}`),
+    label: visit.t(`sale.shares.${name}`),
     value: name,
     total: true as const,
   });
+  return {
+    name: nameColumn(visit),
+    quantity: column('quantity'),
+    proceeds: column('proceeds'),
+    costs: column('costs'),
+    due: { ...column('due'), place: 'key' },
+    amount: shares.some(({ amount }) => Number(amount.amount)) && column('amount'),
+  };
+}
+
+/** Shares are shown once the buyer has paid something. */
+export const sharesToShow = <Row extends Share>(shares: readonly Row[]): readonly Row[] =>
+  shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares : [];
+
+/** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
+export function Shares({ sale: { shares } }: OfSale) {
+  const visit = useMemberVisit();
   return (
-    <Table
+    <Table<Share>
       id="shares"
-      title={t('sale.shares.title')}
-      rows={shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares : []}
+      title={visit.t('sale.shares.title')}
+      rows={sharesToShow(shares)}
       download="saleShares"
       empty={false}
-      columns={{
-        name: nameColumn(visit),
-        quantity: column('quantity'),
-        proceeds: column('proceeds'),
-        costs: column('costs'),
-        due: { ...column('due'), place: 'key' },
-        amount: shares.some(({ amount }) => Number(amount.amount)) && column('amount'),
-      }}
+      columns={shareColumns(visit, shares)}
     />
   );
 }

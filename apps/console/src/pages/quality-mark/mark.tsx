@@ -1,9 +1,9 @@
 import { loadAll } from '../../api/all';
-import { Badge, EmptyState, LinkButton, Notice, Row, Table } from '../../components';
+import { Badge, EmptyState, LinkButton, Notice, Row, Table, type Column } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { isCoordinator, useVisit, type MemberVisit } from '../../visit';
+import { isCoordinator, useVisit, type MemberVisit, type Visit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { Apply } from './apply';
@@ -45,12 +45,45 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
 }
 
 /** The last day of the latest licence, which ends at the first moment after it. */
-function getLastDay({ licences }: Holder) {
+function getLastDay({ licences }: ListedHolder) {
   const end = licences.at(-1)?.endsAt;
   return end && { at: lastMomentBefore(end) };
 }
 
 const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefined, GIVEN_UP: undefined } as const;
+
+interface ListedHolder extends Pick<Holder, 'code' | 'standing'> {
+  readonly enterprise: { readonly name: string | null } | null;
+  readonly application: { readonly products: readonly string[] } | null;
+  readonly licences: readonly { readonly products: readonly string[]; readonly endsAt: string }[];
+}
+
+export function holderColumns(visit: Visit): Record<string, Column<ListedHolder>> {
+  const { t } = visit;
+  return {
+    member: {
+      ...nameColumn(visit),
+      href: ({ code }) => code && `/marks/${code}`,
+    },
+    products: {
+      label: t('qualityMark.products'),
+      value: ({ licences, application }) => (application ?? licences.at(-1))?.products.join(', '),
+      place: 'full',
+    },
+    status: {
+      label: t('funding.status'),
+      value: ({ standing, application }) =>
+        joinWithCommas(standing && t(`qualityMark.standings.${standing}`), application && t('qualityMark.appliedFor')),
+      cell: ({ standing, application }) => (
+        <Row>
+          {standing && <Badge tone={tones[standing]}>{t(`qualityMark.standings.${standing}`)}</Badge>}
+          {application && <Badge tone="wait">{t('qualityMark.appliedFor')}</Badge>}
+        </Row>
+      ),
+    },
+    until: { label: t('common.validUntil'), value: getLastDay },
+  };
+}
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
 function Holders({ mark, actsOnPaper }: { readonly mark: Mark; readonly actsOnPaper: boolean }) {
@@ -58,7 +91,7 @@ function Holders({ mark, actsOnPaper }: { readonly mark: Mark; readonly actsOnPa
   const visit = useVisit();
   const { t } = visit;
   return (
-    <Table
+    <Table<Holder>
       name={title}
       title={t('qualityMark.holders')}
       rows={holders}
@@ -66,30 +99,7 @@ function Holders({ mark, actsOnPaper }: { readonly mark: Mark; readonly actsOnPa
       download="holders"
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
       columns={{
-        member: {
-          ...nameColumn(visit),
-          href: ({ code }) => code && `/marks/${code}`,
-        },
-        products: {
-          label: t('qualityMark.products'),
-          value: ({ licences, application }) => (application ?? licences.at(-1))?.products.join(', '),
-          place: 'full',
-        },
-        status: {
-          label: t('funding.status'),
-          value: ({ standing, application }) =>
-            joinWithCommas(
-              standing && t(`qualityMark.standings.${standing}`),
-              application && t('qualityMark.appliedFor'),
-            ),
-          cell: ({ standing, application }) => (
-            <Row>
-              {standing && <Badge tone={tones[standing]}>{t(`qualityMark.standings.${standing}`)}</Badge>}
-              {application && <Badge tone="wait">{t('qualityMark.appliedFor')}</Badge>}
-            </Row>
-          ),
-        },
-        until: { label: t('common.validUntil'), value: getLastDay },
+        ...holderColumns(visit),
         mend: actsOnPaper && {
           label: t('mend.withdraw'),
           cell: ({ application, enterprise }) =>

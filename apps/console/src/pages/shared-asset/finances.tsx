@@ -2,9 +2,10 @@
 import { Temporal } from 'temporal-polyfill';
 import { Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
-import { Card, Columns, Facts, Notice, Stack, Stat, Stats } from '../../components';
+import { Card, Columns, Facts, Notice, present, Stack, Stat, Stats } from '../../components';
 import { shift } from '../../texts/moments';
-import { useVisit, type MemberVisit } from '../../visit';
+import type { StatProps } from '../../components/figures';
+import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
 import type { Asset } from './asset.query';
 import { costsDocument, statementDocument, type Statement } from './finances.query';
@@ -14,40 +15,43 @@ import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
 
 /** The last twelve months, including this moment. People who may not see each use get the last twelve that are over. */
-export function loadStatement(visit: MemberVisit, { id }: Asset) {
+export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asOf: string = visit.format.now) {
   const load = async (end: Temporal.ZonedDateTime) => {
     const period = { start: end.subtract({ years: 1 }).toInstant().toString(), end: end.toInstant().toString() };
     return (await visit.query(statementDocument, { id, ...period })).sharedAsset?.statement;
   };
-  const now = Temporal.Instant.from(shift(visit.format.now, 1)).toZonedDateTimeISO(visit.format.timeZone);
+  const now = Temporal.Instant.from(shift(asOf, 1)).toZonedDateTimeISO(visit.format.timeZone);
   return load(now).catch(() => load(now.with({ day: 1 }).startOfDay()));
 }
 
-export function Figures({ statement: { uses, utilisation, costRecovery } }: { readonly statement: Statement }) {
-  const { t, format } = useVisit();
+export function statementFigures({ t, format }: Visit, { uses, utilisation, costRecovery }: Statement) {
   const hours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
   const { income, cost, recovery, result } = costRecovery;
   const amount = format.money(withoutSign(result));
-  return (
-    <Stats>
-      <Stat
-        label={t('equipment.figures.used')}
-        value={hours(utilisation.usedHours)}
-        unit={t('equipment.figures.ofHours', { hours: hours(utilisation.availableHours) })}
-        note={t('equipment.figures.uses', { uses })}
-      />
-      <Stat label={t('equipment.figures.income')} value={income} note={t('equipment.figures.period')} />
-      <Stat label={t('equipment.figures.cost')} value={cost} note={t('equipment.figures.withDepreciation')} />
-      {recovery !== null && (
-        <Stat
-          label={t('equipment.figures.recovery')}
-          value={format.wholePercent(recovery, 'floor')}
-          note={t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount })}
-        />
-      )}
-    </Stats>
-  );
+  return present<StatProps & { readonly unit?: string }>([
+    {
+      label: t('equipment.figures.used'),
+      value: hours(utilisation.usedHours),
+      unit: t('equipment.figures.ofHours', { hours: hours(utilisation.availableHours) }),
+      note: t('equipment.figures.uses', { uses }),
+    },
+    { label: t('equipment.figures.income'), value: income, note: t('equipment.figures.period') },
+    { label: t('equipment.figures.cost'), value: cost, note: t('equipment.figures.withDepreciation') },
+    recovery !== null && {
+      label: t('equipment.figures.recovery'),
+      value: format.wholePercent(recovery, 'floor'),
+      note: t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount }),
+    },
+  ]);
 }
+
+export const Figures = ({ statement }: { readonly statement: Statement }) => (
+  <Stats>
+    {statementFigures(useVisit(), statement).map((figure) => (
+      <Stat {...figure} />
+    ))}
+  </Stats>
+);
 
 const incomes = ['usageIncomeOfMembers', 'usageIncomeOfOthers', 'feeIncome', 'runIncome'] as const;
 const costs = ['variableCosts', 'fixedCosts', 'runCosts', 'depreciation'] as const;

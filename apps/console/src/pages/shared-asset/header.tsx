@@ -19,7 +19,8 @@ const tones = {
   CALLED_OFF: undefined,
 } as const;
 
-interface Phased extends Pick<Asset, 'phase' | 'acquisition'> {
+interface Phased extends Pick<Asset, 'phase'> {
+  readonly acquisition: object | null;
   readonly fundings: readonly { readonly outcome: string | null }[];
 }
 

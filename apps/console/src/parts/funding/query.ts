@@ -88,7 +88,8 @@ export interface Funded extends WithViewerActions {
  * False for a pledge that was withdrawn or not called. It is not called if too little came together, or enough without
  * it.
  */
-export const counts = ({ status }: Pledge): boolean => status !== 'WITHDRAWN' && status !== 'NOT_CALLED';
+export const counts = ({ status }: Pick<Pledge, 'status'>): boolean =>
+  status !== 'WITHDRAWN' && status !== 'NOT_CALLED';
 
 /** A funding takes a contribution as received once nothing of it is open. */
 export const isWrittenOff = ({ charge }: Pledge): boolean => isAboveZero(charge?.writtenOff);

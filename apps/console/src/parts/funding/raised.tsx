@@ -7,7 +7,12 @@ import { wholeFundingForms } from './mending';
 import type { Funded, Funding } from './query';
 
 /** What pledges and grants come to. Undefined if the viewer may not see the sum of the pledges. */
-export function raisedBy({ target, pledged, granted, outcome }: Funding) {
+export function raisedBy({
+  target,
+  pledged,
+  granted,
+  outcome,
+}: Pick<Funding, 'target' | 'pledged' | 'granted' | 'outcome'>) {
   if (!pledged) return undefined;
   // After the funding is closed, members owe no more than is needed, and nothing if it failed or was cancelled.
   const needed =

@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Stat } from '../../components';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import { isZero } from '../money/amounts';
 
 export const actionSavingFields = graphql(`
@@ -29,18 +29,21 @@ interface Props {
   readonly href?: string | undefined;
 }
 
-/** For `Stats`: what one joint action saved, and what the association bore of it. */
-export function ActionSavings({ of, ...stat }: Props) {
-  const { t } = useVisit();
-  if (!of) return null;
-  const { membersSaved, softSaved, borneByAssociation } = of;
-  return (
-    <>
-      {!isZero(membersSaved) && <Stat {...stat} value={membersSaved} isSaved />}
-      {!isZero(softSaved) && (
-        <Stat label={t('results.estimated')} value={softSaved} note={t('results.estimatedHelp')} />
-      )}
-      {!isZero(borneByAssociation) && <Stat label={t('results.borne')} value={borneByAssociation} />}
-    </>
-  );
+/** What one joint action saved, and what the association bore of it. */
+export function savingFigures({ t }: Visit, { of, ...stat }: Props) {
+  if (!of) return [];
+  return [
+    { ...stat, value: of.membersSaved, isSaved: true },
+    { label: t('results.estimated'), value: of.softSaved, note: t('results.estimatedHelp') },
+    { label: t('results.borne'), value: of.borneByAssociation },
+  ].filter(({ value }) => !isZero(value));
 }
+
+/** The same for `Stats`. */
+export const ActionSavings = (props: Props) => (
+  <>
+    {savingFigures(useVisit(), props).map((figure) => (
+      <Stat {...figure} />
+    ))}
+  </>
+);

@@ -10,34 +10,21 @@ import type { StaffProps, StaffRound } from './query';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { printPage, withHeader, type Header } from '../../../parts/page-content';
 import type { Page } from '../../../page';
-import { isProvenBasis } from '../../../parts/prices-alone/proof';
+import { roundFigures } from '../figures';
 import { ActionSavings } from '../../../parts/results/action-savings';
 import { unlessWithheld } from '../../../api/withheld';
 
 function Figures({ round }: StaffProps) {
-  const { order, billing, orderedAt, terms, billedAt } = round;
-  const { t, format } = useVisit();
-  if (!order) return null;
-  const saving = isProvenBasis(round.basis) && (billing ? billing.saving : order.provenSavingOnGoods);
-  const unfilled = order.lines.filter(({ toFillCase }) => isPositive(toFillCase)).length;
-  const minimum =
-    !orderedAt &&
-    terms.minimumOrder &&
-    t('round.figures.minimum', { goods: format.exact(order.goods), minimum: format.exact(terms.minimumOrder) });
-  const expected = saving && (
-    <Stat label={t('round.figures.willSave')} value={saving} note={!billing && t('round.basket.beforeCosts')} isSaved />
-  );
+  const visit = useVisit();
+  if (!round.order) return null;
   return (
     <Stats>
-      {billedAt && <ActionSavings of={unlessWithheld(() => round.results)} label={t('saving.membersSaved')} />}
-      {billing?.isBilled ? (
-        <Stat label={t('round.figures.billed')} value={billing.total} />
-      ) : (
-        <Stat label={t(orderedAt ? 'round.ordered' : 'round.figures.soFar')} value={order.total} note={minimum} />
+      {round.billedAt && (
+        <ActionSavings of={unlessWithheld(() => round.results)} label={visit.t('saving.membersSaved')} />
       )}
-      {!billedAt && expected}
-      <Stat label={t('round.figures.members')} value={order.basketCount} />
-      {!orderedAt && <Stat label={t('round.figures.unfilled')} value={unfilled} />}
+      {roundFigures(visit, round).map((figure) => (
+        <Stat {...figure} />
+      ))}
     </Stats>
   );
 }

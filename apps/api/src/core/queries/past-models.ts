@@ -1,0 +1,83 @@
+// The read models of one joint action as they were after an event. They are folded by the code that folds today's.
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { chunk } from 'es-toolkit';
+import { LRUCache } from 'lru-cache';
+import { History } from '@jointly/audit';
+import type { PastMoment } from '@jointly/console-contract';
+import { registry, type ReadModels } from '@jointly/installation';
+import { oncePerState, parseStreamId, type Instant, type StreamState } from '@jointly/kernel';
+import type { PreparedEvent, Recorded } from '@jointly/projections';
+import { ActionInMemory } from '@jointly/read-models';
+import { badInput, type Fault } from '../http/fault';
+import { eventAt } from './event-at';
+
+export const mostFolded = 15_000;
+export const foldedAtOnce = 500;
+
+export function tooLong(): Fault {
+  const message = `More than ${mostFolded} events or facts lead to this moment. Choose an earlier one or the indicators of one member, or replay an export with \`jointly audit\`.`;
+  return badInput(message, { field: 'sequence' });
+}
+
+/**
+ * The numbers of the events of all streams with this id, the oldest first.
+ * @throws Fault BAD_USER_INPUT if there are too many
+ */
+export async function eventsUpTo(id: string, upTo: number, { history }: ReadModels): Promise<number[]> {
+  const found = await history.events.find({ owner: id }, { first: mostFolded, after: upTo + 1, backward: true });
+  if (found.hasNextPage) throw tooLong();
+  return found.entries.toReversed();
+}
+
+/** A round's read model also counts the round in its supply agreement. */
+async function findEvents({ actionId, upTo }: PastMoment, models: ReadModels): Promise<number[]> {
+  const ownEvents = await eventsUpTo(actionId, upTo, models);
+  const agreementId = ownEvents[0] && eventAt(ownEvents[0], models).event.data['agreementId'];
+  if (typeof agreementId !== 'string') return ownEvents;
+  return [...(await eventsUpTo(agreementId, upTo, models)), ...ownEvents].sort((first, second) => first - second);
+}
+
+async function foldAction(moment: PastMoment, models: ReadModels) {
+  const history = new History();
+  const action = new ActionInMemory();
+  const prepare = (sequence: number): PreparedEvent => {
+    const event = { ...registry.upcast(eventAt(sequence, models).event), sequence, position: 0n } as Recorded;
+    return { event, category: parseStreamId(event.stream).category, states: history.add(event) };
+  };
+  for (const sequences of chunk(await findEvents(moment, models), foldedAtOnce)) {
+    action.fold(sequences.map(prepare));
+    await nextTurn();
+  }
+  return { history, queries: action.queries(models.association) };
+}
+
+/** A page asks several times about two moments. Each association keeps its own for a short time. */
+const foldedIn = oncePerState(
+  (_models: ReadModels) =>
+    new LRUCache<string, ReturnType<typeof foldAction>>({ max: 4, ttl: 20_000, ttlAutopurge: true }),
+);
+
+/**
+ * The joint action, its funding and its results are those of the moment. Names and rights are today's, and so is
+ * everything else, such as accounts: a page about the past must not ask for that.
+ * @throws Fault BAD_USER_INPUT if the joint action has too many events
+ */
+export async function modelsAt(moment: PastMoment, models: ReadModels): Promise<ReadModels> {
+  const { actionId, upTo } = moment;
+  const asOf = moment.asOf as Instant;
+  const key = `${actionId} ${upTo}`;
+  const folding = foldedIn(models).get(key) ?? foldAction(moment, models);
+  foldedIn(models).set(key, folding);
+  const { history, queries } = await folding;
+  return {
+    ...models,
+    ...queries,
+    results: models.results.knownAt({ upTo, asOf }),
+    clock: { ...models.clock, now: () => asOf },
+    cache: { answer: (_projection, _question, read) => read() },
+    load: async <State>(...[stream, end]: Parameters<ReadModels['load']>) =>
+      parseStreamId(stream).id === actionId
+        ? (history.at(stream) as StreamState<State>)
+        : models.load<State>(stream, end),
+  };
+}

@@ -1,0 +1,31 @@
+import type { TSchema } from '@sinclair/typebox';
+import { allEvents } from '@jointly/domain';
+import { fieldsInMinorUnits, withAmounts } from './minor-units';
+
+/** The names of the whole numbers that can be as large as an amount, outside amounts with a currency. */
+function listLargeNumbers(schema: TSchema, name = ''): string[] {
+  if (schema.type === 'integer') return (schema.maximum ?? Infinity) > 1e9 ? [name] : [];
+  if (schema.properties?.minor && schema.properties.currency) return [];
+  const inner = [schema.items, ...(schema.anyOf ?? [])].filter(Boolean).flatMap((part) => listLargeNumbers(part, name));
+  const fields = Object.entries<TSchema>(schema.properties ?? {}).filter(([field]) => field !== 'standing');
+  return [...inner, ...fields.flatMap(([field, part]) => listLargeNumbers(part, field))];
+}
+
+/** A share of a surplus has a `weight`, which is an amount only under one of the rules. */
+const counts =
+  /^(\w*(members|votes|version|revision|days|hours|minutes|number)\w*|approvals\w+|released|parts|lastOf|electorate|present|abstained|weight|instalments|count|first|epoch)$/i;
+
+test('Each large whole number in an event is known as an amount or as a count', () => {
+  const names = new Set(allEvents.flatMap(({ schema }) => listLargeNumbers(schema)));
+  expect(names).toContain('minor');
+  expect([...names].filter((name) => !fieldsInMinorUnits.has(name) && !counts.test(name))).toEqual([]);
+});
+
+test('Minor units become an amount, and a share under the same name stays', () => {
+  const goods = { field: 'sums.goods', type: 'NUMBER', value: 94_000 } as const;
+  const fee = { field: 'fee', type: 'SHARE', value: '0.02' } as const;
+  expect(withAmounts([{ field: 'sums', before: [], after: [goods, fee] }], 'ETB')[0]?.after).toEqual([
+    { field: 'sums.goods', type: 'MONEY', value: { minor: 94_000, currency: 'ETB' } },
+    fee,
+  ]);
+});

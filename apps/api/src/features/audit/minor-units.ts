@@ -1,0 +1,31 @@
+// Some events and states have amounts as plain numbers of minor units. People are shown them as amounts.
+import type { FieldChange, TypedValue } from '@jointly/domain';
+
+/** The names of these fields. A spec checks that no event has another. */
+export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
+  'minor',
+  'goods',
+  'freight',
+  'fee',
+  'other',
+  'net',
+  'tax',
+  'total',
+  'covered',
+  'alone',
+  'saving',
+  'unsigned',
+  'weights',
+]);
+
+export function withAmounts(changes: readonly FieldChange[], currency: string): FieldChange[] {
+  const asAmount = ({ field, type, value }: TypedValue): TypedValue =>
+    typeof value === 'number' && fieldsInMinorUnits.has(field.slice(field.lastIndexOf('.') + 1))
+      ? { field, type: 'MONEY', value: { minor: value, currency } }
+      : { field, type, value };
+  return changes.map(({ field, before, after }) => ({
+    field,
+    before: before.map(asAmount),
+    after: after.map(asAmount),
+  }));
+}

@@ -1,0 +1,59 @@
+import { loadAll } from '../../api/all';
+import { sumValues } from '../../components/table/columns';
+import { listOf, stageName, type LoadSummary } from '../../parts/joint-actions/summary';
+import { nameColumn } from '../../parts/members/member-column';
+import type { Visit } from '../../visit';
+import { shareColumns, sharesToShow, sumQuantities } from './members';
+import { saleProgress } from './stage';
+import { document, type Sale } from './summary.query';
+
+function listSale(visit: Visit, sale: Sale, parts: Sale['parts']['nodes']) {
+  const { t, format } = visit;
+  const { unit } = sale.item;
+  return [
+    listOf(t('common.members'), parts, {
+      name: nameColumn(visit),
+      promised: { label: t('sale.promisedTotal'), value: (part) => sumQuantities(part.promised, unit), total: true },
+      delivered: {
+        label: t('sale.deliveredTotal'),
+        value: (part) => sumQuantities(part.deliveries, unit),
+        total: true,
+      },
+    }),
+    listOf(t('purchase.offers.title'), sale.offers, {
+      buyer: { label: t('sale.fields.buyer'), value: ({ buyer }) => format.name(buyer) },
+      value: { label: t('sale.offerValue'), value: 'value', place: 'key' },
+    }),
+    listOf(t('sale.lots'), sale.lots, {
+      lot: { label: t('sale.fields.lot'), value: 'reference', note: ({ grade }) => grade },
+      sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, unit), total: true },
+      accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
+      amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
+    }),
+    listOf(t('sale.costs'), sale.costs, {
+      what: { label: t('sale.fields.costPurpose'), value: 'what', note: ({ supplier }) => supplier?.name },
+      amount: { label: t('sale.cost'), value: 'amount', total: true, place: 'key' },
+    }),
+    listOf(t('sale.shares.title'), sharesToShow(sale.shares), shareColumns(visit, sale.shares)),
+  ];
+}
+
+export const saleSummary: LoadSummary = async (visit, id) => {
+  const { t } = visit;
+  const ask = async (after: string | null) => (await visit.query(document, { id, after })).jointSale;
+  const sale = await ask(null);
+  if (!sale) return undefined;
+  const parts = await loadAll(async (after) => (after ? await ask(after) : sale)?.parts);
+  return {
+    stage: stageName(visit, saleProgress(sale, visit)),
+    saving: { label: t('results.sale.saved'), of: sale.results },
+    figures: [
+      [t('sale.open.target'), sale.terms.target],
+      [t('sale.promisedTotal'), sale.promised],
+      [t('sale.fields.buyer'), sale.contract?.buyer?.name],
+      [t('sale.deliveredTotal'), sale.contract && sale.handedOver],
+      [t('sale.sold'), sumValues(sale.lots.map(({ result }) => result?.amount))],
+    ],
+    lists: listSale(visit, sale, parts),
+  };
+};

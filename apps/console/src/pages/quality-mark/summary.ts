@@ -1,0 +1,46 @@
+import { loadAll } from '../../api/all';
+import { graphql } from '../../api/graphql';
+import { listOf, type LoadSummary } from '../../parts/joint-actions/summary';
+import { holderColumns } from './mark';
+
+const document = graphql(`
+  query MarkSummary($id: ID!, $after: String) {
+    qualityMark(id: $id) {
+      calledOffAt
+      holders(first: 100, after: $after) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          id
+          code
+          standing
+          enterprise {
+            name
+          }
+          application {
+            products
+          }
+          licences {
+            products
+            endsAt
+          }
+        }
+      }
+    }
+  }
+`);
+
+export const markSummary: LoadSummary = async (visit, id) => {
+  const { t } = visit;
+  const ask = async (after: string | null) => (await visit.query(document, { id, after })).qualityMark;
+  const mark = await ask(null);
+  if (!mark) return undefined;
+  const holders = await loadAll(async (after) => (after ? await ask(after) : mark)?.holders);
+  return {
+    stage: t(mark.calledOffAt ? 'audit.replay.endedEarly' : 'qualityMark.standings.VALID'),
+    figures: [],
+    lists: [listOf(t('qualityMark.holders'), holders, holderColumns(visit))],
+  };
+};

@@ -1,0 +1,86 @@
+// The funding in the summary of a campaign, an asset or a consortium.
+import type { ResultOf } from 'gql.tada';
+import { graphql } from '../../api/graphql';
+import type { Visit } from '../../visit';
+import { listOf, moneyFields, type SummaryFigure, type SummaryList } from '../joint-actions/summary';
+import { counts } from './query';
+import { raisedBy } from './raised';
+
+export const fundingSummaryFields = graphql(
+  `
+    fragment FundingSummary on Funding {
+      outcome
+      target {
+        ...MoneyFields
+      }
+      pledged {
+        amount
+      }
+      granted {
+        ...MoneyFields
+      }
+      pledges {
+        id
+        status
+        enterprise {
+          name
+        }
+        amount {
+          ...MoneyFields
+        }
+        called {
+          ...MoneyFields
+        }
+        borne {
+          ...MoneyFields
+        }
+      }
+      grants {
+        id
+        grantor
+        amount {
+          ...MoneyFields
+        }
+        borne {
+          ...MoneyFields
+        }
+      }
+    }
+  `,
+  [moneyFields],
+);
+
+type Funding = ResultOf<typeof fundingSummaryFields>;
+
+export function fundingFigures({ t }: Visit, fundings: readonly Funding[]): SummaryFigure[] {
+  const funding = fundings.at(-1);
+  if (!funding) return [];
+  return [
+    [t('funding.target'), funding.target],
+    [t('funding.raised'), raisedBy(funding)],
+  ];
+}
+
+const listContributors = ({ grants, pledges, outcome }: Funding) => [
+  ...grants.map(({ id, grantor, amount, borne }) => ({
+    id,
+    name: grantor,
+    amount,
+    share: borne ?? (outcome && amount),
+  })),
+  ...pledges.filter(counts).map(({ id, enterprise, amount, called, borne }) => ({
+    id,
+    name: enterprise?.name,
+    amount,
+    share: called && (borne ?? called),
+  })),
+];
+
+export function contributorList({ t, format }: Visit, fundings: readonly Funding[]): SummaryList {
+  const standing = fundings.filter(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
+  return listOf(t('funding.contributors'), standing.flatMap(listContributors), {
+    name: { label: t('funding.contributor'), value: format.name },
+    pledged: { label: t('funding.statuses.PLEDGED'), value: 'amount', total: true, place: 'key' },
+    share: { label: t('funding.share'), value: 'share', total: true },
+  });
+}

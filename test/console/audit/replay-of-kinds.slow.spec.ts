@@ -1,0 +1,119 @@
+import { rmSync } from 'node:fs';
+import { testAssociation } from '@jointly/domain/testing';
+import { caughtUp } from '../../harness/caught-up';
+import { Client } from '../../harness/client';
+import { freshDirectory, SpawnedServer } from '../../harness/spawned-server';
+import { reader, writeDataDirectory } from '../../simulation/data-directory';
+import { playHistory, tours } from '../../simulation/history';
+import { enter, type Page } from '../driver';
+
+const play = playHistory(tours['all kinds'] ?? { seed: 0, steps: [] });
+
+/** The category of each kind's streams, and the address of the page with its figures. */
+const kinds = [
+  ['bulkPurchase', 'purchases/{id}'],
+  ['orderRound', 'rounds/{id}'],
+  ['sharedAsset', 'equipment/{id}/finances'],
+  ['jointSale', 'sales/{id}'],
+  ['campaign', 'campaigns/{id}'],
+  ['consortium', 'consortia/{id}'],
+] as const;
+
+/** A server that has the first events of the play, and a treasurer who reads its pages. */
+async function serverWith(keptEvents?: number) {
+  const directory = freshDirectory();
+  await writeDataDirectory(play.fork(), directory, keptEvents);
+  const server = await SpawnedServer.start(directory, { JOINTLY_LOG_LEVEL: 'error' });
+  await caughtUp(server);
+  const client = await Client.of(server, reader, testAssociation);
+  const { signInSheets } = await client.does('giveOwnSignInCode', {}, 'signInSheets { codes { half } }');
+  const page = await enter(`${server.url}/enter/${signInSheets.at(-1).codes[0].half}`);
+  return {
+    async open(path: string): Promise<Page> {
+      await page.goto(`${server.url}/${testAssociation}/${path}`);
+      return page;
+    },
+    async stop() {
+      await server.stop();
+      rmSync(directory, { recursive: true, force: true });
+    },
+  };
+}
+
+type Reader = Awaited<ReturnType<typeof serverWith>>;
+
+const inOneLine = (text: string) => text.replace(/\s+/g, ' ').trim();
+
+/** The figures and lists of a replay. A day has its year only if that is over, so years are left out. */
+async function readReplay(page: Page): Promise<string> {
+  return inOneLine((await page.locator('main .facts, main table').allInnerTexts()).join(' ')).replaceAll(' 2026', '');
+}
+
+/** The figures at the top of a page, each as its label and its number. */
+async function readFigures(page: Page): Promise<string[]> {
+  const figures = await page.locator('main .stat').all();
+  return Promise.all(
+    figures.map(async (figure) => {
+      const label = await figure.locator('p').first().innerText();
+      return inOneLine(`${label} ${await figure.locator('.figure b').innerText()}`);
+    }),
+  );
+}
+
+/** The numbers of the events of the first joint action of a kind. */
+function findAction(category: string) {
+  const stream = play.world.log.find((event) => event.stream.startsWith(`${category}-`))?.stream ?? '';
+  const sequences = play.world.log.flatMap((event, place) => (event.stream === stream ? [place + 1] : []));
+  return { id: stream.slice(stream.indexOf('.') + 1), sequences };
+}
+
+let today: Reader;
+beforeAll(async () => {
+  today = await serverWith();
+});
+afterAll(() => today.stop());
+
+test('The entry of a round’s bill shows its sums as amounts', async () => {
+  const place = play.world.log.findIndex(({ type }) => type === 'RoundMemberBilled');
+  const sums = play.world.log[place]?.data['sums'] as { goods: number };
+  const goods = (sums.goods / 100).toFixed(2);
+  const entry = await readReplay(await today.open(`audit/entries/${place + 1}`));
+  expect(entry).toContain(`Goods ${goods} ETB`);
+  expect(entry).not.toMatch(/Minor|Sums/);
+});
+
+describe.each(kinds)('The replay of a %s', (category, address) => {
+  const { id, sequences } = findAction(category);
+
+  async function expectFiguresOfOwnPage(server: Reader): Promise<string> {
+    const figures = await readFigures(await server.open(address.replace('{id}', id)));
+    const replay = await readReplay(await server.open(`audit/replay?of=${id}`));
+    expect(figures.length).toBeGreaterThan(1);
+    expect(figures.filter((figure) => !replay.includes(figure))).toEqual([]);
+    return replay;
+  }
+
+  it('has the figures of its own page, under the same labels', async () => {
+    await expectFiguresOfOwnPage(today);
+  });
+
+  it('shows at a past event what a server showed then', async () => {
+    const sequence = sequences[Math.floor(sequences.length * 0.75)];
+    const then = await serverWith(sequence);
+    try {
+      const shownThen = await expectFiguresOfOwnPage(then);
+      expect(await readReplay(await today.open(`audit/replay?of=${id}&entry=${sequence}`))).toBe(shownThen);
+      expect(await readReplay(await today.open(`audit/replay?of=${id}`))).not.toBe(shownThen);
+    } finally {
+      await then.stop();
+    }
+  });
+
+  it('opens at each of its events, without a label of the program', async () => {
+    for (const sequence of sequences) {
+      const replay = await readReplay(await today.open(`audit/replay?of=${id}&entry=${sequence}`));
+      expect(replay).toMatch(/^Status /);
+      expect(replay).not.toMatch(/\b(Minor|[A-Z]{2,}_[A-Z]+|[a-z]+_[0-9a-f]{8}|undefined|null)\b/);
+    }
+  });
+});
