@@ -67,7 +67,7 @@ test('People are told what waits for them', async () => {
   });
 
   await step('at once of a purchase that was called off, if they took part', async () => {
-    await village.by.coordinator.does('cancelBulkPurchase', { purchaseId, reason: 'The seed is sold out.' });
+    await village.by.coordinator.doesApproved('cancelBulkPurchase', { purchaseId, reason: 'The seed is sold out.' });
     await isReachedBy(village, village.members[2]!.personId, { phone: '+251911000003' });
     await receivers.have(4);
     expect(receivers.posts[2]).toMatchObject({

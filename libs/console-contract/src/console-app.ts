@@ -60,7 +60,7 @@ export interface News {
   readonly title: string;
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
-    | ('SALE_MOVED' | 'MEETING_MOVED' | 'REGISTRATION_MOVED')
+    | ('SALE_MOVED' | 'MEETING_MOVED' | 'REGISTRATION_MOVED' | 'NOTICE_DISMISSED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
     | ('PHONE_ORDER' | 'COLLECTION_CHANGED' | 'DEADLINE_MOVED' | 'BOOKING_LOST' | 'BOOKING_MISSED')
     | ('FUNDING_MOVED' | 'TARGET_CORRECTED' | 'RUN_MOVED' | 'QUALITY_EDITED' | 'SALES_RULE_EDITED')
@@ -74,7 +74,7 @@ export interface News {
   /** The lines of an order by phone. */
   readonly goods?: readonly { readonly name: string; readonly quantity: Quantity }[];
   readonly amount?: Readonly<Record<'amount' | 'currency', string>>;
-  /** What an edited text says now. */
+  /** What an edited text says now, or why a notice of payment was dismissed. */
   readonly wording?: string | null | undefined;
   /** The number of an invoice. */
   readonly number?: string;

@@ -112,6 +112,9 @@ test('A purchase of bags that members pay for before the order, in the console',
 
   await step('refunds the prepayments after it is cancelled', async () => {
     await send(coordinator, 'Call off the purchase', { Why: 'The supplier has none.' });
+    await coordinator.getByText('It goes on for now.').waitFor();
+    await cashier.goto(coordinator.url());
+    await send(cashier, 'Approve');
     const back = () => cashier.getByRole('row').filter({ hasText: 'Presser' }).allInnerTexts();
     await eventually(
       () => cashier.goto(`${server.url}/village/money/pay`).then(back),

@@ -218,7 +218,7 @@ test('a bulk purchase, from its opening to what it saved', async () => {
         ({ command }: { command: string }) => command !== 'enterPayments',
       );
     expect(await toDecide()).toEqual([{ command: 'absorbExcessCost', subject: { id: purchaseId } }]);
-    await treasurer.does('voidInvoice', { invoiceId: recorded['invoiceId'], reason: 'It is not ours.' });
+    await treasurer.doesApproved('voidInvoice', { invoiceId: recorded['invoiceId'], reason: 'It is not ours.' });
     expect(await toDecide(treasurer.token)).toEqual([]);
     before += mutationsOf(village) - spent;
   });

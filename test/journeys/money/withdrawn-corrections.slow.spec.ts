@@ -16,7 +16,7 @@ async function listTasks(officer: Client): Promise<string[]> {
   return me.toDo.map(({ command }: { command: string }) => command);
 }
 
-test('a task asks for an invoice whose correction was withdrawn, although another invoice stands', async () => {
+test('an invoice stands again when its correction is withdrawn, and no task asks for it', async () => {
   const { server, village } = await startVillage();
   const purchaseId = await cheeseDelivered(server, village);
   const { treasurer } = village.by;
@@ -30,9 +30,9 @@ test('a task asks for an invoice whose correction was withdrawn, although anothe
   const invoiceId = await record('D-2', 4_000, { corrects: await record('D-2', 40) });
   expect(await listTasks(treasurer)).not.toContain('recordInvoice');
   await treasurer.does('voidInvoice', { invoiceId, reason: 'A typing error.' });
-  expect(await listTasks(treasurer)).toContain('recordInvoice');
-  await record('D-2', 40);
   expect(await listTasks(treasurer)).not.toContain('recordInvoice');
+  const { bulkPurchase } = await treasurer.ask(`{ bulkPurchase(id: "${purchaseId}") { invoices { voided } } }`);
+  expect(bulkPurchase.invoices).toEqual([false, false, true].map((voided) => ({ voided })));
 });
 
 test('a task asks for the cost of a run whose only cost was withdrawn', async () => {

@@ -14,7 +14,7 @@ export const buying: Area = {
   CloseDemand: by('MovePurchaseDates'),
   DeclareBaseline: by('DeclareBaseline.corrects'),
   RecordOffer: by('RecordOffer.corrects'),
-  AwardDirectly: by('WithdrawAward'),
+  AwardDirectly: by('WithdrawAward', 'CancelBulkPurchase'),
   WithdrawAward: by('AwardDirectly'),
   MakeCommitment: sentAgain('WithdrawFromPurchase'),
   WithdrawFromPurchase: by('RegisterDemand', 'MakeCommitment'),

@@ -5,7 +5,7 @@ export const machines: Area = {
   RegisterAsset: by('CorrectEntry', 'ChangeAccessRules', 'NameCustodians', 'CallOffAsset', 'RetireAsset'),
   ChangeAccessRules: sentAgain(),
   NameCustodians: sentAgain(),
-  RecordAcquisition: sentAgain(),
+  RecordAcquisition: sentAgain('RetireAsset'),
   CommissionAsset: by('CorrectMeterReading', 'ReportDowntime'),
   RetireAsset: calledOff,
   CallOffAsset: calledOff,

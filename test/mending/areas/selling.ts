@@ -9,7 +9,7 @@ export const selling: Area = {
   AnswerSaleDate: sentAgain('CorrectSalePromise'),
   RecordSaleOffer: by('RecordSaleOffer.corrects'),
   NoteGatePrices: by('NoteGatePrices.wrongNotedAt'),
-  ProposeSaleContract: sentAgain(),
+  ProposeSaleContract: sentAgain('CancelJointSale'),
   RecordSaleDelivery: by('RecordSaleDelivery.corrects'),
   ExcuseSalePromise: by('ExcuseSalePromise.isExcused'),
   CloseSaleDeliveries: by('MoveSaleDate'),

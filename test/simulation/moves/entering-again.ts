@@ -23,7 +23,12 @@ export function enterAgain(play: Play, actionId: string): void {
   const voided = isPurchase(actionId)
     ? play.officer(domain.VoidInvoice, { purchaseId: actionId, invoiceId, reason })
     : play.officer(domain.VoidRoundInvoice, { roundId: actionId, invoiceId, reason });
-  if (voided.refusal || voided.events.length === 0) return;
+  // Its voiding may still wait for a second person.
+  if (
+    voided.refusal ||
+    !play.world.log.some(({ type, data }) => type.endsWith('Voided') && data['invoiceId'] === invoiceId)
+  )
+    return;
   if (play.dice.oneIn(2)) billMembers(play, actionId);
   // The invoice that a correction named is voided already.
   play.officer(record as typeof domain.RecordInvoice, omit(entry.data as { corrects?: string }, ['corrects']) as never);

@@ -57,6 +57,15 @@ export const afterRaising: Detours = {
   },
   'the grant is withdrawn': (play, actionId) =>
     play.officer(domain.WithdrawGrant, { actionId, grantId: play.anyId(actionId, 'grantId'), reason }),
+  'a grant is corrected after the call, and then withdrawn': (play, actionId) => {
+    play.officer(domain.CancelFunding, { actionId, reason });
+    raise(play, actionId);
+    grant(play, actionId);
+    callPledges(play, actionId);
+    const ofGrant = { actionId, grantId: play.anyId(actionId, 'grantId') };
+    play.officer(domain.CorrectGrant, { ...ofGrant, amount: etb(200) });
+    play.officer(domain.WithdrawGrant, { ...ofGrant, reason });
+  },
   'the funding is cancelled and begun again': (play, actionId) => {
     play.officer(domain.CancelFunding, { actionId, fundingId: play.anyId(actionId, 'fundingId'), reason });
     raise(play, actionId);

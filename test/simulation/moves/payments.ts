@@ -31,11 +31,11 @@ const anyItem = ({ dice, world }: Play, kind: AccountItem['kind']) =>
   dice.pick(listItems(world).filter((item) => item.kind === kind));
 const naming = ({ whose, itemId }: AccountItem) => ({ ...whose, itemId });
 
-function reportPayment(play: Play) {
+function reportPayment(play: Play, receipt?: { evidence: typeof paper }) {
   const bill = anyOpenBill(play);
   const delegates = [delegateOf(bill.whose.party.id as EnterpriseId)];
   const notice = { ...naming(bill), amount: restOf(bill).amount, paidAt: play.now, through: 'BANK' };
-  play.send(domain.ReportPayment, { ...notice, ...play.dice.maybe({ evidence: paper }) }, delegates);
+  play.send(domain.ReportPayment, { ...notice, ...play.dice.maybe({ evidence: paper }), ...receipt }, delegates);
   return { bill, delegates };
 }
 
@@ -46,7 +46,9 @@ export const paymentMoves: Moves = {
   },
   'a reported payment is not found': (play) =>
     play.officer(domain.DismissPaymentNotice, { ...naming(reportPayment(play).bill), reason }),
-  'a member reports a payment': reportPayment,
+  'a payment with a receipt is not found': (play) =>
+    play.officer(domain.DismissPaymentNotice, { ...naming(reportPayment(play, { evidence: paper }).bill), reason }),
+  'a member reports a payment': (play) => reportPayment(play),
   'a payment is entered late': (play) => {
     const details = { paidAt: play.now, ...play.dice.maybe({ evidence: paper }) };
     play.wait(play.dice.pick([12, 40]));

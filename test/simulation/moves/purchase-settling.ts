@@ -102,6 +102,11 @@ export const afterInvoice: Detours = {
   'an inspection is corrected after the bills': inspectAgain,
   'an invoice is voided': (play, purchaseId) =>
     play.officer(domain.VoidInvoice, { purchaseId, invoiceId: play.anyId(purchaseId, 'invoiceId'), reason }),
+  'an approved invoice is voided': (play, purchaseId) => {
+    invoice(play, purchaseId, 'FREIGHT', 900);
+    const [invoiceId = ''] = play.ids(purchaseId, 'invoiceId');
+    play.officer(domain.VoidInvoice, { purchaseId, invoiceId, reason });
+  },
   'the goods are invoiced again': invoiceGoods,
   'an invoice is corrected in one step': correctInvoice,
   'the baseline is corrected after the bills': correctBaseline,

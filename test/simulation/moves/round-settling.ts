@@ -3,7 +3,7 @@ import * as domain from '@jointly/domain';
 import { etb, paper, price, testAssociation } from '@jointly/domain/testing';
 import { money } from '@jointly/kernel';
 import { members } from '../founding';
-import type { Play } from '../play';
+import { created, type Play } from '../play';
 import { reason, type Detours } from './course';
 import { enterAgain } from './entering-again';
 import { settleAction } from './payments';
@@ -82,6 +82,20 @@ export function handOut(play: Play, roundId: string): void {
   });
 }
 
+/** If nobody ordered oil, a case of it came all the same. */
+function returnEmpties(play: Play, roundId: string): void {
+  const round = roundOf(play, roundId);
+  const enterpriseId = play.dice.pick(members);
+  const oil = (quantity: string) => [{ article: 'OIL', quantity }];
+  if (!round.order?.lines.has('OIL')) {
+    const flour = { article: 'FLOUR', quantity: domain.receivedOf(round, 'FLOUR') };
+    play.officer(domain.RecordRoundReceipt, { roundId, lines: [flour, ...oil('6')] });
+    play.officer(domain.RecordRoundHandOut, { roundId, members: [{ enterpriseId, lines: oil('6') }], evidence: paper });
+  }
+  const lines = oil(play.dice.pick(['4', '200']));
+  play.officer(domain.RecordRoundEmpties, { roundId, enterpriseId, lines, isFromEarlierRounds: true });
+}
+
 export const afterReceipt: Detours = {
   'members take other quantities': handOut,
   'members are billed before the invoice': bill,
@@ -91,10 +105,7 @@ export const afterBilling: Detours = {
   'an invoice is voided and entered again': enterAgain,
   'a hand-out is corrected': billing(handOut),
   'the receipt is corrected': billing(receive),
-  'a member returns empties': billing((play, roundId) => {
-    const empties = { lines: [{ article: 'OIL', quantity: play.dice.pick(['4', '200']) }], isFromEarlierRounds: true };
-    play.officer(domain.RecordRoundEmpties, { roundId, enterpriseId: play.dice.pick(members), ...empties });
-  }),
+  'a member returns empties': billing(returnEmpties),
   'the supplier sends a credit note': billing((play, roundId) =>
     invoice(play, roundId, '6', play.dice.pick(roundOf(play, roundId).invoices)),
   ),
@@ -102,5 +113,11 @@ export const afterBilling: Detours = {
     play.officer(domain.VoidRoundInvoice, { roundId, invoiceId: play.anyId(roundId, 'invoiceId'), reason }),
   ),
   'another invoice arrives': invoiceAndBill,
+  'an approved invoice is voided': billing((play, roundId) => {
+    const freeLines = [{ name: 'Storage', amount: etb(900), taxRate: '0', borneBy: 'ASSOCIATION' as const }];
+    const storage = { roundId, number: `storage-${play.world.log.length}`, lines: [], freeLines, total: etb(900) };
+    const invoiceId = created(play.officer(domain.RecordRoundInvoice, { ...storage, evidence: paper }), 'invoiceId');
+    play.officer(domain.VoidRoundInvoice, { roundId, invoiceId, reason });
+  }),
   'everybody pays': settleAction,
 };

@@ -13,10 +13,12 @@ const cookie = ({ address }: Visit, text: string, seconds = 60) =>
 /** The header for the answer to a form that was carried out. */
 export function sayingDone(visit: MemberVisit, form: FormData, awaitsApproval: Sent['awaitsApproval']): HeadersInit {
   const { t } = visit;
-  const happened = readText(form, 'notice.done') || (t.optional(`done.${readText(form, 'do')}`) ?? t('frame.saved'));
+  const mutation = readText(form, 'do');
+  const waiting = awaitsApproval && awaitsApproval !== 'unknown' && t.optional(`done.waiting.${mutation}`);
+  const happened = waiting || readText(form, 'notice.done') || (t.optional(`done.${mutation}`) ?? t('frame.saved'));
   const approval = awaitsApproval === 'unknown' ? t('frame.mayAwaitApproval') : t('frame.awaitsApproval');
   // The answer to a decision lists the proposals that it decided on, which may still wait for further votes.
-  const isWaiting = awaitsApproval && readText(form, 'do') !== 'decide' && !form.has('notice.saysWhoApproves');
+  const isWaiting = awaitsApproval && mutation !== 'decide' && !form.has('notice.saysWhoApproves');
   const text = [
     happened.slice(0, mostLetters),
     awaitsApproval === 'nobody' ? t('frame.noApprover') : isWaiting && approval,

@@ -97,6 +97,8 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
     case 'QUALITY_EDITED':
     case 'SALES_RULE_EDITED':
       return { details: news.wording ? [t('message.newWording', { wording: news.wording })] : [] };
+    case 'NOTICE_DISMISSED':
+      return { sentences: [sum, news.wording && withFullStop(t('message.dismissalReason', { reason: news.wording }))] };
     case 'MEETING_MOVED':
       return { sentences: [news.at && withFullStop(t('message.meetingBegins', { time: format.dayAndTime(news.at) }))] };
     case 'INVOICE':

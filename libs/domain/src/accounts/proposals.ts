@@ -1,5 +1,6 @@
 import { categoryOfAccount, classOfAccount } from './chart';
 import type { AccountEvent } from './events';
+import { openNotice } from './notices/taking-up';
 import { findItem, type AccountState } from './state/account';
 import { categoryCodeField } from './years/categories';
 import { ifSet, money, subtractMoney, type DataOfType } from '@jointly/kernel';
@@ -118,6 +119,15 @@ export const accountProposals: ProposalsOf<AccountEvent, AccountState> = {
       before: valuesOfReplaced,
     },
     PaymentEvidenceAdded: { leftOut: ['partyId'] },
+  },
+  changesOfPapers: {
+    DismissPaymentNotice: {
+      effects: ({ itemId }, account) => {
+        const notice = openNotice(account, itemId as string);
+        const amount = notice && account.status === 'OPEN' ? money(notice.minor, account.currency) : undefined;
+        return { itemId: undefined, book: undefined, amount, reportedAt: notice?.reportedAt };
+      },
+    },
   },
   approved: { ItemPosted: 'itemId', PaymentEvidenceConfirmed: 'evidenceId' },
   rejected: { ItemRejected: 'itemId', PaymentEvidenceRejected: 'evidenceId' },

@@ -7,3 +7,4 @@ export * from './unconfirmed-commands';
 export * from './second-person';
 export * from './stand-in';
 export * from './withdrawing';
+export * from './undoing';

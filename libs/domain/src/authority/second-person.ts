@@ -53,7 +53,8 @@ const matterOf = (said: JsonObject) => pickBy(said, (_value, field) => /Id$|^(ro
 
 /** A change replaces those about the same thing that its proposer entered before, and that still wait. */
 function propose({ id, actor, type: command, data: { reason, ...said } }: Command, { changes = {} }: HasChanges) {
-  const about = ifSet({ subjectId: said['personId'] ?? said['enterpriseId'] ?? said['assetId'], reason });
+  const partyId = (said['party'] as JsonObject | undefined)?.['id'];
+  const about = ifSet({ subjectId: said['personId'] ?? said['enterpriseId'] ?? said['assetId'] ?? partyId, reason });
   const replaced = Object.entries(changes).filter(
     ([, change]) => change.by === actor && change.command === command && isEqual(matterOf(change.said), matterOf(said)),
   );

@@ -236,6 +236,7 @@ export const commonRefusals = {
     'The credit note is larger than the rest of the invoice. Withdraw the invoice, or enter a smaller amount.',
     'lines',
   ],
+  INVOICE_WAITS: ['The supplier’s invoice or credit note waits for approval. Ask another officer.', 'ASK_SOMEBODY'],
   CREDITED: ['There is a credit note for this invoice. Withdraw the credit note first.', 'invoiceId', 'REFRESH'],
 } as const satisfies RefusalTable;
 

@@ -23,6 +23,7 @@ import {
   isNotClusterAgent,
   requiresRole,
   coordinatorsAndTreasurers,
+  undoneByTwo,
   type AssociationLookups,
   type PolicyOn,
 } from '../authority';
@@ -120,10 +121,10 @@ const nothingCameIn: FundRule<{ readonly grantId: string }, OwnLookups> = (_fund
   return credits.some(({ kind }) => kind === 'PAYMENT') ? refusal('GRANT_SETTLED') : undefined;
 };
 
-export const WithdrawGrant = fundingCommand({
+const withdrawGrant = fundingCommand({
   type: 'WithdrawGrant',
   description:
-    'A coordinator or treasurer records that a grant does not come. Its grantor owes nothing. If somebody advanced it, they are owed the advance. While funding is open, pledges have to reach the target without it. After that, members owe no more than was called, and what is missing can be raised again. One person is enough: each payment that follows takes two people.',
+    'A coordinator or treasurer records that a grant does not come. Its grantor owes nothing. If somebody advanced it, they are owed the advance. While funding is open, pledges have to reach the target without it. After that, members owe no more than was called, and what is missing can be raised again. It takes two people if a second person approved a correction of the grant.',
   fields: {
     grantId: described(idSchema, 'The grant, by the id that it got when it was recorded.'),
     reason: described(reasonSchema, 'Why it does not come.'),
@@ -149,6 +150,11 @@ export const WithdrawGrant = fundingCommand({
     );
   },
 });
+
+export const WithdrawGrant = undoneByTwo(
+  withdrawGrant,
+  (fund: FundingHistory, { grantId }) => getGrant(fund, grantId).grant.isCorrectedByTwo,
+);
 
 /** Both `supplier` and `member` are looked up by `partyId`, and at most one of them exists. */
 type BridgeLookups = GrantorLookups & { readonly member: StreamState<EnterpriseState> };

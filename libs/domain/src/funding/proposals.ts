@@ -22,6 +22,12 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
   approved: {},
   changesOfPapers: {
     CorrectFundingTarget: { before: (_, fund) => ({ target: currentFunding(fund).target }) },
+    WithdrawGrant: {
+      effects: ({ grantId }, fund) => {
+        const { amount, party } = findGrant(fund, grantId as string)?.grant ?? {};
+        return { grantId: undefined, amount, party };
+      },
+    },
     CorrectGrant: {
       effects: (said, fund) => {
         const { grantId, amount } = said as unknown as { grantId: string; amount: Money };

@@ -43,6 +43,7 @@ export interface Grant {
   readonly owed: Money;
   /** The charges that corrections added. */
   readonly increaseIds?: readonly string[];
+  readonly isCorrectedByTwo?: true;
   readonly settled: boolean;
   /** The party that advances the grant until its grantor pays, and the last item on that party's account. */
   readonly bridge?: { readonly party: Party; readonly itemId: string } | undefined;
@@ -111,7 +112,8 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
     const grant = getOrThrow(getOrThrow(fund.fundings, data.fundingId).grants, data.grantId);
     // A grant can be corrected only if nobody advances it any more. An earlier advance does not cover the increase.
     const increase = difference.minor > 0 && { ...withIncrease(grant, itemId), bridge: undefined };
-    return withGrant(fund, data, { amount, goesBack, owed: amount, ...increase });
+    const byTwo = getOrThrow(fund.fundings, data.fundingId).outcome && { isCorrectedByTwo: true as const };
+    return withGrant(fund, data, { amount, goesBack, owed: amount, ...increase, ...byTwo });
   },
   ContributionRecalculated: (fund, { data, eventId: boundBy }) => {
     const { amount, difference, itemId } = data;

@@ -10,6 +10,8 @@ import type { Map } from 'immutable';
 export interface JudgedCost {
   readonly by: PersonId;
   readonly awaitsApproval?: true;
+  /** Set once another person has approved it. */
+  readonly isApproved?: true;
   readonly voided?: true;
   /** The wrong cost that this one replaces. */
   readonly corrects?: string;
@@ -37,6 +39,11 @@ export const costStands: CostRule = ({ costs }, { data: { costId } }) => {
   if (!cost) return notFound;
   return cost.voided ? refusal('COST_VOIDED') : undefined;
 };
+
+export const isApprovedCost = (
+  { costs }: Costing,
+  { costId = '' }: { readonly costId?: string | undefined },
+): boolean => costs.get(costId)?.isApproved === true;
 
 export const correctsField = {
   corrects: optional(

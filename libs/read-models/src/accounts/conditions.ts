@@ -19,6 +19,8 @@ export interface ItemFilter {
   readonly actionId?: string;
   /** Only bills with a notice of payment that no officer has answered. */
   readonly isReportedPaid?: true;
+  /** Only open bills whose latest notice of payment was dismissed. */
+  readonly isNoticeDismissed?: true;
   /** Only open items that were due before this time and are not disputed. */
   readonly overdueAt?: Instant;
   /** The period of their accounting dates. */
@@ -72,6 +74,7 @@ export function matchesFilter(filter: ItemFilter) {
     kinds && sql`kind IN (${sql.join(kinds)})`,
     actionId && sql`${itemField('actionId')} = ${actionId}`,
     overdueAt && isOverdue(overdueAt),
+    filter.isNoticeDismissed && sql`"isOpen" = 1 AND document ->> '$.paymentNotice.status' = 'DISMISSED'`,
     filter.isReportedPaid && sql`document ->> '$.paymentNotice.status' = 'OPEN'`,
     isWithin(ifSet({ datedFrom, datedUntil })),
   ]);

@@ -29,5 +29,6 @@ export const paymentNoticeShape = defineDocument(
       'When reminders of the bill start again. Null if it does not pause them: it is not the bill’s first notice, or it has ended.',
     ),
     reason: nullable(sealedText, 'Why an officer dismissed it. Null in any other status.'),
+    dismissedAt: optional(instantSchema, 'When its dismissal took effect. Null in any other status.'),
   },
 );

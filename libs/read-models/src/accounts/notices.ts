@@ -39,7 +39,12 @@ export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
   },
   PaymentNoticeWithdrawn: (event, tables) => changeNotice(event, tables, { status: 'WITHDRAWN', pauseEndsAt: null }),
   PaymentNoticeDismissed: (event, tables) =>
-    changeNotice(event, tables, { status: 'DISMISSED', pauseEndsAt: null, reason: sealedAt(event.data.reason, event) }),
+    changeNotice(event, tables, {
+      status: 'DISMISSED',
+      pauseEndsAt: null,
+      reason: sealedAt(event.data.reason, event),
+      dismissedAt: event.recordedAt,
+    }),
 };
 
 const noticeByPaymentStatus: Readonly<Record<ItemDocument['status'], Partial<Notice>>> = {

@@ -45,7 +45,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 26,
+  foldVersion: 27,
   categories: ['account', 'association', 'financialYears'],
   tables,
   fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent>, tables) {

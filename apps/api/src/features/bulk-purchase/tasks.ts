@@ -51,12 +51,14 @@ export async function listPurchaseSteps(id: string, models: ReadModels, { phase 
 }
 
 /**
- * A correction voids its invoice at once. If the correction is then withdrawn or rejected, neither counts, until the
- * next invoice of that supplier is recorded.
+ * In earlier releases, a correction voided its invoice at once. If the correction was then withdrawn or rejected, neither
+ * counts, until the next invoice of that supplier is recorded.
  */
 async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
   const { invoices } = await loadPurchase(id, models);
-  const lost = invoices.filter(({ corrects, voided, approval }) => corrects && voided && approval === 'AWAITED');
+  const lost = invoices.filter(
+    ({ corrects = '', voided, approval }) => invoices.get(corrects)?.voided && voided && approval === 'AWAITED',
+  );
   if (lost.isEmpty()) return false;
   const inOrder = (await models.bulkPurchases.purchase(id))?.invoices ?? [];
   return lost.some(

@@ -13,7 +13,7 @@ import { isReminderHeldBack } from './held-back';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './news/edited-terms';
 import { newsOfMarks } from './news/marks';
 import { newsOfPhoneOrders } from './news/phone-orders';
-import { newsOfInvoices, newsOfPayments } from './news/money';
+import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from '../joint-actions/news';
 import { newsOfFundings, newsOfFundingDeadlines, newsOfFundingTargets } from './news/fundings';
 import { newsOfMovedDates, newsOfPurchases } from './news/purchases';
@@ -70,6 +70,7 @@ const newsFinders = [
   newsOfHandOuts,
   newsOfCollection,
   newsOfPayments,
+  newsOfDismissedNotices,
   newsOfInvoices,
   newsOfMarks,
 ];

@@ -3,7 +3,15 @@ import type { ResultOf } from 'gql.tada';
 import { groupBy } from '@jointly/kernel';
 import { Badge, BeforeAndAfter, Checks, Facts, Notice, Table, type Column } from '../../components';
 import { useVisit, type Visit } from '../../visit';
-import { getLabel, combineChanges, valuesInWords, type Change, type changeFields, type Value } from './change-words';
+import {
+  getLabel,
+  combineChanges,
+  valueInWords,
+  valuesInWords,
+  type Change,
+  type changeFields,
+  type Value,
+} from './change-words';
 
 export { changeFields } from './change-words';
 
@@ -24,9 +32,8 @@ export function Changes({ of, stated = [] }: ChangesProps) {
   const single = fields.flatMap((rows) => (isList(rows) ? [] : rows));
   const comparison = findComparison(visit, single);
   const rest = single.filter((one) => !comparison?.shows.includes(one));
-  // The lines of an invoice replace nothing. They stand beside what was agreed.
-  const oldLabel = single.some(({ field }) => field === 'agreed') ? 'change.agreed' : 'change.before';
-  const replaced = rest.filter((one) => oldLabel === 'change.before' && isReplaced(visit, one));
+  const oldLabel = (change: Change) => getOldLabel(change, single);
+  const replaced = rest.filter((one) => oldLabel(one) === 'change.before' && isReplaced(visit, one));
   // A field whose values are all warnings is shown as a list of checks, and not among the facts.
   const warned = rest.filter((one) => listWarnings(visit, one).length === one.after.length && one.after.length > 0);
   const isShownElsewhere = (one: Change) =>
@@ -39,8 +46,10 @@ export function Changes({ of, stated = [] }: ChangesProps) {
         <BeforeAndAfter {...describeSides(visit, one)} isSmall />
       ))}
       {warned.length > 0 && <Checks of={warned.flatMap((one) => listWarnings(visit, one))} />}
-      {facts.length > 0 && <Facts of={facts.map((one) => [getLabel(visit, one), oldAndNew(visit, one, oldLabel)])} />}
-      {fields.map((rows) => isList(rows) && <Rows rows={rows} earlier={oldLabel} />)}
+      {facts.length > 0 && (
+        <Facts of={facts.map((one) => [getLabel(visit, one), oldAndNew(visit, one, oldLabel(one))])} />
+      )}
+      {fields.map((rows) => isList(rows) && <Rows rows={rows} earlier={oldLabel(rows[0]!)} />)}
     </>
   );
 }
@@ -49,8 +58,11 @@ export function Changes({ of, stated = [] }: ChangesProps) {
 export function ChangesInBrief({ of, stated = [] }: ChangesProps) {
   const visit = useVisit();
   if (!of.changes) return <>{visit.t('change.withheld')}</>;
-  return combineChanges(visit, of.changes).map((change) => {
-    const value = oldAndNew(visit, change, 'change.before');
+  return combineChanges(visit, of.changes).map((change, _place, all) => {
+    const warnings = listWarnings(visit, change);
+    if (warnings.length > 0) return warnings.map(({ text }) => <div>{text}</div>);
+    const earlier = getOldLabel(change, all);
+    const value = oldAndNew(visit, earlier === 'change.agreed' ? withoutAgreedParts(visit, change) : change, earlier);
     if (!value || (stated.includes(change.field) && !isReplaced(visit, change))) return null;
     const speaksForItself = change.field === 'entry' || change.after[0]?.field === 'article';
     return (
@@ -61,6 +73,17 @@ export function ChangesInBrief({ of, stated = [] }: ChangesProps) {
 
 type Sides = Pick<Change, 'field' | 'before' | 'after'>;
 type Earlier = 'change.before' | 'change.agreed';
+
+/** The lines and the freight of an invoice replace nothing. They stand beside what was agreed. */
+const getOldLabel = ({ field }: Change, all: readonly Change[]): Earlier =>
+  ['lines', 'freight'].includes(field) && all.some((one) => one.field === 'agreed') ? 'change.agreed' : 'change.before';
+
+/** Of what was agreed, only the parts from which the line differs are worth reading. */
+function withoutAgreedParts(visit: Visit, change: Change): Change {
+  const isKept = (old: Value) =>
+    change.after.some((one) => one.field === old.field && valueInWords(visit, one) === valueInWords(visit, old));
+  return { ...change, before: change.before.filter((old) => !isKept(old)) };
+}
 
 const inWords = (visit: Visit, change: Sides, side: 'before' | 'after' = 'after'): string =>
   valuesInWords(visit, change.field, change[side]);

@@ -164,6 +164,8 @@ const mayChangeFormerAccount: Policy<WithOthers, unknown, PartyLookups> = (comma
 /** A rule about the account. */
 export type AccountRule<Data = unknown> = Policy<Data & OfParty, AccountState, PartyLookups>;
 
+export const mayHandleAccount = [keepsAccount, isNotClusterAgent, partyExists, isNotOwnAccount];
+
 /**
  * Defines commands on an account: for treasurers and coordinators, never for a cluster development agent, and never for
  * a person's own enterprise.
@@ -177,5 +179,5 @@ export const { command: accountCommand, approval: accountApproval } = commandsIn
   stream: accountOfCommand,
   lookups: withParty,
   input: (fields) => objectSchema({ ...ofParty, ...fields }),
-  allowed: [keepsAccount, isNotClusterAgent, partyExists, isNotOwnAccount, mayChangeFormerAccount],
+  allowed: [...mayHandleAccount, mayChangeFormerAccount],
 });

@@ -1,7 +1,7 @@
 // A member reports a payment or takes the notice back, and an officer dismisses it.
 import { Type } from '@sinclair/typebox';
-import { accept, daysAfter, described, moneySchema, optional, type Policy } from '@jointly/kernel';
-import type { MemberLookups } from '../../authority';
+import { accept, daysAfter, described, firstRefusal, moneySchema, optional, type Policy } from '@jointly/kernel';
+import { needsSecondPerson, type MemberLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { requireExisting } from '../../framework/existing';
 import { bookField, withAssociation } from '../../framework/lookups';
@@ -17,7 +17,14 @@ import {
 import { enterpriseStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
 import { evidenceSchema } from '../../parts/evidence';
-import { accountCommand, paidPartySchema, partyAndBook, accountOfCommand } from '../commands/account-command';
+import {
+  accountCommand,
+  paidPartySchema,
+  partyAndBook,
+  accountOfCommand,
+  mayHandleAccount,
+  type AccountRule,
+} from '../commands/account-command';
 import { isValidAmount, isPaidAlready, type OnItem } from '../commands/entries';
 import type { AccountEvent } from '../events';
 import { findItem, type AccountState } from '../state/account';
@@ -101,14 +108,24 @@ export const WithdrawPaymentNotice = delegateCommand({
     accept({ type: 'PaymentNoticeWithdrawn', data: { ...partyAndBook(data), itemId: data.itemId } }),
 });
 
-export const DismissPaymentNotice = accountCommand({
+/** An approval is judged at the time of its proposal, so it can't dismiss a notice that the member gave later. */
+const wasGivenBefore: AccountRule<OnItem> = ({ data, now }, account) =>
+  (openNotice(account, data.itemId)?.reportedAt ?? now) > now ? noSuch('notice', 'itemId') : undefined;
+
+const dismissPaymentNotice = accountCommand({
   type: 'DismissPaymentNotice',
   description:
-    'A treasurer or coordinator says that a payment which a member reported has not arrived. Reminders of the bill start again. One person is enough: it books nothing, and the member can report again.',
+    'A treasurer or coordinator says that a payment which a member reported has not arrived. Reminders of the bill start again, and the member is told the reason. It takes two people if the notice has a receipt.',
   fields: {
     itemId,
     reason: described(reasonSchema, 'What the officer checked, or what is wrong. The member reads it.'),
   },
-  rules: [hasOpenNotice],
+  rules: [hasOpenNotice, wasGivenBefore],
   decide: ({ data }) => accept({ type: 'PaymentNoticeDismissed', data: { ...data, partyId: data.party.id } }),
 });
+
+export const DismissPaymentNotice = needsSecondPerson(
+  dismissPaymentNotice,
+  (account, { data }) => openNotice(account, data.itemId)?.evidence,
+  (command, account, known) => firstRefusal(mayHandleAccount, command, account, known),
+);

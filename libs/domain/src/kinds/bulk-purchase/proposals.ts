@@ -1,36 +1,58 @@
 import { omit } from 'es-toolkit';
-import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
+import { ifSet, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import { presentContacts, type Values } from '../../framework/changes';
-import { toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
+import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { handOutEffects, quantitiesBefore } from './hand-out/rules';
 import { agreedAndInvoiced } from './rules/contract';
 import type { Purchase, Offer } from './state/purchase';
+import { findCreditNotes } from './rules/corrected-invoices';
+import { awardedOffer } from './rules/pool';
+import { withApproved } from './rules/waiting-invoices';
 import { type Correcting } from './rules/purchase';
 
 type InvoiceData = Pick<
   RecordedBulkPurchaseEvent<'InvoiceApproved'>['data'],
   'purchaseId' | 'invoiceId' | 'supplierId' | 'total'
 >;
-const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total: amount }: InvoiceData): Proposal => ({
+const invoiceProposal = ({ purchaseId, invoiceId, supplierId, total }: InvoiceData): Proposal => ({
   id: invoiceId,
   kind: 'INVOICE',
   purchaseId,
   supplierId,
-  amount,
+  amount: absoluteAmount(total),
   data: { purchaseId, invoiceId },
   approve: 'ApproveInvoice',
   reject: 'VoidInvoice',
 });
 
 /** All invoices of the awarded supplier beside what was agreed, both without tax. Nothing was agreed with others. */
-function comparedWithAgreement({ supplierId }: InvoiceData, purchase: Purchase): Values {
+function comparedWithAgreement({ supplierId, invoiceId }: InvoiceData, purchase: Purchase): Values {
   if (supplierId !== purchase.confirmation?.supplierId) return { isAwardedSupplier: false };
-  const sums = agreedAndInvoiced(purchase);
+  const sums = agreedAndInvoiced(withApproved(purchase, invoiceId));
   const [agreed, invoiced] = [sums.agreed.round().toNumber(), sums.invoiced.toNumber()];
   const amount = (minor: number) => money(minor, purchase.currency);
   return { agreed: amount(agreed), invoiced: amount(invoiced), difference: amount(invoiced - agreed) };
 }
+
+/** The credit notes that count with an invoice, and for a credit note the invoice that it reduces. */
+function invoiceEffects(data: InvoiceData, purchase: Purchase): Values {
+  const { invoices } = purchase;
+  const creditNotes = findCreditNotes(invoices, data.invoiceId).map(({ number, total }) => ({ number, total }));
+  const credited = invoices.get(invoices.get(data.invoiceId)?.credits ?? '');
+  return { credits: credited?.number, creditNotes, ...comparedWithAgreement(data, purchase) };
+}
+
+function voidedInvoice({ invoiceId }: JsonObject, { invoices }: Purchase): Values {
+  const { supplierId, number, total, invoicedAt, lines } = invoices.get(invoiceId as string) ?? {};
+  return { invoiceId: undefined, supplierId, number, total, invoicedAt, lines };
+}
+
+const endedAward = (_said: JsonObject, purchase: Purchase): Values => ({
+  supplierId: awardedOffer(purchase)?.supplierId,
+  quantity: purchase.committedQuantity,
+  isOrdered: purchase.confirmation !== undefined,
+});
 
 function correctedPrices({ corrects = '' }: Correcting, { baselines }: Purchase): Values {
   const { schedule, memberPrices } = baselines.get(corrects) ?? {};
@@ -56,8 +78,9 @@ function presentCommitment({ enterpriseId }: JsonObject, { commitments }: Purcha
  */
 export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   opened: {
-    AwardProposed: ({ purchaseId, offerId: id, estimatedValue: amount }) => ({
+    AwardProposed: ({ purchaseId, offerId: id, estimatedValue: amount, proposedBy: proposedById }) => ({
       id,
+      ...ifSet({ proposedById }),
       kind: 'AWARD',
       purchaseId,
       amount,
@@ -100,7 +123,8 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       reject: 'RejectHandOut',
       data: { purchaseId, handOutId },
     }),
-    InvoiceRecorded: (invoice) => invoice.awaitsApproval && invoiceProposal(invoice),
+    InvoiceRecorded: (invoice) =>
+      invoice.awaitsApproval && !invoice.waitsWithInvoice ? invoiceProposal(invoice) : undefined,
     // Less was accepted than the invoice charges for, so another person is asked. The person who recorded the invoice
     // counts as the proposer, and can't approve it.
     InvoiceQuestioned: ({ recordedBy: proposedById, ...invoice }) => ({ ...invoiceProposal(invoice), proposedById }),
@@ -118,7 +142,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     PaperBidEntered: { leftOut: ['termsVersion', 'paper'] },
     BaselineDeclared: { leftOut: ['corrects'], before: correctedPrices },
     HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
-    InvoiceRecorded: { leftOut: ['corrects'], effects: comparedWithAgreement, before: correctedFigures },
+    InvoiceRecorded: { leftOut: ['corrects'], effects: invoiceEffects, before: correctedFigures },
     InvoiceQuestioned: {
       leftOut: ['recordedBy'],
       effects: (invoice, purchase) => {
@@ -130,6 +154,9 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   changesOfPapers: {
     MakeCommitment: { before: presentCommitment },
     WithdrawFromPurchase: { before: presentCommitment },
+    VoidInvoice: { effects: voidedInvoice },
+    WithdrawAward: { effects: endedAward },
+    CancelBulkPurchase: { effects: endedAward },
   },
   approved: {
     // A large award needs several approvals.

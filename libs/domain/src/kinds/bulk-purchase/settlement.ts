@@ -30,7 +30,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
       const { credits: undoes, awaitsApproval } = data;
       return awaitsApproval ? [] : [...postInvoice(data, undoes), ...continuePurchase(data)];
     },
-    InvoiceApproved: ({ data }) => [...postInvoice(data), ...continuePurchase(data)],
+    InvoiceApproved: ({ data }) => [...postInvoice(data, data.credits), ...continuePurchase(data)],
     InvoiceVoided: ({ data }) => {
       const { purchaseId, supplierId, invoiceId: undoes, awaitsApproval } = data;
       const cancellation = {

@@ -60,6 +60,14 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
     },
     CampaignSalesReported: { leftOut: ['replaces'], before: ({ replaces }) => ({ amount: replaces }) },
   },
+  changesOfPapers: {
+    VoidCampaignCost: {
+      effects: ({ costId }, { costs }) => {
+        const { line, amount, supplierId } = costs.get(costId as string) ?? {};
+        return { costId: undefined, line, amount, supplierId };
+      },
+    },
+  },
   approved: {
     CampaignBudgetApproved: 'budgetId',
     CampaignCostApproved: 'costId',

@@ -1,7 +1,7 @@
 // Costs of a campaign. After its end, each change to them changes everybody's part.
 import { compact, omit } from 'es-toolkit';
 import { accept, ifSet, newIdOf, described, type Money } from '@jointly/kernel';
-import { mayKeepBooks, type AssociationLookups } from '../../authority';
+import { mayKeepBooks, undoneByTwo, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch } from '../../framework/refusals';
 import { objectionSchema } from '../../framework/schemas';
@@ -13,6 +13,7 @@ import {
   costIdField,
   costStands,
   findReplacedCosts,
+  isApprovedCost,
   isProposedByAnother,
   voidedFor,
 } from '../../parts/cost';
@@ -41,7 +42,7 @@ const namesBudgetLine: CampaignRule<{ readonly line: string; readonly amount: Mo
 const costData = ({ campaignId, costs }: Campaign, costId: string) => ({
   campaignId,
   costId,
-  ...omit(getOrThrow(costs, costId), ['by', 'awaitsApproval', 'voided', 'corrects']),
+  ...omit(getOrThrow(costs, costId), ['by', 'awaitsApproval', 'isApproved', 'voided', 'corrects']),
 });
 
 const voidedEvent = (
@@ -84,7 +85,8 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
     const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrong?.dueAt }), ...data } }, known);
     const cost = { ...data, ...debt, ...ifSet({ corrects: counted }) };
     const after = withCounted(campaign, costId, { ...cost, by });
-    const waits = isOverBudget(after, cost.line) || (wrong !== undefined && isOverBudget(campaign, wrong.line));
+    const correctsApproved = wrong !== undefined && (wrong.isApproved === true || isOverBudget(campaign, wrong.line));
+    const waits = isOverBudget(after, cost.line) || correctsApproved;
     return accept<CampaignEvent>(
       ...compact([...waiting, !waits && counted]).map((wrongId) => voidedEvent(campaign, wrongId, voidedFor(costId))),
       { type: 'CampaignCostRecorded', data: { ...cost, costId, ...(waits && { awaitsApproval: true as const }) } },
@@ -113,10 +115,10 @@ export const ApproveCampaignCost = campaignCommand<AssociationLookups & FundingL
 
 const voidFields = { ...costIdField, reason: objectionSchema };
 
-export const VoidCampaignCost = campaignCommand<AssociationLookups & FundingLookups, typeof voidFields>({
+const voidCampaignCost = campaignCommand<AssociationLookups & FundingLookups, typeof voidFields>({
   type: 'VoidCampaignCost',
   description:
-    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
+    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. It takes two people if a second person approved the cost.',
   fields: voidFields,
   lookups: withCampaignFunding,
   allowed: mayKeepBooks,
@@ -124,3 +126,7 @@ export const VoidCampaignCost = campaignCommand<AssociationLookups & FundingLook
   decide: ({ data: { costId, reason } }, campaign, known) =>
     accept(voidedEvent(campaign, costId, { reason }), ...recountEvents(campaign, withoutCost(campaign, costId), known)),
 });
+
+export const VoidCampaignCost = undoneByTwo(voidCampaignCost, (campaign: Campaign, data) =>
+  isApprovedCost(campaign, data),
+);

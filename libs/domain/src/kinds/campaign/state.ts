@@ -80,7 +80,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
   },
   CampaignCostApproved: (campaign, { data: { costId } }) => {
     const { awaitsApproval: _, ...cost } = getOrThrow(campaign.costs, costId);
-    return { ...campaign, costs: campaign.costs.set(costId, cost) };
+    return { ...campaign, costs: campaign.costs.set(costId, { ...cost, isApproved: true }) };
   },
   CampaignCostVoided: (campaign, { data: { costId } }) => ({
     ...campaign,

@@ -1,7 +1,7 @@
 // Makes the state of a joint sale from its events.
 import { Map, Set } from 'immutable';
 import { mapValues, sortBy } from 'es-toolkit';
-import { addMoney, ifSet, type RecordedEvent, type Money } from '@jointly/kernel';
+import { addMoney, ifSet, type RecordedEvent, type Money, type PersonId } from '@jointly/kernel';
 import { withDelegate } from '../../authority/delegates';
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { evolveByType } from '../../framework/fold-table';
@@ -102,14 +102,14 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SaleCostRecorded: (sale, { data, metadata: { actor: by } }) => {
     const { costId, supplierId, difference, itemId } = data;
     const costs = data.amount.minor > 0 ? sale.costs.set(costId, { ...data, by }) : sale.costs.delete(costId);
-    const changed = { ...withoutSharedProceeds(sale), costs };
+    const changed = { ...withoutSharedProceeds(withReplacedCost(sale, costId, by)), costs };
     return supplierId === undefined ? changed : withOpenItem(changed, itemId, ofSuppliers, difference);
   },
   SaleProceedsShared: (sale, { data, metadata: { actor: by } }) => {
     const { shareId, fromBuyer, fromReserve, lost, isFinal = false } = data;
     const borne = sale.borne + fromBuyer.minor + fromReserve.minor + lost.minor;
     const shared = { shareId, by, isFinal, isVerified: false };
-    return withOpenItem({ ...sale, shared, borne }, shareId, ofBuyer, fromBuyer);
+    return withOpenItem({ ...sale, shared, borne, replacedCosts: undefined }, shareId, ofBuyer, fromBuyer);
   },
   MemberProceedsShared: (sale, { data: share }) => {
     const { enterpriseId, creditId, amount, due } = share;
@@ -182,4 +182,11 @@ function withItemStatus(sale: Sale, itemId: string, purpose: string, settled: bo
   const wasOpen = sale.items.get(itemId)?.settled === false;
   const openCounts = sale.open.update(purpose, 0, (count) => count + Number(!settled) - Number(wasOpen));
   return { ...sale, items: sale.items.set(itemId, { of: purpose, settled }), open: openCounts };
+}
+
+/** Notes who replaces a cost after the proceeds were shared. */
+function withReplacedCost(sale: Sale, costId: string, by: PersonId): Sale {
+  const replaced = sale.costs.get(costId);
+  if (!replaced || !sale.credits.some(({ share }) => share !== undefined)) return sale;
+  return { ...sale, replacedCosts: [...(sale.replacedCosts ?? []), { ...replaced, by }] };
 }

@@ -1,6 +1,7 @@
-import { sumMoney, subtractMoney, type EnterpriseId } from '@jointly/kernel';
+import { money, sumMoney, subtractMoney, type EnterpriseId } from '@jointly/kernel';
 import { advanceFor } from './commands/delivery';
 import type { JointSaleEvent } from './events';
+import { totalCost } from './sharing';
 import { latestShares, type Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
 
@@ -57,6 +58,9 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     },
     CorrectSalePromise: {
       before: ({ enterpriseId }, { promises }) => ({ promised: promises.get(enterpriseId as EnterpriseId) }),
+    },
+    CancelJointSale: {
+      effects: (_, sale) => ({ buyerId: sale.contract?.buyerId, lostCosts: money(totalCost(sale), sale.currency) }),
     },
     MoveSaleDate: { before: (_, { contract }) => ({ deliveryDueAt: contract?.deliveryDueAt }) },
   },

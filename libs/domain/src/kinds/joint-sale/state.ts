@@ -96,6 +96,8 @@ export interface Sale extends Readonly<SaleData<'JointSaleOpened'>> {
   readonly deliveries: Map<string, Delivery>;
   readonly lots: Map<string, Lot>;
   readonly costs: Map<string, Cost>;
+  /** The costs that were corrected since the last sharing, each with the person who corrected it. */
+  readonly replacedCosts?: readonly Cost[] | undefined;
   readonly credits: Map<EnterpriseId, Credit>;
   /**
    * What members keep of their advances above what is due to them, in minor units. The buyer, the reserve or the

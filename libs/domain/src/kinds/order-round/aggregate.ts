@@ -64,5 +64,5 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   ],
   deadlines,
   passDeadline,
-  snapshot: plainSnapshot(2),
+  snapshot: plainSnapshot(3),
 };

@@ -91,7 +91,7 @@ function tryAndBill(story: RoundStory, { does, at, code, freeLine }: LaterStep, 
   ({
     takes: () => story.tries(rounds.RecordRoundHandOut, { members: takes('0.25'), isAdded: true, evidence }),
     'gives back': () => story.tries(rounds.RecordRoundHandOut, { members: takes('0') }),
-    'returns empties': () => story.does(rounds.RecordRoundEmpties, empties),
+    'returns empties': () => story.tries(rounds.RecordRoundEmpties, empties),
     'late goods': () => story.received(Object.fromEntries(codes.map((one) => [one, atLeastOrdered(round, one)]))),
     invoice: () => records(rounds.uninvoiced(round, articles), {}),
     driver: () => records(rounds.nothingInvoiced, { supplierId: driver }),

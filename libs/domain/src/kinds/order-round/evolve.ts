@@ -1,4 +1,5 @@
 // How each event changes the state of a round.
+import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
   daysAfter,
@@ -18,8 +19,9 @@ import { isPlanFixed } from './rules/allotment';
 import { afterCorrection } from './rules/correction';
 import {
   withLeftOut,
-  withoutPaper,
   withPaper,
+  withVoidedPaper,
+  withWaitingCorrection,
   type Basket,
   type HandedOut,
   type Round,
@@ -181,17 +183,17 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     return { ...withTaker(round, enterpriseId), empties, isUnbilled: true };
   },
   RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy } }) => {
-    const { lines, freight, freeLines, grounds, agreed: _agreed, excess: _excess, evidence: _evidence, ...owed } = data;
+    const { lines, freight, freeLines, grounds, corrects, ...owed } = omit(data, ['agreed', 'excess', 'evidence']);
     const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
     const invoice = { owed, lines, freight: freight.minor, ...ifSet({ freeLines }), recordedBy, ...approval };
-    return withPaper(round, invoice);
+    return corrects === undefined ? withPaper(round, invoice) : withWaitingCorrection(round, invoice, corrects);
   },
   // Only the last of the invoices can wait for approval.
   RoundInvoiceApproved: (round) => ({
     ...round,
-    invoices: [...round.invoices.slice(0, -1), { ...round.invoices.at(-1)!, approval: 'GIVEN' }],
+    invoices: [...round.invoices.slice(0, -1), { ...omit(round.invoices.at(-1)!, ['replaces']), approval: 'GIVEN' }],
   }),
-  RoundInvoiceVoided: (round, { data }) => withoutPaper(round, data.invoiceId),
+  RoundInvoiceVoided: (round, { data }) => withVoidedPaper(round, data.invoiceId),
   RoundBilled: (round, { data }) => ({
     ...round,
     status: 'BILLED',

@@ -74,14 +74,13 @@ describe.each(['0', '0.1'])('Deposits, with a sales tax of %s', (salesTax) => {
     expectSettled(story);
   });
 
-  it('come back for empties, also from earlier rounds, and the supplier credits them', () => {
+  it('come back for empties, and the supplier credits them', () => {
     const story = bottles().billed();
     expect([returns(story, ama, '10'), returns(story, chaltu, '4')]).toEqual([undefined, 'MORE_EMPTIES_THAN_TAKEN']);
-    returns(story, chaltu, '4', { isFromEarlierRounds: true });
-    expect(owed(story.billed(), story.members)).toEqual([26.9, 14.7, -1]);
+    expect(owed(story.billed(), story.members)).toEqual([26.9, 14.7, 0]);
     returns(story, ama, '8');
-    story.invoice({ number: 'Empties', freeLines: free('Empties', etb(-3), 'ASSOCIATION'), total: etb(3) });
-    expect(owed(story.billed(), [ama, supplierId])).toEqual([27.4, -41.1]);
+    story.invoice({ number: 'Empties', freeLines: free('Empties', etb(-2), 'ASSOCIATION'), total: etb(2) });
+    expect(owed(story.billed(), [ama, supplierId])).toEqual([27.4, -42.1]);
     expectSettled(story);
   });
 

@@ -1,5 +1,6 @@
 // What a second person decides on: a version of a supply agreement, and a supplier's invoice that differs.
-import { money, type EnterpriseId } from '@jointly/kernel';
+import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
+import type { Values } from '../../framework/changes';
 import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type Agreement } from './agreement/state';
@@ -41,6 +42,22 @@ const savedBasket = {
   }),
 };
 
+/** The invoice that the waiting paper credits, and the paper that its approval voids. */
+function relatedPapers({ invoices }: Round, credits: string | undefined): Values {
+  const replaced = invoices.at(-1)?.replaces?.paper.owed;
+  return {
+    credits: invoices.find(({ owed }) => owed.invoiceId === credits)?.owed.number,
+    replacedNumber: replaced?.number,
+    replacedTotal: replaced?.total,
+  };
+}
+
+function voidedPaper({ invoiceId }: JsonObject, { invoices }: Round): Values {
+  const { supplierId, number, total, invoicedAt } =
+    invoices.find(({ owed }) => owed.invoiceId === invoiceId)?.owed ?? {};
+  return { invoiceId: undefined, supplierId, number, total, invoicedAt };
+}
+
 export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   opened: {
     PhoneOrderRecorded: ({ roundId, wordId, enterpriseId, goods }) => ({
@@ -72,11 +89,12 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   changes: {
     PhoneOrderRecorded: savedBasket,
     RoundInvoiceRecorded: {
-      leftOut: ['agreementId', 'beyondOrder', 'excess'],
+      leftOut: ['agreementId', 'beyondOrder', 'excess', 'corrects'],
       // Both amounts are about all papers of the round.
-      effects: ({ freight, excess, agreed: { minor, currency }, ...paper }) => {
+      effects: ({ freight, excess, agreed: { minor, currency }, ...paper }, round) => {
         const difference = excess?.minor ?? netAmountOf({ ...paper, freight: freight.minor }) - minor;
-        return { invoiced: money(minor + difference, currency), difference: money(difference, currency) };
+        const sums = { invoiced: money(minor + difference, currency), difference: money(difference, currency) };
+        return { ...sums, ...relatedPapers(round, paper.credits) };
       },
       // Each line stands beside what was received and agreed.
       before: ({ lines }, round) => ({
@@ -91,6 +109,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   },
   changesOfPapers: {
     SetBasket: savedBasket,
+    VoidRoundInvoice: { effects: voidedPaper },
   },
   approved: { RoundInvoiceApproved: 'invoiceId' },
   rejected: { RoundInvoiceVoided: 'invoiceId' },

@@ -62,6 +62,8 @@ export interface SupplierInvoice {
   readonly recordedBy: PersonId;
   readonly approval?: 'AWAITED' | 'GIVEN';
   readonly isForLateGoods?: true;
+  /** While it waits: the paper that it corrects. That one is still owed, and gets its place back if this one is voided. */
+  readonly replaces?: { readonly paper: SupplierInvoice; readonly place: number };
 }
 
 /** What a member was billed so far, over its invoice and all corrections. */
@@ -162,4 +164,26 @@ export function withoutPaper(round: Round, invoiceId: string): Round {
   const sharing = voided &&
     weights && { voidedSharings: [...(round.voidedSharings ?? []), { paper: voided, weights }] };
   return { ...round, invoices, ...(voided?.isForLateGoods && { hasLateGoods: true }), ...sharing, isUnbilled: true };
+}
+
+/** The round with a correction that waits. All figures show it in place of the wrong paper, and none can be billed yet. */
+export function withWaitingCorrection(round: Round, correction: SupplierInvoice, corrects: string): Round {
+  const place = round.invoices.findIndex(({ owed }) => owed.invoiceId === corrects);
+  const paper = round.invoices[place];
+  return withPaper(withoutPaper(round, corrects), { ...correction, ...(paper && { replaces: { paper, place } }) });
+}
+
+/** The round after a paper was voided. If that was a waiting correction, the paper that it corrected stands again. */
+export function withVoidedPaper(round: Round, invoiceId: string): Round {
+  const rest = withoutPaper(round, invoiceId);
+  const replaces = round.invoices.find(({ owed }) => owed.invoiceId === invoiceId)?.replaces;
+  if (!replaces) return rest;
+  const { paper, place } = replaces;
+  const sharings = rest.voidedSharings?.filter((sharing) => sharing.paper.owed.invoiceId !== paper.owed.invoiceId);
+  return {
+    ...rest,
+    invoices: [...rest.invoices.slice(0, place), paper, ...rest.invoices.slice(place)],
+    ...(sharings && { voidedSharings: sharings }),
+    ...(paper.isForLateGoods && { hasLateGoods: undefined }),
+  };
 }

@@ -125,6 +125,12 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
   },
   changesOfPapers: {
     SetTariff: { before: (_, asset, now) => ({ ...tariffAt(asset, now), tariffId: undefined, startsAt: undefined }) },
+    VoidAssetCost: {
+      effects: ({ costId }, { costs }) => {
+        const { category, amount, incurredAt, supplierId } = costs.get(costId as string) ?? {};
+        return { costId: undefined, category, amount, incurredAt, supplierId };
+      },
+    },
     ChangeAccessRules: { before: (_, { rules }) => ({ rules }) },
     CorrectMeterReading: {
       effects: ({ readingId }, asset) => ({

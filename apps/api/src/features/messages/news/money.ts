@@ -44,6 +44,18 @@ export const newsOfPayments: FindNews = async (enterpriseId, models, viewer) => 
   }));
 };
 
+export const newsOfDismissedNotices: FindNews = async (party, models) => {
+  const { entries } = await models.accounts.items(
+    { first: pageSize, backward: true },
+    { party, isNoticeDismissed: true },
+  );
+  return entries.flatMap(({ id: subjectId, paymentNotice: notice }): FoundNews | [] => {
+    if (!notice?.dismissedAt || !isRecent(notice.dismissedAt, models)) return [];
+    const told = { amount: formatAmount(notice.amount), at: notice.paidAt, wording: models.name(notice.reason) };
+    return { subjectId, title: '', became: 'NOTICE_DISMISSED', version: notice.dismissedAt, ...told };
+  });
+};
+
 export const newsOfInvoices: FindNews = async (enterpriseId, models, viewer) => {
   const { entries } = await models.memberInvoices.list({ first: pageSize }, { enterpriseId });
   const recent = entries.filter(({ issuedAt }) => isRecent(issuedAt, models));

@@ -134,6 +134,10 @@ export const AwardProposed = defineEvent(
     /** If one approval is enough: the largest amount that may be bought under this award. */
     limit: optional(moneySchema),
     approvalsNeeded: positiveIntegerSchema,
+    proposedBy: optional(
+      personIdSchema,
+      'Who withdrew the award before it, if another person’s approval recorded this.',
+    ),
   },
 );
 

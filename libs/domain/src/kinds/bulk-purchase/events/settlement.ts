@@ -105,7 +105,10 @@ export const InvoiceRecorded = defineEvent(
   {
     purchaseId: idSchema,
     invoiceId: idSchema,
-    corrects: optional(idSchema, 'The invoice or credit note that it replaces, which the event before it voided.'),
+    corrects: optional(
+      idSchema,
+      'The invoice or credit note that it replaces. That one is voided once this one counts.',
+    ),
     /** For a credit note: the invoice that it reduces. Its amounts are negative. */
     credits: optional(idSchema),
     /**
@@ -113,6 +116,7 @@ export const InvoiceRecorded = defineEvent(
      * price, or comes from another supplier.
      */
     awaitsApproval: optionalFlag(),
+    waitsWithInvoice: optionalFlag('A credit note for an invoice that waits. Both are approved or voided together.'),
     supplierId: idSchema,
     number: nameSchema,
     lines: nonEmptyListSchema(invoiceLineSchema, 50),
@@ -131,6 +135,7 @@ export const InvoiceApproved = defineEvent(
   {
     purchaseId: idSchema,
     invoiceId: idSchema,
+    credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
     supplierId: idSchema,
     number: nameSchema,
     total: moneySchema,

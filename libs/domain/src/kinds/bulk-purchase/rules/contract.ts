@@ -2,10 +2,11 @@
 import { Decimal, money, quantityToDecimal, sumDecimalsBy, groupBy, type Money } from '@jointly/kernel';
 import { exactAmount } from '../../../framework/price';
 import { atRate } from '../state/exchange';
-import type { Purchase } from '../state/purchase';
+import type { Invoice, Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';
 import { unitPriceAt } from '../../../parts/tiers';
 import { totalAccepted } from './sharing';
+import { findStandingOriginal, isWaiting } from './waiting-invoices';
 import { type CostKind, type InvoiceLine } from '../events/schemas';
 
 /** The price of the accepted goods, or of the ordered ones while more are expected, and the charges in the offer. */
@@ -21,10 +22,20 @@ function agreedLines(purchase: Purchase): { readonly kind: CostKind; readonly mi
   ];
 }
 
-const invoicedLines = ({ invoices, confirmation }: Purchase): InvoiceLine[] =>
-  [...invoices.values()]
-    .filter(({ voided, supplierId }) => !voided && supplierId === confirmation?.supplierId)
-    .flatMap(({ lines }) => lines);
+/** A correction or a credit note that waits leaves the invoice that stands as it is. */
+function changesNothingYet(purchase: Purchase, invoice: Invoice, invoiceId: string): boolean {
+  const lowersStanding = invoice.credits !== undefined && !isWaiting(purchase.invoices.get(invoice.credits));
+  return (
+    isWaiting(invoice) && (lowersStanding || findStandingOriginal(purchase, invoice.credits ?? invoiceId) !== undefined)
+  );
+}
+
+function invoicedLines(purchase: Purchase): InvoiceLine[] {
+  const counted = purchase.invoices
+    .filter(({ voided, supplierId }) => !voided && supplierId === purchase.confirmation?.supplierId)
+    .filterNot((invoice, invoiceId) => changesNothingYet(purchase, invoice, invoiceId));
+  return [...counted.values()].flatMap(({ lines }) => lines);
+}
 
 /** What was agreed with the awarded supplier, and what it invoiced, in minor units without tax. */
 export const agreedAndInvoiced = (purchase: Purchase): { readonly agreed: Decimal; readonly invoiced: Decimal } => ({

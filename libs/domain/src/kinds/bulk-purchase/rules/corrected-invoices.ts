@@ -37,7 +37,8 @@ export function findReplacingNumbers({ invoices }: Purchase, invoice: Invoice): 
 /** Whether an invoice was voided, or credited in full. */
 export function isTakenBack(invoices: Purchase['invoices'], id: string): boolean {
   const { voided, total } = getOrThrow(invoices, id);
-  return voided ?? sumBy(findCreditNotes(invoices, id), (note) => -note.total.minor) >= total.minor;
+  const counted = findCreditNotes(invoices, id).filter(({ approval }) => approval !== 'AWAITED');
+  return voided ?? sumBy(counted, (note) => -note.total.minor) >= total.minor;
 }
 
 /** Whether the same supplier billed the same kind of cost under another number. */

@@ -134,7 +134,7 @@ export interface Invoice {
   readonly recordedBy: PersonId;
   /** For a credit note: the invoice that it reduces. */
   readonly credits?: string;
-  /** The invoice that was voided in the same step. */
+  /** The invoice that it replaces. That one stands while this one waits for approval. */
   readonly corrects?: string;
   /** `ASKED` if less was accepted than had been invoiced; the invoice is owed already. */
   readonly approval?: 'AWAITED' | 'ASKED' | 'GIVEN';
@@ -146,6 +146,8 @@ export interface Invoice {
   readonly sharedBefore?: Accepted;
   /** The allocation that shared it first. It stays after a reversal. */
   readonly firstAllocationId?: string;
+  /** Set if a second person let the association bear a part of it. */
+  readonly isAbsorbed?: true;
   readonly voided?: true;
   readonly settled: boolean;
 }

@@ -21,13 +21,15 @@ import { isComplete } from '../phase';
 import { refusal } from '../refusals';
 import { isContracted, type SaleRule } from '../rules';
 import { hasSomethingToShare, isGainOutdated, listShares, totalKeptAdvances } from '../sharing';
+import type { Cost } from '../state';
 import { saleCommand } from './sale-command';
 
 const somethingIsNew: SaleRule = (sale) => (hasSomethingToShare(sale) ? undefined : refusal('NOTHING_TO_SHARE'));
 
-/** Costs above the association's limit for one person need a second person before members bear them. */
-const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = ({ costs }, { actor }, { association }) => {
-  const ownCosts = sumBy([...costs.values()], ({ by, amount }) => (by === actor ? amount.minor : 0));
+/** Costs above the association's limit for one person need a second person before members bear them, or no longer do. */
+const costsAreSeenByAnother: SaleRule<unknown, AssociationLookups> = (sale, { actor }, { association }) => {
+  const sumOwn = (costs: Iterable<Cost>) => sumBy([...costs], ({ by, amount }) => (by === actor ? amount.minor : 0));
+  const ownCosts = Math.max(sumOwn(sale.costs.values()), sumOwn(sale.replacedCosts ?? []));
   return ownCosts > getRules(association).costLimit.minor ? refusal('SAME_PERSON') : undefined;
 };
 

@@ -15,6 +15,7 @@ import {
   clusterExists,
   requiresMembership,
   requiresRole,
+  undoneByTwo,
   type AssociationLookups,
   type ClusterLookups,
 } from '../../../authority';
@@ -39,7 +40,7 @@ import {
   priceOf,
   type SaleRule,
 } from '../rules';
-import type { JointSaleState } from '../state';
+import type { JointSaleState, Sale } from '../state';
 import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
 import { totalCost } from '../sharing';
 
@@ -149,13 +150,15 @@ export const EndPromiseOfLeaver = leaverSaleCommand({
 
 const nothingIsHandedOver: SaleRule = ({ deliveries }) => (deliveries.isEmpty() ? undefined : refusal('HANDED_OVER'));
 
-export const CancelJointSale = saleCommand({
+const cancelJointSale = saleCommand({
   type: 'CancelJointSale',
   description:
-    'A coordinator cancels a sale before anything is handed over. One person is enough: nobody owes more because of it.',
+    'A coordinator cancels a sale before anything is handed over. It takes two people once a contract is approved.',
   fields: { reason: described(reasonSchema, 'Why the sale is cancelled.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [nothingIsHandedOver],
   decide: ({ data }, sale) =>
     accept({ type: 'JointSaleCancelled', data: { ...data, lost: money(totalCost(sale), sale.currency) } }),
 });
+
+export const CancelJointSale = undoneByTwo(cancelJointSale, (sale: Sale) => sale.contract);

@@ -1,15 +1,16 @@
 // Approves and voids the invoices and credit notes of a round.
 import { takeRightWhile } from 'es-toolkit';
 import { accept, described, optional } from '@jointly/kernel';
-import { getRules, mayKeepBooks, mayVoidInvoice } from '../../../authority';
-import { secondPersonRefusal } from '../../../framework/approval';
+import { getRules, mayKeepBooks, mayVoidInvoice, undoneByTwo } from '../../../authority';
+import { replacedReason, secondPersonRefusal } from '../../../framework/approval';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, objectionSchema, reasonSchema } from '../../../framework/schemas';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { standingPapers } from '../rules/invoice';
 import { exceedsAgreed, excessIn } from '../rules/invoice-approval';
-import { withoutPaper, type Round } from '../state';
+import type { RoundEvent } from '../events';
+import { withoutPaper, type Round, type SupplierInvoice } from '../state';
 import { isNotBusy, roundCommand, type RoundRule } from './round-command';
 
 const anInvoice = { invoiceId: described(idSchema, 'The invoice or credit note.') };
@@ -34,8 +35,13 @@ export const ApproveRoundInvoice = roundCommand({
   fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs.') },
   allowed: mayKeepBooks,
   rules: [isProposedByAnother],
-  decide: ({ data }, { invoices }) =>
-    accept({ type: 'RoundInvoiceApproved', data: { ...invoices.at(-1)!.owed, ...data } }),
+  decide: ({ data }, { invoices }) => {
+    const { owed, replaces } = invoices.at(-1)!;
+    return accept<RoundEvent>(...(replaces ? [paperVoidedEvent(replaces.paper, replacedReason)] : []), {
+      type: 'RoundInvoiceApproved',
+      data: { ...owed, ...data },
+    });
+  },
 });
 
 /** Only the latest paper of an invoice can be voided, since a credit note builds on the one before it. */
@@ -56,19 +62,30 @@ const isNotReliedOn: OnInvoice = (round, { data: { invoiceId } }, known) => {
   return isReliedOn ? refusal('RELIED_ON') : undefined;
 };
 
-export const canBeVoided: OnInvoice = (...asked) => isTheLastInvoice(...asked) ?? isNotReliedOn(...asked);
+/** The wrong paper may have to stand again, so the others stay as they are until its correction is decided. */
+const noOtherCorrectionWaits: OnInvoice = ({ invoices }, { data }) => {
+  const last = invoices.at(-1);
+  return last?.replaces && last.owed.invoiceId !== data.invoiceId ? refusal('CORRECTION_WAITS') : undefined;
+};
 
-export const VoidRoundInvoice = roundCommand({
+export const canBeVoided: OnInvoice = (...asked) =>
+  noOtherCorrectionWaits(...asked) ?? isTheLastInvoice(...asked) ?? isNotReliedOn(...asked);
+
+const voidRoundInvoice = roundCommand({
   type: 'VoidRoundInvoice',
   description:
-    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing. One person is enough: no money leaves, and the paper stays on record.',
+    'A treasurer voids a wrong invoice or credit note of a round. The corrected one can have the same number. Members’ invoices change with the next billing. It takes two people if a second person approved the paper.',
   fields: { ...anInvoice, reason: objectionSchema },
   allowed: mayVoidInvoice(findInvoice),
   rules: [canBeVoided, isNotBusy],
-  decide: ({ data }, round) => accept(invoiceVoidedEvent(round, data.invoiceId, data.reason)),
+  decide: ({ data }, round) => accept(paperVoidedEvent(findInvoice(round, data.invoiceId)!, data.reason)),
 });
 
-export function invoiceVoidedEvent(round: Round, invoiceId: string, reason: string) {
-  const { owed, approval } = findInvoice(round, invoiceId)!;
+export const VoidRoundInvoice = undoneByTwo(
+  voidRoundInvoice,
+  (round: Round, { invoiceId }) => findInvoice(round, invoiceId)?.approval === 'GIVEN',
+);
+
+export function paperVoidedEvent({ owed, approval }: SupplierInvoice, reason: string) {
   return { type: 'RoundInvoiceVoided' as const, data: { ...owed, reason, wasOwed: approval !== 'AWAITED' } };
 }

@@ -1,13 +1,14 @@
 // A member returns empties, and gets their deposit back with the next billing.
 import { Type } from '@sinclair/typebox';
 import { uniq } from 'es-toolkit';
-import { accept, Decimal, described, optional } from '@jointly/kernel';
+import { accept, Decimal, described, optional, refuse } from '@jointly/kernel';
 import { requiresMembership, requiresRole, type MemberLookups } from '../../../authority';
 import { enterpriseIdSchema, nonEmptyListSchema, type FieldValues } from '../../../framework/schemas';
 import { articleQuantitySchema } from '../events/billing';
 import { minorAt, partRefusal } from '../price-list/article';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
+import { heldEmpties, listNearbyRounds, nearbyRoundStreams, returnedIn } from '../rules/held-empties';
 import { takenOf } from '../rules/quantities';
 import {
   decimalsRefusal,
@@ -54,14 +55,31 @@ const hasValidLines: EmptiesRule = (round, { data: { enterpriseId, lines, isFrom
   });
 };
 
+/** An entry can always be lowered. */
+const areHeld: EmptiesRule = (round, { data: { enterpriseId, lines } }, known) => {
+  const nearby = listNearbyRounds(round, known);
+  return linesRefusal(articlesOf(known), lines, 'lines', ({ quantity }, { code, name, unit }, field) => {
+    const most = Decimal.max(heldEmpties(round, nearby, enterpriseId, code), returnedIn(round, enterpriseId, code));
+    const held = { value: most.toFixed(), unit };
+    return most.lt(quantity)
+      ? refusal('MORE_EMPTIES_THAN_HELD', { name, held, field: `${field}.quantity` })
+      : undefined;
+  });
+};
+
 export const RecordRoundEmpties = roundCommand<RoundLookups & MemberLookups, typeof empties>({
   type: 'RecordRoundEmpties',
   description:
-    'A coordinator or an inspector records the empties that a member returned. Another person bills it, and the member gets the deposit back. It takes two people.',
+    'A coordinator or an inspector records the empties that a member returned, at most what it got with a deposit in this round and the 26 before it, and has not returned. Another person bills it, and the member gets the deposit back. It takes two people.',
   fields: empties,
   lookups: withRoundMember,
+  // Only the decision reads the other rounds, so that a page need not load them to offer the form.
+  lookupsOf: (round, association, data) => (data ? nearbyRoundStreams(round, association) : {}),
   allowed: [requiresRole('COORDINATOR', 'INSPECTOR')],
   rules: [isReceived, isNotBusy, mayTakePart, hasValidLines],
-  decide: ({ data: { roundId, enterpriseId, lines } }) =>
-    accept({ type: 'RoundEmptiesReturned', data: { roundId, enterpriseId, lines } }),
+  decide(command, round, known) {
+    const { roundId, enterpriseId, lines } = command.data;
+    const refused = areHeld(round, command, known);
+    return refused ? refuse(refused) : accept({ type: 'RoundEmptiesReturned', data: { roundId, enterpriseId, lines } });
+  },
 });

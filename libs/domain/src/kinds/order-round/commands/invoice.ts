@@ -1,6 +1,6 @@
 // Invoices and credit notes of any supplier. One that differs from what was agreed needs a second person.
 import { Type } from '@sinclair/typebox';
-import { omit, sumBy } from 'es-toolkit';
+import { compact, omit, sumBy } from 'es-toolkit';
 import {
   accept,
   Decimal,
@@ -69,7 +69,7 @@ import {
   type RoundRule,
 } from './round-command';
 import { type RoundEvent } from '../events';
-import { canBeVoided, findInvoice, invoiceVoidedEvent } from './deciding-invoices';
+import { canBeVoided, findInvoice, paperVoidedEvent } from './deciding-invoices';
 import { replacedReason } from '../../../framework/approval';
 
 const restatedSchema = named(
@@ -92,7 +92,7 @@ const invoice = {
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
   corrects: optional(
     idSchema,
-    'A paper that was entered wrongly. It is voided. Its dates stay unless new ones are given.',
+    'A paper that was entered wrongly. It is voided once this one counts. Its dates stay unless new ones are given.',
   ),
   lines: described(
     Type.Array(restatedSchema, { maxItems: articleLimits.inList, default: [] }),
@@ -140,6 +140,14 @@ const canBeCorrected: InvoiceRule = (round, command, known) => {
 const withoutCorrected = (round: Round, { ...data }: Input): Round =>
   data.corrects === undefined ? round : withoutPaper(round, data.corrects);
 
+/** The papers that a correction replaces: one that is owed at present, and one that waits for approval. */
+function findReplaced(round: Round, { corrects = '' }: Input) {
+  const named = findInvoice(round, corrects);
+  return named?.approval === 'AWAITED'
+    ? { counted: named.replaces?.paper, waiting: named }
+    : { counted: named, waiting: undefined };
+}
+
 const afterVoiding =
   (rule: InvoiceRule): InvoiceRule =>
   (round, command, known) =>
@@ -155,8 +163,9 @@ const hasKnownSender: InvoiceRule = (round, command, known) => {
 const hasNewNumber: InvoiceRule = (round, { data }, known) => {
   const recorded = round.invoices.map(({ owed }) => owed).filter((one) => one.supplierId === senderOf(round, data));
   const isPart = data.isPart && recorded.every(({ number }) => number !== data.number);
-  const corrected = findInvoice(round, data.corrects ?? '')?.owed;
-  const keepsNumber = corrected?.number === data.number && corrected.supplierId === senderOf(round, data);
+  const keepsNumber = compact(Object.values(findReplaced(round, data))).some(
+    ({ owed }) => owed.number === data.number && owed.supplierId === senderOf(round, data),
+  );
   return isPart || keepsNumber ? undefined : usedNumberRefusal(data.number, recorded, known);
 };
 
@@ -212,7 +221,7 @@ function passesCeiling({ terms }: Round, more: number, now: Instant, { agreement
 export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   type: 'RecordRoundInvoice',
   description:
-    'A treasurer records an invoice or a credit note for a round, from any supplier, or corrects one. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, or if the papers ask for more than was agreed or than the ceiling allows. It takes two people unless it matches what two people agreed.',
+    'A treasurer records an invoice or a credit note for a round, from any supplier, or corrects one. Another person has to approve it if the treasurer also recorded the receipt, if a rate of tax differs, if it corrects or credits an approved paper, or if the papers ask for more than was agreed or than the ceiling allows. It takes two people unless it matches what two people agreed.',
   fields: invoice,
   lookups: withRound,
   lookupsOf: (round, association, data = {}) => ({
@@ -231,7 +240,8 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   ],
   decide: ({ id, now, actor: recorder, data }, present, known) => {
     const round = withoutCorrected(present, data);
-    const corrected = findInvoice(present, data.corrects ?? '');
+    const { counted, waiting } = findReplaced(present, data);
+    const corrected = waiting ?? counted;
     const [{ agreementId, terms, receipt, salesTax }, articles] = [round, articlesOf(known)];
     const amount = (minor: number) => money(minor, round.currency);
     const { credited, before, after, gross } = readPaper(round, articles, data);
@@ -262,12 +272,14 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
         tolerance,
         credited,
         exceedsCeiling,
-        correctsApproved: corrected?.approval === 'GIVEN',
+        correctsApproved: counted?.approval === 'GIVEN',
+        creditsApproved: findInvoice(round, data.credits ?? '')?.approval === 'GIVEN',
       }),
     };
+    const stands = figures.grounds.length > 0 && counted && { corrects: counted.owed.invoiceId };
     return accept<RoundEvent>(
-      ...(corrected ? [invoiceVoidedEvent(present, corrected.owed.invoiceId, replacedReason)] : []),
-      { type: 'RoundInvoiceRecorded', data: { ...owed, ...figures, evidence: data.evidence } },
+      ...compact([waiting, !stands && counted]).map((wrong) => paperVoidedEvent(wrong, replacedReason)),
+      { type: 'RoundInvoiceRecorded', data: { ...owed, ...figures, ...stands, evidence: data.evidence } },
     );
   },
 });

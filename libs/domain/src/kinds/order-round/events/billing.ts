@@ -98,6 +98,7 @@ export const approvalGroundSchema = enumSchema('InvoiceApprovalGround', 'Why an 
   ABOVE_CEILING: 'With it, the rounds of the last 365 days cost more than the agreed ceiling.',
   DISCOUNT_ABOVE_GOODS: 'Members would get a discount that is worth more than their goods.',
   CORRECTS_APPROVED: 'It corrects a paper that a second person had approved.',
+  CREDITS_APPROVED: 'It is a credit note for an invoice that a second person had approved.',
 });
 export type ApprovalGround = Static<typeof approvalGroundSchema>;
 
@@ -136,6 +137,7 @@ export const RoundInvoiceRecorded = defineEvent(
     agreed: amountSchema,
     /** It is owed at once if this is empty. */
     grounds: Type.Array(approvalGroundSchema),
+    corrects: optional(idSchema, 'If it waits for approval: the paper that stays owed until then.'),
     evidence: evidenceAbout('supplierId'),
   },
 );

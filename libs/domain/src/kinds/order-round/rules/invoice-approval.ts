@@ -52,6 +52,7 @@ interface Circumstances {
   readonly credited: Invoiced | undefined;
   readonly exceedsCeiling: boolean;
   readonly correctsApproved: boolean;
+  readonly creditsApproved: boolean;
 }
 
 /** Why the last paper of the round needs a second person. */
@@ -71,6 +72,7 @@ export function approvalGrounds(round: Round, articles: Articles, known: Circums
       : exceedsAgreed(round, articles, tolerance),
     ABOVE_CEILING: exceedsCeiling,
     CORRECTS_APPROVED: known.correctsApproved,
+    CREDITS_APPROVED: known.creditsApproved && !known.correctsApproved,
     DISCOUNT_ABOVE_GOODS:
       sharedLinesOf({ freeLines: newFreeLines }).length > 0 &&
       [paper, standingInvoice(round, articles)].some(isBelowZero),

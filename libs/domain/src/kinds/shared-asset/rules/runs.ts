@@ -110,7 +110,7 @@ interface StatedCost {
 export function costStated(asset: Asset, run: Run, { bill, known, now }: StatedCost): SharedAssetEvent[] {
   const data = runCostData(asset, run, bill);
   const { invoiceTolerance: tolerance } = getRules(known.association);
-  return isAsEstimated(run, bill.cost, tolerance) && !costRefusal(asset, bill.cost, known)
+  return !run.isCostApproved && isAsEstimated(run, bill.cost, tolerance) && !costRefusal(asset, bill.cost, known)
     ? [{ type: 'RunCostStated', data }, ...costSharedEvents(asset, run, bill, now)]
     : [{ type: 'RunCostStated', data: { ...data, awaitsApproval: true } }];
 }

@@ -132,6 +132,7 @@ export interface MaintenancePlan {
 /** A cost as it was recorded. Voided costs are kept. */
 type AssetCost = Omit<RecordedSharedAssetEvent<'AssetCostRecorded'>['data'], 'assetId' | 'costId' | 'evidence'> & {
   readonly by: PersonId;
+  readonly isApproved?: true;
   readonly voided?: true;
 };
 
@@ -161,6 +162,8 @@ export interface Run extends Omit<RecordedSharedAssetEvent<'RunScheduled'>['data
   readonly completed?: { readonly at: Instant; readonly absent: readonly EnterpriseId[] };
   /** The cost that its participants share. */
   readonly bill?: RunBill;
+  /** Set once another person has approved a cost of it. */
+  readonly isCostApproved?: true;
   /** A cost that another person still has to approve. */
   readonly stated?: RunBill & { readonly by: PersonId; readonly isRejected?: true };
 }

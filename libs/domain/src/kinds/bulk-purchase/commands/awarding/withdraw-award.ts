@@ -11,7 +11,7 @@ import { hasNoConflict } from '../../../../parts/conflict';
 import { type PurchaseRule } from '../../rules/purchase';
 import { awardProposedEvent, awardValue } from './award';
 import { purchaseCommand } from '../purchase-command';
-import { coordinatorsOnly } from '../../../../authority';
+import { coordinatorsOnly, undoneByTwo } from '../../../../authority';
 
 const isNotOrdered: PurchaseRule = (purchase) => {
   if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
@@ -19,14 +19,14 @@ const isNotOrdered: PurchaseRule = (purchase) => {
 };
 
 /** Members stay committed. The new price releases those whose maximum it exceeds. */
-export const WithdrawAward = purchaseCommand({
+const withdrawAward = purchaseCommand({
   type: 'WithdrawAward',
   description:
-    'A coordinator records, before the order, that the awarded supplier will not deliver as offered. The next best valid offer is proposed in its place, and takes effect once it is approved. One person is enough: no other supplier is awarded without approval.',
+    'A coordinator records, before the order, that the awarded supplier will not deliver as offered. The next best valid offer is proposed in its place, and takes effect once it is approved. It takes two people.',
   fields: { reason: described(reasonSchema, 'Why the supplier will not deliver.') },
   allowed: coordinatorsOnly,
   rules: [hasNoConflict, isNotOrdered],
-  decide: ({ data, now }, purchase, known) => {
+  decide: ({ data, now, actor: proposedBy }, purchase, known) => {
     const { offerId, supplierId } = awardedOffer(purchase)!;
     const withoutOffer = { ...purchase, offers: purchase.offers.delete(offerId) };
     const isWithinLimit = (id: string): boolean =>
@@ -36,9 +36,12 @@ export const WithdrawAward = purchaseCommand({
       ({ offerId: id, canBeOrdered }) =>
         canBeOrdered && getOrThrow(withoutOffer.offers, id).expiresAt > now && isWithinLimit(id),
     );
+    const proposed = next && awardProposedEvent(withoutOffer, next.offerId, known, 'It is the next best offer.');
     return accept<BulkPurchaseEvent>(
       { type: 'AwardWithdrawn', data: { ...data, offerId, supplierId } },
-      ...(next ? [awardProposedEvent(withoutOffer, next.offerId, known, 'It is the next best offer.')] : []),
+      ...(proposed ? [{ ...proposed, data: { ...proposed.data, proposedBy } }] : []),
     );
   },
 });
+
+export const WithdrawAward = undoneByTwo(withdrawAward, () => true);

@@ -6,12 +6,13 @@ import {
   withCausingAccount,
   type CausingAccountLookups,
 } from '../../../../accounts/commands/causing-account';
-import { requiresRole, type AssociationLookups, type PolicyOn } from '../../../../authority';
+import { requiresRole, undoneByTwo, type AssociationLookups, type PolicyOn } from '../../../../authority';
 import { idSchema, reasonSchema } from '../../../../framework/schemas';
 import { systemOnly } from '../../../../framework/system-only';
 import type { BulkPurchaseEvent } from '../../events';
 import { closingEvents } from '../../rules/closing';
 import { refusal } from '../../refusals';
+import { awardedOffer } from '../../rules/pool';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
 import { withSettlement, hasAcceptedGoods } from '../../state/evolve/settlement';
 import { purchaseCommand } from '../purchase-command';
@@ -56,10 +57,10 @@ const mayCallOff: PolicyOn<AssociationLookups> = (command, state, known) => {
   );
 };
 
-export const CancelBulkPurchase = purchaseCommand({
+const cancelBulkPurchase = purchaseCommand({
   type: 'CancelBulkPurchase',
   description:
-    'A coordinator cancels a purchase before any goods are accepted. Whoever opened it can do so while no member is committed. If the goods are ordered already, the order has to be cancelled too. One person is enough: nobody owes more because of it.',
+    'A coordinator cancels a purchase before any goods are accepted. Whoever opened it can do so while no member is committed. If the goods are ordered already, the order has to be cancelled too. It takes two people once an award is approved.',
   fields: { reason: described(reasonSchema, 'Why the purchase is cancelled.') },
   allowed: [mayCallOff],
   rules: [nothingIsOwed, everyMemberIsRecorded],
@@ -68,3 +69,8 @@ export const CancelBulkPurchase = purchaseCommand({
     return accept({ type: 'BulkPurchaseCancelled', data: { ...data, ...order } });
   },
 });
+
+/** Members stay committed while an award is replaced. */
+const wasAwarded = (purchase: Purchase): boolean => Boolean(awardedOffer(purchase)) || !purchase.commitments.isEmpty();
+
+export const CancelBulkPurchase = undoneByTwo(cancelBulkPurchase, wasAwarded);

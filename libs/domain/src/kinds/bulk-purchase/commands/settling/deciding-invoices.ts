@@ -1,9 +1,9 @@
 // A second person approves an invoice that differs from the agreement, and a treasurer voids a wrong one.
 import { pick } from 'es-toolkit';
 import { described, money, optional, accept } from '@jointly/kernel';
-import { mayKeepBooks, mayVoidInvoice, type AssociationLookups } from '../../../../authority';
+import { mayKeepBooks, mayVoidInvoice, undoneByTwo, type AssociationLookups } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
-import { secondPersonRefusal } from '../../../../framework/approval';
+import { replacedReason, secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { noSuch } from '../../../../framework/refusals';
 import { idSchema, objectionSchema, reasonSchema, type FieldValues } from '../../../../framework/schemas';
@@ -11,6 +11,15 @@ import { refusal } from '../../refusals';
 import { findCreditNotes } from '../../rules/corrected-invoices';
 import { everyMemberIsRecorded, type PurchaseRule } from '../../rules/purchase';
 import { netOfAll } from '../../rules/tax';
+import {
+  findStandingOriginal,
+  findWaitingCorrection,
+  isWaiting,
+  listWaitingCreditNotes,
+  tookTwoPeople,
+  withApproved,
+} from '../../rules/waiting-invoices';
+import type { BulkPurchaseEvent } from '../../events';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 
@@ -25,6 +34,13 @@ const invoiceStands: PurchaseRule<OnInvoice> = ({ invoices }, { data }) => {
   return invoice.voided ? refusal('INVOICE_VOIDED') : undefined;
 };
 
+/** An invoice is decided on with its correction, and a credit note with the invoice that it waits for. */
+const waitsForNoOther: PurchaseRule<OnInvoice> = (purchase, { data: { invoiceId } }) => {
+  if (findWaitingCorrection(purchase, invoiceId)) return refusal('CORRECTION_WAITS');
+  const { credits = '' } = getOrThrow(purchase.invoices, invoiceId);
+  return isWaiting(purchase.invoices.get(credits)) ? noSuch('proposal', 'invoiceId') : undefined;
+};
+
 const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, data }) => {
   const { approval, recordedBy: by } = getOrThrow(invoices, data.invoiceId);
   return approval === 'GIVEN' ? refusal('ALREADY_APPROVED') : secondPersonRefusal(actor, { by });
@@ -35,8 +51,8 @@ const isProposedByAnother: PurchaseRule<OnInvoice> = ({ invoices }, { actor, dat
  * supplier's invoices if they are higher, and all invoices of other suppliers.
  */
 const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase, { data }, known) => {
-  const { purchaseId, currency, confirmation, invoices } = purchase;
-  const approved = invoices.filter((one, id) => !one.voided && (one.approval !== 'AWAITED' || id === data.invoiceId));
+  const { purchaseId, currency, confirmation, invoices } = withApproved(purchase, data.invoiceId);
+  const approved = invoices.filter(({ voided, approval }) => !voided && approval !== 'AWAITED');
   // `partition` returns the invoices that do not meet the condition first.
   const [fromOthers, fromAwarded] = approved.partition(({ supplierId }) => supplierId === confirmation!.supplierId);
   const netTotal = (of: typeof approved) =>
@@ -48,6 +64,12 @@ const isApprovedByOwner: PurchaseRule<OnInvoice, AssociationLookups> = (purchase
   return spendingRefusal(known, { on: purchaseId, total });
 };
 
+function invoiceApprovedEvent({ invoices }: Purchase, data: OnInvoice & { readonly purchaseId: string }) {
+  const invoice = getOrThrow(invoices, data.invoiceId);
+  const owed = pick(invoice, ['supplierId', 'number', 'total', 'foreignAmount', 'recovered', 'invoicedAt', 'dueAt']);
+  return { type: 'InvoiceApproved' as const, data: { ...data, ...owed, ...pick(invoice, ['credits']) } };
+}
+
 export const ApproveInvoice = purchaseCommand({
   type: 'ApproveInvoice',
   description:
@@ -55,12 +77,16 @@ export const ApproveInvoice = purchaseCommand({
   isStep: true,
   fields: { ...anInvoice, reason: optional(reasonSchema, 'Why it is correct although it differs from the agreement.') },
   allowed: mayKeepBooks,
-  rules: [invoiceStands, isProposedByAnother, isApprovedByOwner],
+  rules: [invoiceStands, waitsForNoOther, isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
-  decide: ({ data }, { invoices }) => {
-    const invoice = getOrThrow(invoices, data.invoiceId);
-    const owed = pick(invoice, ['supplierId', 'number', 'total', 'foreignAmount', 'recovered', 'invoicedAt', 'dueAt']);
-    return accept({ type: 'InvoiceApproved', data: { ...data, ...owed } });
+  decide: ({ data }, purchase) => {
+    const original = findStandingOriginal(purchase, data.invoiceId);
+    const notes = listWaitingCreditNotes(purchase, data.invoiceId);
+    return accept<BulkPurchaseEvent>(
+      ...(original === undefined ? [] : [invoiceVoidedEvent(purchase, original, replacedReason)]),
+      invoiceApprovedEvent(purchase, data),
+      ...notes.map((invoiceId) => invoiceApprovedEvent(purchase, { purchaseId: data.purchaseId, invoiceId })),
+    );
   },
 });
 
@@ -70,16 +96,39 @@ const isNotCredited: PurchaseRule<OnInvoice> = ({ invoices }, { data }) =>
 export const canBeVoided: PurchaseRule<OnInvoice> = (...asked) =>
   invoiceStands(...asked) ?? isNotCredited(...asked) ?? everyMemberIsRecorded(...asked);
 
-export const VoidInvoice = purchaseCommand({
+/** The credit notes that wait with an invoice are voided with it. */
+function listNotesVoidedWith(purchase: Purchase, invoiceId: string): string[] {
+  return isWaiting(purchase.invoices.get(invoiceId)) ? listWaitingCreditNotes(purchase, invoiceId) : [];
+}
+
+const canBeVoidedWithNotes: PurchaseRule<OnInvoice> = (purchase, command, known) => {
+  const invoices = purchase.invoices.deleteAll(listNotesVoidedWith(purchase, command.data.invoiceId));
+  return canBeVoided({ ...purchase, invoices }, command, known);
+};
+
+const voidInvoice = purchaseCommand({
   type: 'VoidInvoice',
   description:
-    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one. One person is enough: no money leaves, and the paper stays on record.',
+    'A treasurer voids a wrong invoice or credit note. What was shared of it is taken back. The corrected one can be recorded under the same number or another one. It takes two people if a second person approved the paper, or the invoice that it credits.',
   fields: { ...anInvoice, reason: objectionSchema },
   allowed: mayVoidInvoice(({ invoices }: Purchase, id) => invoices.get(id)),
-  rules: [canBeVoided],
+  rules: [canBeVoidedWithNotes],
   allowedWhenClosed: true,
-  decide: ({ data }, purchase) => accept(invoiceVoidedEvent(purchase, data.invoiceId, data.reason)),
+  decide: ({ data: { invoiceId, reason } }, purchase) => {
+    const voided = [invoiceId, ...listNotesVoidedWith(purchase, invoiceId)];
+    return accept(...voided.map((id) => invoiceVoidedEvent(purchase, id, reason)));
+  },
 });
+
+/** A second person may have approved an invoice because of its credit note, so that note is not undone alone either. */
+export function isUndoneByTwo({ invoices }: Purchase, invoiceId: string): boolean {
+  const invoice = invoices.get(invoiceId);
+  return !isWaiting(invoice) && [invoice, invoices.get(invoice?.credits ?? '')].some(tookTwoPeople);
+}
+
+export const VoidInvoice = undoneByTwo(voidInvoice, (purchase: Purchase, { invoiceId }) =>
+  isUndoneByTwo(purchase, invoiceId),
+);
 
 export function invoiceVoidedEvent({ purchaseId, invoices }: Purchase, invoiceId: string, reason: string) {
   const invoice = getOrThrow(invoices, invoiceId);

@@ -1,5 +1,5 @@
 // Records invoices and credit notes of a purchase. One that differs from the agreement needs a second person.
-import { sumBy } from 'es-toolkit';
+import { compact, sumBy } from 'es-toolkit';
 import {
   accept,
   daysAfter,
@@ -58,7 +58,8 @@ import { purchaseCommand } from '../purchase-command';
 import { type AssociationRules } from '../../../../parties/association/rules';
 import { type BulkPurchaseEvent } from '../../events';
 import { withInvoice } from '../../state/evolve/settlement';
-import { canBeVoided, invoiceVoidedEvent } from './deciding-invoices';
+import { findReplacedInvoices, findWaitingCorrection, isWaiting, tookTwoPeople } from '../../rules/waiting-invoices';
+import { canBeVoided, invoiceVoidedEvent, isUndoneByTwo } from './deciding-invoices';
 import { replacedReason } from '../../../../framework/approval';
 
 const invoice = {
@@ -70,7 +71,7 @@ const invoice = {
   credits: optional(idSchema, 'For a credit note: the invoice that it reduces.'),
   corrects: optional(
     idSchema,
-    'An invoice or credit note that was entered wrongly. It is voided, and members are billed again. Its dates stay unless new ones are given.',
+    'An invoice or credit note that was entered wrongly. It is voided once this one counts, and members are billed again. Its dates stay unless new ones are given.',
   ),
   lines: described(
     nonEmptyListSchema(newInvoiceLineSchema, 50),
@@ -104,13 +105,17 @@ const canBeCorrected: PurchaseRule<InvoiceInput> = (purchase, command, known) =>
   return refused && { ...refused, field: 'corrects' };
 };
 
-/** The purchase in which the invoice is judged: without the one that it corrects. */
+/** The purchase in which the invoice is judged: without those that it replaces. */
 const withoutCorrected = (purchase: Purchase, { corrects }: Correcting): Purchase =>
-  corrects === undefined ? purchase : withInvoice(purchase, corrects, { voided: true });
+  compact(Object.values(findReplacedInvoices(purchase, corrects))).reduce(
+    (rest, invoiceId) => withInvoice(rest, invoiceId, { voided: true }),
+    purchase,
+  );
 
-const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = ({ invoices }, { data }, known) => {
-  const ofSupplier = invoices.filter(({ supplierId }) => supplierId === data.supplierId);
-  const keepsNumber = data.number === ofSupplier.get(data.corrects ?? '')?.number;
+const isNotRecorded: PurchaseRule<InvoiceInput, AccountLookups> = (purchase, { data }, known) => {
+  const ofSupplier = purchase.invoices.filter(({ supplierId }) => supplierId === data.supplierId);
+  const replaced = Object.values(findReplacedInvoices(purchase, data.corrects));
+  const keepsNumber = replaced.some((invoiceId = '') => data.number === ofSupplier.get(invoiceId)?.number);
   return keepsNumber ? undefined : usedNumberRefusal(data.number, ofSupplier.values(), known);
 };
 
@@ -127,6 +132,9 @@ const fitsCreditedInvoice: PurchaseRule<InvoiceInput> = (purchase, command) => {
   const original = invoices.get(data.credits);
   if (!original || original.voided || original.total.minor < 0 || original.supplierId !== data.supplierId)
     return noSuch('invoice', 'credits');
+  if (findWaitingCorrection(purchase, data.credits)) return refusal('CORRECTION_WAITS');
+  // The approver of the waiting invoice would not see that another paper is voided with it.
+  if (isWaiting(original) && findReplacedInvoices(purchase, data.corrects).counted) return refusal('INVOICE_WAITS');
   const left = original.total.minor + sumBy(findCreditNotes(invoices, data.credits), ({ total }) => total.minor);
   const total = data.total ?? grossOfAll(data.lines, original.total.currency);
   return total.minor <= left ? undefined : refusal('ABOVE_INVOICE');
@@ -175,7 +183,7 @@ const mayRecordInvoices: readonly PolicyOn<AssociationLookups & SupplierLookups 
 
 /**
  * An invoice needs a second person if the supplier asks for more than was agreed, if it comes from another supplier, or
- * if the purchase was cancelled. A credit note never does. The agreed amount has no tax, so `net` has none either.
+ * if the purchase was cancelled. The agreed amount has no tax, so `net` has none either.
  */
 const awaitsApproval = (purchase: Purchase, supplierId: string, net: Money, tolerance: string): boolean =>
   net.minor > 0 &&
@@ -186,7 +194,7 @@ const awaitsApproval = (purchase: Purchase, supplierId: string, net: Money, tole
 export const RecordInvoice = purchaseCommand({
   type: 'RecordInvoice',
   description:
-    'A treasurer records a supplier’s invoice or credit note, or corrects one. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it. It takes two people unless it matches what two people agreed.',
+    'A treasurer records a supplier’s invoice or credit note, or corrects one. If it matches the agreement, it is owed and shared among the members at once, otherwise when another person has approved it. So is a correction or a credit note for an invoice that took two people. It takes two people unless it matches what two people agreed.',
   fields: invoice,
   lookups: ({ association, data }) => ({
     ...withSupplier({ association, data }),
@@ -219,14 +227,19 @@ export const RecordInvoice = purchaseCommand({
       dueByOffer(purchase, data.supplierId, now) ??
       daysAfter(now, rules.paymentDueDays);
     const net = netOfAll(amounts.lines, purchase.currency);
-    // What two people approved is corrected by two people.
+    const { counted, waiting } = findReplacedInvoices(present, data.corrects);
+    const credited = present.invoices.get(data.credits ?? '');
+    const waitsWithInvoice = isWaiting(credited);
     const waits =
-      (net.minor > 0 && corrected?.approval === 'GIVEN') ||
+      waitsWithInvoice ||
+      tookTwoPeople(credited) ||
+      isUndoneByTwo(present, counted ?? '') ||
       awaitsApproval(purchase, data.supplierId, net, rules.invoiceTolerance);
-    const recorded = { ...data, ...amounts, ...ifSet({ invoicedAt }), dueAt, invoiceId: newInvoiceId(id) };
+    const recorded = { ...data, ...amounts, ...ifSet({ invoicedAt, corrects: counted }), dueAt };
+    const marks = { ...(waits && { awaitsApproval: true as const }), ...(waitsWithInvoice && { waitsWithInvoice }) };
     return accept<BulkPurchaseEvent>(
-      ...(data.corrects === undefined ? [] : [invoiceVoidedEvent(present, data.corrects, replacedReason)]),
-      { type: 'InvoiceRecorded', data: { ...recorded, ...(waits && { awaitsApproval: true }) } },
+      ...compact([waiting, !waits && counted]).map((wrongId) => invoiceVoidedEvent(present, wrongId, replacedReason)),
+      { type: 'InvoiceRecorded', data: { ...recorded, ...marks, invoiceId: newInvoiceId(id) } },
     );
   },
 });

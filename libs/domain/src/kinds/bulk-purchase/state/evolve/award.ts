@@ -52,8 +52,8 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   PaperBidRejected: (purchase, { data }) => withExpired(purchase, data, true),
   OfferExpired: (purchase, { data }) => withExpired(purchase, data, true),
   AwardProposed: (purchase, { data, metadata }) => {
-    const { offerId, approvalsNeeded: approvalsOutstanding, limit } = data;
-    const award = { offerId, proposedBy: metadata.actor, approvedBy: [], approvalsOutstanding };
+    const { offerId, approvalsNeeded: approvalsOutstanding, limit, proposedBy = metadata.actor } = data;
+    const award = { offerId, proposedBy, approvedBy: [], approvalsOutstanding };
     return { ...purchase, award: { ...award, ...ifSet({ limit }) } };
   },
   AwardApproved: (purchase, { data: { approvalsOutstanding }, metadata }) => {

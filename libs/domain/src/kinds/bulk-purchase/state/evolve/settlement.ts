@@ -59,16 +59,18 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   InvoiceApproved: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { approval: 'GIVEN' }),
   InvoiceQuestioned: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { approval: 'ASKED' }),
   InvoiceVoided: (purchase, { data }) => withInvoice(purchase, data.invoiceId, { voided: true }),
-  CostsAllocated: (purchase, { data }) => {
+  CostsAllocated: (purchase, { data, metadata }) => {
     const { allocationId, invoiceIds, dueAt, members, undoes, taxRate, invoiced, fromReserve: added } = data;
     const { accepted, surplus } = purchase;
     // The quantities by which the invoices are shared. A later reversal uses the same ones.
     const sharedBy = ifSet({ accepted, surplus });
+    const absorbed = metadata.command === 'AbsorbExcessCost' && { isAbsorbed: true as const };
     const invoices = purchase.invoices.withMutations((all) => {
       for (const id of invoiceIds) {
         // A voided invoice is reversed by this event, so members no longer pay for it.
         const { allocationId: first = allocationId, ...invoice } = getOrThrow(all, id);
-        all.set(id, invoice.voided ? invoice : { ...invoice, allocationId: first, firstAllocationId: first, sharedBy });
+        const shared = { allocationId: first, firstAllocationId: first, sharedBy, ...absorbed };
+        all.set(id, invoice.voided ? invoice : { ...invoice, ...shared });
       }
     });
     const allocation = { invoiceIds, dueAt, ...ifSet({ undoes, taxRate, invoiced }) };

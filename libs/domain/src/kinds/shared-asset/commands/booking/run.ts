@@ -170,7 +170,7 @@ const isCompleted = onRun(({ completed }) => (completed ? undefined : refusal('R
 export const CorrectRunCost = assetCommand({
   type: 'CorrectRunCost',
   description:
-    'A coordinator or treasurer corrects the cost of a run. Each member owes the difference or gets it back. If the cost is far above the estimate, another person has to approve it first. It takes two people far above the estimate that members agreed to.',
+    'A coordinator or treasurer corrects the cost of a run. Each member owes the difference or gets it back. If the cost is far above the estimate, or the earlier cost was approved, another person has to approve it first. It takes two people far above the estimate that members agreed to.',
   fields: { ...runIdField, cost: completion.cost },
   allowed: coordinatorsAndTreasurers,
   rules: [runExists, isCompleted, areValidAmounts('cost')],

@@ -27,7 +27,7 @@ import { depreciationCorrectionEvents, priceOf, writeDownEvents } from '../../ru
 import { displaceBookings } from '../../rules/freeing';
 import { fitsTheMeter } from '../../rules/meter';
 import { displacementRefusal } from '../../rules/upkeep';
-import type { Asset } from '../../state/asset';
+import type { Asset, SharedAssetState } from '../../state/asset';
 import { currentUse, bookingIds } from '../../state/bookings';
 import { assetCommand } from '../asset-command';
 
@@ -160,6 +160,10 @@ const displacesNotTooMany: AssetRule = (asset, { now }) =>
     },
   );
 
+/** Retiring an asset writes off what is left of its price. */
+const hasApprovedPrice = (asset: SharedAssetState, limit: Money): boolean =>
+  asset.status !== 'ABSENT' && asset.acquisition !== undefined && priceOf(asset.acquisition).minor > limit.minor;
+
 const reason = described(reasonSchema, 'Why it is no longer shared.');
 
 /**
@@ -170,7 +174,7 @@ export const RetireAsset = needsSecondPerson(
   assetCommand<AssociationLookups & FundingLookups, { reason: typeof reason }>({
     type: 'RetireAsset',
     description:
-      'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed. It takes two people once the asset is in service.',
+      'A coordinator retires the asset. Future bookings are displaced, and what is owed stays owed. It takes two people once the asset is in service, or if its price was above the association’s limit.',
     fields: { reason },
     lookups: ({ association, data }) => ({
       ...withAssociation({ association, data }),
@@ -186,5 +190,5 @@ export const RetireAsset = needsSecondPerson(
         ...waitlistEndedEvents(asset),
       ),
   }),
-  isInService,
+  (asset, _command, { association }) => isInService(asset) || hasApprovedPrice(asset, getRules(association).costLimit),
 );

@@ -1,12 +1,13 @@
 // Costs of keeping and running an asset. A large one needs a second person.
 import { omit, compact } from 'es-toolkit';
 import { accept, newIdOf, optional, type Money, ifSet } from '@jointly/kernel';
-import { mayKeepBooks, getRules, type AssociationLookups } from '../../../../authority';
+import { mayKeepBooks, getRules, undoneByTwo, type AssociationLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { objectionSchema } from '../../../../framework/schemas';
 import { moneyRefusal } from '../../../../parts/amounts';
 import {
   costStands,
+  isApprovedCost,
   isProposedByAnother,
   costIdField,
   correctedCostStands,
@@ -38,7 +39,7 @@ function voidedEvent(
   costId: string,
   why: Pick<RecordedSharedAssetEvent<'AssetCostVoided'>['data'], 'voidedBy' | 'reason' | 'replacedBy'>,
 ): SharedAssetEvent {
-  const cost = omit(getOrThrow(costs, costId), ['by', 'voided', 'corrects']);
+  const cost = omit(getOrThrow(costs, costId), ['by', 'isApproved', 'voided', 'corrects']);
   return { type: 'AssetCostVoided', data: { assetId, costId, ...cost, ...why } };
 }
 
@@ -49,7 +50,8 @@ function voidedEvent(
 function needsApproval(asset: Asset, cost: Money, replaced: string | undefined, known: AssociationLookups): boolean {
   const highest = Math.max(cost.minor, replaced ? getOrThrow(asset.costs, replaced).amount.minor : 0);
   const exceedsOwnersDecision = costRefusal(withoutCost(asset, replaced), cost, known) !== undefined;
-  return highest > getRules(known.association).costLimit.minor || exceedsOwnersDecision;
+  const isAboveLimit = highest > getRules(known.association).costLimit.minor;
+  return isAboveLimit || exceedsOwnersDecision || isApprovedCost(asset, { costId: replaced });
 }
 
 export const RecordAssetCost = assetCommand({
@@ -107,7 +109,13 @@ export const ApproveAssetCost = assetCommand({
   rules: [isProposedByAnother, isApprovedByOwner],
   allowedWhenClosed: true,
   decide: ({ actor: voidedBy, data }, asset) => {
-    const cost = omit(getOrThrow(asset.costs, data.costId), ['by', 'awaitsApproval', 'voided', 'corrects']);
+    const cost = omit(getOrThrow(asset.costs, data.costId), [
+      'by',
+      'awaitsApproval',
+      'isApproved',
+      'voided',
+      'corrects',
+    ]);
     const { counted } = findReplacedCosts(asset, data.costId);
     return accept<SharedAssetEvent>(
       ...(counted ? [voidedEvent(asset, counted, { voidedBy, ...voidedFor(data.costId) })] : []),
@@ -116,10 +124,10 @@ export const ApproveAssetCost = assetCommand({
   },
 });
 
-export const VoidAssetCost = assetCommand({
+const voidAssetCost = assetCommand({
   type: 'VoidAssetCost',
   description:
-    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. One person is enough: no money leaves, and the paper stays on record.',
+    'A treasurer or coordinator voids a wrong cost. What was paid for it pays the cost that is recorded in its place, or the supplier owes it back. It takes two people if a second person approved the cost.',
   fields: { ...costIdField, reason: objectionSchema },
   allowed: mayKeepBooks,
   rules: [costStands],
@@ -127,3 +135,5 @@ export const VoidAssetCost = assetCommand({
   decide: ({ actor: voidedBy, data: { costId, reason } }, asset) =>
     accept(voidedEvent(asset, costId, { voidedBy, reason })),
 });
+
+export const VoidAssetCost = undoneByTwo(voidAssetCost, (asset: Asset, data) => isApprovedCost(asset, data));

@@ -20,7 +20,7 @@ export const ownershipFolds: FoldTable<SharedAssetState, EventOf<typeof ownershi
   }),
   AssetCostApproved: (asset, { data: { costId } }) => {
     const { awaitsApproval: _, ...cost } = getOrThrow(asset.costs, costId);
-    return { ...asset, costs: asset.costs.set(costId, cost) };
+    return { ...asset, costs: asset.costs.set(costId, { ...cost, isApproved: true }) };
   },
   AssetCostVoided: (asset, { data: { costId } }) => ({
     ...asset,

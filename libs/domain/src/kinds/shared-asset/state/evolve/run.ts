@@ -47,7 +47,7 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     const kept = stated && !run.bill && { stated: { ...stated, isRejected: true as const } };
     return { ...asset, runs: asset.runs.set(runId, { ...run, ...kept }) };
   },
-  RunCostApproved: (asset, { data }) => withBill(asset, data),
+  RunCostApproved: (asset, { data }) => withRun(withBill(asset, data), data, { isCostApproved: true }),
   // The state does not need it, since the member's account has it.
   RunCostShared: unchanged,
 };

@@ -1,0 +1,47 @@
+import * as rounds from '.';
+import { article, memberId, price, RoundStory } from '../../testing';
+
+const milk = article('MILK', '2', { deposit: price('0.25') });
+
+/** The first member takes 12 bottles. */
+const firstRound = (bottled = milk) =>
+  new RoundStory().agreed([bottled]).opened().closedWith({ MILK: 12 }).ordered().received().billed();
+const nextRound = (story: RoundStory) => story.opened().closedWith({ MILK: 3 }).ordered().received();
+
+function returns(story: RoundStory, count: number, more: object = {}) {
+  const empties = { enterpriseId: memberId(1), lines: [{ article: 'MILK', quantity: String(count) }] };
+  return story.tries(rounds.RecordRoundEmpties, { ...empties, isFromEarlierRounds: true, ...more }).refusal;
+}
+
+describe('Empties are credited', () => {
+  it('not to a member that never got any', () => {
+    expect(returns(firstRound(), 500, { enterpriseId: memberId(2) })?.code).toBe('MORE_EMPTIES_THAN_HELD');
+  });
+
+  it('up to what the member got in this round and earlier ones, less what it returned', () => {
+    const story = firstRound();
+    returns(story, 5);
+    expect(returns(nextRound(story), 11)?.message).toContain('can return 10 piece');
+    expect(returns(story, 10)).toBeUndefined();
+    const owed = story.owes(memberId(1));
+    expect(story.billed().owes(memberId(1)) - owed).toBe(3 * 2_25 - 10 * 25);
+  });
+
+  it('not in an earlier round again, after they came back in a later one', () => {
+    const story = firstRound();
+    const { roundId } = story.round;
+    returns(nextRound(story), 13);
+    expect([returns(story, 3, { roundId })?.code, returns(story, 2, { roundId })]).toEqual([
+      'MORE_EMPTIES_THAN_HELD',
+      undefined,
+    ]);
+  });
+
+  it.each([
+    ['with', milk, 15],
+    ['without', article('MILK', '2'), 3],
+  ])('by what was billed %s a deposit under an earlier price list', (_how, bottled, most) => {
+    const story = nextRound(firstRound(bottled).agreed([milk, article('RICE', '10')]));
+    expect([returns(story, most + 1)?.code, returns(story, most)]).toEqual(['MORE_EMPTIES_THAN_HELD', undefined]);
+  });
+});

@@ -1,0 +1,65 @@
+import { proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { cheeseDelivered } from '../../scenes/cheese';
+import { birr, evidence, found } from '../../scenes/village';
+import { send, signIn, type Page } from '../driver';
+
+const text = (page: Page) => page.locator('main').innerText();
+
+test('What took two people is undone by two, in the pages', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const { by, supplierId } = village;
+  const delegate = village.members[0]!.by;
+  const purchaseId = await cheeseDelivered(server, village);
+  const [treasurer, cashier, member] = await signIn(server, village, [by.treasurer, by.cashier, delegate]);
+  const open = (page: Page, path = `purchases/${purchaseId}`) => page.goto(`${server.url}/village/${path}`);
+  const read = async (page: Page, path?: string) => open(page, path).then(() => text(page));
+  const record = (number: string, kind: string, total: number, more: object = {}) => {
+    const invoice = { purchaseId, supplierId, number, lines: [{ kind, amount: birr(total) }], evidence, ...more };
+    return by.treasurer.does('recordInvoice', invoice, `invoiceId ${proposals}`);
+  };
+  await record('D-1', 'GOODS', 80);
+  const freight = await record('F-1', 'FREIGHT', 77);
+  await by.cashier.does('decide', verdict(freight));
+
+  await step('a credit note for an approved invoice waits, and names that invoice', async () => {
+    const note = await record('C-1', 'FREIGHT', 70, { credits: freight['invoiceId'] });
+    expect(await read(cashier)).toMatch(/Credit note for\s+F-1/);
+    await by.treasurer.does('voidInvoice', { invoiceId: note['invoiceId'], reason: 'It came twice.' });
+  });
+
+  await step('withdrawing the invoice waits, and the approver sees which one it is', async () => {
+    await open(treasurer);
+    await treasurer.getByRole('link', { name: 'Withdraw: Invoice F-1' }).click();
+    await send(treasurer, 'Withdraw', { Why: 'It is not ours.' });
+    expect(await text(treasurer)).toContain('It still counts. A second person now has to approve it.');
+    expect(await read(cashier)).toMatch(
+      /Withdraw this approved invoice or credit note\?(?=.*F-1)(?=.*77\.00).*It is not ours/s,
+    );
+    await send(cashier, 'Approve');
+    const { bulkPurchase } = await by.cashier.ask(
+      `{ bulkPurchase(id: "${purchaseId}") { invoices { number voided } } }`,
+    );
+    expect(bulkPurchase.invoices).toContainEqual({ number: 'F-1', voided: true });
+  });
+
+  await step('a notice with a receipt is dismissed once a second person has seen that receipt', async () => {
+    const [{ id: itemId }] = (await delegate.ask('{ myObligations { id } }')).myObligations;
+    const paid = { amount: birr(10), paidAt: '2026-01-04T00:00:00Z', through: 'BANK', evidence };
+    await delegate.does('reportPayment', { itemId, ...paid });
+    const dismissal = { itemId, reason: 'The slip is for another bank.' };
+    const { proposals: waiting } = await by.treasurer.does(
+      'dismissPaymentNotice',
+      dismissal,
+      'proposals { evidence { sha256 } }',
+    );
+    expect(waiting).toEqual([{ evidence: { sha256: evidence.sha256 } }]);
+    expect(await read(member, 'money')).not.toContain(dismissal.reason);
+    expect(await read(cashier, 'tasks')).toMatch(/payment has not arrived\?(?=.*10\.00).*another bank/s);
+    await send(cashier, 'Approve');
+    expect(await read(member, 'money')).toContain(dismissal.reason);
+  });
+});

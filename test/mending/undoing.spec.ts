@@ -1,0 +1,63 @@
+// Undoing takes as many people as doing. Every way to mend a command of two people takes two people, or says why not.
+import { allCommands } from '@jointly/domain';
+import { authority } from './areas/authority';
+import { buying } from './areas/buying';
+import { machines } from './areas/machines';
+import { money } from './areas/money';
+import { parties } from './areas/parties';
+import { selling } from './areas/selling';
+import type { Area } from './ways';
+
+/** `two-people.spec.ts` checks that each command does what its description says. */
+const byOnePerson = new Set(
+  allCommands.filter(({ description }) => description.includes('One person is enough')).map(({ type }) => type),
+);
+
+/** Each reason, with the pairs of a command and the way in which one person mends it. */
+const aloneBecause: Readonly<Record<string, string>> = {
+  'It protects by ending a right or a way to sign in, which can’t wait.': `
+    AppointDelegate>EndMandate ConfirmMandate>EndMandate PrepareSignInSheet>SignOutEverywhere
+    CreateProgramKey>RevokeProgramKey ApproveProgramKey>RevokeProgramKey ResumeProgramKey>RevokeProgramKey
+    ConfirmLostPhone>CancelLostPhone JoinEntries>SeparateEntries
+    EndConflictOfInterest>StateConflictOfInterest EndSupplierInterest>StateSupplierInterest`,
+  'It only ends the right to order under the agreement. What was ordered stays owed.':
+    'ProposeSupplyTerms>EndSupplyAgreement',
+  'The member does both by itself. Two people are needed only to bind it from a paper.': `
+    JoinNetwork>LeaveNetwork WithdrawFromPurchase>RegisterDemand JoinRun>LeaveRun ConfirmBooking>ReleaseBooking
+    RequestBooking>ChangeBooking RequestBooking>ReleaseBooking
+    RequestRecurringBooking>ChangeBooking RequestRecurringBooking>ReleaseBooking`,
+  'It moves no money: nobody has read a bid, and nothing is awarded.':
+    'InviteSuppliers>WithdrawInvitation MoveBidDeadline>WithdrawInvitation',
+  'All bills stay until somebody who did not record the delivery has inspected it again.':
+    'InspectDelivery>WithdrawInspection',
+  'It enters the thing anew, which took one person the first time too.':
+    'WithdrawGrant>RecordGrant WithdrawGuaranteeClaim>CallGuarantee DismissPaymentNotice>ReportPayment',
+};
+
+const excused = Object.values(aloneBecause).flatMap((pairs) => pairs.trim().split(/\s+/));
+
+function listUndoneAlone(area: Area): string[] {
+  return Object.entries(area)
+    .filter(([type]) => !byOnePerson.has(type))
+    .flatMap(([type, { commands = [] }]) =>
+      commands.flatMap((way) => (byOnePerson.has(way.split('.')[0] ?? '') ? `${type}>${way}` : [])),
+    );
+}
+
+const undoneAlone = [parties, authority, buying, machines, selling, money].flatMap(listUndoneAlone);
+
+it('What takes two people is mended by two people, unless a reason is listed', () => {
+  expect(undoneAlone.filter((pair) => !excused.includes(pair))).toEqual([]);
+});
+
+it('Every listed reason is still needed', () => {
+  expect(excused.filter((pair) => !undoneAlone.includes(pair))).toEqual([]);
+});
+
+it('A payment that one person could take back is found', () => {
+  const area = {
+    EnterPayment: { commands: ['ReverseItem', 'SetCategory'] },
+    SetCategory: { commands: ['SetCategory'] },
+  };
+  expect(listUndoneAlone(area)).toEqual(['EnterPayment>SetCategory']);
+});
