@@ -51,10 +51,16 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
  */
 const matterOf = (said: JsonObject) => pickBy(said, (_value, field) => /Id$|^(role|startsAt|shares)$/.test(`${field}`));
 
+/** Whom a change is about. A reason is sealed for somebody or something, so any other id serves where it names nobody. */
+function subjectOf(said: JsonObject, reason: unknown) {
+  const partyId = (said['party'] as JsonObject | undefined)?.['id'];
+  const [anyId] = reason === undefined ? [] : Object.values(pickBy(said, (_value, field) => `${field}`.endsWith('Id')));
+  return said['personId'] ?? said['enterpriseId'] ?? said['assetId'] ?? partyId ?? anyId;
+}
+
 /** A change replaces those about the same thing that its proposer entered before, and that still wait. */
 function propose({ id, actor, type: command, data: { reason, ...said } }: Command, { changes = {} }: HasChanges) {
-  const partyId = (said['party'] as JsonObject | undefined)?.['id'];
-  const about = ifSet({ subjectId: said['personId'] ?? said['enterpriseId'] ?? said['assetId'] ?? partyId, reason });
+  const about = ifSet({ subjectId: subjectOf(said, reason), reason });
   const replaced = Object.entries(changes).filter(
     ([, change]) => change.by === actor && change.command === command && isEqual(matterOf(change.said), matterOf(said)),
   );

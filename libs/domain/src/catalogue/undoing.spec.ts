@@ -115,8 +115,9 @@ describe.each(Object.entries(doings))('%s', (_command, doing) => {
   });
 
   it('waits for a second person otherwise, and then does the same', () => {
-    const { world, answer, types } = undo(doing, true);
-    expect(types).toEqual(['ChangeProposed']);
+    const { world, answer } = undo(doing, true);
+    // The reason can be sealed only if it has a subject.
+    expect(answer.events).toMatchObject([{ type: 'ChangeProposed', data: { subjectId: expect.any(String) } }]);
     expect(world.approved(answer).events[0]?.type).toBe(undo(doing, false).types[0]);
     expect(world.startOver()).toEqual([]);
   });
