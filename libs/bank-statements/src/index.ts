@@ -3,4 +3,4 @@ export * from './kind';
 export type { BankRow, BankSummary } from './list';
 export * from './matching/known-data';
 export * from './matching/matching';
-export { partyFinderAmong, recurringWords } from './matching/parties-named';
+export { partyFinderAmong, recurringWords, significantWords } from './matching/parties-named';

@@ -1,3 +1,4 @@
+import { allIsListed } from './all-is-listed';
 import { besideThePoint } from './beside-the-point';
 import { enteredAgain } from './entered-again';
 import { everyReader } from './every-reader';
@@ -27,6 +28,7 @@ export const laws: readonly Law[] = [
   enteredAgain,
   mendedMistake,
   noDeadEnd,
+  allIsListed,
   startingOver,
   everyReader,
 ];

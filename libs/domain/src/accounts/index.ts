@@ -12,6 +12,7 @@ export {
   differenceId,
   isChangeByDispute,
   isSmallDifference,
+  loanSettlementId,
   paymentOfDifference,
   wholeBillId,
 } from './state/item-ids';

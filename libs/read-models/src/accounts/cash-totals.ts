@@ -8,7 +8,7 @@ import { cutAt } from './years/cuts';
 import { YearQueries } from './years/queries';
 
 /** The number of the event that closed the year in which the period ends. Later reversals don't change its totals. */
-async function findClosing(reader: Reader<typeof accounts>, { book, datedUntil }: CashBookRequest) {
+export async function findClosing(reader: Reader<typeof accounts>, { book, datedUntil }: CashBookRequest) {
   return datedUntil ? cutAt(datedUntil, await new YearQueries(reader, book ?? null).years()).sequence : null;
 }
 

@@ -17,6 +17,7 @@ import {
   enumSchema,
   type CommandId,
   type Instant,
+  type SealedAt,
 } from '@jointly/kernel';
 import { bookId, evidence, sealedText, defineDocument, id, type DocumentOf } from '../document';
 import { paymentNoticeShape } from './notice-document';
@@ -242,6 +243,8 @@ export interface ItemDocument extends Omit<
   readonly hasOwnDispute?: true;
   /** For a payment: the bills whose notices it answers. */
   readonly takesUp?: readonly string[];
+  /** What its row of the bank's list said, if somebody corrected that row. */
+  readonly correctedFrom?: SealedAt;
   /** The latest accounting date on which its open amount rose. Nothing can settle that amount earlier. */
   readonly openedAt: Instant;
   /** The number of the first event about it. */

@@ -2,6 +2,8 @@ export * from './ageing';
 export { cashBookLineShape, moneyAccountSchema, type CashBookLine, type MoneyAccount } from './cash-book';
 export * from './balance-sheet';
 export * from './documents';
+export { reviewGroupSchema, type CountedOutflow, type ReviewGroup } from './outflows/documents';
+export type { ReviewPeriod } from './outflows/queries';
 export { PromptnessQueries } from './association-record';
 export { accounts } from './projection';
 export type { InBook, ItemFilter } from './conditions';

@@ -62,7 +62,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
 
 export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTables): void {
   const { itemId, meantFor = null, alsoFor = [], takesUp, countsFrom, replaces } = event.data;
-  const { reference = null, reason = null, evidence } = dataWithSealPlaces(event);
+  const { reference = null, reason = null, evidence, correctedFrom } = dataWithSealPlaces(event);
   tables.items.put(itemId, {
     ...newItem(event, tables),
     status: 'ENTERED',
@@ -74,7 +74,7 @@ export function enterItem(event: EventOfType<'ItemEntered'>, tables: AccountTabl
     ...(replaces && !event.data.movedFrom && ifSet({ evidence: tables.items.getOrThrow(replaces).evidence })),
     reference,
     reason,
-    ...ifSet({ evidence }),
+    ...ifSet({ evidence, correctedFrom }),
   });
   if (replaces) tables.items.update(replaces, { correctionId: itemId });
 }

@@ -6,6 +6,7 @@ import { dataWithSealPlaces, type FoldsInto } from '../documents';
 import type { ItemDocument } from './documents';
 import type { AccountTables, EventOfType } from './tables';
 import { changedBy } from './items';
+import { noteDismissal } from './outflows/fold';
 
 type Notice = NonNullable<ItemDocument['paymentNotice']>;
 type NoticeEvent = Extract<AccountEvent, { type: 'PaymentReported' | `PaymentNotice${string}` }>;
@@ -38,13 +39,15 @@ export const noticeFolds: FoldsInto<AccountTables, NoticeEvent> = {
     tables.items.update(itemId, { paymentNotice, ...changedBy(event) });
   },
   PaymentNoticeWithdrawn: (event, tables) => changeNotice(event, tables, { status: 'WITHDRAWN', pauseEndsAt: null }),
-  PaymentNoticeDismissed: (event, tables) =>
+  PaymentNoticeDismissed: (event, tables) => {
     changeNotice(event, tables, {
       status: 'DISMISSED',
       pauseEndsAt: null,
       reason: sealedAt(event.data.reason, event),
       dismissedAt: event.recordedAt,
-    }),
+    });
+    noteDismissal(event, tables.items.getOrThrow(event.data.itemId), tables);
+  },
 };
 
 const noticeByPaymentStatus: Readonly<Record<ItemDocument['status'], Partial<Notice>>> = {

@@ -7,6 +7,7 @@ import { setDispute } from './disputes';
 import { enterIntoBooks } from './books';
 import { noteTimeZone } from './days';
 import { updateAnsweredNotices, noticeFolds } from './notices';
+import { noteOutflow } from './outflows/fold';
 import { evidenceFolds } from './payment-evidence';
 import { tables, type AccountTables } from './tables';
 import { yearFolds } from './years/closings';
@@ -20,6 +21,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
     postItem(event, tables);
     updateOpenAmounts(event, tables);
     enterIntoBooks(event, tables);
+    noteOutflow(event, tables);
     if (event.data.kind === 'PAYMENT') updateAnsweredNotices(event, tables);
   },
   ItemRejected: (event, tables) => {
@@ -45,7 +47,7 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 27,
+  foldVersion: 28,
   categories: ['account', 'association', 'financialYears'],
   tables,
   fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent>, tables) {

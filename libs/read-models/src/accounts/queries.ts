@@ -7,6 +7,8 @@ import { readCashBook, type CashBookRequest } from './cash-book';
 import { sumCashBook } from './cash-totals';
 import type { ItemDocument, LedgerDocument, StatementLine } from './documents';
 import type { MovingItem } from './movements';
+import { readMemberPayments } from './outflows/member-payments';
+import { mostOutflows, readOutflows, type ReviewPeriod } from './outflows/queries';
 import type { accounts } from './projection';
 import { readClosedBalances, YearQueries } from './years/queries';
 import { isOverdue, isWithin, itemField, matchesFilter, type InBook, type ItemFilter } from './conditions';
@@ -55,6 +57,18 @@ export class AccountQueries {
 
   cashBookTotals(request: CashBookRequest) {
     return sumCashBook(this.reader, request);
+  }
+
+  /** What left all books in a period. */
+  outflows(period: ReviewPeriod, most = mostOutflows) {
+    const question = ['outflows', period.periodStartsAt, period.periodEndsAt, most];
+    return this.reader.cached(question, () => readOutflows(this.reader, period, most));
+  }
+
+  /** The members' payments of a period that `choose` picks. The answer is kept until the accounts change. */
+  misdirectedPayments(period: ReviewPeriod, choose: (payments: ItemDocument[]) => Promise<ItemDocument[]>) {
+    const question = ['misdirected', period.periodStartsAt, period.periodEndsAt];
+    return this.reader.cached(question, async () => choose(await readMemberPayments(this.reader, period)));
   }
 
   /** The balance of every account or, with a start time, its change since then. All of them add up to zero. */

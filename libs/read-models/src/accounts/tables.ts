@@ -2,6 +2,7 @@
 import { documents, rows, type RecordedOfType, type Writers } from '@jointly/projections';
 import type { AccountEvent } from '@jointly/domain';
 import type { EntryRow, ItemDocument, OpenChangeRow } from './documents';
+import type { Outflow } from './outflows/documents';
 import type { BookYears } from './years/documents';
 
 export const tables = {
@@ -29,6 +30,14 @@ export const tables = {
       // It has all that a balance needs, so that sums don't read the table.
       ['association', 'book', 'account', 'sequence', 'datedAt', 'belongsAt', 'currency', 'minor'],
       ['association', 'book', 'sequence'],
+    ],
+  }),
+  /** The postings by which money left or a claim was given up, for the auditor's review. */
+  outflows: documents<Outflow, 'at' | 'datedAt' | 'minor'>({
+    columns: { at: 'at', datedAt: 'datedAt', minor: ({ amount }) => amount.minor },
+    indexes: [
+      ['association', 'at'],
+      ['association', 'datedAt'],
     ],
   }),
   /** The open amount of an item at a time, or at an accounting date, is the sum of its rows until then. */

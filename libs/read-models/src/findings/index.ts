@@ -1,4 +1,6 @@
 export * from './documents';
+export { addUpLines, completeReview, splitIntoParts } from './review/complete';
+export { routineSchema } from './review/mark-documents';
 export { reviewLineFields, type ReviewLine } from './review/documents';
 export { findings } from './projection';
 export { FindingQueries } from './queries';

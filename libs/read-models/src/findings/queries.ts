@@ -2,12 +2,13 @@
 import { compact, orderBy } from 'es-toolkit';
 import { isWithin, type Permit } from '@jointly/domain';
 import { groupBy, indexBy } from '@jointly/kernel';
+import type { ReviewPeriod } from '../accounts';
 import type { Reader } from '../reader';
 import type { Finding } from './documents';
 import { observedKinds, type Observation, type Observed, type Step } from './observed';
 import type { findings } from './projection';
 import type { Unseal } from './review/documents';
-import { listReview, type ReviewPeriod } from './review/list';
+import { listReview } from './review/list';
 import { allRules, applyRules } from './rules';
 
 /** The joint actions and the period that a reader may see. Empty for all. */
@@ -37,7 +38,7 @@ export class FindingQueries {
     return applyRules(['SPLIT_PURCHASES', 'HIGH_BASELINE'], await this.observed(['purchase', 'round'])).reverse();
   }
 
-  /** The review of the money in all books, in no order. */
+  /** What people entered in all books, in no order. `completeReview` adds what the books say has left. */
   review(period: ReviewPeriod, unseal: Unseal) {
     return this.reader.cached(['review', period.periodStartsAt, period.periodEndsAt], async () =>
       listReview(this.reader, period, await this.observed(['purchase', 'round']), unseal),

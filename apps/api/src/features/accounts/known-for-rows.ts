@@ -16,15 +16,9 @@ export async function readKnownForRows(
   earlier: readonly ItemDocument[],
   book?: string,
 ) {
-  const { directory, accounts } = models;
   // `book: null` is the association's own book.
-  const { entries } = await accounts.items(wholeList, { open: true, book: book ?? null });
+  const { entries } = await models.accounts.items(wholeList, { open: true, book: book ?? null });
   const owedItems = entries.filter(({ inFavourOf, kind }) => inFavourOf === 'ASSOCIATION' || owedKinds.includes(kind));
-  const parties = [
-    ...(await directory.enterprises(wholeList)).entries,
-    ...(await directory.suppliers(wholeList)).entries,
-  ];
-  const delegates = await loadDelegateNames(models);
   const known: Known = {
     items: owedItems.map(({ id, partyId, inFavourOf, open: left }) => ({
       id,
@@ -32,14 +26,24 @@ export async function readKnownForRows(
       open: formatMoney(left),
       direction: inFavourOf === 'ASSOCIATION' ? 'IN' : 'OUT',
     })),
-    parties: [
-      ...parties.map(({ id, name: sealedName }) => ({ id, name: models.name(sealedName) ?? '' })),
-      ...[...delegates].flatMap(([id, names]) => names.map((name) => ({ id, name: name ?? '' }))),
-    ],
+    parties: await loadKnownParties(models),
     payments: earlier.map(({ partyId, reference }) => ({ partyId, reference: models.name(reference) ?? '' })),
     bills: await billsNamedBy(rows, models, book),
   };
   return { known, items: indexBy(owedItems, 'id') };
+}
+
+/** All members and suppliers. A member is listed again with the name of each person who represents it. */
+export async function loadKnownParties(models: ReadModels): Promise<Known['parties']> {
+  const parties = [
+    ...(await models.directory.enterprises(wholeList)).entries,
+    ...(await models.directory.suppliers(wholeList)).entries,
+  ];
+  const delegates = await loadDelegateNames(models);
+  return [
+    ...parties.map(({ id, name: sealedName }) => ({ id, name: models.name(sealedName) ?? '' })),
+    ...[...delegates].flatMap(([id, names]) => names.map((name) => ({ id, name: name ?? '' }))),
+  ];
 }
 
 /** Returns the category that was used last for a row's text, for money in the same direction. */

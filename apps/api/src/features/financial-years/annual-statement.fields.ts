@@ -1,7 +1,7 @@
 // The annual statement of a book, and the figures by which a second person judges a closing.
-import { localTime, type AccountClass } from '@jointly/domain';
+import type { AccountClass } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
-import { instant, money, subtractMoney } from '@jointly/kernel';
+import { money, subtractMoney } from '@jointly/kernel';
 import {
   annualStatementShape,
   balancesOfYear,
@@ -56,10 +56,8 @@ export async function presentSections(book: Book) {
 
 /** Compares a count with the books. Those of a closed year are the books at its closing. */
 export async function compareCashCount(book: Book, closing: ProposedClosing & Partial<Closing>): Promise<CashCount> {
-  const { countedAt, cashCounted: counted, proposedById: countedById, note, evidence, sequence = null } = closing;
-  const nextDay = localTime(countedAt, book.rule.timeZone).add({ days: 1 }).startOfDay();
-  const until = instant(nextDay.epochMilliseconds);
-  const inBooks = money((await book.queries.posted({ until, sequence })).get('cash') ?? 0, book.currency);
+  const { countedAt, cashCounted: counted, proposedById: countedById, note, evidence } = closing;
+  const inBooks = money(await book.queries.cashAtCount(closing, book.rule.timeZone), book.currency);
   const difference = money(counted.minor - inBooks.minor, book.currency);
   return { countedAt, counted, inBooks, difference, countedById, note, evidence };
 }

@@ -1,21 +1,46 @@
 // The review of the money, for officers and for auditors of a period.
-import { described, indexBy, type Instant } from '@jointly/kernel';
-import { defineDocument, findings, reviewLineFields, type ReviewLine } from '@jointly/read-models';
+import { ArgsType, PickType } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { mapValues } from 'es-toolkit';
+import type { ReadModels } from '@jointly/installation';
+import { described, money, moneySchema, nullable, type Instant } from '@jointly/kernel';
+import {
+  addUpLines,
+  defineDocument,
+  reviewGroupSchema,
+  reviewLineFields,
+  routineSchema,
+  splitIntoParts,
+  type ReviewGroup,
+  type ReviewLine,
+} from '@jointly/read-models';
 import { OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
 import { connectionType } from '../../core/graphql/types/connection';
 import { PageArgs } from '../../core/fields/general.args';
 import { DateTime } from '../../core/graphql/types/scalars';
-import { pageAmong, sortedPage } from '../../core/lists/sorting';
-import { withinPermit } from '../accounts/book-rights';
+import { sortedPage } from '../../core/lists/sorting';
 import { accessShape } from '../audit/access.fields';
-import { logEntriesAt } from '../audit/log-entries';
-import { logEntryShape } from '../audit/log-entry-shapes';
-import { waitsFor } from '../audit/log.fields';
+import { logEntryShape, subjectShape } from '../audit/log-entry-shapes';
+import { loadNames } from '../audit/names';
+import { describeLines, loadReview, reviewWaitsFor } from './load-review';
+
+const figureFields = {
+  moneyOut: described(
+    moneySchema,
+    'What counts in `cashBookTotals.moneyOut` of the period. Reversals, what they took back and what is dated in another period count as zero.',
+  ),
+  givenUp: described(
+    moneySchema,
+    'What was given up, credited or lost in the period without a payment. A bill that is voided and issued again counts whole. Below zero if a loss was taken back.',
+  ),
+};
 
 const lineShape = defineDocument('ReviewLine', 'An entry that an auditor of the money should see.', {
   ...reviewLineFields,
+  ...figureFields,
   entry: described(logEntryShape, 'The event that entered it, with its people and its papers.'),
+  cause: nullable(logEntryShape, 'For an automatic posting: what a person did that led to it. Null for other lines.'),
 });
 
 class ReviewArgs extends PageArgs {
@@ -29,30 +54,127 @@ class ReviewArgs extends PageArgs {
   isMarked?: boolean | null;
 }
 
+class FullReviewArgs extends ReviewArgs {
+  @OptionalArg(reviewGroupSchema, 'Only the lines of this group.')
+  group?: ReviewGroup | null;
+
+  @OptionalArg(routineSchema, 'Only the lines of this routine.')
+  routine?: ReviewLine['routine'];
+
+  @OptionalArg(Boolean, 'False for the lines that are no routine, and true for those that are. Absent for both.')
+  isRoutine?: boolean | null;
+}
+
+@ArgsType()
+class ReviewTotalsArgs extends PickType(ReviewArgs, ['periodStartsAt', 'periodEndsAt']) {}
+
 const largestFirst = { keyOf: ({ amount }: ReviewLine) => amount && -amount.minor };
+
+const currencyOf = async ({ directory }: ReadModels) => (await directory.association())?.currency ?? '';
+
+async function pageOfLines(lines: readonly ReviewLine[], args: ReviewArgs, models: ReadModels) {
+  const chosen = lines.filter(({ marks }) => !args.isMarked || marks.length > 0);
+  const page = sortedPage(chosen, largestFirst, args);
+  const events = await describeLines(page.nodes, models);
+  const currency = await currencyOf(models);
+  const edges = page.edges.map(({ cursor, node }) => {
+    const figures = { moneyOut: money(node.moneyOut, currency), givenUp: money(node.givenUp, currency) };
+    return { cursor, node: { ...node, ...events.get(node.since), ...figures } };
+  });
+  return { ...page, edges, nodes: edges.map(({ node }) => node) };
+}
+
+const lineConnection = connectionType(lineShape);
+
+const isInShortReview = ({ marks, kind, isOfLedgerOnly }: ReviewLine): boolean =>
+  marks.length > 0 || (!isOfLedgerOnly && kind !== 'OTHER' && kind !== 'PURCHASE');
 
 /** @throws Fault FORBIDDEN */
 export const review = defineField(accessShape, 'review', {
   description:
-    'The expenses, shortfalls, write-offs, credits, free lines of invoices and reversals of all books, and all else that has a mark, the largest first. An auditor gets those of the permit’s period.',
-  type: connectionType(lineShape),
+    'The expenses, shortfalls, write-offs, credits, free lines of invoices and reversals of all books, and all else that has a mark, the largest first. An auditor gets those of the permit’s period. `fullReview` has all that left the books.',
+  type: lineConnection,
   args: ReviewArgs,
   cost: 1_000,
-  waitsFor: [findings, ...waitsFor],
+  waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
-    const all = await models.findings.review(await withinPermit(viewer, args), (text) =>
-      typeof text === 'string' ? text : models.name(text ?? null),
-    );
-    const lines = all.filter(({ marks }) => !args.isMarked || marks.length > 0);
-    const sequences = pageAmong(lines, args, largestFirst).entries.map(({ since }) => since);
-    // An entry that is dated in the permit's period is in its books, also if it was entered later.
-    const entries = indexBy(await logEntriesAt(sequences, { scope: {}, models }), 'since');
-    const withEntry = (line: ReviewLine) => {
-      const entry = entries.get(line.since);
-      // A correction has the paper of the entry that it replaces.
-      if (line.paper && entry?.papers.length === 0) Object.assign(entry, { papers: [line.paper] });
-      return { ...line, entry, purpose: line.purpose ?? entry?.within?.name ?? null };
+    const { lines } = await loadReview(viewer, args, models);
+    return pageOfLines(lines.filter(isInShortReview), args, models);
+  },
+});
+
+/** @throws Fault FORBIDDEN */
+export const fullReview = defineField(accessShape, 'fullReview', {
+  description:
+    'Every posting of all books by which money left or a claim was given up, dismissed notices, short cash counts, and the lines of `review`, the largest first. An auditor gets those of the permit’s period.',
+  type: lineConnection,
+  args: FullReviewArgs,
+  cost: 1_000,
+  waitsFor: reviewWaitsFor,
+  async answer(viewer, args, models) {
+    const isAsked = ({ group, routine }: ReviewLine) =>
+      group === (args.group ?? group) &&
+      routine === (args.routine ?? routine) &&
+      (routine !== null) === (args.isRoutine ?? routine !== null);
+    const { lines } = await loadReview(viewer, args, models);
+    return pageOfLines(lines.filter(isAsked), args, models);
+  },
+});
+
+const partShape = defineDocument('ReviewPart', 'The lines of one routine, or those of one group that are no routine.', {
+  group: nullable(reviewGroupSchema, 'Null for a routine.'),
+  routine: nullable(routineSchema, 'Null for a group.'),
+  count: described(Type.Integer(), 'The number of its lines.'),
+  markedCount: described(Type.Integer(), 'How many of them have a mark.'),
+  amount: described(moneySchema, 'The sum of their amounts, without reversed ones and those in another currency.'),
+  ...figureFields,
+});
+
+const bookShape = defineDocument('ReviewedBook', 'The money that left one book, by the review and by the cash book.', {
+  consortium: nullable(subjectShape, 'Whose book it is. Null for the association’s own.'),
+  inReview: described(moneySchema, 'The sum of `moneyOut` over the lines of this book.'),
+  inCashBook: described(moneySchema, 'Its `cashBookTotals.moneyOut`. The two agree if the review is complete.'),
+});
+
+const totalsShape = defineDocument('ReviewTotals', 'The sums of all pages of `fullReview`.', {
+  parts: described(Type.Array(partShape), 'Each line is in one of them. Routine comes last.'),
+  books: described(Type.Array(bookShape), 'The books that have postings, the association’s own first.'),
+  ...figureFields,
+  isComplete: described(
+    Type.Boolean(),
+    'False if the period has over 20,000 such postings. Only the largest are then listed: choose a shorter period.',
+  ),
+});
+
+/** @throws Fault FORBIDDEN */
+export const reviewTotals = defineField(accessShape, 'reviewTotals', {
+  description: 'What left the books in a period, by group and by routine, beside the money out of each cash book.',
+  type: totalsShape,
+  args: ReviewTotalsArgs,
+  cost: 1_000,
+  waitsFor: reviewWaitsFor,
+  async answer(viewer, args, models) {
+    const { lines, books, isComplete } = await loadReview(viewer, args, models);
+    const currency = await currencyOf(models);
+    const addUp = (some: readonly ReviewLine[]) =>
+      mapValues(addUpLines(some, currency), (minor) => money(minor, currency));
+    const names = await loadNames(books, viewer.permit?.scope ?? {}, models);
+    // A book that was opened after the permit's period has no name here, and no figure.
+    const known = books.filter(({ book, moneyOut }) => book === null || names.has(book) || moneyOut > 0);
+    return {
+      ...addUp(lines),
+      isComplete,
+      parts: splitIntoParts(lines).map(({ lines: ofPart, ...part }) => ({
+        ...part,
+        ...addUp(ofPart),
+        count: ofPart.length,
+        markedCount: ofPart.filter(({ marks }) => marks.length > 0).length,
+      })),
+      books: known.map(({ book, moneyOut }) => ({
+        consortium: book && { id: book, name: names.get(book) ?? null },
+        inReview: addUp(lines.filter((line) => line.book === book)).moneyOut,
+        inCashBook: money(moneyOut, currency),
+      })),
     };
-    return sortedPage(lines.map(withEntry), largestFirst, args);
   },
 });

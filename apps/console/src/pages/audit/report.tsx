@@ -14,6 +14,7 @@ import { listFindings } from './findings';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
 import { Scope } from './overview';
 import { getUsualDays, loadReview, reviewColumns } from './review';
+import { loadTotals, ReviewTotals } from './review-totals';
 import { isZero, negate, unlessZero } from '../../parts/money/amounts';
 
 const document = graphql(
@@ -123,7 +124,8 @@ async function loadMoney(visit: AuditVisit, start: string, end: string) {
     cashBookTotals,
     bookSummary: books,
   } = await visit.query(totalsDocument, { start, end, isUntilToday });
-  const marked = await loadAll((after) => loadReview(visit, true, 100, after));
+  const marked = await loadAll((after) => loadReview(visit, { isMarked: true }, 100, after));
+  const totals = await loadTotals(visit, { start, end });
   return (
     <>
       <Facts
@@ -135,6 +137,8 @@ async function loadMoney(visit: AuditVisit, start: string, end: string) {
           ...(books ? [...listFigures(visit, books), [t('report.books.reserves'), books.reserves] as const] : []),
         ]}
       />
+      <h3>{t('review.parts')}</h3>
+      <ReviewTotals of={totals} isPrinted />
       <h3>{t('report.marked', { count: marked.length })}</h3>
       <Table
         name={t('audit.tabs.review')}

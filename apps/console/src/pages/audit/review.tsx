@@ -1,4 +1,6 @@
-// The review of the money: what people entered in a period, the largest first, with marks on what deserves a look.
+// The review of the money: all that left the books in a period, the largest first, with marks on what deserves a look.
+import { sumBy } from 'es-toolkit';
+import type { VariablesOf } from 'gql.tada';
 import { days, instant, later } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
 import { Badge, loadPage, Notice, Row, Table, type TableColumns } from '../../components';
@@ -15,12 +17,31 @@ import {
   Papers,
 } from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { keyOfPart, loadTotals, nameOfPart, ReviewTotals, type Part } from './review-totals';
 
 const document = graphql(
   `
-    query Review($start: DateTime, $end: DateTime, $isMarked: Boolean, $first: Int!, $after: String) {
+    query Review(
+      $start: DateTime
+      $end: DateTime
+      $isMarked: Boolean
+      $isRoutine: Boolean
+      $group: ReviewGroup
+      $routine: ReviewRoutine
+      $first: Int!
+      $after: String
+    ) {
       auditAccess {
-        review(periodStartsAt: $start, periodEndsAt: $end, isMarked: $isMarked, first: $first, after: $after) {
+        fullReview(
+          periodStartsAt: $start
+          periodEndsAt: $end
+          isMarked: $isMarked
+          isRoutine: $isRoutine
+          group: $group
+          routine: $routine
+          first: $first
+          after: $after
+        ) {
           totalCount
           pageInfo {
             hasNextPage
@@ -32,12 +53,25 @@ const document = graphql(
               amount
               currency
             }
+            group
+            routine
+            moneyOut {
+              amount
+              currency
+            }
+            givenUp {
+              amount
+              currency
+            }
             datedAt
             purpose
             marks
             isReversed
             repeats
             entry {
+              ...EntryFields
+            }
+            cause {
               ...EntryFields
             }
           }
@@ -48,7 +82,7 @@ const document = graphql(
   [entryFields],
 );
 
-type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['review']>['nodes'][number];
+type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['fullReview']>['nodes'][number];
 
 /** The period of the permit, or else the last twelve months. */
 export function getUsualDays({ access: { start, end }, format }: AuditVisit): UsualDays {
@@ -56,32 +90,41 @@ export function getUsualDays({ access: { start, end }, format }: AuditVisit): Us
   return { from: format.field(start ?? later(instant(until), -days(365))), until: format.field(until) };
 }
 
-export async function loadReview(visit: AuditVisit, isMarked: boolean, first: number, after: string | null = null) {
-  const { auditAccess } = await visit.query(document, {
-    ...readPeriod(visit, getUsualDays(visit)),
-    isMarked,
-    first,
-    after,
-  });
-  return auditAccess?.review;
+type Selection = Pick<VariablesOf<typeof document>, 'isMarked' | 'isRoutine' | 'group' | 'routine'>;
+
+export async function loadReview(visit: AuditVisit, selection: Selection, first: number, after: string | null = null) {
+  const period = readPeriod(visit, getUsualDays(visit));
+  const { auditAccess } = await visit.query(document, { ...period, ...selection, first, after });
+  return auditAccess?.fullReview;
+}
+
+/** The page only counts routine until it is opened. The file of all lines has it, so that its columns add up. */
+function select({ address }: AuditVisit, part: Part | undefined): Selection {
+  if (part) return { group: part.group, routine: part.routine, isRoutine: part.routine !== null };
+  if (address.searchParams.get('show') === 'marked') return { isMarked: true };
+  return address.searchParams.has('download') ? {} : { isRoutine: false };
 }
 
 export const review: AuditPage = async (visit) => {
   const { t, format } = visit;
-  const rows = await loadPage(visit, ({ first, after }, { show }) =>
-    loadReview(visit, show === 'marked', first, after),
-  );
+  const totals = await loadTotals(visit, readPeriod(visit, getUsualDays(visit)));
+  const part = totals.parts.find((one) => keyOfPart(one) === visit.address.searchParams.get('show'));
+  const rows = await loadPage(visit, ({ first, after }) => loadReview(visit, select(visit, part), first, after));
   return inAuditFrame(
     visit,
     { tab: 'review' },
     <>
-      <Notice>{t('review.help', { count: (await loadReview(visit, true, 1))!.totalCount! })}</Notice>
+      <Notice>{t('review.help', { count: sumBy(totals.parts, ({ markedCount }) => markedCount) })}</Notice>
       <PeriodForm usual={getUsualDays(visit)} />
+      <ReviewTotals of={totals} />
       <Table
-        name={t('audit.tabs.review')}
+        title={part ? nameOfPart(visit, part) : t('review.lines')}
         rows={rows}
         columns={reviewColumns(visit)}
-        filters={t.labels('review.show', ['all', 'marked'])}
+        filters={{
+          ...t.labels('review.show', ['all', 'marked']),
+          ...(part && { [keyOfPart(part)]: nameOfPart(visit, part) }),
+        }}
         download="review"
         fileCells={{
           entry: ({ entry }) => entry.sequence,
@@ -96,11 +139,27 @@ export const review: AuditPage = async (visit) => {
             ),
           hashes: ({ entry }) => entry.papers.map(({ sha256 }) => sha256).join(' '),
           repeats: ({ repeats }) => repeats,
+          group: ({ group }) => t(`review.groups.${group}`),
+          routine: ({ routine }) => routine && t(`review.routines.${routine}`),
+          moneyOut: ({ moneyOut }) => moneyOut,
+          givenUp: ({ givenUp }) => givenUp,
         }}
       />
     </>,
   );
 };
+
+/** An automatic posting names the people whose decision led to it. */
+function describeLine(visit: AuditVisit, { group, entry, cause }: Line): string {
+  const { t } = visit;
+  return joinWithDots(
+    entry.within?.name,
+    describeEntry(visit, entry),
+    cause && t('review.followsFrom', { sentence: describeEntry(visit, cause) }),
+    describeDecisions(visit, cause ?? entry),
+    group === 'DISMISSED_NOTICE' && entry.papers.length === 0 && t('review.noReceipt'),
+  );
+}
 
 export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
   const { t } = visit;
@@ -108,11 +167,10 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
   return {
     what: {
       label: t('audit.history.what'),
-      value: ({ kind, purpose, isReversed }) =>
-        joinWithDots(t(`review.kinds.${kind}`), purpose, isReversed && t('money.status.reversed')),
+      value: ({ group, purpose, isReversed }) =>
+        joinWithDots(t(`review.groups.${group}`), purpose, isReversed && t('money.status.reversed')),
       href: ({ entry }) => linkToEntry(visit, entry.sequence),
-      note: ({ entry }) =>
-        joinWithDots(entry.within?.name, describeEntry(visit, entry), describeDecisions(visit, entry)),
+      note: (line) => describeLine(visit, line),
     },
     amount: { label: t('common.amount'), value: 'amount', place: 'brief' },
     date: {
@@ -137,6 +195,10 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
         repeats && <a href={linkToEntry(visit, repeats)}>{t('review.repeats', { sequence: repeats })}</a>,
       place: 'full',
     },
-    paper: { label: t('audit.history.papers'), cell: ({ entry }) => <Papers of={entry} />, place: 'end' },
+    paper: {
+      label: t('audit.history.papers'),
+      cell: ({ entry, cause }) => <Papers of={cause ?? entry} />,
+      place: 'end',
+    },
   };
 }

@@ -34,6 +34,7 @@ function returnLatePostings(event: RecordedOfType<YearEvent, 'YearReopened'>, ta
   tables.entries.amend(onFirstDay, (row) => {
     const entry = moveBack(row);
     tables.items.update(row.itemId, (item) => (item.datedAt === data.yearEndsAt ? moveBack(item) : item));
+    if (tables.outflows.get(row.itemId)) tables.outflows.update(row.itemId, { datedAt: entry.datedAt });
     return { ...entry, day: localDay(entry.datedAt, tables) };
   });
 }

@@ -1,5 +1,5 @@
-import { associationBook } from '@jointly/domain';
-import { groupBy, ifSet, money, type Instant, type Money } from '@jointly/kernel';
+import { associationBook, localTime } from '@jointly/domain';
+import { groupBy, ifSet, instant, money, type Instant, type Money } from '@jointly/kernel';
 import { sql, type Expression, type SqlBool } from 'kysely';
 import { orderBy, sortBy, sum, sumBy } from 'es-toolkit';
 import { parseDocument } from '../../documents';
@@ -99,7 +99,14 @@ export class YearQueries {
     return sumByAccount(this.entriesBefore(cut));
   }
 
-  /** The same, with the fees of joint actions as income. */
+  /** The cash in the books at the end of the day of a count. The books of a closed year are those at its closing. */
+  async cashAtCount({ countedAt, sequence }: { countedAt: Instant; sequence?: number }, timeZone: string) {
+    const nextDay = localTime(countedAt, timeZone).add({ days: 1 }).startOfDay();
+    const posted = await this.posted({ until: instant(nextDay.epochMilliseconds), sequence: sequence ?? null });
+    return posted.get('cash') ?? 0;
+  }
+
+  /** The sums of the postings, with the fees of joint actions as income. */
   balances(cut: Cut): Promise<Balances> {
     return sumWithFees(this.entriesBefore(cut));
   }

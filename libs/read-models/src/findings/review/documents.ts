@@ -1,7 +1,8 @@
-// The review of the money: one list of what people entered, with marks on what deserves a look.
-import { Type, type TObject } from '@sinclair/typebox';
+// The review of the money: one list of what left the books and what people entered, with marks on what deserves a look.
+import { Type, type Static, type TObject } from '@sinclair/typebox';
 import { instantSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, type Instant, type Money, type SealedAt } from '@jointly/kernel';
+import { reviewGroupSchema, type Leaving } from '../../accounts/outflows/documents';
 import type { DocumentOf } from '../../document';
 import type { Step } from '../observed';
 import { markingFields } from './mark-documents';
@@ -14,10 +15,12 @@ const kindSchema = enumSchema('ReviewKind', 'What happened to the money, such as
   FREE_LINES: 'The lines of a supplier’s invoice that are neither goods, freight, duty nor insurance.',
   REVERSAL: 'A reversal, a correction, or the voiding of a cost or an invoice that counted.',
   PURCHASE: 'An award, the order of a round, or a price list. It is listed only with a mark.',
-  OTHER: 'Any other payment, invoice or decision on money. It is listed only with a mark.',
+  OTHER: 'Any other payment, invoice or decision on money. `review` lists it only with a mark.',
 });
 
-export const reviewLineFields = {
+export const isKindOfEntry = (name: string): name is Static<typeof kindSchema> => name in kindSchema.words;
+
+const entryLineFields = {
   kind: kindSchema,
   amount: nullable(moneySchema, 'Its amount, without a sign. Null for a price list.'),
   datedAt: described(instantSchema, 'The date that it names, or else the time of its entry.'),
@@ -29,9 +32,24 @@ export const reviewLineFields = {
   isReversed: described(Type.Boolean(), 'Whether it was reversed, corrected or voided by the end of the period.'),
 };
 
-/** `since` is the number of the event that entered it. */
-export type ReviewLine = DocumentOf<TObject<typeof reviewLineFields>> &
-  Pick<Entry, 'paper'> & { readonly since: number };
+/** A line for something that a person entered. */
+export interface EntryLine extends DocumentOf<TObject<typeof entryLineFields>> {
+  readonly paper?: Entry['paper'];
+  /** The number of the event that entered it. */
+  readonly since: number;
+  /** Set if only the books have it, and `listReview` does not. */
+  readonly isOfLedgerOnly?: true;
+}
+
+export const reviewLineFields = { ...entryLineFields, group: reviewGroupSchema };
+
+/** A line of the complete review. Its figures are in minor units. */
+export interface ReviewLine extends EntryLine, Leaving {
+  /** Null for the association's own book, and for a line without a posting. */
+  readonly book: string | null;
+  /** The purpose that the books give. */
+  readonly sealedPurpose?: SealedAt | string | null;
+}
 
 /** Gives the text of a sealed field, or null if it was erased. */
 export type Unseal = (text: SealedAt | string | undefined) => string | null;
@@ -45,7 +63,7 @@ export interface Rise {
 export const isOfSupplier = ({ partyId }: Entry): boolean => partyId?.startsWith('supplier_') === true;
 
 /** Something that a person entered or proposed. The rules on approvals read these too. */
-export interface Entry extends Step, Pick<ReviewLine, 'kind' | 'datedAt' | 'marks'> {
+export interface Entry extends Step, Pick<EntryLine, 'kind' | 'datedAt' | 'marks'> {
   readonly id: string;
   readonly by: string;
   /** It waits for a second person, or was rejected. */

@@ -1,23 +1,21 @@
-// Puts the review of a period together.
+// Lists what people entered in a period, with its marks.
 import { absoluteAmount } from '@jointly/domain';
-import type { Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
+import { boundsOf, type ReviewPeriod } from '../../accounts/outflows/queries';
 import type { Reader } from '../../reader';
 import type { Observed } from '../observed';
 import type { findings } from '../projection';
-import type { Entry, ReviewLine, Unseal } from './documents';
+import type { Entry, EntryLine, Unseal } from './documents';
 import { markEntries } from './marks';
-
-export type ReviewPeriod = Record<'periodStartsAt' | 'periodEndsAt', Instant | null>;
 
 /** The lines that are dated or were entered in the period. So a backdated entry is in the review of both periods. */
 export async function listReview(
   reader: Reader<typeof findings>,
-  { periodStartsAt, periodEndsAt }: ReviewPeriod,
+  period: ReviewPeriod,
   observed: Observed,
   unseal: Unseal,
-): Promise<ReviewLine[]> {
-  const [start, end] = [periodStartsAt ?? '', periodEndsAt ?? 'z'];
+): Promise<EntryLine[]> {
+  const { start, end } = boundsOf(period);
   const entries = await reader.find(
     'entries',
     {},
@@ -29,7 +27,7 @@ export async function listReview(
   return entries.flatMap((entry) => {
     const { kind, amount, sequence: since } = entry;
     const marking = markingOf(entry);
-    if (marking.marks.length === 0 && (kind === 'OTHER' || kind === 'PURCHASE')) return [];
+    if (marking.marks.length === 0 && !marking.routine && (kind === 'OTHER' || kind === 'PURCHASE')) return [];
     return {
       ...entry,
       since,

@@ -16,10 +16,16 @@ const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a
   SPLIT: 'With other purchases from the same supplier within 21 days, it passes a limit that each stays within.',
   SOLE_SUPPLIER:
     'One supplier won all purchases of these goods in two years, at least three, and its price rose by a tenth.',
+  NO_BILL: 'At the end of the period, no approved bill or credit covered all of this payment.',
+  NO_RECEIVER: 'Money was transferred to the book’s capital, and the books don’t say who got it.',
+  CASH_SHORT: 'A year was closed with less cash than the books have.',
+  RECEIPT_DISMISSED: 'A notice of payment was dismissed although it had a receipt.',
+  NAMES_OTHER_MEMBER: 'The text of a payment names another member, or another member’s bill, and not this member.',
 });
 export type ReviewMark = Static<typeof markSchema>;
 
-const routineSchema = enumSchema('ReviewRoutine', 'Something that looks like a reason for a mark, and is ordinary.', {
+export const routineSchema = enumSchema('ReviewRoutine', 'A kind of ordinary entry, which the review only counts.', {
+  APPROVED_BILL: 'A payment of approved bills from suppliers, or of approved costs.',
   OWN_PAYMENT: 'An officer’s enterprise paid, or was paid what it was owed, and the bank’s evidence shows it.',
   SAME_CONTRACT: 'A regular expense, such as the rent, or an instalment cites the same paper as the one before.',
   SAME_STATEMENT: 'One statement of the bank is the paper of several fees and payments.',
@@ -32,6 +38,8 @@ export const markingFields = {
   routine: nullable(routineSchema, 'Which routine it is. Null for other lines, and for all that have a mark.'),
 };
 export type Marking = DocumentOf<TObject<typeof markingFields>>;
+
+export const noMarking: Marking = { marks: [], repeats: null, routine: null };
 
 /** A mark that follows from comparing the entry of this event with others. */
 export interface Marked {

@@ -2,8 +2,10 @@
 import * as domain from '@jointly/domain';
 import { etb, idIn, treasurer, type Story } from '@jointly/domain/testing';
 import type { Instant } from '@jointly/kernel';
+import type { ReviewPeriod } from '../../accounts';
 import { lookAt } from '../../testing/look-at';
 import { newPaper } from '../findings.fixture';
+import { completeReview } from './complete';
 import type { Unseal } from './documents';
 
 const unseal: Unseal = (text) => (typeof text === 'string' ? text : (text?.field.ciphertext ?? null));
@@ -22,6 +24,16 @@ export const linesOf = async (...asked: Parameters<typeof review>) =>
   (await review(...asked)).map(({ kind, amount, marks }) =>
     [kind, ...(amount ? [amount.minor / 100] : []), ...marks].join(' '),
   );
+
+/** The complete review, with the money out of the association's cash book. @param most the most postings to read */
+export async function fullReview(story: Pick<Story, 'world'>, asked: Partial<ReviewPeriod> = {}, most?: number) {
+  const period = { periodStartsAt: null, periodEndsAt: null, ...asked };
+  return lookAt(story, async ({ accounts, findings }) => {
+    const { outflows, books, isComplete } = await accounts.outflows(period, most);
+    const lines = completeReview({ outflows, entries: await findings.review(period, unseal) });
+    return { lines: lines.toSorted((one, other) => one.since - other.since), books, isComplete };
+  });
+}
 
 export function spend(story: Story, birr: number, more: object = { evidence: newPaper() }): string {
   const expense = {

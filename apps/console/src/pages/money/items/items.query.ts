@@ -31,6 +31,8 @@ export const itemFields = graphql(`
     dueAt
     paidAt
     through
+    fromAccount
+    toAccount
     party {
       __typename
       id

@@ -140,11 +140,22 @@ function showStatus({ t, linkTo }: MemberVisit, item: Item) {
   );
 }
 
+const isMoney = (account: string | null): boolean => /^(bank|cash|mobile)$/.test(account ?? '');
+
+/** The way in which an item moves money, as the cash book counts it. Withheld tax and opening balances move none. */
+function findDirection(item: Item): 'in' | 'out' | undefined {
+  const { kind, through, fromAccount, toAccount } = item;
+  if (!through) return undefined;
+  if (kind !== 'TRANSFER') return isAmong(moneyIn, item) ? 'in' : isAmong(moneyOut, item) ? 'out' : undefined;
+  if (isMoney(fromAccount)) return isMoney(toAccount) ? undefined : 'out';
+  return isMoney(toAccount) && fromAccount !== 'reserve' && fromAccount !== 'loss' ? 'in' : undefined;
+}
+
 /** Only payments that count are under "Money in" and "Money out", so that these columns can be added up. */
 export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
   const { t } = visit;
-  const counted = (kinds: readonly string[]) => (item: Item) =>
-    isAmong(kinds, item) && !findFlaw(item) ? Number(item.amount.amount) : undefined;
+  const counted = (direction: 'in' | 'out') => (item: Item) =>
+    findDirection(item) === direction && !findFlaw(item) ? Number(item.amount.amount) : undefined;
   return {
     date: ({ datedAt }) => ({ at: datedAt }),
     name: (item) => getPartyName(visit, book, item),
@@ -152,8 +163,8 @@ export function paymentCells(visit: MemberVisit, book: Book): FileCells<Item> {
     purpose: (item) => joinWithCommas(getItemWords(visit, book, item).purpose, item.reason),
     reference: getReference,
     amount: ({ amount }) => Number(amount.amount),
-    in: counted(moneyIn),
-    out: counted(moneyOut),
+    in: counted('in'),
+    out: counted('out'),
     currency: ({ amount }) => amount.currency,
     status: (item) => t(findFlaw(item)?.key ?? 'money.status.approved'),
     recorded: ({ recordedAt }) => ({ at: recordedAt }),

@@ -1,0 +1,55 @@
+// Loads the review of a period, as far as the viewer's permit covers it.
+import type { ReadModels } from '@jointly/installation';
+import { indexBy, systemActor, type Instant, type SealedAt } from '@jointly/kernel';
+import { accounts, completeReview, findings, type ReviewLine } from '@jointly/read-models';
+import { mapAsync } from 'es-toolkit';
+import { eventAt } from '../../core/queries/event-at';
+import type { Viewer } from '../../core/rights/viewer';
+import { withinPermit } from '../accounts/book-rights';
+import { logEntriesAt } from '../audit/log-entries';
+import { waitsFor } from '../audit/log.fields';
+import { findMisdirected } from './misdirected-payments';
+
+export const reviewWaitsFor = [findings, accounts, ...waitsFor];
+
+const unseal = (text: SealedAt | string | null | undefined, models: ReadModels) =>
+  typeof text === 'string' ? text : models.name(text ?? null);
+
+type Asked = Partial<Record<'periodStartsAt' | 'periodEndsAt', Instant | null>>;
+
+/** @throws Fault FORBIDDEN */
+export async function loadReview(viewer: Viewer, asked: Asked, models: ReadModels) {
+  const period = await withinPermit(viewer, asked);
+  const entries = await models.findings.review(period, (text) => unseal(text, models));
+  const { outflows, books, isComplete } = await models.accounts.outflows(period);
+  const misdirected = await models.accounts.misdirectedPayments(period, (all) => findMisdirected(all, models));
+  return { lines: completeReview({ entries, outflows, misdirected }), books, isComplete };
+}
+
+/** A process can react to what another process did, so a posting can be several events away from a person's command. */
+const mostCauses = 6;
+
+/** The number of the event of a person that an automatic one followed from. Null if it followed from time alone. */
+async function findCause(sequence: number, models: ReadModels, stepsLeft = mostCauses): Promise<number | null> {
+  const { actor, causationId } = eventAt(sequence, models).event.metadata;
+  if (actor !== systemActor) return sequence;
+  const [cause] = stepsLeft > 0 ? await models.history.mentions('EVENT', [causationId]) : [];
+  return cause && cause.sequence < sequence ? findCause(cause.sequence, models, stepsLeft - 1) : null;
+}
+
+/** Adds the events to the lines of one page, by the `since` of each line. */
+export async function describeLines(lines: readonly ReviewLine[], models: ReadModels) {
+  const causes = await mapAsync(lines, ({ since }) => findCause(since, models));
+  const sequences = new Set([...lines.map(({ since }) => since), ...causes.flatMap((cause) => cause ?? [])]);
+  // An entry that is dated in the permit's period is in its books, also if it was entered later.
+  const entries = indexBy(await logEntriesAt([...sequences], { scope: {}, models }), 'since');
+  const described = lines.map((line, place) => {
+    const entry = entries.get(line.since);
+    // A correction has the paper of the entry that it replaces, and a dismissal that of its notice.
+    if (line.paper && entry?.papers.length === 0) Object.assign(entry, { papers: [line.paper] });
+    const cause = causes[place] === line.since ? undefined : entries.get(causes[place] ?? 0);
+    const purpose = line.purpose ?? (unseal(line.sealedPurpose, models) || entry?.within?.name) ?? null;
+    return { since: line.since, entry, cause: cause ?? null, purpose };
+  });
+  return indexBy(described, 'since');
+}

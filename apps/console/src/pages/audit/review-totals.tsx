@@ -1,0 +1,118 @@
+// The sums of the review: a line for each group and each routine, and the money out beside that of each cash book.
+import { graphql, type ResultField } from '../../api/graphql';
+import { Withheld } from '../../api/withheld';
+import { Alert, Badge, Table } from '../../components';
+import { unlessZero } from '../../parts/money/amounts';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+
+const document = graphql(`
+  query ReviewTotals($start: DateTime, $end: DateTime) {
+    auditAccess {
+      reviewTotals(periodStartsAt: $start, periodEndsAt: $end) {
+        isComplete
+        parts {
+          group
+          routine
+          count
+          markedCount
+          amount {
+            amount
+            currency
+          }
+          moneyOut {
+            amount
+            currency
+          }
+          givenUp {
+            amount
+            currency
+          }
+        }
+        books {
+          consortium {
+            name
+          }
+          inReview {
+            amount
+            currency
+          }
+          inCashBook {
+            amount
+            currency
+          }
+        }
+      }
+    }
+  }
+`);
+
+type Totals = NonNullable<ResultField<typeof document, 'auditAccess'>['reviewTotals']>;
+export type Part = Totals['parts'][number];
+
+/** @throws Withheld if the viewer may not read the books */
+export async function loadTotals(visit: MemberVisit, period: Record<'start' | 'end', string | null>): Promise<Totals> {
+  const { auditAccess } = await visit.query(document, period);
+  if (!auditAccess?.reviewTotals) throw new Withheld();
+  return auditAccess.reviewTotals;
+}
+
+/** Its name in the address. */
+export const keyOfPart = ({ group, routine }: Part): string => (routine ?? group ?? '').toLowerCase();
+
+export const nameOfPart = ({ t }: MemberVisit, { group, routine }: Part): string =>
+  routine ? t(`review.routines.${routine}`) : t(`review.groups.${group ?? 'OTHER'}`);
+
+/** The same days, with the lines of this part. */
+function linkToPart({ address }: MemberVisit, part: Part): string {
+  const days = [...address.searchParams].filter(([name]) => name === 'from' || name === 'until');
+  return `?${new URLSearchParams([...days, ['show', keyOfPart(part)]])}`;
+}
+
+export function ReviewTotals({ of: totals, isPrinted = false }: { readonly of: Totals; readonly isPrinted?: boolean }) {
+  const visit = useMemberVisit();
+  const { t, format, who } = visit;
+  const agrees = ({ inReview, inCashBook }: Totals['books'][number]) => inReview.amount === inCashBook.amount;
+  const look = (title: string) => ({ ...(isPrinted ? { name: title } : { title }), isBare: isPrinted, empty: false });
+  return (
+    <>
+      {!totals.isComplete && <Alert>{t('review.tooMany')}</Alert>}
+      <Table
+        id="parts"
+        {...look(t('review.parts'))}
+        rows={totals.parts}
+        pageSize={Infinity}
+        columns={{
+          name: {
+            label: t('audit.history.what'),
+            value: (part) => nameOfPart(visit, part),
+            ...(!isPrinted && { href: (part: Part) => linkToPart(visit, part) }),
+            note: ({ routine, markedCount: count }) =>
+              routine ? t('review.routine') : count > 0 && t('review.markedCount', { count }),
+          },
+          count: { label: t('review.count'), value: 'count', place: 'brief' },
+          amount: { label: t('common.amount'), value: 'amount', place: 'key' },
+          moneyOut: { label: t('money.cashBook.paid'), value: ({ moneyOut }) => unlessZero(moneyOut) },
+          givenUp: { label: t('review.givenUp'), value: ({ givenUp }) => unlessZero(givenUp) },
+        }}
+      />
+      <Table
+        id="books"
+        {...look(t('review.books'))}
+        rows={totals.books}
+        pageSize={Infinity}
+        columns={{
+          name: { label: t('review.book'), value: ({ consortium }) => format.name(consortium ?? who.association) },
+          inReview: { label: t('review.inReview'), value: 'inReview' },
+          inCashBook: { label: t('review.inCashBook'), value: 'inCashBook' },
+          status: {
+            label: t('common.status'),
+            cell: (book) => (
+              <Badge tone={agrees(book) ? 'good' : 'bad'}>{t(agrees(book) ? 'review.agrees' : 'review.differs')}</Badge>
+            ),
+            place: 'end',
+          },
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+// Reads from the double entry of a posting whether something left. The accounts decide that, and not the kind of entry,
+// so a new kind is found too. The kind only chooses the group.
+import { sumBy } from 'es-toolkit';
+import { categoryOfAccount, isMoneyAccount, loanSettlementId, openingKind, type Posting } from '@jointly/domain';
+import { sumMinor } from '@jointly/kernel';
+import type { AccountItemKind, ItemDocument } from '../documents';
+import type { Leaving, ReviewGroup } from './documents';
+
+/** The posting's item, and a way to find the others of its account. */
+interface Items {
+  readonly item: ItemDocument;
+  readonly find: (id: string) => ItemDocument;
+}
+
+/** What the posting debits to these accounts, less what it credits to them. */
+const debited = ({ lines }: Posting, accounts: RegExp): number =>
+  sumMinor(lines.filter(({ account }) => accounts.test(account)));
+
+/** How much of the posting's item is matched with items of these kinds. */
+function matchedWith({ itemId, matches }: Posting, kinds: readonly AccountItemKind[], { find }: Items): number {
+  return sumBy(matches, ({ debit, credit, minor }) => {
+    if (debit !== itemId && credit !== itemId) return 0;
+    return kinds.includes(find(debit === itemId ? credit : debit).kind) ? minor : 0;
+  });
+}
+
+/** `ADVANCED` is a cost that names no supplier. */
+const supplierBills: readonly AccountItemKind[] = ['INVOICE', 'ADVANCED'];
+
+/** Undefined if nothing left. */
+export function classifyPosting(posting: Posting, items: Items): Leaving | undefined {
+  const moneyLines = posting.lines.filter(({ account }) => isMoneyAccount(account));
+  const moneyIn = sumMinor(moneyLines);
+  if (moneyIn < 0) return classifyMoneyOut(posting, -moneyIn, items);
+  if (moneyIn === 0 && moneyLines.length > 0) return onlyListed('MOVED');
+  if (posting.kind === 'TRANSFER') return moneyIn > 0 ? undefined : classifyTransfer(posting);
+  const givenUp = Math.max(-debited(posting, /^party:/) - moneyIn, debited(posting, /^loss$/));
+  return givenUp > 0 ? classifyCredit(posting, givenUp, items) : undefined;
+}
+
+const onlyListed = (group: ReviewGroup): Leaving => ({ group, moneyOut: 0, givenUp: 0 });
+
+/** The cash book counts reversals and opening balances apart from the money that went out. */
+function classifyMoneyOut(posting: Posting, moneyOut: number, items: Items): Leaving {
+  const { undoes, action } = posting;
+  if (action?.kind === openingKind) return onlyListed('OPENING');
+  if (undoes) return onlyListed(items.find(undoes).undoesId ? 'REVERSAL' : 'RECEIPT_REVERSED');
+  const group = posting.kind === 'PAYMENT' ? groupOfPayment(posting, moneyOut, items) : groupOfSpending(posting);
+  return { group, moneyOut, givenUp: 0 };
+}
+
+function groupOfPayment(posting: Posting, moneyOut: number, items: Items): ReviewGroup {
+  if (posting.bound) return 'ADVANCE';
+  const forBills = matchedWith(posting, [...supplierBills, 'EXCHANGE_DIFFERENCE'], items);
+  return forBills >= moneyOut ? 'BILL_PAYMENT' : 'PAY_OUT';
+}
+
+function groupOfSpending({ to = '' }: Posting): ReviewGroup {
+  const category = categoryOfAccount(to);
+  if (category === 'SHORTFALL' || to === 'loss' || to === 'reserve') return 'SHORTFALL';
+  if (category) return 'EXPENSE';
+  return ['equity', 'loan', 'tax'].includes(to) ? 'TRANSFER_OUT' : 'OTHER';
+}
+
+/** A transfer that moves no money. Those of people are all listed. */
+function classifyTransfer(posting: Posting): Leaving | undefined {
+  const { action, undoes, lines } = posting;
+  if (!action) return onlyListed('MOVED');
+  if (action.kind === openingKind) return undoes ? onlyListed('OPENING') : undefined;
+  const givenUp = debited(posting, /^(loss$|cost:|expense:)/) + Math.max(0, debited(posting, /^reserve/));
+  const isOfAsset = lines.some(({ account }) => account.startsWith('asset:'));
+  if (givenUp !== 0) return { group: isOfAsset ? 'WRITE_DOWN' : 'BORNE', moneyOut: 0, givenUp };
+  // The book takes its fee, keeps a part of a surplus, or accounts for tax.
+  return debited(posting, /^(action:|surplus:|tax$)/) > 0 || lines.length === 0 ? undefined : onlyListed('OTHER');
+}
+
+const groupsOfCredits: Partial<Record<AccountItemKind, ReviewGroup>> = {
+  WRITE_OFF: 'WRITE_OFF',
+  SMALL_DIFFERENCE: 'SMALL_DIFFERENCE',
+  EXCHANGE_DIFFERENCE: 'EXCHANGE_LOSS',
+  CORRECTION: 'BILL_REDUCED',
+  CREDIT: 'CREDIT',
+  PAYMENT_IN: 'SET_OFF',
+  DEPOSIT: 'SET_OFF',
+  REVERSAL: 'REVERSAL',
+};
+
+/** A party owes less, or is owed more, although it paid nothing. */
+function classifyCredit(posting: Posting, givenUp: number, items: Items): Leaving | undefined {
+  const { kind } = items.item;
+  if (kind === 'OPENING') return onlyListed('OPENING');
+  // The member owes the instalments in place of the loan.
+  if (posting.matches.some(({ debit }) => loanSettlementId(debit) === posting.itemId)) return undefined;
+  if (!supplierBills.includes(kind)) return { group: groupsOfCredits[kind] ?? 'OTHER', moneyOut: 0, givenUp };
+  // Nothing leaves by a supplier's bill until it is paid, unless it settles a claim on that supplier.
+  const setOff = matchedWith(posting, ['CHARGE', 'OPENING'], items);
+  return setOff > 0 ? { group: 'SET_OFF', moneyOut: 0, givenUp: setOff } : undefined;
+}

@@ -1,0 +1,69 @@
+// What the books say has left: money that went out, and claims or values that were given up.
+import type { Static } from '@sinclair/typebox';
+import { enumSchema, type Instant, type Money, type SealedAt } from '@jointly/kernel';
+
+export const reviewGroupSchema = enumSchema('ReviewGroup', 'How money left, or how a claim was given up.', {
+  BILL_PAYMENT: 'A payment of approved bills from suppliers, or of approved costs.',
+  EXPENSE: 'An expense of a book, income that it paid back, or a cost of an asset, a sale or a campaign.',
+  ADVANCE: 'An advance or a loan.',
+  PAY_OUT: 'A refund, a payment of a member’s credit, or any other payment that was not made for a bill.',
+  TRANSFER_OUT: 'A transfer of money to capital, to a loan or to the tax account. It names no receiver.',
+  SHORTFALL: 'Money that was missing, or was transferred to the reserve or to the losses.',
+  CASH_COUNT: 'Cash that the books had and that the count at a closing did not find.',
+  MOVED: 'A transfer within a book, such as from the bank to the cash box.',
+  RECEIPT_REVERSED: 'Money that was entered as received, and was then reversed or corrected.',
+  WRITE_OFF: 'An amount that was written off.',
+  SMALL_DIFFERENCE: 'A small rest of a bill that was let go.',
+  EXCHANGE_LOSS: 'What a bill in another currency cost more because the rate had changed.',
+  BILL_REDUCED: 'A bill or a claim that was lowered by a credit note, a voiding, a correction or a dispute.',
+  CREDIT: 'A credit for a member, such as its proceeds, its share of a surplus, or capital that it gets back.',
+  SET_OFF: 'A claim that was settled without money: by a bill of the same party, or by tax that it withheld.',
+  BORNE: 'What the book bears of a joint action, as a loss or from its reserve.',
+  WRITE_DOWN: 'An asset’s loss of value, also at its disposal.',
+  OPENING: 'A debt in an opening list, or an opening balance that was taken back.',
+  DISMISSED_NOTICE: 'A member’s notice of payment that an officer dismissed.',
+  FREE_LINES: 'The lines of a supplier’s invoice that are neither goods, freight, duty nor insurance.',
+  REVERSAL: 'Any other reversal or correction, or the voiding of a cost or an invoice.',
+  PURCHASE: 'An award, the order of a round, or a price list, if it has a mark.',
+  OTHER: 'Any other posting by which something left, and any other entry with a mark or a routine.',
+});
+export type ReviewGroup = Static<typeof reviewGroupSchema>;
+
+/** In minor units. */
+export interface Leaving {
+  readonly group: ReviewGroup;
+  /** What counts as money out in the cash book. */
+  readonly moneyOut: number;
+  /** What was given up without money. Below zero if a joint action gives back what the book had borne. */
+  readonly givenUp: number;
+}
+
+/** A posting by which something left. A dismissed notice and a short cash count are kept in the same form. */
+export interface Outflow extends Leaving {
+  /** The id of its item. */
+  readonly id: string;
+  /** The number of the first event about it. */
+  readonly since: number;
+  /** Null for the association's own book. */
+  readonly book: string | null;
+  /** Without a sign. */
+  readonly amount: Money;
+  /** When it was recorded. */
+  readonly at: Instant;
+  readonly datedAt: Instant;
+  readonly purpose: SealedAt | string | null;
+  readonly paper?: { readonly uri: SealedAt; readonly sha256: string } | undefined;
+  /** Set if a party received the money. */
+  readonly isPayment?: boolean;
+  /** Set for a transfer of money to the book's capital. */
+  readonly isToCapital?: boolean;
+  /** The later postings that took some of it back. The amount is below zero for those that restored it. */
+  readonly reversals: readonly { readonly sequence: number; readonly datedAt: Instant; readonly minor: number }[];
+}
+
+/** An outflow in the review of a period. Its figures are those that count in this period. */
+export interface CountedOutflow extends Outflow {
+  readonly isReversed: boolean;
+  /** Set for a payment of which a part had settled nothing at the end of the period, or was written off. */
+  readonly isUncovered: boolean;
+}
