@@ -44,6 +44,8 @@ export class Play {
   dice = new Dice(0);
   /** Law 4 makes its mistake through this. */
   interception: Interception | undefined;
+  /** Law 6 lets nobody else send a command. */
+  onlyActor: PersonId | undefined;
   private manner: Manner = 'plainly';
 
   constructor(
@@ -113,7 +115,7 @@ export class Play {
   send(definition: AnyCommandDefinition, data: unknown, people: readonly PersonId[], occurredAt?: Instant): Answer {
     const { type } = definition;
     let answer: Answer = { refusal: undefined, events: [] };
-    for (const actor of people) {
+    for (const actor of this.onlyActor ? [this.onlyActor] : people) {
       answer = this.world.ask(definition, data, actor, occurredAt);
       if (!answer.refusal) {
         this.refusals.delete(type);

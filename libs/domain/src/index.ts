@@ -100,4 +100,4 @@ export { systemOnly } from './framework/system-only';
 export * from './parties/supplier/commands';
 export * from './parties/supplier/state';
 export * from './framework/who-may-ask';
-export { isAboutChange } from './framework/proposed-changes';
+export { isAboutChange, personalInput } from './framework/proposed-changes';

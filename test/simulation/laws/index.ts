@@ -5,6 +5,7 @@ import { everyReader } from './every-reader';
 import { requireSame, type Law } from './law';
 import { mendedMistake } from './mended-mistake';
 import { noDeadEnd } from './no-dead-end';
+import { ownFirm } from './own-firm';
 import { partsAddUp } from './parts-add-up';
 import { pocket } from './pocket';
 
@@ -29,6 +30,7 @@ export const laws: readonly Law[] = [
   mendedMistake,
   noDeadEnd,
   allIsListed,
+  ownFirm,
   startingOver,
   everyReader,
 ];

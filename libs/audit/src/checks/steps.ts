@@ -38,7 +38,12 @@ export const anotherPerson = (): Invariant => {
     firstActor === actor ? didBoth(actor, first) : undefined,
   );
   const proposals = byAnotherPerson();
-  return (event, stateAfter) => [...steps(event, stateAfter), ...proposals(event, stateAfter)];
+  return (event, stateAfter) => {
+    const inSteps = steps(event, stateAfter);
+    // Such an event names its approver, who may have taken the first step. Another person proposed it.
+    const wasProposed = event.metadata.command === 'ApproveOwnFirmChange';
+    return [...(wasProposed ? [] : inSteps), ...proposals(event, stateAfter)];
+  };
 };
 
 function byAnotherPerson(): Invariant {

@@ -11,6 +11,7 @@ import {
   type PersonId,
   type StreamState,
   type Instant,
+  type JsonObject,
 } from '@jointly/kernel';
 import { requireExisting } from '../framework/existing';
 import { enterpriseIdSchema, objectSchema } from '../framework/schemas';
@@ -39,10 +40,10 @@ export function listOfficers({ association, owner }: Governance, now: Instant): 
 export const byInterestedOfficer = { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } };
 
 type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly standIn?: StreamState<EnterpriseState> };
-type Deciding = Command<{ readonly memberId?: string; readonly reason?: string }>;
+type Deciding = Command<{ readonly memberId?: string; readonly reason?: string; readonly opened?: JsonObject }>;
 type State = { readonly custodians?: Set<PersonId> };
 
-export const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
+export const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'FAVOURS_OWN_FIRM', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
 
 /** Who the actor stands in as, if no officer can take this step. */
 function findStandIn({ policies }: AnyCommandDefinition, command: Command, state: State, known: Lookups) {
@@ -83,7 +84,7 @@ export function withStandIn(step: AnyCommandDefinition): AnyCommandDefinition {
     }),
     decide(command: Deciding, state: State, known: Lookups) {
       const decision = step.decide({ ...command, data: omit(command.data, ['memberId']) }, state, known);
-      const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason']) };
+      const lookups = { withoutThirdOfficer: 'DELEGATE', input: omit(command.data, ['reason', 'opened']) };
       const isDelegate =
         firstRefusal(step.policies, command, state, known) && findStandIn(step, command, state, known) === 'DELEGATE';
       return isDelegate ? { ...decision, lookups } : decision;

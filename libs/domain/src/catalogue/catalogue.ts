@@ -49,6 +49,8 @@ import { supplier } from '../parties/supplier/commands';
 import { supplierEvents } from '../parties/supplier/state';
 import { changeEvents } from '../framework/proposed-changes';
 import { withStandIn } from '../authority/stand-in';
+import { withOwnFirmRule } from './own-firm/rule';
+import { ApproveOwnFirmChange, RejectOwnFirmChange } from './own-firm/waiting';
 import { withWithdrawal } from '../authority/withdrawing';
 
 /** All event types. Each `EventRegistry` is made from them. */
@@ -80,7 +82,8 @@ export const allEvents: readonly EventDefinition[] = collectEvents(
 /** All aggregates. The category of a stream finds its aggregate here, with the fold, the commands and the deadlines. */
 export const allAggregates: readonly AnyAggregate[] = [
   platformAggregate,
-  association,
+  // These two steps are decided on the stream of the command that waits, which may be that of any joint action.
+  { ...association, commands: [...association.commands, ApproveOwnFirmChange, RejectOwnFirmChange] },
   cluster,
   enterprise,
   network,
@@ -98,6 +101,7 @@ export const allAggregates: readonly AnyAggregate[] = [
   ...aggregate,
   commands: commands
     .flatMap((command) => [command, ...(command.steps ?? [])])
+    .map(withOwnFirmRule)
     .map(withWithdrawal)
     .map(withStandIn),
 }));

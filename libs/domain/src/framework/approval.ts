@@ -38,6 +38,7 @@ export interface Approval<State, Data, Approve, Reject> {
 }
 
 interface FieldsAndRules {
+  readonly type?: string;
   readonly fields?: object;
   readonly rules?: readonly unknown[];
 }
@@ -71,7 +72,8 @@ export function splitApproval<State, Data, Approve extends FieldsAndRules, Rejec
     const found = findProposal(state, data);
     return 'by' in found ? found.by : undefined;
   };
-  return [withShared(approve, isProposedByAnother), { ...withShared(reject, isWaiting), findProposer }];
+  const rejecting = { ...withShared(reject, isWaiting), findProposer, approvedBy: approve.type };
+  return [withShared(approve, isProposedByAnother), rejecting];
 }
 
 /**

@@ -1,9 +1,11 @@
 // Commands that wait for a second person. Such a command is kept in the stream that it is meant for, and is decided
 // only when it is approved. `needsSecondPerson` makes any command wait in this way.
 import { Type } from '@sinclair/typebox';
-import { omit } from 'es-toolkit';
+import { mapValues, omit, pick } from 'es-toolkit';
 import {
   defineEvent,
+  ifSet,
+  moneySchema,
   optional,
   personal,
   type EventOf,
@@ -11,7 +13,8 @@ import {
   type DomainEvent,
   type RecordedEventOfType,
 } from '@jointly/kernel';
-import { idSchema, reasonSchema } from './schemas';
+import { evidenceAbout } from './evidence';
+import { enterpriseIdSchema, idSchema, instantSchema, nameSchema, optionalFlag, reasonSchema } from './schemas';
 
 /** `said` is the command's input without its reason, which may name a person. */
 export const changeFields = {
@@ -19,14 +22,42 @@ export const changeFields = {
   said: Type.Unsafe<JsonObject>(Type.Object({}, { additionalProperties: true })),
 };
 
+export const commandNameSchema = Type.String({ pattern: '^[A-Z][A-Za-z]{1,79}$' });
+
+/** The fields of an input that may name a person. They are sealed beside `said`. */
+const personalFields = {
+  reason: optional(personal(reasonSchema, 'subjectId')),
+  note: optional(personal(reasonSchema, 'subjectId')),
+  remark: optional(personal(reasonSchema, 'subjectId')),
+  summary: optional(personal(nameSchema, 'subjectId')),
+  purpose: optional(personal(nameSchema, 'subjectId')),
+  grantor: optional(personal(nameSchema, 'subjectId')),
+  evidence: optional(evidenceAbout('subjectId')),
+};
+export const personalInput = Object.keys(personalFields) as (keyof typeof personalFields)[];
+
+/** For a change that waits because it favours its proposer's firm. */
+const ownFirmFields = {
+  ownFirmId: optional(enterpriseIdSchema),
+  /** By how much that firm would have owed less, or been owed more, when the change was proposed. */
+  ownFirmGain: optional(moneySchema),
+  /** Set if a missed commitment of that firm would no longer count. */
+  clearsRecord: optionalFlag(),
+  /** How many members the change concerns. */
+  memberCount: optional(Type.Integer({ minimum: 1 })),
+  /** For a command that records something after it happened. */
+  happenedAt: optional(instantSchema),
+};
+
 export const changeEvents = [
   defineEvent('ChangeProposed', 'Somebody proposed a change that takes effect once another person has approved it.', {
     ...changeFields,
     /** The name of the command, such as SetTariff. */
-    command: Type.String({ pattern: '^[A-Z][A-Za-z]{1,79}$' }),
+    command: commandNameSchema,
     /** The person or the enterprise that the reason is about. */
     subjectId: optional(idSchema),
-    reason: optional(personal(reasonSchema, 'subjectId')),
+    ...personalFields,
+    ...ownFirmFields,
   }),
   defineEvent('ChangeApproved', 'Another person approved a change. The next events carry it out.', changeFields),
   defineEvent('ChangeRejected', 'A proposed change was rejected or taken back. It never took effect.', changeFields),
@@ -35,10 +66,17 @@ export type ChangeEvent = EventOf<typeof changeEvents>;
 
 type Proposed = RecordedEventOfType<ChangeEvent, 'ChangeProposed'>;
 
+/** What rules see in place of the personal fields, and what is recorded if these were erased meanwhile. */
+const placeholdersFor = (data: Proposed['data']): JsonObject =>
+  mapValues(pick(data, personalInput), (_value, field) =>
+    field === 'evidence' ? { uri: 'erased:document', sha256: data.evidence?.sha256 ?? '' } : 'This was erased.',
+  );
+
 /** A change that waits, with the sender, the time and the id of its command. */
-const toWaiting = ({ data: { command, said }, metadata: { actor, commandId }, recordedAt }: Proposed) => ({
-  command,
-  said,
+const toWaiting = ({ data, metadata: { actor, commandId }, recordedAt }: Proposed) => ({
+  command: data.command,
+  said: data.said,
+  ...ifSet({ withheld: data.ownFirmId && placeholdersFor(data), happenedAt: data.happenedAt }),
   by: actor,
   at: recordedAt,
   id: commandId!,

@@ -22,6 +22,10 @@ export const commonRefusals = {
     'A member withdrew on a signed paper, and nobody has decided on that yet. Another person has to confirm or reject it first.',
     'ASK_SOMEBODY',
   ],
+  FAVOURS_OWN_FIRM: [
+    'This would favour an enterprise that you act, or once acted, for. Another officer decides on it or, if none can, the delegate of another member.',
+    'ASK_SOMEBODY',
+  ],
   OWN_MATTER: [
     'You act, or once acted, for an enterprise that this concerns. Somebody else has to do it.',
     'ASK_SOMEBODY',

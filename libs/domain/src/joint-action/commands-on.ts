@@ -84,6 +84,7 @@ interface Options<Action, E extends DomainEvent, Lookups, Data, Decided = Data> 
   readonly mayBeRecordedLater?: true;
   readonly isStep?: true;
   readonly foundByServer?: readonly string[];
+  readonly approvedBy?: string;
   readonly findProposer?: (action: Action, data: Data) => PersonId | undefined;
   /** For commands that are still possible after the joint action has ended, such as bills and payments. */
   readonly allowedWhenClosed?: true;
@@ -163,6 +164,7 @@ export function commandsOn<
       mayBeRecordedLater,
       isStep,
       foundByServer: options.foundByServer,
+      approvedBy: options.approvedBy,
       findProposer: options.findProposer && ((state, data) => options.findProposer?.(state as Action, data)),
       stream: ({ association, data }) => kind.stream(association, data[kind.id]),
       lookups: options.lookups ?? (withAssociation as NonNullable<typeof options.lookups>),

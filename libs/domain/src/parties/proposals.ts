@@ -150,7 +150,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
             reject: 'EndMandate',
             data: { enterpriseId, mandateId: id, personId },
           },
-    ChangeProposed: ({ changeId, command, said }) => ({
+    ChangeProposed: ({ changeId, command, said, ownFirmId }) => ({
       id: changeId,
       kind: 'CHANGE',
       ...(pick(said, [
@@ -167,9 +167,9 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       ...ifSet({ subjectId: (said['actionId'] ?? said['roundId']) as string | undefined }),
       ...ifSet({ enterpriseId: (said['party'] as { readonly id: EnterpriseId } | undefined)?.id }),
       terms: toTerms({ command }),
-      approve: `Approve${command}`,
-      reject: `Reject${command}`,
-      data: { changeId, said },
+      ...(ownFirmId
+        ? { approve: 'ApproveOwnFirmChange', reject: 'RejectOwnFirmChange', data: { changeId, command, said } }
+        : { approve: `Approve${command}`, reject: `Reject${command}`, data: { changeId, said } }),
     }),
     WordRecorded: ({ wordId: id, enterpriseId, command, said: fields }, { stream }) => {
       const { category, id: actionId } = parseStreamId(stream);

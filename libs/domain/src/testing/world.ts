@@ -3,7 +3,6 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 import {
   commandId,
   deadlineEventId,
-  decide,
   inputRefusals,
   EventRegistry,
   instant,
@@ -32,6 +31,7 @@ import { allAggregates, allCommands, allEvents, allProcesses } from '../catalogu
 import { factsOf } from '../catalogue/facts';
 import { commandOnLeaving } from '../catalogue/leaving';
 import { LinkIdentity } from '../parties/identity/commands';
+import { decideOn } from './deciding';
 import { printGolden } from './golden';
 
 /** The association and the person in most tests. */
@@ -160,15 +160,13 @@ export class World {
     if (malformed) return { refusal: malformed, events: [] };
     const stream = definition.stream(command);
     const passed = this.passDeadlines(stream);
-    const own = definition.lookupsOf?.(this.state(stream), command.association, command.data);
-    const streams: Record<string, StreamId> = { ...definition.lookups?.(command), ...own };
-    const known = Object.fromEntries(Object.entries(streams).map(([name, other]) => [name, this.at(other)]));
-    const { events, refusal, lookups } = decide(definition, command, this.state(stream), known);
+    const { events, refusal, lookups } = decideOn(definition, command, (other) => this.at(other));
     const { actor, signInBy, onBehalfOf, id, occurredAt, cause } = command;
     const caused = cause && { causationId: cause.eventId };
     const party = onBehalfOf !== undefined && { onBehalfOf };
     const by = { actor, command: definition.type, commandId: id, ...caused, ...party, ...(signInBy && { signInBy }) };
-    const added = events.map((event) => this.append(stream, event, { ...by, ...(lookups && { lookups }) }, occurredAt));
+    const origin = { ...by, ...(lookups && { lookups }) };
+    const added = events.map((event) => this.append(stream, event, origin, event.occurredAt ?? occurredAt));
     if (added.length > 0) this.replaceBySnapshot(stream);
     return { refusal, events: [...passed, ...added] };
   }

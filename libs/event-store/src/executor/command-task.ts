@@ -1,6 +1,9 @@
 import {
   decideByServerClock,
   ifSet,
+  LookupsMissing,
+  unlessLookupsAreMissing,
+  withFurther,
   type AnyCommandDefinition,
   type Clock,
   type Command,
@@ -30,6 +33,8 @@ export type Load = (log: StreamReader, stream: StreamId, atLeast?: number) => Pr
 /** A command in the queue of its stream: it loads what the command looks up, and decides it. */
 export class CommandTask implements Task<Decided> {
   private known: Record<string, StreamState> = {};
+  /** The streams that the decision has asked for beside its lookups. */
+  readonly furtherStreams = new Set<StreamId>();
 
   constructor(
     private readonly definition: AnyCommandDefinition,
@@ -49,7 +54,8 @@ export class CommandTask implements Task<Decided> {
     // The event that caused the command may be newer than what this process has read.
     const revisionSeen = (stream: StreamId) => (stream === cause?.stream ? cause.revision : undefined);
     const loaded = await Promise.all(names.map((name) => this.load(log, streams[name]!, revisionSeen(streams[name]!))));
-    this.known = Object.fromEntries(names.map((name, index) => [name, loaded[index]!]));
+    const further = await Promise.all([...this.furtherStreams].map((stream) => this.load(log, stream)));
+    this.known = withFurther(Object.fromEntries(names.map((name, index) => [name, loaded[index]!])), further);
   }
 
   decide(pending: PendingState): Decided | typeof decideLater {
@@ -65,7 +71,12 @@ export class CommandTask implements Task<Decided> {
     const { occurredAt } = this.command;
     // Without a time of its own, a command happened when it is recorded.
     const sent = { ...this.command, now, occurredAt: occurredAt === this.command.now ? now : occurredAt };
-    const [command, decision] = decideByServerClock(this.definition, sent, pending.state, this.known);
+    const decided = unlessLookupsAreMissing(() => decideByServerClock(this.definition, sent, pending.state, this.known));
+    if (decided instanceof LookupsMissing) {
+      for (const stream of decided.streams) this.furtherStreams.add(stream);
+      return decideLater;
+    }
+    const [command, decision] = decided;
     pending.accept(command, this.input, this.known, decision);
     return { ...answer(pending, decision.refusal), events: pending.events.slice(eventsBefore) };
   }

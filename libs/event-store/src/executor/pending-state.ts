@@ -117,9 +117,9 @@ export class PendingState {
       correlationId: command.correlationId,
       causationId: command.causationId,
     };
-    for (const [index, { reliesOn = Object.keys(known) }] of events.entries()) {
+    for (const [index, { reliesOn = Object.keys(known), occurredAt = command.occurredAt }] of events.entries()) {
       const authority = this.authorityOf(reliesOn.map((name) => known[name]!));
-      this.add(sealedEvents[index]!, command.now, command.occurredAt, { ...metadata, authority });
+      this.add(sealedEvents[index]!, command.now, occurredAt, { ...metadata, authority });
     }
     this.commands.set(command.id, { fingerprint, revision: this.revision, ...ifSet({ refusal }) });
   }

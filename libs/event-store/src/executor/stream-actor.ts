@@ -29,7 +29,7 @@ export interface Task<Answer> {
   decide(pending: PendingState): Answer | typeof decideLater;
 }
 
-/** More deadlines were due than fit in the current batch. The task is decided in a later one. */
+/** The task is decided in a later batch: more deadlines were due than fit in this one, or it has to load more. */
 export const decideLater = Symbol('decide later');
 
 interface Queued {
@@ -125,7 +125,7 @@ export class StreamActor {
     await this.append(batch, answers, pending);
   }
 
-  /** Tasks without an answer are decided again after this append, since the deadlines before them did not fit in it. */
+  /** Tasks without an answer are decided again after this append, once they are prepared again. */
   private async append(batch: Queued[], answers: unknown[], pending: PendingState): Promise<void> {
     try {
       const appended = pending.events.length > 0 ? await this.write(pending) : undefined;

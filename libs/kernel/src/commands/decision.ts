@@ -128,6 +128,8 @@ export interface CommandDefinition<
   readonly steps?: readonly AnyCommandDefinition[];
   /** For a command that rejects a proposal: who entered it, while it waits. That person may send the command too. */
   readonly findProposer?: ((state: State, data: Data) => PersonId | undefined) | undefined;
+  /** For such a command: the type of the one that approves the same proposal, if both are declared together. */
+  readonly approvedBy?: string | undefined;
   /** The stream that the command decides on. */
   stream(command: Command<Data>): StreamId;
   /** The party that the actor acts for, such as the enterprise of a delegate. Every event of the command records it. */

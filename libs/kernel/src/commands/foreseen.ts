@@ -1,14 +1,17 @@
 // Finds out in advance whether a command would be refused, and how a stream will change if nobody acts.
 import type { Instant } from '../values/clock';
 import {
+  firstRefusal,
   nextDue,
   type AnyAggregate,
   type Command,
   type CommandDefinition,
   type Deadline,
+  type Policy,
   type StreamState,
 } from './decision';
 import type { DomainEvent, RecordedEvent, Refusal } from '../events/event';
+import { LookupsMissing, unlessLookupsAreMissing, withFurther } from './further-lookups';
 import { deadlineEventId, parseStreamId, systemActor, type StreamId } from '../values/ids';
 
 /** Thrown when a rule reads a field that has no value yet. There is only one, since creating an error is slow. */
@@ -54,15 +57,20 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
     ),
   );
   // If the lookups need a missing field, nothing is loaded, and rules that read other streams are left out.
-  const known = fieldsSoFar<Lookups>(Object.fromEntries(loadedStreams) as Partial<Lookups>, () => {
+  const notLoaded = (): void => {
     if (!streams) throw missingField;
-  });
-  for (const policy of policies) {
-    const refusal = unlessFieldIsMissing(() => policy(command, state, known));
-    if (refusal) return refusal;
+  };
+  let loaded: Record<string, StreamState> = Object.fromEntries(loadedStreams);
+  for (;;) {
+    const known = fieldsSoFar<Lookups>(loaded as Partial<Lookups>, notLoaded);
+    const answer = unlessLookupsAreMissing(() => firstRefusal(skippingPolicies(policies), command, state, known));
+    if (!(answer instanceof LookupsMissing)) return answer;
+    loaded = withFurther(loaded, await Promise.all(answer.streams.map((stream) => load(stream))));
   }
-  return undefined;
 }
+
+const skippingPolicies = <Data, State, Lookups>(policies: readonly Policy<Data, State, Lookups>[]) =>
+  policies.map((policy): typeof policy => (...asked) => unlessFieldIsMissing(() => policy(...asked)));
 
 /** The state of a stream at a point in time. */
 export interface FutureState {

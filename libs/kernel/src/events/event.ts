@@ -70,6 +70,8 @@ export interface DomainEvent<Type extends string = string, Data = JsonObject> {
 export type DecidedEvent<E extends DomainEvent = DomainEvent> = E & {
   /** The names of the command's lookups that this event relies on. Absent where it relies on all of them. */
   readonly reliesOn?: readonly string[];
+  /** When it happened, if it carries out an earlier command that said so. */
+  readonly occurredAt?: Instant;
 };
 
 /** A domain event with what the log knows about it. `evolve` and the translation into facts get events in this form. */

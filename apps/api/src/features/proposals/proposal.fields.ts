@@ -1,4 +1,5 @@
-import { indexBy, sealedAt, type CommandId } from '@jointly/kernel';
+import { personalInput } from '@jointly/domain';
+import { ifSet, indexBy, isSealed, sealedAt, type CommandId } from '@jointly/kernel';
 import {
   associationShape,
   directory,
@@ -34,15 +35,19 @@ export const proposalsById = defineQuery({
     const byId = indexBy(found, 'id');
     return ids
       .flatMap((id) => byId.get(id) ?? [])
-      .map((one) => (one.kind === 'CHANGE' ? withReason(one, models) : one));
+      .map((one) => (one.kind === 'CHANGE' ? withOpenedInput(one, models) : one));
   },
 });
 
-/** The events that carry a change out record its proposer's reason. Only the server can open it. */
-function withReason(change: ProposalDocument, models: ReadModels): ProposalDocument {
+/** The events that carry a change out record its proposer's reason, notes and paper. Only the server can open these. */
+function withOpenedInput(change: ProposalDocument, models: ReadModels): ProposalDocument {
   const { event } = eventAt(change.since, models);
-  const reason = event.data['reason'] && models.name(sealedAt(event.data['reason'], event));
-  return reason ? { ...change, data: { ...change.data, reason } } : change;
+  const open = (sealed: unknown) => (isSealed(sealed) && models.name(sealedAt(sealed, event))) || undefined;
+  const paper = event.data['evidence'] as { readonly uri: unknown; readonly sha256: string } | undefined;
+  const uri = open(paper?.uri);
+  const texts = Object.fromEntries(personalInput.map((field) => [field, open(event.data[field])]));
+  const opened = ifSet({ ...texts, evidence: paper && uri ? { ...paper, uri } : undefined });
+  return { ...change, data: { ...change.data, ...ifSet({ reason: texts['reason'] }), opened } };
 }
 
 /** The open proposals about a joint action, or about anything else with this id. */

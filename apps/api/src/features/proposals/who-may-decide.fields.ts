@@ -61,7 +61,7 @@ async function findDeciders(id: string, viewer: Viewer, models: ReadModels, sees
 /** The officers, and the custodians of its asset, who can decide on it now. */
 export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
   const asset = proposal.assetId && (await models.sharedAssets.asset(proposal.assetId));
-  const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data));
+  const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data['said'] ?? proposal.data));
   return whoCan([...officers, ...(asset ? asset.custodianIds : [])], proposal, models);
 }
 

@@ -1,0 +1,96 @@
+// Who would gain by a decision that was tried: on their account, on their record, or by what is billed later.
+import { lookUpFurther, money, type AssociationId, type EnterpriseId, type Money } from '@jointly/kernel';
+import { amountToCancel } from '../../accounts/rules/corrections';
+import type { Obligation } from '../../accounts/rules/obligation';
+import type { AccountState } from '../../accounts/state/account';
+import { chargeOfOwnersPart } from '../../accounts/state/item-ids';
+import { bookOfCommand } from '../../framework/lookups';
+import { accountStream } from '../../framework/streams';
+import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
+import { findShortMembers, participants } from '../../kinds/joint-sale/rules';
+import type { Sale } from '../../kinds/joint-sale/state';
+import type { Round } from '../../kinds/order-round/state';
+import type { Asset } from '../../kinds/shared-asset/state/asset';
+import { factsOf } from '../facts';
+import type { Known, Trial, TriedEvent } from './trial';
+
+/** What a decision means for one of the members that it concerns. */
+export interface Effect {
+  readonly isGain: boolean;
+  /** By how much it would owe less, or be owed more. */
+  readonly amount?: Money;
+  /** Set if a missed commitment would no longer count. */
+  readonly clearsRecord?: true;
+}
+export type Effects = ReadonlyMap<EnterpriseId, Effect>;
+type Entry = readonly [EnterpriseId, Effect];
+
+/** @throws LookupsMissing */
+export function findEffects({ events, obligations }: Trial, association: AssociationId, known: Known): Effects {
+  const effects = new Map([...events.flatMap(effectsOnLaterBills), ...effectsOnAccounts(obligations, association, known)]);
+  for (const id of events.flatMap(findClearedRecords))
+    effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
+  return effects;
+}
+
+/**
+ * Whether the members share the gain. They do if several gain, and these are most of those whom it concerns: when one
+ * member takes more goods, all the others pay less.
+ */
+export function isShared(effects: Effects): boolean {
+  const gaining = [...effects.values()].filter(({ isGain }) => isGain).length;
+  return gaining > 1 && gaining > effects.size - gaining;
+}
+
+/** The next user of a machine can't wait for an approval of the last return. The user sees its bill and can dispute it. */
+const isOwnersFirstPart = ({ itemId, undoes }: Obligation): boolean =>
+  chargeOfOwnersPart(itemId) !== undefined && undoes === undefined;
+
+function effectsOnAccounts(all: readonly Obligation[], association: AssociationId, known: Known): Entry[] {
+  const obligations = all.filter((one) => one.party.kind === 'MEMBER' && !isOwnersFirstPart(one));
+  const streamOf = (one: Obligation) => accountStream(association, one.party.id, bookOfCommand(one));
+  // Only the account knows the amount of an item that is cancelled.
+  const streams = obligations.filter(({ amount }) => !amount).map(streamOf);
+  const accounts = lookUpFurther<AccountState>(known, Object.fromEntries(streams.map((stream) => [stream, stream])));
+  const gains = new Map<EnterpriseId, Money>();
+  for (const obligation of obligations) {
+    const account = accounts[streamOf(obligation)]?.state;
+    const owed = obligation.amount ?? (account?.status === 'OPEN' ? amountToCancel(account, obligation) : undefined);
+    const id = obligation.party.id as EnterpriseId;
+    if (owed) gains.set(id, money((gains.get(id)?.minor ?? 0) - owed.minor, owed.currency));
+  }
+  return [...gains].map(([id, amount]) => [id, amount.minor > 0 ? { isGain: true, amount } : { isGain: false }]);
+}
+
+/** The members for which a result that counted against them is replaced, or whose missed deadline is moved. */
+function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
+  if (event.type === 'SaleDateMoved') return (before as Sale).ended ? findShortMembers(before as Sale) : [];
+  return factsOf(before, event, after).flatMap((fact) =>
+    fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0' ? fact.enterprise : [],
+  );
+}
+
+const among = (members: Iterable<EnterpriseId>, gains: (member: EnterpriseId) => boolean = () => true): Entry[] =>
+  [...members].map((id) => [id, { isGain: gains(id) }]);
+
+/** Some events post nothing yet, but change what will be billed, paid or demanded. */
+function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): Entry[] {
+  switch (type) {
+    case 'InvoiceRecorded':
+      return data['credits'] ? among((before as Purchase).confirmation?.shares.keys() ?? []) : [];
+    case 'RoundInvoiceRecorded':
+      return data['credits'] ? among((before as Round).baskets.keys()) : [];
+    case 'SaleDateMoved': {
+      const short = new Set(findShortMembers(before as Sale));
+      return among(participants(before as Sale), (id) => short.has(id));
+    }
+    case 'ShareWithdrawn':
+      return among((before as Asset).shares.filter(Boolean).keys(), (id) => id !== data['enterpriseId']);
+    case 'TariffSet': {
+      const { enterpriseId: ownerId } = (before as Asset).owner;
+      return among(ownerId ? [ownerId] : []);
+    }
+    default:
+      return [];
+  }
+}
