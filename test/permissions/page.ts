@@ -20,6 +20,7 @@ const whoActs = `## Who acts alone
 
 Every command says that it takes two people, or why one is enough. A command that says neither does not compile. The list
 leaves out the second person's own steps, and what the system does after a deadline or a decision.
+Any command in a joint action also takes somebody else if it [favours the sender's own firm](../domain.md#an-officers-own-firm).
 [Two officers](../domain.md#two-officers) says who the second person is in a small association.
 `;
 

@@ -29,8 +29,8 @@ export const laws: readonly Law[] = [
   enteredAgain,
   mendedMistake,
   noDeadEnd,
-  allIsListed,
   ownFirm,
+  allIsListed,
   startingOver,
   everyReader,
 ];

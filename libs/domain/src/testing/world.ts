@@ -145,10 +145,11 @@ export class World {
   approved(answer: Answer): Answer {
     const proposed = answer.events.find(({ type }) => type === 'ChangeProposed');
     if (!proposed) return answer;
-    const { command, changeId, said, reason } = proposed.data;
-    const approval = allCommands.find(({ type }) => type === `Approve${command as string}`)!;
+    const { command, changeId, said, reason, ownFirmId } = proposed.data;
+    const approval = allCommands.find(({ type }) => type === `Approve${ownFirmId ? 'OwnFirmChange' : (command as string)}`)!;
+    const input = { changeId, said, ...(ownFirmId ? { command } : reason && { reason }) };
     for (const actor of ['person_treasurer', 'person_treasurer2'] as PersonId[]) {
-      const { refusal, events } = this.ask(approval, { changeId, said, ...(reason && { reason }) }, actor);
+      const { refusal, events } = this.ask(approval, input, actor);
       if (!refusal) return { refusal, events: events.filter(({ type }) => type !== 'ChangeApproved') };
     }
     throw new Error(`No treasurer can approve ${command as string}.`);

@@ -23,6 +23,7 @@ import { auditorInterests } from './auditor-interests';
 import { changeShape, showChanges, type ValueContent } from './change-shapes';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, withRightsFor } from './rights';
+import { findInterestedFirms } from './who-may-decide.fields';
 
 const registry = new EventRegistry(allEvents);
 
@@ -41,7 +42,9 @@ const changesShown = defineQuery({
     const listed = listProposalChanges(event, whileOpen || undefined);
     const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
     const figures = whileOpen ? await closingFigures(event, models) : [];
-    const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer);
+    const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, () =>
+      findInterestedFirms(proposal, viewer, models),
+    );
     return showChanges(visible, await formatterFor(visible, event, viewer, models));
   },
 });
@@ -56,15 +59,18 @@ const isContact = ({ field, value }: TypedValue): boolean =>
   value instanceof EntryDetail ? value.detail !== 'name' : field === 'phone' || field === 'email';
 
 /**
- * People without an office get no contacts, and no rows about other members. Contacts that are in the register already
- * are only for coordinators and treasurers, and nobody else confirms them with a role or a mandate.
+ * People without an office get no contacts, and no rows about other members, except the firms of the officers for whom
+ * they stand in. Contacts that are in the register already are only for coordinators and treasurers, and nobody else
+ * confirms them with a role or a mandate.
  */
-async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer) {
+async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer, findConcerned: () => Promise<string[]>) {
   if (viewer.seesMembers) return changes;
   const isOfficer = viewer.holds(...offices);
-  const own: readonly unknown[] = await viewer.ownEnterprises();
+  const shown = [...(await viewer.ownEnterprises()), ...(isOfficer ? [] : await findConcerned())];
+  const namesAnother = ({ type, value }: TypedValue) =>
+    type === 'REFERENCE' && String(value).startsWith('enterprise_') && !shown.includes(String(value));
   const isAboutAnother = (row: readonly TypedValue[]) =>
-    row.length > 1 && row.some(({ field, value }) => field === 'enterpriseId' && !own.includes(value));
+    row.length > 1 && row.some(namesAnother);
   const isWithheld = (one: TypedValue) => isContact(one) && (!isOfficer || one.value instanceof EntryDetail);
   const visible = (row: readonly TypedValue[]) =>
     !isOfficer && isAboutAnother(row) ? [] : row.filter((one) => !isWithheld(one));

@@ -1,5 +1,5 @@
-import { uniq, sortBy } from 'es-toolkit';
-import { bookOfCommand } from '@jointly/domain';
+import { flatMapAsync, uniq, sortBy } from 'es-toolkit';
+import { bookOfCommand, refusalsForInterest } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
 import { personShape, proposalShape, sharedAssets, type ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
@@ -8,7 +8,7 @@ import { mandates, peopleShownTo } from '../parties/association.fields';
 import { filterAsync } from '../../core/queries/filter-async';
 import { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
-import { addInvolvement, mayDecide } from './rights';
+import { addInvolvement, mayDecide, refusalOfStep } from './rights';
 import { defineQuery } from '../../core/queries/query';
 
 /** The most delegates of members who are checked and shown. A large association has thousands. */
@@ -63,6 +63,16 @@ export async function officersWhoMayDecide(proposal: ProposalDocument, viewer: V
   const asset = proposal.assetId && (await models.sharedAssets.asset(proposal.assetId));
   const { officers } = await viewer.withRightsIn(bookOfCommand(proposal.data['said'] ?? proposal.data));
   return whoCan([...officers, ...(asset ? asset.custodianIds : [])], proposal, models);
+}
+
+/** The firms of the officers who can't decide on it because they have an interest. */
+export async function findInterestedFirms(proposal: ProposalDocument, viewer: Viewer, models: ReadModels) {
+  if (proposal.status !== 'OPEN' || proposal.proposedById === viewer.person) return [];
+  return flatMapAsync([...viewer.officers], async (person): Promise<string[]> => {
+    const officer = await Viewer.of(person, models);
+    const refused = await refusalOfStep(officer, proposal.approve, proposal, models);
+    return refused && refusalsForInterest.includes(refused.code) ? [...(await officer.ownEnterprises())] : [];
+  });
 }
 
 const whoCan = (people: readonly PersonId[], proposal: ProposalDocument, models: ReadModels): Promise<PersonId[]> =>

@@ -1,0 +1,136 @@
+import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { personalInput } from '../../framework/proposed-changes';
+import { lookUp } from '../../framework/proposals';
+import { associationStream, enterpriseStream } from '../../framework/streams';
+import { RecordInvoice } from '../../kinds/bulk-purchase';
+import { MoveSaleDate } from '../../kinds/joint-sale/commands';
+import { IssueShare, WithdrawShare } from '../../kinds/shared-asset';
+import * as cast from '../../testing';
+import { committee, coordinator, delegateOf, memberId, secondTreasurer, treasurer, type Answer } from '../../testing';
+import { allEvents, allProposals } from '../catalogue';
+
+const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
+type AnyStory = cast.Story<string>;
+
+function appoint(story: AnyStory, person: PersonId, enterpriseId: EnterpriseId): void {
+  story.approvesChanges = false;
+  const mandate = cast.delegateAppointed(person, { enterpriseId });
+  story.world.tell(enterpriseStream(cast.testAssociation, enterpriseId), mandate);
+}
+
+function keepOnly({ world }: AnyStory, ...staying: readonly PersonId[]): void {
+  for (const [personId, role] of cast.officers.filter(([person]) => !staying.includes(person)))
+    world.tell(associationStream(cast.testAssociation), { type: 'RoleRevoked', data: { personId, role } });
+}
+
+/** Sends the command that decides, as the mutation `decide` does. @returns the code of its refusal */
+function decides({ world }: AnyStory, { events }: Answer, actor: PersonId, standsInFor?: string, isFor = true) {
+  const [proposal] = events.flatMap((event) => lookUp(allProposals.opened, event) ?? []);
+  if (!proposal) throw new Error('Nothing waits.');
+  const data = { ...proposal.data, ...(standsInFor && { memberId: standsInFor }) };
+  const { definition, input } = cast.decidingCommand(isFor ? proposal.approve : proposal.reject, { ...proposal, data });
+  return world.ask(definition, input, actor).refusal?.code;
+}
+
+/** The treasurer acts for the first member. Each participant buys 500 kg. */
+function purchaseOf(participants: number): cast.PurchaseStory {
+  const story = new cast.PurchaseStory({ wants: Array(participants).fill('500'), terms: { minimumMembers: 1 } });
+  appoint(story, treasurer, first);
+  return story;
+}
+
+function credits(story: cast.PurchaseStory, actor = treasurer): Answer {
+  const [invoiceId = ''] = story.purchase.invoices.keys();
+  const lines = [{ kind: 'GOODS' as const, amount: cast.etb(700) }];
+  const note = { supplierId: cast.supplierId, number: 'C-1', credits: invoiceId, lines, evidence: cast.paper };
+  return story.does(RecordInvoice, note, actor);
+}
+
+describe('A credit note that lowers the bill of the treasurer’s firm', () => {
+  it('waits, says what her firm gains, and counts once another officer approves it', () => {
+    const story = purchaseOf(1).charge();
+    const owed = story.owes(first);
+    const waiting = credits(story);
+    expect(waiting.events).toMatchObject([{ data: { ownFirmId: first, ownFirmGain: cast.etb(700), memberCount: 1 } }]);
+    expect([decides(story, waiting, treasurer), story.owes(first)]).toEqual(['OWN_MATTER', owed]);
+    expect([decides(story, waiting, coordinator), story.owes(first)]).toEqual([undefined, owed - 700_00]);
+  });
+
+  it('counts at once if somebody else enters it', () => {
+    const story = purchaseOf(1).charge();
+    const owed = story.owes(first);
+    credits(story, secondTreasurer);
+    expect(story.owes(first)).toBe(owed - 700_00);
+  });
+
+  it('waits also before the members are billed', () => {
+    const story = purchaseOf(2).order();
+    story.invoice([{ kind: 'GOODS', minor: 84_000_00 }]);
+    expect(credits(story).events).toMatchObject([{ type: 'ChangeProposed', data: { memberCount: 2 } }]);
+  });
+
+  it('can be taken back by her', () => {
+    const story = purchaseOf(1).charge();
+    const waiting = credits(story);
+    expect(decides(story, waiting, treasurer, undefined, false)).toBeUndefined();
+    expect(decides(story, waiting, coordinator)).toBe('NOT_FOUND');
+  });
+
+  it('is approved by the other officer if both firms share it', () => {
+    const story = purchaseOf(2).charge();
+    appoint(story, coordinator, second);
+    keepOnly(story, coordinator, treasurer);
+    const waiting = credits(story);
+    expect(decides(story, waiting, delegateOf(third), third)).toBe('NOT_PERMITTED');
+    expect(decides(story, waiting, coordinator)).toBeUndefined();
+  });
+
+  it('goes to another member’s delegate if both officers act for the one firm that gains', () => {
+    const story = purchaseOf(1).charge();
+    appoint(story, coordinator, first);
+    keepOnly(story, coordinator, treasurer);
+    const waiting = credits(story);
+    expect(decides(story, waiting, coordinator)).toBe('FAVOURS_OWN_FIRM');
+    expect(decides(story, waiting, delegateOf(third), third)).toBeUndefined();
+  });
+});
+
+describe('An officer can’t be the second person for', () => {
+  it.each([
+    ['approve', true],
+    ['reject', false],
+  ])('a new deadline after her firm has missed the old one, and a delegate can %s it', (_verdict, isFor) => {
+    const story = new cast.SaleStory().contracts(100, 100).ends();
+    appoint(story, committee, first);
+    const waiting = story.does(MoveSaleDate, { deliveryDueAt: later(story.world.now, days(5)) });
+    expect(decides(story, waiting, committee, undefined, isFor)).toBe('FAVOURS_OWN_FIRM');
+    expect(decides(story, waiting, delegateOf(third), third, isFor)).toBeUndefined();
+  });
+
+  it('withdrawing the shares of her firm’s only partner', () => {
+    const story = new cast.AssetStory({ shareCapital: { shares: 100, capPercent: 100 } });
+    for (const enterpriseId of [first, second]) story.does(IssueShare, { enterpriseId, shares: 10 });
+    appoint(story, treasurer, first);
+    const waiting = story.does(WithdrawShare, { enterpriseId: second, shares: 5 });
+    expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
+    expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
+  });
+});
+
+it('An officer approves a later deadline that all sellers get before it has passed', () => {
+  const story = new cast.SaleStory().contracts(100, 100);
+  appoint(story, committee, first);
+  const waiting = story.does(MoveSaleDate, { deliveryDueAt: later(story.world.now, days(40)) });
+  expect(decides(story, waiting, committee)).toBeUndefined();
+});
+
+it('A change that waits seals each text that the events of a bill’s joint action seal', () => {
+  const ofJointActions = allEvents.filter(({ schema }) =>
+    ['purchaseId', 'roundId', 'assetId', 'saleId', 'campaignId', 'fundingId'].some((id) => id in schema.properties),
+  );
+  const sealed = ofJointActions.flatMap(({ schema }) =>
+    Object.entries(schema.properties as object).flatMap(([field, one]) => ('sealed' in one ? field : [])),
+  );
+  // The source of a hire rate is part of a baseline, which changes no bill.
+  expect([...new Set(sealed)].filter((field) => !personalInput.includes(field as never))).toEqual(['source']);
+});
