@@ -80,7 +80,8 @@ function checkWholeTime(start: Play, alone: Play, firm: EnterpriseId): void {
   const idle = start.fork();
   idle.world.passTime(alone.now);
   const deedsOf = ({ world }: Play) => listDeeds(world.log.slice(start.world.log.length));
-  const debtAddedIn = (play: Play) => sumBy(deedsOf(play), (deed) => (isAsDelegate(deed, firm) ? 0 : addedDebt(deed, firm)));
+  const debtAddedIn = (play: Play) =>
+    sumBy(deedsOf(play), (deed) => (isAsDelegate(deed, firm) ? 0 : addedDebt(deed, firm)));
   const gain = Math.min(0, debtAddedIn(idle)) - debtAddedIn(alone);
   if (gain > 0) throw new Breach(`While its officer acted alone, ${firm} became better off by ${gain}.`, alone);
 }

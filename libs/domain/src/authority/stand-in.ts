@@ -43,7 +43,13 @@ type Lookups = AssociationLookups & Partial<EnterpriseLookups> & { readonly stan
 type Deciding = Command<{ readonly memberId?: string; readonly reason?: string; readonly opened?: JsonObject }>;
 type State = { readonly custodians?: Set<PersonId> };
 
-export const refusalsForInterest = ['OWN_PAYMENT', 'OWN_MATTER', 'FAVOURS_OWN_FIRM', 'CONFLICT_OF_INTEREST', 'SAME_ENTERPRISE'];
+export const refusalsForInterest = [
+  'OWN_PAYMENT',
+  'OWN_MATTER',
+  'FAVOURS_OWN_FIRM',
+  'CONFLICT_OF_INTEREST',
+  'SAME_ENTERPRISE',
+];
 
 /** Who the actor stands in as, if no officer can take this step. */
 function findStandIn({ policies }: AnyCommandDefinition, command: Command, state: State, known: Lookups) {

@@ -49,6 +49,7 @@ import { supplier } from '../parties/supplier/commands';
 import { supplierEvents } from '../parties/supplier/state';
 import { changeEvents } from '../framework/proposed-changes';
 import { withStandIn } from '../authority/stand-in';
+import { ownFirmProposals } from './own-firm/changes';
 import { withOwnFirmRule } from './own-firm/rule';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './own-firm/waiting';
 import { withWithdrawal } from '../authority/withdrawing';
@@ -114,6 +115,7 @@ export const allProposals = mergeProposals([
   ...kinds.flatMap(({ proposals }) => proposals ?? []),
   partyProposals,
   signInProposals,
+  ownFirmProposals,
 ]);
 
 /** The categories of all streams in which an association acts. A restore is left out, so that it changes no figure. */

@@ -1,4 +1,5 @@
 // What the proposals about people, enterprises, networks, clusters and rules change.
+import { pick } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { presentContacts, EntryDetail, type ChangesByEvent, type Values } from '../framework/changes';
@@ -70,6 +71,9 @@ const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
   },
 };
 
+/** In the order in which the approver reads them. */
+const ownFirmGains = ['ownFirmId', 'ownFirmGain', 'clearsRecord', 'memberCount'] as const;
+
 const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | ChangeEvent, unknown> = {
   // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
   EntryCorrected: {
@@ -100,7 +104,10 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | Chan
     before: ({ subjectId, detail }) => ({ [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) }),
   },
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
-  ChangeProposed: { leftOut: ['said', 'subjectId'], adds: ({ said }) => ({ ...said, rulesVersion: undefined }) },
+  ChangeProposed: {
+    leftOut: ['said', 'subjectId', ...ownFirmGains],
+    adds: (change) => ({ ...pick(change, ownFirmGains), ...change.said, rulesVersion: undefined }),
+  },
   WordRecorded: {
     leftOut: ['said'],
     // The version of the terms only makes sure that they have not changed since the paper was signed.

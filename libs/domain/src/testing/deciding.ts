@@ -4,7 +4,11 @@ import type { AnyCommandDefinition, Command, Decision, StreamId, StreamState } f
 import { allCommands } from '../catalogue/catalogue';
 import { withOwnFirmRule } from '../catalogue/own-firm/rule';
 
-export function decideOn(given: AnyCommandDefinition, command: Command, at: (stream: StreamId) => StreamState): Decision {
+export function decideOn(
+  given: AnyCommandDefinition,
+  command: Command,
+  at: (stream: StreamId) => StreamState,
+): Decision {
   // Tests mostly send a command as its kind defines it. The catalogue's copy has the rule already.
   const definition = allCommands.includes(given) ? given : withOwnFirmRule(given);
   const { state } = at(definition.stream(command));

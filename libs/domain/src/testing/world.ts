@@ -146,7 +146,9 @@ export class World {
     const proposed = answer.events.find(({ type }) => type === 'ChangeProposed');
     if (!proposed) return answer;
     const { command, changeId, said, reason, ownFirmId } = proposed.data;
-    const approval = allCommands.find(({ type }) => type === `Approve${ownFirmId ? 'OwnFirmChange' : (command as string)}`)!;
+    const approval = allCommands.find(
+      ({ type }) => type === `Approve${ownFirmId ? 'OwnFirmChange' : (command as string)}`,
+    )!;
     const input = { changeId, said, ...(ownFirmId ? { command } : reason && { reason }) };
     for (const actor of ['person_treasurer', 'person_treasurer2'] as PersonId[]) {
       const { refusal, events } = this.ask(approval, input, actor);

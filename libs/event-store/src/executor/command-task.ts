@@ -71,7 +71,9 @@ export class CommandTask implements Task<Decided> {
     const { occurredAt } = this.command;
     // Without a time of its own, a command happened when it is recorded.
     const sent = { ...this.command, now, occurredAt: occurredAt === this.command.now ? now : occurredAt };
-    const decided = unlessLookupsAreMissing(() => decideByServerClock(this.definition, sent, pending.state, this.known));
+    const decided = unlessLookupsAreMissing(() =>
+      decideByServerClock(this.definition, sent, pending.state, this.known),
+    );
     if (decided instanceof LookupsMissing) {
       for (const stream of decided.streams) this.furtherStreams.add(stream);
       return decideLater;

@@ -70,7 +70,11 @@ export async function foreseenRefusal<Data extends object, State, Lookups extend
 }
 
 const skippingPolicies = <Data, State, Lookups>(policies: readonly Policy<Data, State, Lookups>[]) =>
-  policies.map((policy): typeof policy => (...asked) => unlessFieldIsMissing(() => policy(...asked)));
+  policies.map(
+    (policy): typeof policy =>
+      (...asked) =>
+        unlessFieldIsMissing(() => policy(...asked)),
+  );
 
 /** The state of a stream at a point in time. */
 export interface FutureState {

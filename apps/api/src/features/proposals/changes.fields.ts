@@ -69,8 +69,7 @@ async function withoutOthers(changes: readonly FieldChange[], viewer: Viewer, fi
   const shown = [...(await viewer.ownEnterprises()), ...(isOfficer ? [] : await findConcerned())];
   const namesAnother = ({ type, value }: TypedValue) =>
     type === 'REFERENCE' && String(value).startsWith('enterprise_') && !shown.includes(String(value));
-  const isAboutAnother = (row: readonly TypedValue[]) =>
-    row.length > 1 && row.some(namesAnother);
+  const isAboutAnother = (row: readonly TypedValue[]) => row.length > 1 && row.some(namesAnother);
   const isWithheld = (one: TypedValue) => isContact(one) && (!isOfficer || one.value instanceof EntryDetail);
   const visible = (row: readonly TypedValue[]) =>
     !isOfficer && isAboutAnother(row) ? [] : row.filter((one) => !isWithheld(one));

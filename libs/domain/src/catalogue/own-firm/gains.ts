@@ -6,6 +6,7 @@ import type { AccountState } from '../../accounts/state/account';
 import { chargeOfOwnersPart } from '../../accounts/state/item-ids';
 import { bookOfCommand } from '../../framework/lookups';
 import { accountStream } from '../../framework/streams';
+import { afterHandOut, membersChangedBy } from '../../kinds/bulk-purchase/hand-out/rules';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
 import { findShortMembers, participants } from '../../kinds/joint-sale/rules';
 import type { Sale } from '../../kinds/joint-sale/state';
@@ -27,7 +28,10 @@ type Entry = readonly [EnterpriseId, Effect];
 
 /** @throws LookupsMissing */
 export function findEffects({ events, obligations }: Trial, association: AssociationId, known: Known): Effects {
-  const effects = new Map([...events.flatMap(effectsOnLaterBills), ...effectsOnAccounts(obligations, association, known)]);
+  const effects = new Map([
+    ...events.flatMap(effectsOnLaterBills),
+    ...effectsOnAccounts(obligations, association, known),
+  ]);
   for (const id of events.flatMap(findClearedRecords))
     effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
   return effects;
@@ -66,18 +70,31 @@ function effectsOnAccounts(all: readonly Obligation[], association: AssociationI
 function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
   if (event.type === 'SaleDateMoved') return (before as Sale).ended ? findShortMembers(before as Sale) : [];
   return factsOf(before, event, after).flatMap((fact) =>
-    fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0' ? fact.enterprise : [],
+    fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0'
+      ? fact.enterprise
+      : [],
   );
 }
 
 const among = (members: Iterable<EnterpriseId>, gains: (member: EnterpriseId) => boolean = () => true): Entry[] =>
   [...members].map((id) => [id, { isGain: gains(id) }]);
 
+/** A member that took less is billed for less. */
+function effectsOfHandOut(purchase: Purchase): Entry[] {
+  if (!purchase.recordedHandOut) return [];
+  const { taken } = purchase.recordedHandOut;
+  const valueIn = ({ accepted }: Pick<Purchase, 'accepted'>, id: EnterpriseId) => Number(accepted?.get(id)?.value ?? 0);
+  const after = afterHandOut(purchase, taken);
+  return among(membersChangedBy(purchase, taken), (id) => valueIn(after, id) < valueIn(purchase, id));
+}
+
 /** Some events post nothing yet, but change what will be billed, paid or demanded. */
 function effectsOnLaterBills({ event: { type, data }, before }: TriedEvent): Entry[] {
   switch (type) {
     case 'InvoiceRecorded':
       return data['credits'] ? among((before as Purchase).confirmation?.shares.keys() ?? []) : [];
+    case 'HandOutApproved':
+      return effectsOfHandOut(before as Purchase);
     case 'RoundInvoiceRecorded':
       return data['credits'] ? among((before as Round).baskets.keys()) : [];
     case 'SaleDateMoved': {

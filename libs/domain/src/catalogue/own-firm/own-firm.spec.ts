@@ -2,7 +2,7 @@ import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { personalInput } from '../../framework/proposed-changes';
 import { lookUp } from '../../framework/proposals';
 import { associationStream, enterpriseStream } from '../../framework/streams';
-import { RecordInvoice } from '../../kinds/bulk-purchase';
+import { RecordHandOut, RecordInvoice } from '../../kinds/bulk-purchase';
 import { MoveSaleDate } from '../../kinds/joint-sale/commands';
 import { IssueShare, WithdrawShare } from '../../kinds/shared-asset';
 import * as cast from '../../testing';
@@ -105,6 +105,13 @@ describe('An officer can’t be the second person for', () => {
     const waiting = story.does(MoveSaleDate, { deliveryDueAt: later(story.world.now, days(5)) });
     expect(decides(story, waiting, committee, undefined, isFor)).toBe('FAVOURS_OWN_FIRM');
     expect(decides(story, waiting, delegateOf(third), third, isFor)).toBeUndefined();
+  });
+
+  it('a smaller hand-out to her firm, also before it is billed', () => {
+    const story = purchaseOf(2).order().deliver('1000');
+    const waiting = story.does(RecordHandOut, { members: [{ enterpriseId: first, quantity: cast.kg(100) }] });
+    expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
+    expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
   });
 
   it('withdrawing the shares of her firm’s only partner', () => {

@@ -80,7 +80,12 @@ const isImpartial = (approve: AnyCommandDefinition) => (asked: Command, state: S
   // A form that is not filled in has no effect that could be tried.
   const isComplete = (approve.input.required ?? []).every((field) => field in asked.data);
   if (!isComplete || !isOfficer(asked, state, given)) return undefined;
-  const command = { ...asked, type: approve.type, id: (asked as Partial<Command>).id ?? draftId, data: { ...asked.data } };
+  const command = {
+    ...asked,
+    type: approve.type,
+    id: (asked as Partial<Command>).id ?? draftId,
+    data: { ...asked.data },
+  };
   const known = lookUpFor(approve, command, state, given);
   if (firstRefusal(approve.policies, command, state, known)) return undefined;
   const effects = tryOut(approve, command, state, given, approve.decide(command, state, known));

@@ -32,10 +32,10 @@ export function proposeOwnFirmChange(
   );
   const sealed = { subjectId: gains.ownFirmId, ...pick(data, personalInput) };
   const details = { ...sealed, ...gains, ...(mayBeRecordedLater && { happenedAt: occurredAt }) };
-  return accept<DomainEvent>(
-    ...replaced.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } })),
-    { type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...details } },
-  );
+  return accept<DomainEvent>(...replaced.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } })), {
+    type: 'ChangeProposed',
+    data: { changeId: newIdOf('change')(id), command, said, ...details },
+  });
 }
 
 type Deciding = {

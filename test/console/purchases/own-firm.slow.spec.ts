@@ -1,0 +1,79 @@
+import { proposals, verdict } from '../../harness/client';
+import { jointly } from '../../harness/command-line';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { cheeseDelivered } from '../../scenes/cheese';
+import { birr, evidence, found, kg } from '../../scenes/village';
+import { send, signIn } from '../driver';
+
+test('Two officers whose firms buy with two other members', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = village.by;
+  const [hers = '', his = '', , thirds = ''] = village.members.map(({ enterpriseId }) => enterpriseId);
+  const delegate = village.members[2]?.by ?? treasurer;
+  for (const [officer, enterpriseId] of [
+    [treasurer, hers],
+    [coordinator, his],
+  ] as const) {
+    const { id: personId } = (await officer.ask('{ me { person { id } } }')).me.person;
+    const mandate = { enterpriseId, personId, scopes: ['COMMIT'], evidence };
+    await treasurer.does('decide', verdict(await coordinator.does('appointDelegate', mandate, proposals)));
+  }
+  const by = { ...village.by, verifier: treasurer, approver: treasurer, inspector: treasurer };
+  const purchaseId = await cheeseDelivered(server, { ...village, by });
+  const invoice = { purchaseId, supplierId: village.supplierId, number: 'A-1', evidence };
+  const lines = [{ kind: 'GOODS', amount: birr(200) }];
+  const { invoiceId } = await treasurer.does('recordInvoice', { ...invoice, lines }, 'invoiceId');
+  const [herPage, hisPage, delegatesPage] = await signIn(server, village, [treasurer, coordinator, delegate]);
+  const listNumbers = async () => {
+    const { bulkPurchase } = await treasurer.ask(`{ bulkPurchase(id: "${purchaseId}") { invoices { number } } }`);
+    return bulkPurchase.invoices.map(({ number }: { number: string }) => number).sort();
+  };
+
+  await step('are told that a credit note waits, since it lowers their own bill', async () => {
+    await herPage.goto(`${server.url}/village/purchases/${purchaseId}`);
+    await herPage.locator('details:not([open])', { hasText: 'Invoice number' }).locator('summary').first().click();
+    await herPage.locator('select[name$=credits]').selectOption(invoiceId);
+    await send(herPage, 'Record invoice', { 'Invoice number': 'C-1', 'Goods (ETB)': '40' });
+    await herPage.getByText('A second person now has to approve it.').waitFor();
+    expect(await listNumbers()).toEqual(['A-1']);
+  });
+
+  await step('approve for each other what all members share', async () => {
+    expect((await delegate.ask('{ proposals { id } }')).proposals).toEqual([]);
+    await hisPage.goto(`${server.url}/village/tasks`);
+    const shown = await hisPage.locator('main').innerText();
+    for (const text of ['Record this invoice or credit note?', 'C-1', 'A-1', '40.00', 'Presser 0', '10.00'])
+      expect(shown).toContain(text);
+    await send(hisPage, 'Approve');
+    expect(await listNumbers()).toEqual(['A-1', 'C-1']);
+    const { bulkPurchase } = await treasurer.ask(
+      `{ bulkPurchase(id: "${purchaseId}") { invoices { number evidence { uri } } } }`,
+    );
+    expect(bulkPurchase.invoices).toContainEqual({
+      number: 'C-1',
+      evidence: { uri: expect.stringMatching(/^evidence:/) },
+    });
+  });
+
+  await step('leave a hand-out that favours one of them to a delegate, who sees no third member', async () => {
+    const members = [
+      { enterpriseId: hers, quantity: kg(4) },
+      { enterpriseId: thirds, quantity: kg(6) },
+    ];
+    const recorded = await coordinator.does('recordHandOut', { purchaseId, members, evidence }, proposals);
+    expect(await treasurer.isRefused('decide', verdict(recorded))).toBe('FAVOURS_OWN_FIRM');
+    await delegatesPage.goto(`${server.url}/village/tasks`);
+    const shown = await delegatesPage.locator('main').innerText();
+    expect(shown).toContain('Presser 0');
+    expect(shown).not.toContain('Presser 3');
+    await send(delegatesPage, 'Approve');
+  });
+
+  await step('leave a log that verifies', async () => {
+    const { out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
+    expect(out).toContain('No fault was found');
+  });
+});
