@@ -92,7 +92,7 @@ test('A stake in a machine', async () => {
 
 test('A cancelled funding leaves no stake', async () => {
   const { coordinator, assetId, stakes } = await fundPress();
-  await coordinator.does('cancelFunding', { actionId: assetId, reason: 'The press was sold.' });
+  await coordinator.doesApproved('cancelFunding', { actionId: assetId, reason: 'The press was sold.' });
   expect(await stakes()).toEqual([[], [], []]);
 });
 

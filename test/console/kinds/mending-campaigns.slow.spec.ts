@@ -8,7 +8,7 @@ import { approve, correct, follow, openedForm, openInRow, shows, submit } from '
 test('Mistakes in a campaign and its funding are mended from their rows', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
-  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const village = await found(server, 'village', 3, ['coordinator', 'treasurer']);
   const { by, members, clusterId } = village;
   const [coordinator, treasurer, member] = await signIn(server, village, [
     by.coordinator,
@@ -35,14 +35,18 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
   }
   const { actionId, address } = await raising('Fair of Adama');
 
-  await step('a pledge above the target is asked about, and its correction is not', async () => {
+  await step('a pledge above the target is asked about, and its correction shows the difference', async () => {
     await shows(member, address, 'Your pledge');
     await member.getByLabel('Amount').fill('10,000');
     await member.getByRole('button', { name: 'Pledge for Presser 0' }).click();
     expect(await member.getByRole('alert').innerText()).toContain('more than the whole target of 2,400 ETB');
     await member.getByLabel('Yes, this amount is right').check();
     await send(member, 'Pledge for Presser 0');
-    await send(member, 'Correct', { Amount: '1,000' });
+    await member.getByLabel('Amount').fill('1,000');
+    await member.getByRole('button', { name: 'Correct' }).click();
+    expect(await member.getByRole('alert').innerText()).toContain('9,000 ETB less');
+    await member.getByLabel('Yes, correct it').check();
+    await send(member, 'Correct');
     await shows(coordinator, address, '1,000.00');
   });
 
@@ -51,6 +55,13 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     expect(await openedForm(coordinator).getByLabel('Last day to pledge').inputValue()).toBe('2026-01-19');
     expect(await submit(coordinator, { 'Last day to pledge': '2026-01-22' })).toBe('');
     await shows(member, address, 'Closes 22 January');
+  });
+
+  await step('a corrected target shows its difference, and its approver is told which campaign it is', async () => {
+    await follow(coordinator, 'Correct');
+    expect(await correct(coordinator, { Target: '240' })).toContain('2,160 ETB less');
+    await shows(treasurer, `${server.url}/village/tasks`, /Correct the funding’s target[^]*Fair of Adama/);
+    await coordinator.getByRole('button', { name: 'Withdraw' }).first().click();
   });
 
   await step('a grant and a pledge are corrected after the call, and the contributions follow', async () => {
@@ -82,13 +93,36 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     expect(await member.getByRole('link', { name: /^(Correct|Withdraw|Call off|More actions)$/ }).count()).toBe(0);
   });
 
+  await step('a pledge for the wrong member moves to the right one, is withdrawn, and is added again', async () => {
+    const contributions = coordinator.locator('section', { hasText: 'Contributions' }).locator('table');
+    await openInRow(coordinator, 'Presser 1', 'Correct');
+    await openedForm(coordinator).getByLabel('Member').first().selectOption({ label: 'Presser 2' });
+    expect(await submit(coordinator)).toBe('');
+    await shows(treasurer, address, /Entered by mistake for\s+Presser 1/);
+    await approve(treasurer, address);
+    await shows(coordinator, address, /Presser 2\s+Final share\s+2,000\.00\s+120\.00/);
+    expect(await contributions.innerText()).not.toContain('Presser 1');
+
+    await openInRow(coordinator, 'Presser 2', 'Withdraw');
+    expect(await submit(coordinator)).toBe('');
+    await approve(treasurer, address);
+    await shows(member, address, /Your final share[^]*\b180\.00/);
+
+    await coordinator.goto(address);
+    await follow(coordinator, 'Add a missing pledge');
+    await openedForm(coordinator).getByLabel('Member').selectOption({ label: 'Presser 1' });
+    expect(await submit(coordinator, { Amount: '2,000' })).toBe('');
+    await approve(treasurer, address);
+    await shows(member, address, /Your final share[^]*\b60\.00/);
+  });
+
   await step('a price alone that is corrected after spending is marked', async () => {
     await coordinator
       .locator('section', { hasText: 'Price alone' })
       .getByRole('link', { name: 'Correct' })
       .first()
       .click();
-    expect(await submit(coordinator, { 'Price alone': '1,400' })).toBe('');
+    expect(await correct(coordinator, { 'Price alone': '1,400' })).toContain('100 ETB less');
     await approve(treasurer, address);
     await shows(member, address, 'Corrected after spending');
   });

@@ -37,6 +37,25 @@ test('Mistakes about a machine are mended from their rows', async () => {
     expect(await shows(member, `${server.url}/village/equipment`, 'Filter press')).not.toContain('Second press');
   });
 
+  await step('a called funding is called off by two people, and its pledges count no more', async () => {
+    const third = await raising('Third press');
+    const actionId = third.assetId;
+    await by.coordinator.does('closeFunding', { actionId });
+    await shows(coordinator, third.address, 'Target reached');
+    await follow(coordinator, 'Call off');
+    expect(await submit(coordinator, { Why: 'Too dear.' })).toBe('');
+    await shows(treasurer, third.address, /Call off the funding[^]*9,360\.00[^]*Target reached/);
+    await approve(treasurer, third.address);
+    for (const round of [1, 2]) {
+      await by.coordinator.does('openFunding', { actionId, target: birr('5000'), closesAt: local(20, '00:00') });
+      await shows(member, third.address, 'Your pledge');
+      await send(member, 'Pledge for Presser 0', { Amount: '4,000' });
+      await shows(coordinator, third.address, /Presser 0\s+Pledged\s+4,000\.00/);
+      expect(await coordinator.getByRole('main').innerText()).not.toMatch(/Final share|13,360|8,000/);
+      if (round === 1) await by.coordinator.does('cancelFunding', { actionId, reason: 'Too early.' });
+    }
+  });
+
   await step('the price begins with the plan, and another one is asked about once', async () => {
     await by.coordinator.does('closeFunding', { actionId: assetId });
     await shows(coordinator, address, 'Purchase price');
@@ -50,6 +69,15 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await approve(treasurer, address);
     await by.coordinator.does('setTariff', { assetId, ...hourly });
     await by.coordinator.does('commissionAsset', { assetId, reading: '100' });
+  });
+
+  await step('a price of use that was typed too low is corrected at once while nobody has booked', async () => {
+    await by.coordinator.doesApproved('setTariff', { assetId, ...hourly, member: birr('5') });
+    await coordinator.goto(address);
+    await openInRow(coordinator, '5.00 ETB per hour', 'Correct');
+    expect(await correct(coordinator, { 'Price for members': '50' })).toContain('45 ETB more');
+    await approve(treasurer, address);
+    await shows(member, address, '50.00 ETB per hour');
   });
 
   await step('the price and a cost are corrected once it is in service', async () => {
@@ -138,6 +166,8 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await member.goto(`${address}/runs`);
     await openInRow(member, 'Niger seed', 'Join');
     expect(await submit(member, { Quantity: '40' })).toBe('');
+    await openInRow(member, 'Niger seed', 'Correct');
+    expect(await correct(member, { Quantity: '45' })).toContain('5 kg more');
     await openInRow(coordinator, 'Niger seed', 'Move date');
     expect(await submit(coordinator, times('07'))).toBe('');
     await moveClock(server, new Date(local(7, '12:00')).toISOString());

@@ -151,9 +151,9 @@ test('a campaign', async () => {
     const { coordinator, treasurer } = village.by;
     const { campaignId, grantId } = await raised();
     const withdrawn = { grantId, reason: 'The council voted it down.' };
-    const shown = 'funding { granted { amount } grants { id } }';
-    const { funding } = await coordinator.does('withdrawGrant', withdrawn, shown);
-    expect(funding).toEqual({ granted: { amount: '0.00' }, grants: [] });
+    const shown = 'fundings { granted { amount } grants { id } }';
+    await coordinator.doesApproved('withdrawGrant', withdrawn);
+    expect(await look(campaignId, shown)).toEqual({ fundings: [{ granted: { amount: '0.00' }, grants: [] }] });
     expect(await coordinator.isRefused('withdrawGrant', withdrawn)).toBe('NOT_FOUND');
     const line = { name: 'Films', amount: birr(5) };
     const proposed = async (lines: object[], assetIds: string[] = []) =>
@@ -178,14 +178,14 @@ test('a campaign', async () => {
       proposedBudget: null,
       costs: [],
     });
-    await coordinator.does('endCampaign', { campaignId, reason: 'It rains.' });
+    await coordinator.doesApproved('endCampaign', { campaignId, reason: 'It rains.' });
   });
 
   await step('refunds all contributions if it is cancelled', async () => {
     const { coordinator } = village.by;
     const { campaignId } = await raised();
     for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'IN', 300);
-    await coordinator.does('endCampaign', { campaignId, reason: 'The fair was cancelled.' });
+    await coordinator.doesApproved('endCampaign', { campaignId, reason: 'The fair was cancelled.' });
     for (const { enterpriseId } of village.members) await pays('MEMBER', enterpriseId, 'OUT', 300);
     await isAt(campaignId, 'CANCELLED');
     const lines = '{ account balance { amount } }';

@@ -67,7 +67,7 @@ export const machines: Area = {
   CorrectGrant: sentAgain(),
   BridgeGrant: sentAgain(),
   WithdrawGrant: by('RecordGrant'),
-  CloseFunding: by('CancelFunding'),
+  CloseFunding: by('CorrectPledge', 'WithdrawPledge', 'CancelFunding'),
   CancelFunding: calledOff,
 
   AgreeOnSharing: sentAgain(),

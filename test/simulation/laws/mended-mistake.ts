@@ -1,6 +1,6 @@
 // Law 4. A mended mistake leaves no trace in the figures. An episode is played after the history, with and without it.
 import { sumBy } from 'es-toolkit';
-import { CompleteRun, InspectDelivery, RecordRoundEmpties, RegisterSupplier } from '@jointly/domain';
+import { InspectDelivery, RecordRoundEmpties, RegisterSupplier } from '@jointly/domain';
 import { listItems, listPostings } from '../books';
 import { Dice } from '../dice';
 import { payDebts } from '../endings/ending';
@@ -76,10 +76,6 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   if (!mending) return [];
   const codes = listRefusals(erring).map(([, { code }]) => code);
   const isLate = variant === 'mended late';
-  // Exception: a tariff that was too low can be raised only with notice, since members may have booked by it.
-  if (codes.includes('TARIFF_NEEDS_NOTICE')) return [everyFigure];
-  // Exception: grants and pledges are final once a campaign has ended and the rest of its money has gone back.
-  if (codes.includes('FUNDING_OVER')) return [everyFigure];
   // Exception: a promise is final once the sale's proceeds are shared out.
   if (codes.includes('ALREADY_DECIDED')) return [everyFigure];
   // Exception: a sale's terms can let members keep what they were credited too much.
@@ -88,10 +84,8 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   if (isLate && mistake.command === RecordRoundEmpties) return [movedMoney, ...members.map(commitmentsOf)];
   // Exception: what a correction adds to a member's bill is billed later, and so is a commitment of its own.
   const raised = members.filter((id) => billedTo(id, mending.before) < billedTo(id, isLate ? plain : mending.after));
-  // Exception: attendance at a run is weighted with the member's part of the cost when that was first shared.
   // Exception: sharing an invoice again can move an odd cent, whose credit note counts as a part payment.
-  const weights =
-    mistake.command === CompleteRun || (isLate && mistake.command === InspectDelivery) ? [/reliability$/] : [];
+  const weights = isLate && mistake.command === InspectDelivery ? [/reliability$/] : [];
   // Exception: a bill or a credit that is entered again is set off on that later day, which counts as the day of payment.
   const paidLater = isLate ? listPaidFromCredit(mending).map((id) => new RegExp(`${id} reliability$`)) : [];
   // Exception: what was really paid by a wrong figure has moved, and the party owes the difference or is owed it.

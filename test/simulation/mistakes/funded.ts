@@ -1,6 +1,6 @@
 // Machines and campaigns, which both raise money.
 import * as domain from '@jointly/domain';
-import { paper, price } from '@jointly/domain/testing';
+import { memberId, paper, price } from '@jointly/domain/testing';
 import { daysAfter } from '@jointly/kernel';
 import { campaign } from '../moves/campaign';
 import { machine } from '../moves/machine';
@@ -99,6 +99,8 @@ const inEither = (detour?: string): Episode => ({
   act: (play) => courseOf(play.dice.pick([machine, campaign]), detour)(play),
 });
 
+const memberWithoutPledge = memberId(5);
+
 export const campaignMistakes: Mistakes = {
   'a budget is wrong': mistakeIn(domain.ProposeCampaignBudget, {
     episode: inCampaign(),
@@ -121,6 +123,15 @@ export const campaignMistakes: Mistakes = {
     spoil: ({ amount }) => ({ amount: times(10, amount) }),
     correct({ play }, right) {
       if (play.member(domain.Pledge, right).refusal) play.officer(domain.CorrectPledge, { ...right, evidence: paper });
+    },
+  }),
+  'a called pledge was entered for the wrong member': mistakeIn(domain.Pledge, {
+    episode: inEither(),
+    spoil: () => ({ enterpriseId: memberWithoutPledge }),
+    correct({ play, wrong: { actionId, enterpriseId }, recorded }, right) {
+      const correction = { ...right, corrects: recorded('pledgeId'), evidence: paper };
+      if (play.member(domain.Pledge, right).refusal) play.officer(domain.CorrectPledge, correction);
+      else play.member(domain.WithdrawPledge, { actionId, enterpriseId });
     },
   }),
   'a grant is corrected': mistakeIn(domain.RecordGrant, {

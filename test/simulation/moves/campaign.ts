@@ -3,7 +3,7 @@ import { etb, oilCluster, paper, supplierId } from '@jointly/domain/testing';
 import type { EnterpriseId } from '@jointly/kernel';
 import { created, type Play } from '../play';
 import { ending, reason, type Course, type Detours } from './course';
-import { afterRaising, callPledges, raise, whileRaising } from './funding';
+import { afterRaising, callPledges, correctPledge, raise, whileRaising } from './funding';
 import { settleAction } from './payments';
 
 function open(play: Play): string {
@@ -56,6 +56,7 @@ const afterEnd: Detours = {
   'a cost arrives after the end': (play, campaignId) => spend(play, campaignId, 'Stands', 100),
   'a cost is voided after the end': voidCost,
   'a cost is corrected after the end': correctCost,
+  'a pledge is corrected after the end': correctPledge,
   'it is ended again': end,
 };
 

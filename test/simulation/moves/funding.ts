@@ -23,6 +23,11 @@ function correctGrant(play: Play, actionId: string): void {
   play.officer(domain.CorrectGrant, { actionId, grantId: play.anyId(actionId, 'grantId'), amount });
 }
 
+export function correctPledge(play: Play, actionId: string): void {
+  const pledge = { actionId, enterpriseId: play.anyId<EnterpriseId>(actionId, 'enterpriseId'), evidence: paper };
+  play.officer(domain.CorrectPledge, { ...pledge, amount: etb(play.dice.pick([400, 900, 0])) });
+}
+
 export function raise(play: Play, actionId: string): void {
   play.officer(domain.OpenFunding, { actionId, target: etb(1500), closesAt: play.inDays(60) });
   pledge(play, actionId);
@@ -51,9 +56,10 @@ export const afterRaising: Detours = {
     if (play.dice.oneIn(2)) play.officer(domain.BridgeGrant, bridge);
     else play.send(domain.BridgeGrant, { ...bridge, partyId }, [delegateOf(partyId)]);
   },
-  'a called pledge is corrected': (play, actionId) => {
-    const pledge = { actionId, enterpriseId: play.anyId<EnterpriseId>(actionId, 'enterpriseId'), evidence: paper };
-    play.officer(domain.CorrectPledge, { ...pledge, amount: etb(play.dice.pick([400, 900])) });
+  'a called pledge is corrected': correctPledge,
+  'a called pledge is another member’s': (play, actionId) => {
+    const right = { actionId, enterpriseId: play.dice.pick(members.toReversed()), amount: etb(700), evidence: paper };
+    play.officer(domain.CorrectPledge, { ...right, corrects: play.anyId(actionId, 'pledgeId') });
   },
   'the grant is withdrawn': (play, actionId) =>
     play.officer(domain.WithdrawGrant, { actionId, grantId: play.anyId(actionId, 'grantId'), reason }),

@@ -808,6 +808,7 @@ export const forms = {
   correctPledge: [
     { name: 'actionId', type: 'ID', isRequired: true },
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'corrects', type: 'ID' },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
   ] as Fields,

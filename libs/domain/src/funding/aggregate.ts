@@ -3,6 +3,7 @@ import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { requireExisting } from '../framework/existing';
 import { confirmationCommands } from '../joint-action/confirmation-commands';
 import { collectCommands } from '../framework/collect';
+import * as calledPledges from './called-pledges';
 import * as cancelling from './cancelling';
 import { closingEvents } from './closing-events';
 import * as corrections from './corrections';
@@ -21,26 +22,29 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
   initial: { status: 'ABSENT' },
   evolve: evolveFund,
   commands: [
-    ...collectCommands({ ...cancelling, ...corrections, ...grants, ...opening, ...payments, ...pledges }, [
-      'OpenFunding',
-      'MoveFundingDeadline',
-      'CorrectFundingTarget',
-      'Pledge',
-      'WithdrawPledge',
-      'CorrectPledge',
-      'RecordGrant',
-      'CorrectGrant',
-      'BridgeGrant',
-      'WithdrawGrant',
-      'CloseFunding',
-      'CancelFunding',
-    ]),
+    ...collectCommands(
+      { ...calledPledges, ...cancelling, ...corrections, ...grants, ...opening, ...payments, ...pledges },
+      [
+        'OpenFunding',
+        'MoveFundingDeadline',
+        'CorrectFundingTarget',
+        'Pledge',
+        'WithdrawPledge',
+        'CorrectPledge',
+        'RecordGrant',
+        'CorrectGrant',
+        'BridgeGrant',
+        'WithdrawGrant',
+        'CloseFunding',
+        'CancelFunding',
+      ],
+    ),
     // A pledge, or its withdrawal, can be recorded from a signed paper. Another person then confirms or rejects the
     // record.
     ...confirmationCommands<FundingHistory, FundingEvent, 'actionId'>('Funding', fundingApproval, [
       pledges.Pledge,
       pledges.WithdrawPledge,
-      corrections.CorrectPledge,
+      calledPledges.CorrectPledge,
     ]),
   ],
   deadlines,

@@ -112,6 +112,34 @@ describe('money that was raised for an asset that was never delivered', () => {
     expect(owed(story)).toEqual([0, 100_000, -300_000]);
   });
 
+  it('can’t be refunded either if the asset was bought before it was raised', () => {
+    const story = new AssetStory({ until: 'REGISTERED' });
+    story.acquire({ price: etb(900) });
+    story.wait(24 * 365).funds(300);
+    expect(cancels(story).refusal?.code).toBe('MONEY_IN_ASSET');
+  });
+
+  it('is refunded if other fundings cover the price of the asset', () => {
+    const story = raised();
+    story.pay(sixth, 100_000_00);
+    story.acquire({ price: etb(900_000) });
+    const { fundingId } = story.funding;
+    story.funds(300);
+    expect([cancels(story, { fundingId }).refusal?.code, cancels(story).refusal]).toEqual([
+      'MONEY_IN_ASSET',
+      undefined,
+    ]);
+  });
+
+  it('is refunded only once a second person has approved it', () => {
+    const story = raised();
+    story.approvesChanges = false;
+    const proposed = cancels(story);
+    expect(owed(story)).toEqual([0, 100_000, 0]);
+    story.world.approved(proposed);
+    expect(owed(story)).toEqual([-100_000, 0, -300_000]);
+  });
+
   it('must be refunded before the asset is retired, unless the asset was bought', () => {
     const story = raised();
     const retires = () => story.tries(RetireAsset, { reason: 'The dealer is bankrupt.' }).refusal?.code;
@@ -137,7 +165,7 @@ describe('a funding that is cancelled', () => {
   });
 
   it('can be an earlier funding, but not a failed or unknown one', () => {
-    const story = new AssetStory().opensFunding(900);
+    const story = new AssetStory({ until: 'REGISTERED' }).opensFunding(900);
     story.pledges(1, 900);
     story.does(CloseFunding, {});
     story.pay(first, 900_00);
@@ -174,7 +202,7 @@ it('members pay no more than they pledged, and together no more than the target 
       fc.nat(1000),
       fc.nat(1500),
       (all, target, gift, lost) => {
-        const story = new AssetStory({ members: all.length });
+        const story = new AssetStory({ members: all.length, until: 'REGISTERED' });
         story.opensFunding(target / 100);
         for (const [index, minor] of all.entries()) story.pledges(index + 1, minor / 100);
         if (gift > 0) story.grants(gift / 100);

@@ -1,4 +1,5 @@
 // Money of a funding goes back because its plan was given up, or because the joint action is over.
+import { sumBy } from 'es-toolkit';
 import {
   accept,
   daysAfter,
@@ -8,11 +9,10 @@ import {
   described,
   sumMoney,
   type Command,
-  type Instant,
   type StreamState,
   type Money,
 } from '@jointly/kernel';
-import { coordinatorsAndTreasurers, type AssociationLookups } from '../authority';
+import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../authority';
 import { rejectLapsedPapers, type PaperEvent } from '../authority/unconfirmed-commands';
 import { getOrThrow } from '../framework/get-or-throw';
 import { withAssociation } from '../framework/lookups';
@@ -26,7 +26,7 @@ import { returnEvents } from './closing-events';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { fundingCommand, type FundRule } from './funding-command';
 import { refusal } from './refusals';
-import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds } from './rules';
+import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds, totalRaised } from './rules';
 import type { FundingHistory, Funding } from './state';
 
 interface NamesFunding {
@@ -34,7 +34,7 @@ interface NamesFunding {
 }
 
 /** The funding that the command names, or the latest. A `fund` has all fundings of one joint action. */
-const namedFunding = (fund: FundingHistory, { fundingId }: NamesFunding): Funding | undefined =>
+export const namedFunding = (fund: FundingHistory, { fundingId }: NamesFunding): Funding | undefined =>
   fundingId === undefined ? currentFunding(fund) : fund.fundings.get(fundingId);
 
 /**
@@ -50,7 +50,10 @@ const canBeCancelled: FundRule<NamesFunding> = (fund, { data }) => {
 };
 
 /** The funded asset. Its status is ABSENT if something else is funded. */
-type FundedAsset = { readonly status: string; readonly acquisition?: { readonly acquiredAt: Instant } };
+type FundedAsset = {
+  readonly status: string;
+  readonly acquisition?: { readonly price: Money; readonly granted?: Money };
+};
 
 /** `pool` has all income and costs of the joint action. */
 type PoolLookups = AssociationLookups & {
@@ -58,11 +61,16 @@ type PoolLookups = AssociationLookups & {
   readonly asset: StreamState<FundedAsset>;
 };
 
-/** Money that bought an asset can't go back while the asset is shared. Its value is a loss once it is retired. */
+/**
+ * Money that paid for an asset can't go back while the asset is shared. Its value is a loss once it is retired. A
+ * funding paid for it unless the other fundings cover its price, whether it came before or after the purchase.
+ */
 const isNotInAsset: FundRule<NamesFunding, PoolLookups> = (fund, { data }, { asset: { state } }) => {
-  const { isRaised, openedAt } = namedFunding(fund, data)!;
-  const isSpent = state.acquisition !== undefined && state.acquisition.acquiredAt > openedAt;
-  return isRaised && isSpent && state.status === 'SHARED' ? refusal('MONEY_IN_ASSET') : undefined;
+  const funding = namedFunding(fund, data);
+  if (funding?.outcome !== 'REACHED' || state.status !== 'SHARED' || !state.acquisition) return undefined;
+  const { price, granted } = state.acquisition;
+  const others = [...fund.fundings.values()].filter((other) => other !== funding && other.outcome === 'REACHED');
+  return sumBy(others, totalRaised) < price.minor + (granted?.minor ?? 0) ? refusal('MONEY_IN_ASSET') : undefined;
 };
 
 /**
@@ -97,32 +105,35 @@ function endingEvents(
  * A funding can be cancelled before or after money came in. Members who have paid get a credit, which is paid out like
  * any other. Members who have not paid owe less.
  */
-export const CancelFunding = fundingCommand({
-  type: 'CancelFunding',
-  description:
-    'A coordinator or treasurer records that the funded plan is given up. Grants and members’ contributions go back in the grants’ order of repayment, each less its part of the loss. The loss follows from the books: costs that were paid, and advances that were written off. Recording this again corrects the loss. One person is enough: the amounts follow from the books, and each payment takes two people.',
-  fields: {
-    fundingId: optional(idSchema, 'The attempt to fund it. Absent for the latest.'),
-    reason: described(reasonSchema, 'What happened.'),
-  },
-  lookups: ({ association, data }) => ({
-    ...withAssociation({ association, data }),
-    pool: sharingOutStream(association, data.actionId),
-    asset: sharedAssetStream(association, data.actionId),
+export const CancelFunding = needsSecondPerson(
+  fundingCommand({
+    type: 'CancelFunding',
+    description:
+      'A coordinator or treasurer records that the funded plan is given up. Grants and members’ contributions go back in the grants’ order of repayment, each less its part of the loss. The loss follows from the books: costs that were paid, and advances that were written off. Recording this again corrects the loss. It takes two people once the target was reached.',
+    fields: {
+      fundingId: optional(idSchema, 'The attempt to fund it. Absent for the latest.'),
+      reason: described(reasonSchema, 'What happened.'),
+    },
+    lookups: ({ association, data }) => ({
+      ...withAssociation({ association, data }),
+      pool: sharingOutStream(association, data.actionId),
+      asset: sharedAssetStream(association, data.actionId),
+    }),
+    allowed: coordinatorsAndTreasurers,
+    rules: [canBeCancelled, isNotInAsset],
+    allowedWhenClosed: true,
+    decide: (command, fund, known: PoolLookups) => {
+      const { reason, ...data } = command.data;
+      const funding = namedFunding(fund, data)!;
+      const lost = unsharedLoss(fund, funding, known);
+      return accept<FundingEvent | PaperEvent>(
+        ...endingEvents(command, fund, funding, { lost, reason }, shareLoss([funding], lost)),
+        ...(funding.outcome ? [] : rejectLapsedPapers(fund)),
+      );
+    },
   }),
-  allowed: coordinatorsAndTreasurers,
-  rules: [canBeCancelled, isNotInAsset],
-  allowedWhenClosed: true,
-  decide: (command, fund, known: PoolLookups) => {
-    const { reason, ...data } = command.data;
-    const funding = namedFunding(fund, data)!;
-    const lost = unsharedLoss(fund, funding, known);
-    return accept<FundingEvent | PaperEvent>(
-      ...endingEvents(command, fund, funding, { lost, reason }, shareLoss([funding], lost)),
-      ...(funding.outcome ? [] : rejectLapsedPapers(fund)),
-    );
-  },
-});
+  (fund, { data }) => fund.status !== 'ABSENT' && namedFunding(fund, data)?.isRaised,
+);
 
 /** For money that was raised to be spent. The caller says how much of it was spent. */
 export const ReturnUnspent = fundingCommand({

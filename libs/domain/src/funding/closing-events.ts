@@ -1,6 +1,7 @@
 // The events by which a funding closes, and by which its money goes back.
 import { daysAfter, ifSet, partId, money, subtractMoney, type Instant, type Money } from '@jointly/kernel';
 import { isWithdrawal, consentIn, rejectLapsedPapers, type PaperEvent } from '../authority';
+import type { UnconfirmedCommand } from '../authority/unconfirmed-commands';
 import type { ByEnterprise } from '../framework/lookups';
 import type { FundingEvent } from './events';
 import { currentFunding, isReached, amountsToCall, fundingIds, totalPledged, totalGranted } from './rules';
@@ -21,7 +22,10 @@ export function closingEvents(
   by: 'COORDINATOR' | 'DEADLINE',
   at: Instant,
 ): (FundingEvent | PaperEvent)[] {
-  const withdrawals = [...history.words.filter(isWithdrawal).values()];
+  // A withdrawal can still wait from an earlier funding.
+  const withdrawsOpenPledge = (word: UnconfirmedCommand) =>
+    isWithdrawal(word) && currentFunding(history).contributions.has(word.enterpriseId);
+  const withdrawals = [...history.words.filter(withdrawsOpenPledge).values()];
   const funding = withoutContributions(currentFunding(history), withdrawals);
   const reached = isReached(funding);
   const dueAt = daysAfter(at, funding.paymentDueDays);
@@ -44,7 +48,7 @@ export function closingEvents(
       data: { ...ids, by, reached, pledged: totalPledged(funding), granted: totalGranted(funding) },
     },
     ...(reached ? called : returnEvents(history, funding, { returnId: funding.fundingId, dueAt })),
-    ...rejectLapsedPapers({ words: history.words.filterNot(isWithdrawal) }),
+    ...rejectLapsedPapers({ words: history.words.filterNot(withdrawsOpenPledge) }),
   ];
 }
 

@@ -1,59 +1,16 @@
-// Corrects the target, a grant or a called pledge, and calculates members' contributions again.
-import {
-  accept,
-  daysAfter,
-  described,
-  ifSet,
-  money,
-  newId,
-  optional,
-  partId,
-  subtractMoney,
-  type Command,
-  type Refusal,
-} from '@jointly/kernel';
+// Corrects the target or a grant.
+import { accept, daysAfter, described, ifSet, newId, optional, subtractMoney } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, coordinatorsOnly, needsSecondPerson } from '../authority';
-import { getOrThrow } from '../framework/get-or-throw';
-import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { amountSchema, idSchema } from '../framework/schemas';
 import { associationBook, bookOf } from '../framework/streams';
-import { notInOwnMatter } from '../parts/another-person';
 import { FundingOpened, GrantCorrected, type FundingEvent } from './events';
-import { fundingCommand, isAnAmount, memberFundingCommand, type FundRule } from './funding-command';
+import { fundingCommand, isAnAmount, type FundRule } from './funding-command';
 import { findGrant, getGrant } from './grants';
+import { finalRefusal, hasGoneBack, recalculationEvents, returnMark } from './recalculation';
 import { refusal } from './refusals';
-import { amountsAfterCorrection, currentFunding, fundingIds, withGranted, withPledged } from './rules';
-import { timeToWithdraw, type Funding, type FundingHistory } from './state';
-
-/** The differences to what was called. There are none while the funding is open. */
-function recalculationEvents(
-  { id, now }: Pick<Command, 'id' | 'now'>,
-  fund: FundingHistory,
-  corrected: Funding,
-): FundingEvent[] {
-  if (!corrected.outcome) return [];
-  const amounts = amountsAfterCorrection(corrected);
-  const nothing = money(0, fund.currency);
-  const dueAt = daysAfter(now, corrected.paymentDueDays);
-  const contributions = corrected.contributions.sortBy((_contribution, enterpriseId) => enterpriseId);
-  return [...contributions].flatMap(([enterpriseId, { pledgeId, called = nothing, chargeId }]): FundingEvent[] => {
-    const amount = amounts.get(enterpriseId) ?? nothing;
-    const difference = subtractMoney(amount, called);
-    if (difference.minor === 0) return [];
-    const undoes = difference.minor < 0 ? chargeId : undefined;
-    const posting = { itemId: partId('charge', id, enterpriseId), difference, dueAt, ...ifSet({ undoes }) };
-    const ids = { ...fundingIds(fund, corrected), pledgeId, enterpriseId };
-    return [{ type: 'ContributionRecalculated', data: { ...ids, amount, ...posting } }];
-  });
-}
-
-/** The refusal if contributions can't change any more. What was called for a consortium has become shares. */
-function finalRefusal({ action }: FundingHistory, { outcome }: Funding): Refusal | undefined {
-  if (!outcome) return undefined;
-  if (outcome !== 'REACHED') return refusal('FUNDING_OVER');
-  return action.kind === 'consortium' ? refusal('CAPITAL_STAYS') : undefined;
-}
+import { currentFunding, fundingIds, withGranted } from './rules';
+import { timeToWithdraw } from './state';
 
 const isNotSetByMotion: FundRule = ({ action }) =>
   bookOf(action.id) === associationBook ? undefined : refusal('DECIDED_BY_CONSORTIUM');
@@ -104,41 +61,18 @@ export const CorrectGrant = needsSecondPerson(
       const { funding, grant } = getGrant(fund, grantId);
       const { goesBack = grant.goesBack } = command.data;
       const dueAt = daysAfter(funding.outcome ? command.now : funding.closesAt, funding.paymentDueDays);
-      const posting = { itemId: newId('charge', command.id), difference: subtractMoney(amount, grant.owed), dueAt };
+      // Once the money has gone back, a grantor owes its part of the loss, unless the grant is never repaid.
+      const owed = hasGoneBack(funding) && goesBack !== 'NEVER' ? grant.owed : amount;
+      const posting = { itemId: newId('charge', command.id), difference: subtractMoney(owed, grant.owed), dueAt };
       const corrected = { grantId, was: grant.amount, amount, goesBack, ...ifSet({ party: grant.party }) };
       return accept<FundingEvent>(
-        { type: 'GrantCorrected', data: { ...fundingIds(fund, funding), ...corrected, ...posting } },
-        ...recalculationEvents(command, fund, withGranted(funding, grantId, amount)),
+        {
+          type: 'GrantCorrected',
+          data: { ...fundingIds(fund, funding), ...corrected, ...posting, ...returnMark(funding) },
+        },
+        ...recalculationEvents(command, fund, withGranted(funding, grantId, { amount, goesBack, owed })),
       );
     },
   }),
   (fund, { data }) => fund.status !== 'ABSENT' && getGrant(fund, data.grantId).funding.outcome,
 );
-
-const pledgeWasCalled: FundRule<ByEnterprise> = (fund, { data }) => {
-  const funding = currentFunding(fund);
-  if (!funding.contributions.has(data.enterpriseId)) return noSuch('pledge', 'enterpriseId');
-  return funding.outcome ? finalRefusal(fund, funding) : refusal('PLEDGE_NOT_CALLED');
-};
-
-export const CorrectPledge = memberFundingCommand({
-  type: 'CorrectPledge',
-  description:
-    'A coordinator corrects a pledge after the funding has closed, with a signed paper as evidence. All contributions are calculated again, within the pledges. If the target is no longer reached, nobody owes more than before. It takes two people.',
-  fields: { amount: described(amountSchema, 'The amount that the member really pledged.') },
-  mandate: 'PLEDGE',
-  binds: true,
-  witnesses: ['COORDINATOR'],
-  replacesUnconfirmed: true,
-  rules: [notInOwnMatter, pledgeWasCalled, isAnAmount('amount')],
-  allowedWhenClosed: true,
-  decide: (command, fund) => {
-    const { enterpriseId, amount, consent } = command.data;
-    const funding = currentFunding(fund);
-    const { pledgeId, pledged: was } = getOrThrow(funding.contributions, enterpriseId);
-    return accept<FundingEvent>(
-      { type: 'PledgeCorrected', data: { ...fundingIds(fund, funding), pledgeId, enterpriseId, was, amount, consent } },
-      ...recalculationEvents(command, fund, withPledged(funding, enterpriseId, amount)),
-    );
-  },
-});

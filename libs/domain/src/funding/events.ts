@@ -32,6 +32,8 @@ const ofFunding = {
   fundingId: described(idSchema, 'The funding that it counts towards.'),
 };
 
+const isAfterReturn = optionalFlag('Set if what was left of the money had gone back already.');
+
 const ofMember = { ...ofFunding, pledgeId: idSchema, enterpriseId: enterpriseIdSchema };
 
 export const FundingOpened = defineEvent(
@@ -128,6 +130,7 @@ export const GrantWithdrawn = defineEvent(
     ...ofFunding,
     grantId: idSchema,
     bridge: optional(bridge),
+    isAfterReturn,
     reason: personal(reasonSchema, 'fundingId'),
   },
 );
@@ -212,19 +215,33 @@ export const FundingTargetCorrected = defineEvent(
 
 export const PledgeCorrected = defineEvent(
   'PledgeCorrected',
-  'Two people corrected a pledge after the funding had closed. A ContributionRecalculated follows for each member whose part changes.',
-  { ...ofMember, ...corrected, consent: consentSchema },
+  'Two people corrected, added or withdrew a pledge after the funding had closed. Zero stands for no pledge. A ContributionRecalculated follows for each member whose part changes.',
+  {
+    ...ofMember,
+    ...corrected,
+    inPlaceOf: optional(enterpriseIdSchema, 'The member for which the pledge was entered by mistake. It has none now.'),
+    isAfterReturn,
+    consent: consentSchema,
+  },
 );
 
 export const GrantCorrected = defineEvent(
   'GrantCorrected',
   'The amount of a grant, or its order of repayment, was corrected. After the funding has closed, a ContributionRecalculated follows for each member whose part changes.',
-  { ...ofFunding, grantId: idSchema, ...corrected, goesBack: grantReturn, party: optional(partySchema), ...posting },
+  {
+    ...ofFunding,
+    grantId: idSchema,
+    ...corrected,
+    goesBack: grantReturn,
+    party: optional(partySchema),
+    ...posting,
+    isAfterReturn,
+  },
 );
 
 export const ContributionRecalculated = defineEvent(
   'ContributionRecalculated',
-  'A member’s contribution was calculated again, after a pledge or a grant was corrected.',
+  'A member’s contribution was calculated again, after a pledge or a grant was corrected. If the money had gone back already, the difference is zero, and a ContributionReturned changes what it owes.',
   {
     ...ofMember,
     amount: described(amountSchema, 'Its contribution now.'),

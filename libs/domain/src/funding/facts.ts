@@ -36,14 +36,21 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
     const { boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
     return commitmentFacts(data, data.enterpriseId, data.borne, eventId, boundBy);
   },
+  /** A member that had no pledge joins. The events that follow commit it. */
+  PledgeCorrected: (before, { data, eventId }) => {
+    const { enterpriseId: enterprise, amount } = data;
+    if (getFunding(before, data).contributions.has(enterprise)) return [];
+    const responded = { fact: 'responded', enterprise, response: 'JOINED', action: partOfAction(data) } as const;
+    return [responded, ...commitmentFacts(data, enterprise, money(0, amount.currency), eventId)];
+  },
   ContributionRecalculated: (before, { data, eventId }) => {
+    if (data.difference.minor === 0) return [];
     const { boundBy } = getOrThrow(getFunding(before, data).contributions, data.enterpriseId);
     return commitmentFacts(data, data.enterpriseId, data.amount, eventId, boundBy);
   },
   ...withoutFacts(
     'FundingDeadlineMoved',
     'FundingTargetCorrected',
-    'PledgeCorrected',
     'GrantCorrected',
     'FundingOpened',
     'GrantRecorded',

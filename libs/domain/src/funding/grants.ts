@@ -36,6 +36,7 @@ import { mandateFor, type EnterpriseState } from '../parties/enterprise/state';
 import { evidenceSchema } from '../parts/evidence';
 import { grantFields, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, type FundRule } from './funding-command';
+import { returnMark } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 import type { FundingHistory } from './state';
@@ -124,7 +125,7 @@ const nothingCameIn: FundRule<{ readonly grantId: string }, OwnLookups> = (_fund
 const withdrawGrant = fundingCommand({
   type: 'WithdrawGrant',
   description:
-    'A coordinator or treasurer records that a grant does not come. Its grantor owes nothing. If somebody advanced it, they are owed the advance. While funding is open, pledges have to reach the target without it. After that, members owe no more than was called, and what is missing can be raised again. It takes two people if a second person approved a correction of the grant.',
+    'A coordinator or treasurer records that a grant does not come. Its grantor owes nothing. If somebody advanced it, they are owed the advance. While funding is open, pledges have to reach the target without it. After that, members owe no more than was called, and what is missing can be raised again. It takes two people once the target was reached.',
   fields: {
     grantId: described(idSchema, 'The grant, by the id that it got when it was recorded.'),
     reason: described(reasonSchema, 'Why it does not come.'),
@@ -146,14 +147,14 @@ const withdrawGrant = fundingCommand({
     const correction = { itemId: newId('return', id), borne, difference: subtractMoney(borne, owed), dueAt };
     return accept<FundingEvent>(
       { type: 'GrantReturned', data: { ...ids, ...ifSet({ party }), ...correction } },
-      { type: 'GrantWithdrawn', data: { ...ids, ...ifSet({ bridge }), reason } },
+      { type: 'GrantWithdrawn', data: { ...ids, ...ifSet({ bridge }), ...returnMark(funding), reason } },
     );
   },
 });
 
 export const WithdrawGrant = undoneByTwo(
   withdrawGrant,
-  (fund: FundingHistory, { grantId }) => getGrant(fund, grantId).grant.isCorrectedByTwo,
+  (fund: FundingHistory, { grantId }) => getGrant(fund, grantId).funding.isRaised,
 );
 
 /** Both `supplier` and `member` are looked up by `partyId`, and at most one of them exists. */

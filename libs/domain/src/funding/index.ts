@@ -1,5 +1,6 @@
 export { funding } from './aggregate';
-export * from './cancelling';
+export { CorrectPledge } from './called-pledges';
+export { CancelFunding, ReturnUnspent, EndFundingOfCalledOffPlan } from './cancelling';
 export * from './corrections';
 export * from './events';
 export * from './facts';

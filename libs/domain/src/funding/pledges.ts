@@ -1,11 +1,13 @@
 // Members pledge contributions, and withdraw their pledges.
 import { omit } from 'es-toolkit';
-import { newIdOf, described, Decimal, accept } from '@jointly/kernel';
-import { requiresMembership } from '../authority';
+import { newIdOf, described, Decimal, accept, money } from '@jointly/kernel';
+import { requiresMembership, type MemberLookups } from '../authority';
 import type { ByEnterprise } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
 import { amountSchema } from '../framework/schemas';
+import { notInOwnMatter } from '../parts/another-person';
 import { memberFundingCommand, isAnAmount, leaverFundingCommand, type FundRule } from './funding-command';
+import { finalRefusal, pledgeCorrectionEvents } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
 
@@ -38,22 +40,33 @@ export const Pledge = memberFundingCommand({
 });
 
 const hasPledged: FundRule<ByEnterprise> = (fund, { data }) =>
-  currentFunding(fund).contributions.has(data.enterpriseId) ? undefined : noSuch('pledge', 'enterpriseId');
+  currentFunding(fund).contributions.get(data.enterpriseId)?.pledged.minor
+    ? undefined
+    : noSuch('pledge', 'enterpriseId');
+
+/** After the call, only people who never acted for the member can take back a pledge, which was then entered by mistake. */
+const canBeWithdrawn: FundRule<unknown, MemberLookups> = (fund, command, known) => {
+  const funding = currentFunding(fund);
+  const isRefused = funding.outcome && (finalRefusal(fund, funding) ?? notInOwnMatter(fund, command, known));
+  return isRefused ? refusal('FUNDING_CLOSED') : undefined;
+};
 
 export const WithdrawPledge = memberFundingCommand({
   type: 'WithdrawPledge',
   description:
-    'A member withdraws its pledge before the deadline. It takes two people unless the member’s own delegate does it.',
+    'A member withdraws its pledge before the deadline. After the call, a coordinator can withdraw one that was entered by mistake, and all contributions are calculated again. It takes two people unless the member’s own delegate does it.',
   mandate: 'PLEDGE',
   // Others rely on the pledge. If its withdrawal is recorded from a signed paper, another person has to confirm it.
   binds: true,
   replacesUnconfirmed: true,
-  rules: [hasPledged],
-  decide: ({ data }, fund) =>
-    accept({
-      type: 'PledgeWithdrawn',
-      data: { ...omit(data, ['actionId']), ...fundingIds(fund, currentFunding(fund)) },
-    }),
+  rules: [canBeWithdrawn, hasPledged],
+  allowedWhenClosed: true,
+  decide: (command, fund) => {
+    const [funding, data] = [currentFunding(fund), omit(command.data, ['actionId'])];
+    return funding.outcome
+      ? accept(...pledgeCorrectionEvents(command, fund, funding, { ...data, amount: money(0, fund.currency) }))
+      : accept({ type: 'PledgeWithdrawn', data: { ...data, ...fundingIds(fund, funding) } });
+  },
 });
 
 export const EndPledgeOfLeaver = leaverFundingCommand({

@@ -1,10 +1,14 @@
 // What the approver of a correction to a funding sees.
-import { sumMoney, type EnterpriseId, type Money } from '@jointly/kernel';
+import { ifSet, money, sumMoney, type EnterpriseId, type JsonObject, type Money } from '@jointly/kernel';
+import type { Values } from '../framework/changes';
+import type { ByEnterprise } from '../framework/lookups';
 import type { ProposalsOf } from '../framework/proposals';
+import { findCorrected, type CorrectedPledge } from './called-pledges';
+import { namedFunding } from './cancelling';
 import type { FundingEvent } from './events';
 import { findGrant } from './grants';
-import { amountsAfterCorrection, currentFunding, withGranted, withPledged } from './rules';
-import type { Funding, FundingHistory } from './state';
+import { amountsAfterCorrection, currentFunding, totalRaised, withGranted } from './rules';
+import { withCorrectedPledge, type Funding, type FundingHistory } from './state';
 
 type Amounts = ReadonlyMap<EnterpriseId, Money | undefined>;
 
@@ -16,6 +20,36 @@ const totalOf = (amounts: Amounts, { currency }: FundingHistory): Money =>
     [...amounts.values()].flatMap((amount) => amount ?? []),
     currency,
   );
+
+/** What the approver of a corrected or withdrawn pledge sees. Nothing is added while the funding is open. */
+function pledgeChanges(fund: FundingHistory, said: JsonObject): Record<'before' | 'after', Values> {
+  const {
+    enterpriseId,
+    amount = money(0, fund.currency),
+    ...named
+  } = said as unknown as Partial<CorrectedPledge> & ByEnterprise;
+  const { funding, inPlaceOf } = findCorrected(fund, { ...named, enterpriseId, amount }) ?? {};
+  if (!funding?.isRaised) return { before: {}, after: {} };
+  const { pledged, called } = funding.contributions.get(enterpriseId) ?? {};
+  const correction = { pledgeId: '', enterpriseId, amount, ...ifSet({ inPlaceOf }) };
+  const amounts = amountsAfterCorrection(withCorrectedPledge(funding, correction));
+  const contribution = amounts.get(enterpriseId) ?? money(0, fund.currency);
+  return {
+    before: { amount: pledged, contribution: called, allContributions: totalOf(calledIn(funding), fund) },
+    after: {
+      corrects: undefined,
+      wrongEnterpriseId: inPlaceOf,
+      amount,
+      contribution,
+      allContributions: totalOf(amounts, fund),
+    },
+  };
+}
+
+const changesOfPledge = {
+  effects: (said: JsonObject, fund: FundingHistory) => pledgeChanges(fund, said).after,
+  before: (said: JsonObject, fund: FundingHistory) => pledgeChanges(fund, said).before,
+};
 
 export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
   opened: {},
@@ -32,7 +66,7 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
       effects: (said, fund) => {
         const { grantId, amount } = said as unknown as { grantId: string; amount: Money };
         const funding = findGrant(fund, grantId)?.funding;
-        const amounts = funding && amountsAfterCorrection(withGranted(funding, grantId, amount));
+        const amounts = funding && amountsAfterCorrection(withGranted(funding, grantId, { amount }));
         return { grantId: undefined, allContributions: amounts && totalOf(amounts, fund) };
       },
       before: ({ grantId }, fund) => {
@@ -41,18 +75,12 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
         return { amount: grant?.amount, goesBack: grant?.goesBack, allContributions };
       },
     },
-    CorrectPledge: {
+    CorrectPledge: changesOfPledge,
+    WithdrawPledge: changesOfPledge,
+    CancelFunding: {
       effects: (said, fund) => {
-        const { enterpriseId, amount } = said as unknown as { enterpriseId: EnterpriseId; amount: Money };
-        const funding = currentFunding(fund);
-        if (!funding.contributions.has(enterpriseId)) return {};
-        const amounts = amountsAfterCorrection(withPledged(funding, enterpriseId, amount));
-        return { contribution: amounts.get(enterpriseId), allContributions: totalOf(amounts, fund) };
-      },
-      before: ({ enterpriseId }, fund) => {
-        const funding = currentFunding(fund);
-        const { pledged, called } = funding.contributions.get(enterpriseId as EnterpriseId) ?? {};
-        return { amount: pledged, contribution: called, allContributions: totalOf(calledIn(funding), fund) };
+        const funding = namedFunding(fund, said);
+        return { fundingId: undefined, raisedMoney: funding && money(totalRaised(funding), fund.currency) };
       },
     },
   },

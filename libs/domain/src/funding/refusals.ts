@@ -30,7 +30,8 @@ export const fundingRefusals = {
     'Somebody advances this grant. Record that nobody does, correct the grant, and then record the advance again.',
     'grantId',
   ],
-  FUNDING_OVER: 'This funding has ended, and what was left of its money has gone back. Its figures are final.',
+  FUNDING_OVER:
+    'This funding ended below its target, so nobody owes anything by it. Enter the right figure in a new funding.',
   PLEDGE_NOT_CALLED: ['Funding is still open. Pledge again, which replaces the earlier pledge.', 'amount'],
   CONTRIBUTIONS_OUTSTANDING: ['Contributions of the last funding are not paid yet. Wait for them.', 'WAIT'],
   CONTRIBUTION_UNPAID: ['The enterprise’s contribution is not paid in full yet. Wait for it.', 'WAIT'],

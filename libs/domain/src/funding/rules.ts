@@ -21,6 +21,10 @@ export const totalGranted = ({ grants, target }: Funding): Money =>
     target.currency,
   );
 
+/** What members were asked to pay, and the grants, in minor units. */
+export const totalRaised = (funding: Funding): number =>
+  sumBy([...funding.contributions.values()], ({ called }) => called?.minor ?? 0) + totalGranted(funding).minor;
+
 export const isReached = (funding: Funding): boolean =>
   addMoney(totalPledged(funding), totalGranted(funding)).minor >= funding.target.minor;
 
@@ -107,23 +111,18 @@ export function lossesAlreadyCovered(state: FundingState, except?: string): numb
 
 /**
  * What each member has to pay after a pledge or a grant was corrected. If the target is no longer reached, nobody owes
- * more than was called, and what is missing can be raised again.
+ * more than was called, and what is missing can be raised again. A pledge that was added after the call is then owed in full.
  */
 export const amountsAfterCorrection = (funding: Funding): ReadonlyMap<EnterpriseId, Money> =>
   isReached(funding)
     ? amountsToCall(funding)
     : new Map(
-        funding.contributions.map(({ pledged, called }) =>
-          money(Math.min(pledged.minor, called?.minor ?? 0), pledged.currency),
+        funding.contributions.map(({ pledged, called, isLate }) =>
+          isLate ? pledged : money(Math.min(pledged.minor, called?.minor ?? 0), pledged.currency),
         ),
       );
 
-export const withPledged = (funding: Funding, enterpriseId: EnterpriseId, pledged: Money): Funding => ({
+export const withGranted = (funding: Funding, grantId: string, change: Partial<Grant>): Funding => ({
   ...funding,
-  contributions: updateOrThrow(funding.contributions, enterpriseId, { pledged }),
-});
-
-export const withGranted = (funding: Funding, grantId: string, amount: Money): Funding => ({
-  ...funding,
-  grants: updateOrThrow(funding.grants, grantId, { amount }),
+  grants: updateOrThrow(funding.grants, grantId, change),
 });

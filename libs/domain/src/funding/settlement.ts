@@ -18,7 +18,12 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
     GrantRecorded: ({ data: { party, grantId: itemId, amount, dueAt, ...ids } }) =>
       postDebt(party ?? creditor(ids.action), { itemId, action: partOfAction(ids), amount, dueAt, against: 'grant' }),
     GrantReturned: postGrantDifference,
-    GrantCorrected: postGrantDifference,
+    GrantCorrected: (event) => [...postGrantDifference(event), ...recountCampaign(event.data)],
+    PledgeCorrected: ({ data }) => {
+      const { enterpriseId, inPlaceOf, amount } = data;
+      if (inPlaceOf) return recountCampaign(data, { wrongId: inPlaceOf, rightId: enterpriseId });
+      return recountCampaign(data, amount.minor === 0 ? { wrongId: enterpriseId } : {});
+    },
     GrantBridged: ({ data }) => {
       const { bridge, replaces, amount, dueAt } = data;
       const action = partOfAction(data);
@@ -27,7 +32,7 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
         ...(bridge ? postDebt(bridge.party, { itemId: bridge.itemId, action, amount, dueAt }) : []),
       ];
     },
-    GrantWithdrawn: ({ data }) => (data.bridge ? cancelBridge(data, data.bridge) : []),
+    GrantWithdrawn: ({ data }) => [...(data.bridge ? cancelBridge(data, data.bridge) : []), ...recountCampaign(data)],
     GrantSettlementRecorded: ({ data: { bridge, ...ids } }) =>
       bridge ? postCancellation(bridge.party, { ...bridge, action: partOfAction(ids) }) : [],
     ContributionCalled: ({ data: { enterpriseId, chargeId: itemId, amount, dueAt, ...ids } }) =>
@@ -61,6 +66,12 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
         data: { actionId, fundingId: fundingId!, enterpriseId: party.id, chargeId, settled: open === 0 },
       })),
 );
+
+/** A campaign shares what it spent among the givers of all its fundings. */
+const recountCampaign = ({ action, isAfterReturn }: OfFunding & { readonly isAfterReturn?: true }, members = {}) =>
+  isAfterReturn && action.kind === 'campaign'
+    ? [{ type: 'RecountCampaign', data: { campaignId: action.id, ...members } }]
+    : [];
 
 function postGrantDifference({ data }: RecordedFundingEvent<'GrantReturned' | 'GrantCorrected'>) {
   const { party = creditor(data.action), grantId: undoes, itemId, difference: amount, dueAt } = data;

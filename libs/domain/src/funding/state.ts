@@ -1,6 +1,7 @@
 // All fundings of one joint action, with the pledges, grants and payments of each.
 import { Map, OrderedMap } from 'immutable';
 import {
+  addMoney,
   daysAfter,
   ifSet,
   money,
@@ -20,9 +21,12 @@ import type { Absent } from '../framework/existing';
 
 interface Contribution {
   readonly pledgeId: string;
+  /** Zero if the pledge was withdrawn after the call. */
   readonly pledged: Money;
   /** The amount that the member was asked to pay, if any. */
   readonly called?: Money;
+  /** Set if the pledge was added after the call. */
+  readonly isLate?: true;
   readonly chargeId?: string;
   /** The charges that corrections added. */
   readonly increaseIds?: readonly string[];
@@ -43,7 +47,6 @@ export interface Grant {
   readonly owed: Money;
   /** The charges that corrections added. */
   readonly increaseIds?: readonly string[];
-  readonly isCorrectedByTwo?: true;
   readonly settled: boolean;
   /** The party that advances the grant until its grantor pays, and the last item on that party's account. */
   readonly bridge?: { readonly party: Party; readonly itemId: string } | undefined;
@@ -52,7 +55,6 @@ export interface Grant {
 export interface Funding {
   readonly fundingId: string;
   readonly target: Money;
-  readonly openedAt: Instant;
   readonly closesAt: Instant;
   /** Members that pledged for another target have until this time to withdraw. */
   readonly staysOpenUntil?: Instant;
@@ -82,10 +84,9 @@ export type FundingState = Absent | FundingHistory;
 
 const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   FundingOpened: {
-    creates: ({ data: { action, ...terms }, occurredAt: openedAt }, state) => {
+    creates: ({ data: { action, ...terms } }, state) => {
       const funding = {
         ...terms,
-        openedAt,
         isRaised: false,
         contributions: Map<EnterpriseId, Contribution>(),
         grants: OrderedMap<string, Grant>(),
@@ -106,20 +107,26 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
       target,
       ...ifSet({ staysOpenUntil: timeToWithdraw(funding, occurredAt) }),
     })),
-  PledgeCorrected: (fund, { data }) => withContribution(fund, data, { pledged: data.amount }),
+  PledgeCorrected: (fund, { data, eventId }) =>
+    withFunding(fund, data.fundingId, (funding) => withCorrectedPledge(funding, data, eventId)),
   GrantCorrected: (fund, { data }) => {
     const { amount, goesBack, difference, itemId } = data;
     const grant = getOrThrow(getOrThrow(fund.fundings, data.fundingId).grants, data.grantId);
     // A grant can be corrected only if nobody advances it any more. An earlier advance does not cover the increase.
     const increase = difference.minor > 0 && { ...withIncrease(grant, itemId), bridge: undefined };
-    const byTwo = getOrThrow(fund.fundings, data.fundingId).outcome && { isCorrectedByTwo: true as const };
-    return withGrant(fund, data, { amount, goesBack, owed: amount, ...increase, ...byTwo });
+    return withGrant(fund, data, { amount, goesBack, owed: addMoney(grant.owed, difference), ...increase });
   },
   ContributionRecalculated: (fund, { data, eventId: boundBy }) => {
     const { amount, difference, itemId } = data;
     const contribution = getOrThrow(getOrThrow(fund.fundings, data.fundingId).contributions, data.enterpriseId);
     const increase = difference.minor > 0 && withIncrease(contribution, itemId);
-    return withContribution(fund, data, { called: amount, owed: amount, boundBy, ...increase });
+    const owed = addMoney(contribution.owed ?? money(0, fund.currency), difference);
+    return withContribution(fund, data, {
+      called: amount,
+      owed,
+      ...(difference.minor !== 0 && { boundBy }),
+      ...increase,
+    });
   },
   PledgeWithdrawn: withoutPledge,
   PledgeLapsed: withoutPledge,
@@ -158,6 +165,31 @@ export const evolveFund = withUnconfirmedCommands(evolveByEvents);
 /** Until when members can withdraw if the target changes at this time. Undefined if nobody has pledged. */
 export const timeToWithdraw = ({ contributions }: Funding, at: Instant): Instant | undefined =>
   contributions.isEmpty() ? undefined : daysAfter(at, 1);
+
+export type PledgeCorrection = Pick<
+  RecordedFundingEvent<'PledgeCorrected'>['data'],
+  'pledgeId' | 'enterpriseId' | 'amount' | 'inPlaceOf'
+>;
+
+/** @param boundBy the event that commits a member that had no pledge. It has none while the correction is only decided. */
+export function withCorrectedPledge(
+  funding: Funding,
+  { pledgeId, enterpriseId, amount: pledged, inPlaceOf }: PledgeCorrection,
+  boundBy = '' as EventId,
+): Funding {
+  const earlier = funding.contributions.get(enterpriseId) ?? {
+    pledgeId,
+    settled: false,
+    isLate: true as const,
+    boundBy,
+  };
+  const contributions = funding.contributions.set(enterpriseId, { ...earlier, pledged });
+  if (!inPlaceOf) return { ...funding, contributions };
+  return {
+    ...funding,
+    contributions: updateOrThrow(contributions, inPlaceOf, { pledged: money(0, pledged.currency) }),
+  };
+}
 
 const withIncrease = ({ increaseIds = [] }: Contribution | Grant, itemId: string) => ({
   increaseIds: [...increaseIds, itemId],

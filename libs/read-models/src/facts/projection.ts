@@ -97,7 +97,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 20,
+  foldVersion: 21,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

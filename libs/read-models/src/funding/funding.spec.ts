@@ -14,7 +14,7 @@ import { lookAt, sealed } from '../testing/look-at';
 
 const [first, second] = [memberId(1), memberId(2)];
 const closesAt = january(20, '00:00');
-const opened = () => new AssetStory().opensFunding(900, closesAt);
+const opened = () => new AssetStory({ until: 'REGISTERED' }).opensFunding(900, closesAt);
 const shownOf = (story: AssetStory) => lookAt(story, ({ fundings }) => fundings.ofAction(story.id));
 
 describe('The funding of a joint action', () => {

@@ -27,8 +27,18 @@ const update = ({ data }: Recorded<FundingEvent>, { fundings }: Tables, change: 
         parts.map(({ amount }) => amount),
         target.currency,
       );
-    const validPledges = funding.pledges.filter(({ status }) => status !== 'WITHDRAWN');
-    return { ...funding, pledged: sumOf(validPledges), granted: sumOf(funding.grants), members: validPledges.length };
+    // A pledge that was corrected to nothing stays withdrawn, whatever happens to its charge.
+    const pledges = funding.pledges.map((one) =>
+      one.amount.minor === 0 ? { ...one, status: 'WITHDRAWN' as const } : one,
+    );
+    const validPledges = pledges.filter(({ status }) => status !== 'WITHDRAWN');
+    return {
+      ...funding,
+      pledges,
+      pledged: sumOf(validPledges),
+      granted: sumOf(funding.grants),
+      members: validPledges.length,
+    };
   });
 
 const updatePledge = (
@@ -39,7 +49,6 @@ const updatePledge = (
     | 'ContributionCalled'
     | 'ContributionSettlementRecorded'
     | 'ContributionReturned'
-    | 'PledgeCorrected'
     | 'ContributionRecalculated'
   >,
   tables: Tables,
@@ -56,16 +65,24 @@ const updateGrant = (
 ): void =>
   update(event, tables, ({ grants }) => ({ grants: withChangesWhere(grants, { id: event.data.grantId }, change) }));
 
+const notCalledYet = { called: null, chargeId: null, dueAt: null, borne: null };
+
 const folds: FoldsInto<Tables, FundingEvent> = {
   FundingOpened: (event, { fundings }) => fundings.put(event.data.fundingId, newFunding(event)),
   ...changeFolds(update)({
     ContributionPledged: ({ data }, { pledges }) => {
       const { enterpriseId, pledgeId: id, amount } = data;
-      const notCalledYet = { called: null, chargeId: null, dueAt: null, borne: null };
       const pledge = { id, enterpriseId, amount, status: 'PLEDGED', ...notCalledYet } as const;
       return {
         pledges: [...pledges.filter((other) => other.enterpriseId !== enterpriseId), pledge],
       };
+    },
+    PledgeCorrected: ({ data: { pledgeId: id, enterpriseId, amount, inPlaceOf } }, { pledges }) => {
+      const added = { id, enterpriseId, amount, status: 'NOT_CALLED', ...notCalledYet } as const;
+      const all = pledges.some((pledge) => pledge.id === id) ? pledges : [...pledges, added];
+      const corrected = withChangesWhere(all, { id }, { amount });
+      const nothing = { amount: money(0, amount.currency) };
+      return { pledges: inPlaceOf ? withChangesWhere(corrected, { enterpriseId: inPlaceOf }, nothing) : corrected };
     },
     GrantRecorded: (event, { grants }) => {
       const { grantId: id, grantor, amount, goesBack, party } = dataWithSealPlaces(event);
@@ -114,9 +131,11 @@ const folds: FoldsInto<Tables, FundingEvent> = {
       dueAt,
     }),
     ContributionSettlementRecorded: ({ data }) => ({ status: data.settled ? 'RECEIVED' : 'CALLED' }),
-    PledgeCorrected: ({ data: { amount } }) => ({ amount }),
-    ContributionRecalculated: ({ data: { amount: called, difference, itemId: chargeId, dueAt } }) =>
-      difference.minor > 0 ? { status: 'CALLED', called, chargeId, dueAt } : { called },
+    ContributionRecalculated: ({ data: { amount: called, difference, itemId: chargeId, dueAt } }, { borne }) => {
+      // There is no difference if the money had gone back already.
+      if (difference.minor === 0) return { status: 'RETURNED', called, borne: borne ?? difference };
+      return difference.minor > 0 ? { status: 'CALLED', called, chargeId, dueAt } : { called };
+    },
     ContributionReturned: ({ data }) => ({ borne: data.borne }),
   }),
   ...changeFolds(updateGrant)({
@@ -126,6 +145,7 @@ const folds: FoldsInto<Tables, FundingEvent> = {
     GrantCorrected: ({ data: { amount, goesBack, difference } }) => ({
       amount,
       goesBack,
+      ...(goesBack === 'NEVER' && { borne: null }),
       ...(difference.minor > 0 && { isPaid: false, bridgeId: null }),
     }),
     GrantReturned: ({ data }) => ({ borne: data.borne }),
@@ -160,7 +180,7 @@ const withoutCall = (pledges: readonly PledgeDocument[]): readonly PledgeDocumen
 /** The read model of fundings, with an entry for each attempt to fund a joint action. */
 export const fundings = defineProjection({
   name: 'fundings',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: [funding.category],
   tables,
   // What waits for confirmation is shown as a proposal, and changes nothing here.

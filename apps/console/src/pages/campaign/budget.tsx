@@ -16,6 +16,7 @@ import { isAboveZero, plus, priced, subtract, withoutSign } from '../../parts/mo
 import type { Campaign, CampaignData, CampaignProps } from './query';
 import type { ComponentChildren } from 'preact';
 import { maySend } from '../../api/mutations';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 
@@ -139,19 +140,20 @@ export function BudgetFields({ data }: { readonly data: CampaignData }) {
             placeholder={showsNextRow}
             required={place === 0}
           />
-          <Input
+          <CorrectedInput
             name={`lines.${place}.amount`}
             currency={currency}
             value={line?.amount}
             expected={null}
             required={place === 0}
           />
-          <Input
+          <CorrectedInput
             name={`lines.${place}.alone`}
             label={t('campaign.aloneOptional')}
             currency={currency}
             value={line?.alone}
             expected={null}
+            required={false}
           />
         </FieldGroup>
       ))}

@@ -9,10 +9,10 @@ export const campaignForms = [
   defineForm('openCampaign', { questions: [askAboutSecondAction('Campaign')] }),
   defineForm('proposeCampaignBudget', {
     checks: [citeEarlierPaper],
-    questions: [askAboutBudgetLines],
+    questions: [askAboutBudgetLines, showCorrection],
     replacesRecord: true,
   }),
   defineForm('recordCampaignCost', { checks: [citeEarlierPaper], questions: [showCorrection] }),
-  defineForm('reportCampaignSales'),
+  defineForm('reportCampaignSales', { questions: [showCorrection] }),
   defineForm('voidCampaignCost'),
 ];

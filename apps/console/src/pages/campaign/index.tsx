@@ -2,12 +2,11 @@ import { Badge, Columns, ReasonField, Stack, Stat, Stats, Steps } from '../../co
 import { isStaff, useVisit, type Firm, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { Contribution } from '../../parts/funding/contribution';
-import { Contributors } from '../../parts/funding/contributors';
-import { loadAdvancers } from '../../parts/funding/mending';
+import { Contributors, loadFormOptions } from '../../parts/funding/contributors';
 import { Raised } from '../../parts/funding/raised';
 import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 import { maySend } from '../../api/mutations';
-import { FundingSteps, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
+import { FundingSteps, isFunded, isOpen, membersToPledgeFor } from '../../parts/funding/steps';
 import { ChangedBills, loadBillChanges } from '../../parts/money/bill-changes';
 import { Gain, realisedGain } from '../../parts/money/gain';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
@@ -77,7 +76,7 @@ const callOffForm = (visit: MemberVisit, found: CampaignProps['campaign']): RowF
     note: visit.t('campaign.callOffHelp'),
     values: { campaignId: found.id },
     fields: <ReasonField />,
-    done: visit.t('campaign.calledOff'),
+    done: visit.t(isFunded(found) && !isOpen(found) ? 'frame.saved' : 'campaign.calledOff'),
   };
 
 function ForMember({ campaign: found, firm }: CampaignProps & { readonly firm: Firm }) {
@@ -87,7 +86,7 @@ function ForMember({ campaign: found, firm }: CampaignProps & { readonly firm: F
       <SalesReport firm={firm} campaign={found} />
       <Raised action={found} />
       <Budget campaign={found} />
-      <Contributors action={found} advancers={[]} />
+      <Contributors action={found} />
     </>
   );
 }
@@ -113,7 +112,7 @@ async function forOfficers(visit: MemberVisit, data: CampaignData) {
         {isAboutMoney && fundingSteps}
         <CampaignSteps data={data} show="next" />
         <Budget campaign={found} fields={<BudgetFields data={data} />} />
-        <Contributors action={found} advancers={await loadAdvancers(visit)} />
+        <Contributors action={found} options={await loadFormOptions(visit)} />
         <Costs campaign={found} suppliers={data.suppliers?.nodes} />
         <Sales campaign={found} />
       </Stack>

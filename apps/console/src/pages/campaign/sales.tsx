@@ -1,7 +1,8 @@
 // What members sold because of a campaign.
 import { maySend } from '../../api/mutations';
-import { Card, Form, Input, SignedPaperInput, Table, type Some } from '../../components';
+import { Card, Form, SignedPaperInput, Table, type Some } from '../../components';
 import { isCoordinator, useMemberVisit, useVisit, type Firm } from '../../visit';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 import type { CampaignProps } from './query';
 import { nameColumn } from '../../parts/members/member-column';
@@ -17,10 +18,7 @@ export function Sales({ campaign: { id: campaignId, sales, salesRule } }: Campai
         mutation: 'reportCampaignSales',
         note: t('campaign.salesHelp'),
         values: { campaignId, enterpriseId: enterprise.id },
-        fields: [
-          <Input name="amount" currency={amount.currency} value={amount} expected={null} />,
-          <SignedPaperInput />,
-        ],
+        fields: [<CorrectedInput name="amount" currency={amount.currency} value={amount} />, <SignedPaperInput />],
       },
   ];
   return (
@@ -62,7 +60,7 @@ export function SalesReport({ firm, campaign }: CampaignProps & { readonly firm:
         submit={t(reported ? 'mend.correct' : 'campaign.reportSales')}
         look="plain"
       >
-        <Input
+        <CorrectedInput
           name="amount"
           label={t('campaign.salesSoFar', { currency })}
           currency={currency}

@@ -65,7 +65,7 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           {firm && isOpen(found) && <Contribution firm={firm} action={found} />}
           {isOpen(found) && <Raised action={found} />}
           {found.fundings.some(({ grants }) => grants.length > 0) && (
-            <Contributors action={found} advancers={await loadAdvancers(visit)} />
+            <Contributors action={found} options={await loadAdvancers(visit)} />
           )}
           {firm && (await ownCapital(visit, firm, found))}
           <ChangedBills of={await loadBillChanges(visit, found.id, firm?.id)} />

@@ -182,6 +182,7 @@ export const assetDocument = graphql(
           }
         }
         tariffs {
+          id
           basis
           startsAt
           member {

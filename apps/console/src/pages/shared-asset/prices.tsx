@@ -5,10 +5,11 @@ import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 import type { Money } from '../../texts/formatter';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
-import { BasisInput, fees, findCurrent, memberRateInWords, rateInWords, type Per } from './tariff';
+import { BasisInput, fees, findCurrent, rateInWords, TariffFields, type Per } from './tariff';
 
+type Tariff = Asset['tariffs'][number];
 type HirePrice = Asset['hireBaselines'][number];
 
 /** The price in force, and a later one that waits for a verifier. */
@@ -16,6 +17,16 @@ function listHirePrices({ hireBaselines }: Asset): HirePrice[] {
   const verified = hireBaselines.findLast(({ verifiedAt, isReplaced }) => verifiedAt && !isReplaced);
   return hireBaselines.filter((hire) => hire === verified || (hire === hireBaselines.at(-1) && !hire.verifiedAt));
 }
+
+/** The API refuses a tariff without figures in advance. It is for the same people who may change the rules. */
+const tariffForm = (visit: Visit, asset: Asset, wrong: Tariff): RowForm | false =>
+  maySend(asset, 'changeAccessRules') && {
+    ...mendingWords(visit, 'correct', visit.t('equipment.prices.title')),
+    mutation: 'setTariff',
+    note: visit.t('equipment.prices.correctionHelp'),
+    values: { assetId: asset.id },
+    fields: <TariffFields asset={asset} wrong={wrong} />,
+  };
 
 /** What use costs now, the price that comes next, and the price of hiring elsewhere. */
 export function Prices({ asset }: AssetProps) {
@@ -34,6 +45,12 @@ export function Prices({ asset }: AssetProps) {
         fields: <HirePriceFields asset={asset} wrong={hire} />,
       },
   ];
+  const tariffRows = [...(tariff ? [tariff] : []), ...coming];
+  const tariffForms = (wrong: Tariff): Some<RowForm> => [tariffForm(visit, asset, wrong)];
+  const describeTariff = (one: Tariff) => [
+    rate(one.member, one.basis),
+    <FormLinks row={one} forms={tariffForms(one)} />,
+  ];
   const describeHire = (hire: HirePrice) => (
     <>
       {rate(hire.rate, hire.per)} {hire.isCorrectedAfterUse && <small>{t('equipment.hire.correctedAfterUse')}</small>}
@@ -45,12 +62,11 @@ export function Prices({ asset }: AssetProps) {
       <Card title={t('equipment.prices.title')}>
         <Facts
           of={[
-            [t('equipment.prices.member'), memberRateInWords(visit, asset) ?? t('equipment.prices.free')],
+            [t('equipment.prices.member'), tariff ? describeTariff(tariff) : t('equipment.prices.free')],
             tariff && asset.rules.nonMembers && [t('equipment.prices.nonMember'), rate(tariff.nonMember, tariff.basis)],
             ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name]] as const),
             ...coming.map(
-              ({ startsAt, member, basis }) =>
-                [t('equipment.priceFrom', { day: format.shortDay(startsAt) }), rate(member, basis)] as const,
+              (one) => [t('equipment.priceFrom', { day: format.shortDay(one.startsAt) }), describeTariff(one)] as const,
             ),
             ...hirePrices.map(
               (hire) =>
@@ -62,6 +78,7 @@ export function Prices({ asset }: AssetProps) {
           ]}
         />
       </Card>
+      <OpenedForm rows={tariffRows} formsOf={tariffForms} />
       <OpenedForm rows={hirePrices} formsOf={formsOf} />
     </>
   );

@@ -58,7 +58,7 @@ export function memberForms(visit: MemberVisit, asset: Asset, run: Run): Some<Ro
   const part = findOwnPart(visit, run);
   const values = { runId: run.id, enterpriseId: firm.id };
   const fields = (
-    <Input
+    <CorrectedInput
       name="quantity"
       label={t('equipment.runQuantity', { unit })}
       unit={unit}

@@ -3,9 +3,8 @@ import { graphql } from '../../api/graphql';
 import { Card, CheckboxList, Columns, Notice, Stack, type Some } from '../../components';
 import { VisitContext, type MemberVisit } from '../../visit';
 import { Contribution } from '../../parts/funding/contribution';
-import { Contributors } from '../../parts/funding/contributors';
+import { Contributors, loadFormOptions } from '../../parts/funding/contributors';
 import type { Suppliers } from '../../parts/funding/creditor';
-import { loadAdvancers } from '../../parts/funding/mending';
 import { Raised } from '../../parts/funding/raised';
 import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/steps';
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
@@ -57,7 +56,7 @@ export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers
           />
         </VisitContext.Provider>
       )}
-      <Contributors action={asset} advancers={await loadAdvancers(visit)} />
+      <Contributors action={asset} options={await loadFormOptions(visit)} />
     </>
   );
 }

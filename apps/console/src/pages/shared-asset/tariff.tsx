@@ -1,4 +1,5 @@
 import { Hidden, Input, present } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import type { Money } from '../../texts/formatter';
 import { shift } from '../../texts/moments';
 import { useVisit, type Visit } from '../../visit';
@@ -7,43 +8,51 @@ import type { Asset, AssetProps } from './asset.query';
 export const fees = ['minimumCharge', 'noShowFee', 'lateReleaseFee'] as const;
 const amounts = ['nonMember', ...fees] as const;
 
-/** A new tariff replaces the whole of the last one. So the form shows all of that, and begins with its values. */
-export function TariffFields({ asset }: AssetProps) {
+/**
+ * A new tariff replaces the whole of the last one. So the form shows all of that, and begins with its values.
+ * @param wrong the tariff that is corrected
+ */
+export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: Asset['tariffs'][number] }) {
   const { t, format } = useVisit();
   const { currency, tariffs, rules } = asset;
-  const lastTariff = tariffs.at(-1);
+  const lastTariff = wrong ?? tariffs.at(-1);
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
   // more day is added, since a price begins at the start of a day.
   const earliest = shift(format.now, (rules.cutOffHours + 48) * 3_600_000);
+  const start = wrong
+    ? { value: wrong.startsAt > format.now ? wrong.startsAt : undefined }
+    : { day: 'start' as const, value: earliest };
+  const figure = (name: 'member' | (typeof amounts)[number]) => {
+    const input = {
+      name,
+      label: t(`equipment.tariffFields.${name}`, { currency }),
+      currency,
+      value: lastTariff?.[name],
+    };
+    return wrong ? (
+      <CorrectedInput {...input} required={name === 'member' || name === 'nonMember'} />
+    ) : (
+      <Input {...input} />
+    );
+  };
   return (
     <>
       {lastTariff && (
         <Input
           name="startsAt"
-          day="start"
           label={t('equipment.tariffFields.startsAt')}
           hint={t('equipment.tariffFields.notice')}
-          value={earliest}
+          {...start}
         />
       )}
-      <Input
-        name="member"
-        label={t('equipment.tariffFields.member', { currency })}
-        currency={currency}
-        value={lastTariff?.member}
-      />
-      <BasisInput name="basis" asset={asset} />
+      {figure('member')}
+      <BasisInput name="basis" asset={asset} value={wrong?.basis} />
       {amounts.map((name) =>
-        name === 'nonMember' && !lastTariff && !rules.nonMembers ? (
+        name === 'nonMember' && (wrong ?? !lastTariff) && !rules.nonMembers ? (
           // While others can't book, their price is that of members.
           <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
         ) : (
-          <Input
-            name={name}
-            label={t(`equipment.tariffFields.${name}`, { currency })}
-            currency={currency}
-            value={lastTariff?.[name]}
-          />
+          figure(name)
         ),
       )}
     </>

@@ -20,14 +20,17 @@ interface Comparison {
 
 type CorrectedProps = InputProps & Pick<Comparison, 'follows'>;
 
-/** The field of a recorded figure. Its form needs the question `showCorrection`. */
+/** The field of a recorded figure, unless it has no `value` yet. Its form needs the question `showCorrection`. */
 export function CorrectedInput({ follows, unit, ...input }: CorrectedProps) {
   const { name, currency, value } = input;
-  const path = currency ? `${name}.amount` : name;
+  if (value === undefined) return <Input {...input} {...(unit && { unit })} />;
+  // A meter's reading is a plain number, and has its unit only in the question.
+  const isQuantity = typeof value === 'object' && value !== null && 'value' in value;
+  const path = currency ? `${name}.amount` : isQuantity ? `${name}.value` : name;
   const recorded: Comparison = { path, figure: toDecimal(value) ?? '0', currency, unit, follows };
   return (
     <>
-      <Input hint={follows} required {...input} expected={null} />
+      <Input hint={follows} required {...input} {...(isQuantity && { unit })} expected={null} />
       <Hidden values={{ recordedFigure: JSON.stringify(recorded) }} />
     </>
   );
@@ -42,9 +45,8 @@ export function Planned({ name, amount: { amount, currency } }: { readonly name:
 const isDecimal = (text: unknown): text is string => typeof text === 'string' && /^\d+(\.\d+)?$/.test(text);
 
 /** The API says what is wrong with an unclear figure. */
-function compare(form: FormData, field: string, { format }: Visit) {
-  if (!form.has(field)) return undefined;
-  const { path = '', figure, currency, unit = '', follows = '' } = parsedField(form.get(field)) as Partial<Comparison>;
+function compare(form: FormData, comparison: Partial<Comparison>, { format }: Visit) {
+  const { path = '', figure, currency, unit = '', follows = '' } = comparison;
   const typed = format.read(readText(form, path), currency ? { currency, isPrice: true } : {});
   if (!isDecimal(typed) || !isDecimal(figure)) return undefined;
   const difference = new Decimal(typed).minus(figure);
@@ -54,12 +56,19 @@ function compare(form: FormData, field: string, { format }: Visit) {
   return { difference, ask: (code: string) => [question(code, `${path}=${figure}:${typed}`, values, path)] };
 }
 
+/** A budget has two figures in each of 50 lines. */
+const mostCompared = 100;
+
 const askIf =
   (field: string, code: string, isAsked: (difference: Decimal) => boolean): Ask =>
-  (form, visit) => {
-    const compared = compare(form, field, visit);
-    return compared && isAsked(compared.difference) ? compared.ask(code) : [];
-  };
+  (form, visit) =>
+    form
+      .getAll(field)
+      .slice(0, mostCompared)
+      .flatMap((comparison) => {
+        const compared = compare(form, parsedField(comparison) as Partial<Comparison>, visit);
+        return compared && isAsked(compared.difference) ? compared.ask(code) : [];
+      });
 
 export const showCorrection = askIf('recordedFigure', 'FIGURE_CORRECTED', (difference) => !difference.isZero());
 export const askAboutPlannedPrice = askIf(

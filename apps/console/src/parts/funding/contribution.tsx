@@ -1,8 +1,9 @@
 import { maySend } from '../../api/mutations';
-import { Card, Figure, Form, Input } from '../../components';
+import { Card, Figure, Form } from '../../components';
 import { useVisit, type Firm, type Visit } from '../../visit';
-import { counts, isWrittenOff, latestAmount, type Funded, type Pledge } from './query';
-import { Planned } from '../corrections/compared-figures';
+import { counts, isWrittenOff, latestAmount, type Funded, type Funding, type Pledge } from './query';
+import { CorrectedInput, Planned } from '../corrections/compared-figures';
+import { SinceLastChange } from './pledge-forms';
 
 /** The member's contribution: the most that it may be until the funding is complete, and the exact amount afterwards. */
 export function Contribution({ firm, action }: { readonly firm: Firm; readonly action: Funded }) {
@@ -15,7 +16,7 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
   if (!ownPledge && !mayChange) return null;
   const values = { actionId: action.id, enterpriseId: firm.id };
   return (
-    <Card title={ownPledge ? statusInWords(visit, ownPledge) : t('funding.yourPledge')} note={firm.name}>
+    <Card title={ownPledge ? statusInWords(visit, ownPledge, funding) : t('funding.yourPledge')} note={firm.name}>
       {ownPledge && <Figure value={latestAmount(ownPledge)} />}
       {mayChange && (
         <Form
@@ -24,13 +25,14 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
           submit={ownPledge ? t('mend.correct') : t('funding.pledgeFor', { firm: firm.name })}
           look={ownPledge ? 'plain' : 'primary'}
         >
-          <Input
+          <CorrectedInput
             name="amount"
             hint={t('funding.pledgeTerms', { day: format.lastDay(funding.closesAt) })}
             currency={currency}
             value={ownPledge?.amount}
             expected={null}
           />
+          <SinceLastChange action={action} />
           <Planned name="amount" amount={funding.target} />
         </Form>
       )}
@@ -42,8 +44,9 @@ export function Contribution({ firm, action }: { readonly firm: Firm; readonly a
 }
 
 /** Once the rest of the money went back, the amount is the member's part of the costs, whether it has paid or not. */
-function statusInWords({ t, format }: Visit, pledge: Pledge): string {
+function statusInWords({ t, format }: Visit, pledge: Pledge, funding?: Funding): string {
   const { status, dueAt } = pledge;
+  if (funding?.outcome === 'CANCELLED') return t('funding.yourPartOfLoss');
   if (status === 'RETURNED') return t('funding.yourFinalShare');
   if (status === 'RECEIVED') return t(isWrittenOff(pledge) ? 'funding.yourShareWrittenOff' : 'funding.youPaid');
   return dueAt ? t('funding.yourShareDue', { day: format.lastDay(dueAt) }) : t('common.youPayAtMost');

@@ -1,10 +1,12 @@
 import { maySend } from '../../api/mutations';
 import { EmptyState, Table } from '../../components';
 import { useMemberVisit, type MemberVisit } from '../../visit';
-import { linksColumn, OpenedForm } from '../corrections/row-forms';
+import { FormLinks, linksColumn, OpenedForm } from '../corrections/row-forms';
+import { isAboveZero } from '../money/amounts';
 import type { Named } from '../pickers/parties';
-import { advanceForm, grantForms, pledgeForms } from './mending';
-import { counts, isWrittenOff, latestAmount, type Funded, type Funding } from './query';
+import { advanceForm, grantForms, loadAdvancers } from './mending';
+import { latePledgeForm, loadPledgers, pledgeForms } from './pledge-forms';
+import { counts, isWrittenOff, latestAmount, wasCalled, type Funded, type Funding } from './query';
 
 const statusTones = {
   PLEDGED: undefined,
@@ -21,18 +23,24 @@ const hidesPledges = ({ members, pledges }: Funding): boolean =>
 
 interface ContributorsProps {
   readonly action: Funded;
-  /** From `loadAdvancers`. */
-  readonly advancers: readonly Named[];
+  /** From `loadFormOptions`. */
+  readonly options?: readonly Named[];
 }
 
-const listContributors = (visit: MemberVisit, { action, advancers }: ContributorsProps, funding: Funding) => [
+/** The suppliers that can advance a grant, or the members that can have a pledge, if the open form needs them. */
+export const loadFormOptions = async (visit: MemberVisit): Promise<readonly Named[]> => [
+  ...(await loadAdvancers(visit)),
+  ...(await loadPledgers(visit)),
+];
+
+const listContributors = (visit: MemberVisit, { action, options = [] }: ContributorsProps, funding: Funding) => [
   ...funding.grants.map((grant) => ({
     id: grant.id,
     name: grant.grantor,
     status: 'GRANT' as const,
     pledged: grant.amount,
     share: grant.borne ?? (funding.outcome ? grant.amount : undefined),
-    forms: [...grantForms(visit, action, funding, grant), advanceForm(visit, action, grant, advancers)],
+    forms: [...grantForms(visit, action, funding, grant), advanceForm(visit, action, grant, options)],
   })),
   ...funding.pledges.filter(counts).map((pledge) => ({
     id: pledge.id,
@@ -42,26 +50,29 @@ const listContributors = (visit: MemberVisit, { action, advancers }: Contributor
       : pledge.status) as keyof typeof statusTones,
     pledged: pledge.amount,
     share: pledge.called ? latestAmount(pledge) : undefined,
-    forms: pledgeForms(visit, action, funding, pledge),
+    forms: pledgeForms(visit, action, funding, pledge, options),
   })),
 ];
 
 /** Who gives what, as far as the viewer may see it. Earlier attempts that raised money are included. */
 export function Contributors(props: ContributorsProps) {
-  const { action } = props;
+  const { action, options = [] } = props;
   const visit = useMemberVisit();
   const { t, format } = visit;
-  const fundings = action.fundings.filter((one) => one.outcome !== 'FAILED');
+  const fundings = action.fundings.filter(({ outcome }) => outcome !== 'FAILED' && outcome !== 'CANCELLED');
   const rows = fundings.flatMap((funding) => listContributors(visit, props, funding));
   const isPartial = fundings.some(hidesPledges);
   const total = !isPartial || undefined;
+  const adding = [latePledgeForm(visit, action, options)];
   return (
     <>
+      <OpenedForm rows={[action]} formsOf={() => adding} />
       <OpenedForm rows={rows} formsOf={({ forms }) => forms} />
       <Table
         id="contributors"
         title={t('funding.contributors')}
         note={isPartial && t('funding.othersHidden')}
+        action={<FormLinks row={action} forms={adding} />}
         rows={rows}
         hasSearch={rows.length > 10}
         download="contributors"
@@ -75,6 +86,33 @@ export function Contributors(props: ContributorsProps) {
           },
           pledged: { label: t('funding.statuses.PLEDGED'), value: 'pledged', total, place: 'key' },
           share: rows.some(({ share }) => share) && { label: t('funding.share'), value: 'share', total },
+          actions: linksColumn(visit, rows, ({ forms }) => forms),
+        }}
+      />
+      <LossesOfCalledOff {...props} />
+    </>
+  );
+}
+
+/** What a funding that was called off did not give back. Its pledges count in no total. */
+function LossesOfCalledOff(props: ContributorsProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  const rows = props.action.fundings
+    .filter(({ outcome }) => outcome === 'CANCELLED')
+    .flatMap((funding) => (wasCalled(funding) ? listContributors(visit, props, funding) : []))
+    .filter(({ share }) => isAboveZero(share));
+  return (
+    <>
+      <OpenedForm rows={rows} formsOf={({ forms }) => forms} />
+      <Table
+        id="calledOff"
+        title={t('funding.calledOffTitle')}
+        rows={rows}
+        empty={false}
+        columns={{
+          name: { label: t('funding.contributor'), value: format.name },
+          share: { label: t('funding.notReturned'), value: 'share', place: 'key' },
           actions: linksColumn(visit, rows, ({ forms }) => forms),
         }}
       />

@@ -1,25 +1,22 @@
-// The forms that mend a funding, its grants and its pledges.
+// The forms that mend a funding and its grants.
 import { maySend } from '../../api/mutations';
-import { Input, ReasonField, SignedPaperInput, type Some } from '../../components';
-import { isCoordinator, isStaff, useVisit, type MemberVisit } from '../../visit';
-import { CorrectedInput, Planned } from '../corrections/compared-figures';
+import { Input, ReasonField, type Some } from '../../components';
+import { isStaff, useVisit, type MemberVisit } from '../../visit';
+import { CorrectedInput } from '../corrections/compared-figures';
 import { isOpened, mendingWords, type RowForm } from '../corrections/row-forms';
 import { isZero } from '../money/amounts';
 import { loadActiveSuppliers, type Named } from '../pickers/parties';
-import type { Funded, Funding, Grant, Pledge } from './query';
+import { canChange, wasCalled, type Funded, type Funding, type Grant } from './query';
 import { hasRightTo } from './rights';
 
 const closed = 'FUNDING_CLOSED';
 
 /** The forms about the funding as a whole. */
-export function wholeFundingForms(
-  visit: MemberVisit,
-  action: Funded,
-  { target, closesAt, outcome }: Funding,
-): Some<RowForm> {
+export function wholeFundingForms(visit: MemberVisit, action: Funded, funding: Funding): Some<RowForm> {
+  const { target, closesAt, outcome } = funding;
   const { t } = visit;
   const { id: actionId, currency } = action;
-  const holding = action.fundings.findLast((funding) => !funding.outcome || funding.outcome === 'REACHED');
+  const holding = action.fundings.findLast((one) => !one.outcome || one.outcome === 'REACHED');
   return [
     !outcome &&
       maySend(action, 'moveFundingDeadline') && {
@@ -36,32 +33,25 @@ export function wholeFundingForms(
         note: t('funding.targetHelp'),
         values: { actionId },
         fields: (
-          <Input
+          <CorrectedInput
             name="target"
             label={t('funding.targetIn', { currency })}
             currency={currency}
             value={target}
-            expected={null}
           />
         ),
       },
     maySend(action, 'cancelFunding') &&
-      (holding || (outcome === 'CANCELLED' && wasCalled(action))) && {
+      (holding || (outcome === 'CANCELLED' && wasCalled(funding))) && {
         ...mendingWords(visit, 'callOff', t('equipment.tabs.funding')),
         ...(!holding && { label: t('funding.recountLoss'), title: t('funding.recountLoss') }),
         mutation: 'cancelFunding',
-        note: t('funding.callOffHelp'),
+        note: t(outcome ? 'funding.callOffRaisedHelp' : 'funding.callOffHelp'),
         values: { actionId, fundingId: holding?.id },
         fields: <ReasonField />,
       },
   ];
 }
-
-const wasCalled = ({ fundings }: Funded): boolean => fundings.at(-1)?.pledges.some(({ called }) => called) ?? false;
-
-/** What was called for a consortium has become shares. */
-const canChange = ({ id }: Funded, { outcome }: Funding): boolean =>
-  !outcome || (outcome === 'REACHED' && !id.startsWith('consortium_'));
 
 export function RepaymentField({ value }: { readonly value: Grant['goesBack'] }) {
   const { t } = useVisit();
@@ -121,28 +111,4 @@ export function advanceForm(
   }
   if (!firm || bridge || !hasRightTo(action, 'pledge', closed)) return false;
   return { ...form, label: t('funding.advance'), values: { grantId, partyId: firm.id }, fields: letter };
-}
-
-/** A coordinator mends a pledge by the member's signed paper. Members mend their own on their card. */
-export function pledgeForms(visit: MemberVisit, action: Funded, funding: Funding, pledge: Pledge): Some<RowForm> {
-  const { t, format, who } = visit;
-  const { enterprise, amount } = pledge;
-  const isOwn = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
-  const isLatest = funding === action.fundings.at(-1);
-  if (!enterprise || isOwn || !isLatest || !canChange(action, funding) || !isStaff(visit) || !isCoordinator(visit))
-    return [];
-  const form = { note: t('step.pledge.help'), values: { actionId: action.id, enterpriseId: enterprise.id } };
-  const correction = { ...form, ...mendingWords(visit, 'correct', format.name(enterprise)) };
-  const figure = { name: 'amount', currency: amount.currency, value: amount };
-  const paper = <Input name="evidence" label={t('funding.signedPledge')} required />;
-  if (funding.outcome) {
-    const field = <CorrectedInput {...figure} follows={t('funding.follows.pledge')} />;
-    return [{ ...correction, mutation: 'correctPledge', fields: [field, paper] }];
-  }
-  const fields = [<Input {...figure} expected={null} />, <Planned name="amount" amount={funding.target} />, paper];
-  const withdrawal = { ...form, ...mendingWords(visit, 'withdraw', format.name(enterprise)) };
-  return [
-    { ...correction, mutation: 'pledge', fields },
-    { ...withdrawal, mutation: 'withdrawPledge', fields: <SignedPaperInput /> },
-  ];
 }

@@ -96,3 +96,11 @@ export const isWrittenOff = ({ charge }: Pledge): boolean => isAboveZero(charge?
 
 /** What a member bore in the end; before that, what it was asked to pay, or what it pledged. */
 export const latestAmount = ({ borne, called, amount }: Pledge) => borne ?? called ?? amount;
+
+/** Whether members were asked to pay, even if the money has gone back since. */
+export const wasCalled = ({ outcome, pledges }: Funding): boolean =>
+  outcome === 'REACHED' || pledges.some(({ called }) => called);
+
+/** Whether its pledges and grants can be corrected. What was called for a consortium has become shares. */
+export const canChange = ({ id }: Funded, funding: Funding): boolean =>
+  !funding.outcome || (wasCalled(funding) && !id.startsWith('consortium_'));

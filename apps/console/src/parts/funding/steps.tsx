@@ -8,6 +8,7 @@ import type { Funded } from './query';
 import { Planned } from '../corrections/compared-figures';
 import { GrantorField, type Suppliers } from './creditor';
 import { RepaymentField } from './mending';
+import { SinceLastChange } from './pledge-forms';
 import { isOpened } from '../corrections/row-forms';
 
 /** Whether the latest funding has no outcome yet. */
@@ -78,7 +79,7 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
       steps={offered(next)}
       also={offered(also)}
       values={{ actionId: action.id }}
-      fieldsOf={(step) => fields[step]}
+      fieldsOf={(step) => fields[step] && [fields[step], <SinceLastChange action={action} />]}
     />
   );
 }

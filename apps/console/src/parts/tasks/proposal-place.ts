@@ -5,9 +5,15 @@ import type { proposalTaskFields } from './to-do.query';
 
 type Proposal = ResultOf<typeof proposalTaskFields>;
 
+/** A proposal about a funding has what is funded only as its subject. */
+const findFunded = (subject: Proposal['subject']) =>
+  subject?.__typename === 'SharedAsset' || subject?.__typename === 'Campaign' || subject?.__typename === 'Consortium'
+    ? subject
+    : null;
+
 /** The joint action or quality mark that a proposal is about. */
-const findAction = ({ purchase, round, sale, consortium, campaign, asset, mark }: Proposal) =>
-  purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark;
+const findAction = ({ purchase, round, sale, consortium, campaign, asset, mark, subject }: Proposal) =>
+  purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark ?? findFunded(subject);
 
 export const titleAbout = (proposal: Proposal) => findAction(proposal)?.title;
 

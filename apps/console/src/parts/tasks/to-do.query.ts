@@ -12,6 +12,15 @@ export const proposalTaskFields = graphql(`
     subject {
       __typename
       id
+      ... on SharedAsset {
+        title
+      }
+      ... on Campaign {
+        title
+      }
+      ... on Consortium {
+        title
+      }
     }
     purchase {
       __typename

@@ -1,17 +1,29 @@
 // Ends a campaign: what was spent, who saved what, and which money goes back.
 import { Type } from '@sinclair/typebox';
-import { accept, ifSet, inputRefusal, money, optional, type EnterpriseId, type StreamState } from '@jointly/kernel';
+import { sumBy, uniq } from 'es-toolkit';
+import {
+  accept,
+  ifSet,
+  inputRefusal,
+  money,
+  optional,
+  type Command,
+  type EnterpriseId,
+  type StreamState,
+} from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
-import { coordinatorsAndTreasurers, type AssociationLookups } from '../../authority';
-import { openOrRaisedFundings, maxContributions } from '../../funding/rules';
+import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../../authority';
+import { openOrRaisedFundings, maxContributions, totalRaised } from '../../funding/rules';
 import type { FundingLookups } from '../../funding/state';
 import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
 import { unsharedSurplus } from '../../sharing-out/rules';
 import type { SharingOutState } from '../../sharing-out/state';
 import { sharingOutStream } from '../../framework/streams';
+import { systemOnly } from '../../framework/system-only';
 import { campaignCommand, type CampaignRule } from './budget';
 import { refusal } from './refusals';
-import { computeSavings, totalSpent, withCampaignFunding } from './savings';
+import { computeSavings, endedAgainEvent, totalSpent, withCampaignFunding } from './savings';
+import type { CampaignState } from './state';
 import { findOpenFunding } from '../../funding/holds';
 
 type MoneyLookups = AssociationLookups & FundingLookups & { readonly pool: StreamState<SharingOutState> };
@@ -33,7 +45,7 @@ interface Exhibiting {
 const haveContributed: CampaignRule<Exhibiting, MoneyLookups> = (_campaign, { data }, { funding }) => {
   const fundings = openOrRaisedFundings(funding.state);
   const place = (data.enterpriseIds ?? []).findIndex(
-    (id) => !fundings.some(({ contributions }) => contributions.has(id)),
+    (id) => !fundings.some(({ contributions }) => contributions.get(id)?.pledged.minor),
   );
   return place < 0 ? undefined : noSuch('contributor', `enterpriseIds.${place}`);
 };
@@ -46,30 +58,71 @@ const fields = {
   ),
 };
 
-export const EndCampaign = campaignCommand<MoneyLookups, typeof fields>({
-  type: 'EndCampaign',
-  description:
-    'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. One person is enough: the amounts follow from the books, and each payment takes two people.',
-  fields,
-  lookups: ({ association, data }) => ({
-    ...withCampaignFunding({ association, data }),
-    pool: sharingOutStream(association, data.campaignId),
+/** An end at which most of the money goes back has the effect of a cancellation, even without a reason. */
+function givesUpRaisedMoney(
+  campaign: CampaignState,
+  { data }: Command<{ readonly reason?: string }>,
+  { funding }: FundingLookups,
+) {
+  const raised = sumBy(openOrRaisedFundings(funding.state), (one) => (one.isRaised ? totalRaised(one) : 0));
+  if (campaign.status === 'ABSENT' || raised === 0) return false;
+  if (data.reason !== undefined) return campaign.ended?.reason === undefined;
+  return !campaign.ended && 2 * totalSpent(campaign) < raised;
+}
+
+export const EndCampaign = needsSecondPerson(
+  campaignCommand<MoneyLookups, typeof fields>({
+    type: 'EndCampaign',
+    description:
+      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. It takes two people once money was raised, if it is cancelled or has spent less than half of that.',
+    fields,
+    lookups: ({ association, data }) => ({
+      ...withCampaignFunding({ association, data }),
+      pool: sharingOutStream(association, data.campaignId),
+    }),
+    allowed: coordinatorsAndTreasurers,
+    rules: [nothingWaits, repeatsTheReason, haveContributed],
+    decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
+      // The accounts know more, such as lost advances, but learn of a cost later than the campaign does.
+      const recorded = totalSpent(campaign);
+      // In the accounts, the cost is a negative surplus. The 0 means that the funders' money does not reduce it.
+      const posted = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, 0);
+      const spent = money(Math.max(recorded, posted), campaign.currency);
+      const fundings = openOrRaisedFundings(funding.state);
+      const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
+      const parts = data.reason === undefined ? computeSavings(campaign, { spent, enterpriseIds }, fundings) : [];
+      const fundingIds = fundings.map(({ fundingId }) => fundingId);
+      const calledOff =
+        data.reason !== undefined &&
+        ifSet({
+          openFundingId: findOpenFunding(funding.state)?.fundingId,
+          lapsedBudgetId: campaign.proposed?.budgetId,
+        });
+      return accept({
+        type: 'CampaignEnded',
+        data: { ...data, spent, fundingIds, enterpriseIds, parts, ...calledOff },
+      });
+    },
   }),
-  allowed: coordinatorsAndTreasurers,
-  rules: [nothingWaits, repeatsTheReason, haveContributed],
-  decide: ({ data }, campaign, { funding, pool: { state: pool } }) => {
-    // The accounts know more, such as lost advances, but learn of a cost later than the campaign does.
-    const recorded = totalSpent(campaign);
-    // In the accounts, the cost is a negative surplus. The 0 means that the funders' money does not reduce it.
-    const posted = pool.status === 'ABSENT' ? 0 : -unsharedSurplus(pool, 0);
-    const spent = money(Math.max(recorded, posted), campaign.currency);
-    const fundings = openOrRaisedFundings(funding.state);
-    const { enterpriseIds = campaign.ended?.enterpriseIds ?? [] } = data;
-    const parts = data.reason === undefined ? computeSavings(campaign, { spent, enterpriseIds }, fundings) : [];
-    const fundingIds = fundings.map(({ fundingId }) => fundingId);
-    const calledOff =
-      data.reason !== undefined &&
-      ifSet({ openFundingId: findOpenFunding(funding.state)?.fundingId, lapsedBudgetId: campaign.proposed?.budgetId });
-    return accept({ type: 'CampaignEnded', data: { ...data, spent, fundingIds, enterpriseIds, parts, ...calledOff } });
+  givesUpRaisedMoney,
+);
+
+const mistakenFields = {
+  wrongId: optional(enterpriseIdSchema, 'The member that never pledged. It no longer counts as having had a stand.'),
+  rightId: optional(enterpriseIdSchema, 'The member that takes its place.'),
+};
+
+/** A campaign that has not ended counts the corrected figures at its end. */
+export const RecountCampaign = campaignCommand<AssociationLookups & FundingLookups, typeof mistakenFields>({
+  type: 'RecountCampaign',
+  description:
+    'The system calculates everybody’s part of an ended campaign again, after a pledge or a grant was corrected.',
+  fields: mistakenFields,
+  lookups: withCampaignFunding,
+  allowed: [systemOnly],
+  decide: ({ data: { wrongId, rightId } }, campaign, known) => {
+    if (!campaign.ended) return accept();
+    const named = campaign.ended.enterpriseIds.flatMap((id) => (id === wrongId ? (rightId ?? []) : id));
+    return accept(endedAgainEvent(campaign, { ...campaign.ended, enterpriseIds: uniq(named) }, known));
   },
 });

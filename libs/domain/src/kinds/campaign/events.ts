@@ -181,7 +181,7 @@ export const CampaignEnded = defineEvent(
     /** Why it was cancelled; absent if it took place. */
     reason: optional(personal(reasonSchema, 'campaignId')),
     spent: amountSchema,
-    isRecount: optionalFlag('Set if a later change of the costs or the budget led to it.'),
+    isRecount: optionalFlag('Set if a later change of the costs, the budget, a pledge or a grant led to it.'),
     openFundingId: optional(idSchema, 'The funding that was still open when the campaign was cancelled.'),
     lapsedBudgetId: optional(idSchema, 'The budget that still waited for approval when the campaign was cancelled.'),
     /** The fundings that return what was not spent. */

@@ -1,6 +1,7 @@
 import type { CampaignEvent, CampaignData } from './events';
 import type { Campaign } from './state';
-import { ifSet, partId } from '@jointly/kernel';
+import { totalSpent } from './savings';
+import { ifSet, money, partId } from '@jointly/kernel';
 import type { ProposalsOf } from '../../framework/proposals';
 
 /**
@@ -67,6 +68,7 @@ export const campaignProposals: ProposalsOf<CampaignEvent, Campaign> = {
         return { costId: undefined, line, amount, supplierId };
       },
     },
+    EndCampaign: { effects: (_, campaign) => ({ spent: money(totalSpent(campaign), campaign.currency) }) },
   },
   approved: {
     CampaignBudgetApproved: 'budgetId',

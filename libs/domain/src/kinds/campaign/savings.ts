@@ -57,21 +57,24 @@ export function computeSavings(
 }
 
 /** Ends a campaign again after its costs or prices alone have changed. There are no events before its end. */
-export function recountEvents(before: Campaign, after: Campaign, { funding }: FundingLookups): CampaignEvent[] {
-  const { campaignId, currency, ended } = before;
+export function recountEvents(before: Campaign, after: Campaign, known: FundingLookups): CampaignEvent[] {
+  const { currency, ended } = before;
   const change = totalSpent(after) - totalSpent(before);
   if (!ended || (change === 0 && isEqual(comparedSpending(before), comparedSpending(after)))) return [];
   // What the accounts added to the costs at the end, such as a lost advance, still counts.
   const spent = money(Math.max(totalSpent(after), ended.spent.minor + change), currency);
+  return [endedAgainEvent(after, { ...ended, spent }, known)];
+}
+
+/** The same end, with everybody's part by the present costs, pledges and grants. */
+export function endedAgainEvent(campaign: Campaign, ended: Ending, { funding }: FundingLookups): CampaignEvent {
   const fundings = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
-  const { enterpriseIds } = ended;
+  const { campaignId, spent, enterpriseIds } = ended;
   // The reason of a cancellation is sealed, and no decision can open it.
   const outcome =
     ended.reason === undefined
-      ? { parts: computeSavings(after, { spent, enterpriseIds }, fundings) }
+      ? { parts: computeSavings(campaign, ended, fundings) }
       : { parts: [], reason: 'It was cancelled before.' };
   const fundingIds = fundings.map(({ fundingId }) => fundingId);
-  return [
-    { type: 'CampaignEnded', data: { campaignId, spent, fundingIds, enterpriseIds, ...outcome, isRecount: true } },
-  ];
+  return { type: 'CampaignEnded', data: { campaignId, spent, fundingIds, enterpriseIds, ...outcome, isRecount: true } };
 }

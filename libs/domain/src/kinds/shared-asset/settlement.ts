@@ -31,6 +31,8 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
       chargeId: partId('charge', bookingId, data.enterpriseId),
     });
   },
+  UseComparedAgain: ({ data: { assetId, bookingId: afterBookingId, continuesWith: baselineId } }) =>
+    baselineId === undefined ? [] : [{ type: 'ContinueComparingUses', data: { assetId, baselineId, afterBookingId } }],
   // Only the enterprise's own record says whether it is still a member.
   BookingPromoted: ({ data: { assetId, bookingId, enterpriseId } }) => [
     { type: 'ReviewPromotion', data: { assetId, bookingId, enterpriseId } },

@@ -201,5 +201,10 @@ export const DamageReportWithdrawn = defineEvent('DamageReportWithdrawn', 'A wro
 export const UseComparedAgain = defineEvent(
   'UseComparedAgain',
   'A billed use was compared with a corrected rate. Its saving changes, and its bill stays.',
-  { ...bookingIdFields, amount: billFields.amount, baselines: bill.baselines },
+  {
+    ...bookingIdFields,
+    amount: billFields.amount,
+    baselines: bill.baselines,
+    continuesWith: optional(idSchema, 'The corrected rate, if more uses are still to be compared with it.'),
+  },
 );

@@ -35,15 +35,12 @@ export function runCompleted(asset: Asset, { data }: RecordedSharedAssetEvent<'R
 }
 
 /**
- * The obligation to be present with the announced quantity. Its weight is the enterprise's part of the cost when it was
- * first shared.
+ * The obligation to be present with the announced quantity. Its weight is the enterprise's part of the cost. A
+ * corrected cost states it again.
  */
 export function attendanceCounted(_asset: Asset, event: RecordedSharedAssetEvent<'RunCostShared'>): NewFact[] {
-  const { runId, enterpriseId: enterprise, at, amount, attended: wasThere, replaces } = event.data;
+  const { runId, enterpriseId: enterprise, at, amount, attended: wasThere } = event.data;
   const obligation = `${runId}_${enterprise}`;
-  // Attendance was counted with the first cost. A corrected cost only limits what it earns.
-  if (replaces)
-    return [assetFact(event.data, { fact: 'obligationInvoiced', obligation, enterprise, billed: amount.minor }, runId)];
   const owing = { counterparty: event.association, dueAt: at, graceDays: 0, value: amount };
   const due = { fact: 'obligationDue' as const, obligation, of: 'CONTRIBUTION' as const, enterprise, ...owing };
   // `share` says that this settles the whole obligation, and `outcome` whether it was kept.

@@ -1,5 +1,5 @@
 // Rates that the use of an asset is compared with, such as the price of hiring one.
-import { accept, optional, described, type Refusal, ifSet, type Instant } from '@jointly/kernel';
+import { accept, optional, described, type Refusal, ifSet } from '@jointly/kernel';
 import { requiresRole } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { evidenceSchema, type Evidence } from '../../../../parts/evidence';
@@ -12,16 +12,15 @@ import { refusal } from '../../refusals';
 import type { AssetRule } from '../../rules/asset';
 import { isNoDelegate } from '../../../../parts/another-person';
 import type { OwnershipCost } from '../../events/schemas';
-import type { Asset, HireBaseline } from '../../state/asset';
+import type { HireBaseline } from '../../state/asset';
 import { assetCommand } from '../asset-command';
 import type { HireBasis } from '../../events/enums';
 import { moneyRefusal } from '../../../../parts/amounts';
 import { isDeclaredByAnother, isQuotedAlready, newBaselineId } from '../../../../parts/baseline';
 import { noSuch } from '../../../../framework/refusals';
-import { baselineCosts } from '../../rules/billing';
+import { comparedAgainEvents } from '../../rules/comparing-again';
 import { stateAfter } from '../../rules/freeing';
-import { bookingIds } from '../../state/bookings';
-import { isKept } from '../../state/old-bookings';
+import { systemOnly } from '../../../../framework/system-only';
 
 const { basis, per, ownership, quotedAt, corrects } = HireBaselineDeclared.schema.properties;
 interface Declared {
@@ -102,22 +101,6 @@ export const DeclareHireBaseline = assetCommand({
   },
 });
 
-/** One append has room for this many comparisons. */
-const mostComparedAgain = 400;
-
-/** Compares the latest billed uses with a corrected rate. Uses that are no longer kept stay as they are. */
-function comparedAgainEvents(asset: Asset, baselineId: string, now: Instant): SharedAssetEvent[] {
-  const kept = asset.bookings.filter((booking) => isKept(booking, now)).sortBy(({ start }) => start);
-  return [...kept.values()]
-    .flatMap((booking): SharedAssetEvent[] => {
-      if (!booking.bill) return [];
-      const baselines = baselineCosts(asset, booking);
-      const data = { ...bookingIds(asset, booking), amount: booking.bill.amount, baselines };
-      return baselines.some((rate) => rate.baselineId === baselineId) ? [{ type: 'UseComparedAgain', data }] : [];
-    })
-    .slice(-mostComparedAgain);
-}
-
 /** Replaces an earlier baseline with the same basis. */
 export const VerifyHireBaseline = assetCommand({
   type: 'VerifyHireBaseline',
@@ -135,6 +118,16 @@ export const VerifyHireBaseline = assetCommand({
       type: 'HireBaselineVerified',
       data: { ...data, basis: rate.basis, ...correction },
     };
-    return accept(event, ...(wrong ? comparedAgainEvents(stateAfter(asset, [event], now), data.baselineId, now) : []));
+    return accept(event, ...(wrong ? comparedAgainEvents(stateAfter(asset, [event], now), data, now) : []));
   },
+});
+
+export const ContinueComparingUses = assetCommand({
+  type: 'ContinueComparingUses',
+  description: 'The system compares the next uses with a corrected rate, since they did not all fit into one append.',
+  fields: { baselineId: idSchema, afterBookingId: idSchema },
+  lookups: () => ({}),
+  allowed: [systemOnly],
+  allowedWhenClosed: true,
+  decide: ({ now, data }, asset) => accept(...comparedAgainEvents(asset, data, now)),
 });

@@ -8,6 +8,7 @@ import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
 import { isDearer, tariffNoticePeriod } from '../../rules/tariffs';
 import { assetCommand } from '../asset-command';
 import { areValidAmounts } from '../../../../parts/amounts';
+import { currentUse, isUpcoming } from '../../state/bookings';
 import { tariffAt } from '../../state/tariffs';
 import { type Asset } from '../../state/asset';
 
@@ -26,11 +27,15 @@ export const newTariffId = newIdOf('tariff');
 const isNotInThePast: AssetRule<{ readonly startsAt?: Instant }> = (_asset, { data, now }) =>
   (data.startsAt ?? now) >= later(now, -clockTolerance) ? undefined : refusal('TARIFF_IN_THE_PAST');
 
+/** Whether somebody has booked or waits for a time, or has the asset now. */
+const isReliedOn = (asset: Asset): boolean =>
+  asset.bookings.some(isUpcoming) || !asset.waitlist.isEmpty() || currentUse(asset) !== undefined;
+
 /** Enterprises with bookings must have time to release them free of charge before a higher price applies. */
 function earliestStart(asset: Asset, terms: Proposed, now: Instant): Instant {
   const startsAt = latest(now, terms.startsAt ?? now);
   const replaced = tariffAt(asset, startsAt);
-  const needsNotice = replaced && isDearer({ ...terms, startsAt }, replaced);
+  const needsNotice = replaced && isDearer({ ...terms, startsAt }, replaced) && isReliedOn(asset);
   return needsNotice ? latest(startsAt, later(now, tariffNoticePeriod(asset))) : startsAt;
 }
 

@@ -48,12 +48,20 @@ describe('the tariff of an asset', () => {
     ['another measure', { ...dear, basis: 'BOOKING', member: etb('1') }],
   ])('that raises %s needs enough notice for members to release their bookings for free', (_, terms) => {
     const story = new AssetStory().at(monday('09:00'));
+    story.book(1, later(monday('10:00'), days(5)), later(monday('12:00'), days(5)));
     const earliest = later(monday('09:00'), 2 * days(1));
     const { refusal } = sets(story, terms);
     expect(refusal).toMatchObject({ code: 'TARIFF_NEEDS_NOTICE', field: 'startsAt' });
     expect(refusal?.message).toContain(earliest);
     expect(sets(story, { ...terms, startsAt: later(earliest, -1) }).refusal?.code).toBe('TARIFF_NEEDS_NOTICE');
     expect(sets(story, { ...terms, startsAt: earliest }).refusal).toBeUndefined();
+  });
+
+  it('that was typed too low is raised at once while nobody has booked', () => {
+    const story = new AssetStory().at(monday('09:00'));
+    expect(sets(story, { ...dear, member: etb('2000') }).events).toMatchObject([
+      { data: { startsAt: monday('09:00') } },
+    ]);
   });
 
   it('that raises prices gives the old notice if the cut-off was shortened after a booking was made', () => {

@@ -1,0 +1,96 @@
+// The forms by which a coordinator mends pledges from signed papers. Members mend their own on their card.
+import { uniqBy } from 'es-toolkit';
+import { Hidden, Input, type Some } from '../../components';
+import { isCoordinator, isStaff, useVisit, type MemberVisit } from '../../visit';
+import { CorrectedInput, Planned } from '../corrections/compared-figures';
+import { isOpened, mendingWords, type RowForm } from '../corrections/row-forms';
+import { membersByName } from '../pickers/members-by-name';
+import type { Named } from '../pickers/parties';
+import { canChange, type Funded, type Funding, type Pledge } from './query';
+
+const mayMend = (visit: MemberVisit, action: Funded, funding: Funding): boolean =>
+  canChange(action, funding) && isStaff(visit) && isCoordinator(visit);
+
+/** The members that can have a called pledge. They are loaded only for its form. */
+export const loadPledgers = async (visit: MemberVisit): Promise<readonly Named[]> =>
+  isCoordinator(visit) && isOpened(visit, 'correctPledge') ? membersByName(visit) : [];
+
+/** The same entry is no repeat once another funding has begun, or once a pledge was withdrawn. */
+export function SinceLastChange({ action: { fundings } }: { readonly action: Funded }) {
+  const withdrawn = fundings.at(-1)?.pledges.filter(({ status }) => status === 'WITHDRAWN') ?? [];
+  const ended = fundings.filter(({ outcome }) => outcome);
+  return <Hidden values={{ afterEnded: `${ended.length} ${withdrawn.length}` }} />;
+}
+
+function SignedPledge() {
+  return <Input name="evidence" label={useVisit().t('funding.signedPledge')} required />;
+}
+
+export function pledgeForms(
+  visit: MemberVisit,
+  action: Funded,
+  funding: Funding,
+  pledge: Pledge,
+  members: readonly Named[],
+): Some<RowForm> {
+  const { t, format, who } = visit;
+  const { enterprise, amount } = pledge;
+  const isOwn = who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+  if (!enterprise || isOwn || !mayMend(visit, action, funding)) return [];
+  const note = t('step.pledge.help');
+  const values = { actionId: action.id, enterpriseId: enterprise.id };
+  const correction = { note, ...mendingWords(visit, 'correct', format.name(enterprise)) };
+  const figure = { name: 'amount', currency: amount.currency, value: amount };
+  return [
+    funding.outcome
+      ? {
+          ...correction,
+          mutation: 'correctPledge',
+          values: { actionId: action.id, corrects: pledge.id },
+          fields: [
+            <Input
+              name="enterpriseId"
+              label={t('common.member')}
+              hint={t('funding.rightMemberHelp')}
+              options={uniqBy([...members, enterprise], ({ id }) => id)}
+              value={enterprise.id}
+            />,
+            <CorrectedInput {...figure} follows={t('funding.follows.pledge')} />,
+            <SignedPledge />,
+          ],
+        }
+      : {
+          ...correction,
+          mutation: 'pledge',
+          values,
+          fields: [<CorrectedInput {...figure} />, <Planned name="amount" amount={funding.target} />, <SignedPledge />],
+        },
+    funding === action.fundings.at(-1) && {
+      ...mendingWords(visit, 'withdraw', format.name(enterprise)),
+      mutation: 'withdrawPledge',
+      note: funding.outcome ? t('funding.withdrawCalledHelp') : note,
+      values,
+      fields: <Input name="evidence" label={t('funding.withdrawalPaper')} required />,
+    },
+  ];
+}
+
+/** Adds a pledge that was left out before the call. */
+export function latePledgeForm(visit: MemberVisit, action: Funded, members: readonly Named[]): RowForm | false {
+  const { t } = visit;
+  const funding = action.fundings.at(-1);
+  if (!funding?.outcome || funding.outcome === 'CANCELLED' || !mayMend(visit, action, funding)) return false;
+  return {
+    mutation: 'correctPledge',
+    label: t('funding.addPledge'),
+    title: t('funding.addPledge'),
+    note: t('funding.follows.pledge'),
+    values: { actionId: action.id },
+    submit: t('common.sendForApproval'),
+    fields: [
+      <Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />,
+      <Input name="amount" currency={action.currency} />,
+      <SignedPledge />,
+    ],
+  };
+}

@@ -1,0 +1,105 @@
+// Mends pledges after the call: a wrong amount, the wrong member, or a pledge that was left out.
+import {
+  accept,
+  described,
+  ifSet,
+  optional,
+  type EnterpriseId,
+  type JsonObject,
+  type Money,
+  type StreamState,
+} from '@jointly/kernel';
+import { requiresMembership, type MemberLookups } from '../authority';
+import { noSuch } from '../framework/refusals';
+import { amountSchema, idSchema } from '../framework/schemas';
+import { enterpriseStream } from '../framework/streams';
+import { everMandated, type EnterpriseState } from '../parties/enterprise/state';
+import { areValidAmounts } from '../parts/amounts';
+import { notInOwnMatter } from '../parts/another-person';
+import { memberFundingCommand, type FundRule } from './funding-command';
+import { finalRefusal, pledgeCorrectionEvents } from './recalculation';
+import { refusal } from './refusals';
+import { currentFunding, maxContributions } from './rules';
+import type { Funding, FundingHistory } from './state';
+
+export interface CorrectedPledge {
+  readonly enterpriseId: EnterpriseId;
+  readonly amount: Money;
+  readonly corrects?: string;
+}
+
+interface Found {
+  readonly funding: Funding;
+  /** The other member whose pledge is corrected. */
+  readonly inPlaceOf?: EnterpriseId;
+}
+
+/** The funding with the pledge that is corrected, or the latest if none is named. */
+export function findCorrected(fund: FundingHistory, { enterpriseId, corrects }: CorrectedPledge): Found | undefined {
+  if (corrects === undefined) return { funding: currentFunding(fund) };
+  return [...fund.fundings.values()].flatMap((funding) => {
+    const holder = funding.contributions.findKey(({ pledgeId, pledged }) => pledgeId === corrects && pledged.minor > 0);
+    return holder ? [{ funding, ...(holder !== enterpriseId && { inPlaceOf: holder }) }] : [];
+  })[0];
+}
+
+const pledgeWasCalled: FundRule<CorrectedPledge> = (fund, { data }) => {
+  const { funding } = findCorrected(fund, data) ?? {};
+  if (!funding) return noSuch('pledge', 'corrects');
+  return funding.outcome ? finalRefusal(fund, funding) : refusal('PLEDGE_NOT_CALLED');
+};
+
+/** A former member's pledge can be corrected, but it gets no new one. */
+const canGetPledge: FundRule<CorrectedPledge, MemberLookups> = (fund, command, known) => {
+  const { enterpriseId, amount } = command.data;
+  const { funding, inPlaceOf } = findCorrected(fund, command.data) ?? {};
+  const hasPledge = Boolean(funding?.contributions.get(enterpriseId)?.pledged.minor);
+  if (amount.minor === 0 && (inPlaceOf || !hasPledge)) return refusal('AMOUNT_NOT_POSITIVE', { field: 'amount' });
+  if (!funding || hasPledge) return undefined;
+  if (funding.contributions.size >= maxContributions) return refusal('TOO_MANY_PLEDGES', { most: maxContributions });
+  return requiresMembership(command, fund, known);
+};
+
+/** `wrongMember` is looked up only if the pledge was entered for another member. */
+type Lookups = MemberLookups & { readonly wrongMember?: StreamState<EnterpriseState> };
+
+/** The member that is released gains, so nobody who acted for it may enter or confirm this. */
+const releasesNoOwnFirm: FundRule<CorrectedPledge, Lookups> = (_fund, { actor }, { wrongMember }) =>
+  wrongMember && everMandated(wrongMember.state, actor) ? refusal('OWN_MATTER') : undefined;
+
+/** `data` is the command's input, or that of its confirmation. */
+function findWrongMember(fund: FundingHistory, data: JsonObject = {}): EnterpriseId | undefined {
+  const said = fund.words.get(data['wordId'] as string)?.said ?? data;
+  return findCorrected(fund, said as unknown as CorrectedPledge)?.inPlaceOf;
+}
+
+const fields = {
+  amount: described(amountSchema, 'The amount that the member really pledged. Zero withdraws its pledge.'),
+  corrects: optional(
+    idSchema,
+    'The wrong pledge. If it was entered for another member, that member has none afterwards. Absent for the member’s own in the latest funding, or to add one that was left out.',
+  ),
+};
+
+export const CorrectPledge = memberFundingCommand<MemberLookups, typeof fields>({
+  type: 'CorrectPledge',
+  description:
+    'A coordinator corrects or adds a pledge after the funding has closed, with a signed paper as evidence. All contributions are calculated again, within the pledges. If the target is no longer reached, no other member owes more than before. It takes two people.',
+  fields,
+  mandate: 'PLEDGE',
+  binds: true,
+  witnesses: ['COORDINATOR'],
+  replacesUnconfirmed: true,
+  lookupsOf: (fund, association, data) => {
+    const wrongId = findWrongMember(fund, data);
+    return wrongId ? { wrongMember: enterpriseStream(association, wrongId) } : {};
+  },
+  rules: [notInOwnMatter, pledgeWasCalled, releasesNoOwnFirm, areValidAmounts('amount'), canGetPledge],
+  allowedWhenClosed: true,
+  decide: (command, fund) => {
+    const { enterpriseId, amount, consent } = command.data;
+    const { funding = currentFunding(fund), inPlaceOf } = findCorrected(fund, command.data) ?? {};
+    const said = { enterpriseId, amount, consent, ...ifSet({ inPlaceOf }) };
+    return accept(...pledgeCorrectionEvents(command, fund, funding, said));
+  },
+});

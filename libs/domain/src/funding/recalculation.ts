@@ -1,0 +1,71 @@
+// Calculates members' contributions again, after a pledge or a grant was corrected.
+import { daysAfter, ifSet, money, newId, partId, subtractMoney, type Command, type Refusal } from '@jointly/kernel';
+import type { Consent } from '../parts/evidence';
+import { returnEvents } from './closing-events';
+import type { FundingEvent } from './events';
+import { refusal } from './refusals';
+import { amountsAfterCorrection, fundingIds, shareLoss } from './rules';
+import { withCorrectedPledge, type Funding, type FundingHistory, type PledgeCorrection } from './state';
+
+type Sent = Pick<Command, 'id' | 'now'>;
+
+/** The refusal if contributions can't change any more. What was called for a consortium has become shares. */
+export function finalRefusal({ action }: FundingHistory, { outcome, isRaised }: Funding): Refusal | undefined {
+  if (!outcome) return undefined;
+  if (!isRaised) return refusal('FUNDING_OVER');
+  return action.kind === 'consortium' ? refusal('CAPITAL_STAYS') : undefined;
+}
+
+export const hasGoneBack = ({ outcome }: Funding): boolean => outcome === 'SPENT' || outcome === 'CANCELLED';
+
+export const returnMark = (funding: Funding) => hasGoneBack(funding) && { isAfterReturn: true as const };
+
+/**
+ * The differences to what was called. There are none while the funding is open. Once the money has gone back, members
+ * owe only their part of the loss, so only the change of that part is posted.
+ */
+export function recalculationEvents(command: Sent, fund: FundingHistory, corrected: Funding): FundingEvent[] {
+  if (!corrected.outcome) return [];
+  const amounts = amountsAfterCorrection(corrected);
+  const nothing = money(0, fund.currency);
+  const dueAt = daysAfter(command.now, corrected.paymentDueDays);
+  const contributions = corrected.contributions.sortBy((_contribution, enterpriseId) => enterpriseId);
+  const events = [...contributions].flatMap(([enterpriseId, contribution]): FundingEvent[] => {
+    const { pledgeId, called = nothing, increaseIds = [], chargeId = increaseIds[0] } = contribution;
+    const amount = amounts.get(enterpriseId) ?? nothing;
+    if (amount.minor === called.minor) return [];
+    const difference = hasGoneBack(corrected) ? nothing : subtractMoney(amount, called);
+    const undoes = difference.minor < 0 ? chargeId : undefined;
+    const posting = { itemId: partId('charge', command.id, enterpriseId), difference, dueAt, ...ifSet({ undoes }) };
+    const ids = { ...fundingIds(fund, corrected), pledgeId, enterpriseId };
+    return [{ type: 'ContributionRecalculated', data: { ...ids, amount, ...posting } }];
+  });
+  return [...events, ...lossSharedAgainEvents(command, fund, corrected)];
+}
+
+/** A campaign shares its costs among all its fundings, so it does this itself: see `RecountCampaign`. */
+function lossSharedAgainEvents({ id, now }: Sent, fund: FundingHistory, corrected: Funding): FundingEvent[] {
+  if (!corrected.lost || fund.action.kind === 'campaign') return [];
+  const amounts = amountsAfterCorrection(corrected);
+  const nothing = money(0, fund.currency);
+  const contributions = corrected.contributions.map((contribution, enterpriseId) => ({
+    ...contribution,
+    called: amounts.get(enterpriseId) ?? nothing,
+    owed: contribution.owed ?? nothing,
+  }));
+  const funding = { ...corrected, contributions };
+  const terms = { returnId: newId('return', id), dueAt: daysAfter(now, funding.paymentDueDays) };
+  return returnEvents(fund, funding, { ...terms, borne: shareLoss([funding], corrected.lost) });
+}
+
+export function pledgeCorrectionEvents(
+  command: Sent,
+  fund: FundingHistory,
+  funding: Funding,
+  said: Omit<PledgeCorrection, 'pledgeId'> & { readonly consent: Consent },
+): FundingEvent[] {
+  const { pledgeId = newId('pledge', command.id), pledged: was = money(0, fund.currency) } =
+    funding.contributions.get(said.enterpriseId) ?? {};
+  const data = { ...said, ...fundingIds(fund, funding), pledgeId, was, ...returnMark(funding) };
+  return [{ type: 'PledgeCorrected', data }, ...recalculationEvents(command, fund, withCorrectedPledge(funding, data))];
+}
