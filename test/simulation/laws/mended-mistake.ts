@@ -68,6 +68,9 @@ const everyFigure = /./;
 const movedMoney = /money (in|out)$| (bank|party:\S+) balance$/;
 const commitmentsOf = (member: string) => new RegExp(`${member} (due|kept|unpaid|reliability)$`);
 
+const countReached = ({ world }: Play): number =>
+  world.log.filter(({ type, data }) => type === 'FundingClosed' && data['reached']).length;
+
 const listRefusals = ({ mending }: Erring) => [...(mending?.after.refusals ?? [])];
 
 /** The names of the figures that may differ. */
@@ -76,6 +79,8 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   if (!mending) return [];
   const codes = listRefusals(erring).map(([, { code }]) => code);
   const isLate = variant === 'mended late';
+  // Exception: if a wrong pledge or grant decided whether a target was reached, people went on by that outcome.
+  if (isLate && countReached(mending.before) !== countReached(plain)) return [everyFigure];
   // Exception: a promise is final once the sale's proceeds are shared out.
   if (codes.includes('ALREADY_DECIDED')) return [everyFigure];
   // Exception: a sale's terms can let members keep what they were credited too much.

@@ -1,9 +1,10 @@
 // Machines and campaigns, which both raise money.
 import * as domain from '@jointly/domain';
-import { memberId, paper, price } from '@jointly/domain/testing';
+import { memberId, paper, price, testAssociation } from '@jointly/domain/testing';
 import { daysAfter } from '@jointly/kernel';
 import { campaign } from '../moves/campaign';
 import { machine } from '../moves/machine';
+import type { Play } from '../play';
 import { corrects, courseOf, mistakeIn, reason, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
 import type { Episode, Mistakes } from './mistake';
 
@@ -95,8 +96,16 @@ const inCampaign = (detour?: string): Episode => ({
   catchUp: (play, campaignId) => play.officer(domain.EndCampaign, { campaignId }),
 });
 
+/** Officers chose who had a stand by the wrong figures, so they name the members again. */
+function nameAllPledgers(play: Play, campaignId: string): void {
+  const { fundings } = play.world.state<Partial<domain.FundingHistory>>(domain.fundingStream(testAssociation, campaignId));
+  const pledges = fundings?.last()?.contributions.filter(({ pledged }) => pledged.minor > 0);
+  play.officer(domain.EndCampaign, { campaignId, enterpriseIds: [...(pledges?.keys() ?? [])].sort() });
+}
+
 const inEither = (detour?: string): Episode => ({
   act: (play) => courseOf(play.dice.pick([machine, campaign]), detour)(play),
+  catchUp: nameAllPledgers,
 });
 
 const memberWithoutPledge = memberId(5);

@@ -21,9 +21,11 @@ export const totalGranted = ({ grants, target }: Funding): Money =>
     target.currency,
   );
 
-/** What members were asked to pay, and the grants, in minor units. */
-export const totalRaised = (funding: Funding): number =>
-  sumBy([...funding.contributions.values()], ({ called }) => called?.minor ?? 0) + totalGranted(funding).minor;
+/** What members were asked to pay, in minor units. */
+export const totalCalled = ({ contributions }: Funding): number =>
+  sumBy([...contributions.values()], ({ called }) => called?.minor ?? 0);
+
+export const totalRaised = (funding: Funding): number => totalCalled(funding) + totalGranted(funding).minor;
 
 export const isReached = (funding: Funding): boolean =>
   addMoney(totalPledged(funding), totalGranted(funding)).minor >= funding.target.minor;

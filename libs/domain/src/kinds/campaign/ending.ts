@@ -13,7 +13,7 @@ import {
 } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { coordinatorsAndTreasurers, needsSecondPerson, type AssociationLookups } from '../../authority';
-import { openOrRaisedFundings, maxContributions, totalRaised } from '../../funding/rules';
+import { openOrRaisedFundings, maxContributions, totalCalled } from '../../funding/rules';
 import type { FundingLookups } from '../../funding/state';
 import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
 import { unsharedSurplus } from '../../sharing-out/rules';
@@ -58,23 +58,23 @@ const fields = {
   ),
 };
 
-/** An end at which most of the money goes back has the effect of a cancellation, even without a reason. */
+/** An end at which most of members' money goes back has the effect of a cancellation, even without a reason. */
 function givesUpRaisedMoney(
   campaign: CampaignState,
   { data }: Command<{ readonly reason?: string }>,
   { funding }: FundingLookups,
 ) {
-  const raised = sumBy(openOrRaisedFundings(funding.state), (one) => (one.isRaised ? totalRaised(one) : 0));
-  if (campaign.status === 'ABSENT' || raised === 0) return false;
+  const raised = openOrRaisedFundings(funding.state).filter(({ isRaised }) => isRaised);
+  if (campaign.status === 'ABSENT' || raised.length === 0) return false;
   if (data.reason !== undefined) return campaign.ended?.reason === undefined;
-  return !campaign.ended && 2 * totalSpent(campaign) < raised;
+  return !campaign.ended && 2 * totalSpent(campaign) < sumBy(raised, totalCalled);
 }
 
 export const EndCampaign = needsSecondPerson(
   campaignCommand<MoneyLookups, typeof fields>({
     type: 'EndCampaign',
     description:
-      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. It takes two people once money was raised, if it is cancelled or has spent less than half of that.',
+      'A coordinator or treasurer ends a campaign that took place, or cancels it. What is left of the money goes back to grantors and members, in the grants’ order of repayment. Later costs and corrections change everybody’s part at once. Ending it again also counts what the accounts have lost since; for a cancelled campaign, repeat the reason. It takes two people once money was raised, if it is cancelled or has spent less than half of what members were asked to pay.',
     fields,
     lookups: ({ association, data }) => ({
       ...withCampaignFunding({ association, data }),
