@@ -98,7 +98,9 @@ const inCampaign = (detour?: string): Episode => ({
 
 /** Officers chose who had a stand by the wrong figures, so they name the members again. */
 function nameAllPledgers(play: Play, campaignId: string): void {
-  const { fundings } = play.world.state<Partial<domain.FundingHistory>>(domain.fundingStream(testAssociation, campaignId));
+  const { fundings } = play.world.state<Partial<domain.FundingHistory>>(
+    domain.fundingStream(testAssociation, campaignId),
+  );
   const pledges = fundings?.last()?.contributions.filter(({ pledged }) => pledged.minor > 0);
   play.officer(domain.EndCampaign, { campaignId, enterpriseIds: [...(pledges?.keys() ?? [])].sort() });
 }

@@ -1,5 +1,5 @@
 // What took two people is undone only once a second person approves. What took one person is undone at once.
-import { days, later } from '@jointly/kernel';
+import { daysAfter, days, later } from '@jointly/kernel';
 import * as domain from '..';
 import {
   AssetStory,
@@ -86,9 +86,10 @@ const doings: Readonly<Record<string, Doing>> = {
     return [story, () => story.does(domain.CancelJointSale, { reason })];
   },
   WithdrawGrant(byTwo) {
-    const story = new CampaignStory().budgets(1_000).raises(1_000, 400);
-    const [grantId = ''] = story.fund.fundings.last()?.grants.keys() ?? [];
-    if (byTwo) story.does(domain.CorrectGrant, { grantId, amount: etb(300) });
+    const story = new CampaignStory().budgets(1_000);
+    story.does(domain.OpenFunding, { target: etb(400), closesAt: daysAfter(story.world.now, 10) });
+    story.grants(400);
+    if (byTwo) story.does(domain.CloseFunding, {});
     return [story, () => story.withdrawsGrant()];
   },
   RetireAsset(byTwo) {

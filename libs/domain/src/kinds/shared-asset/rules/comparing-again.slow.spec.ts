@@ -6,7 +6,10 @@ it('A corrected hire price changes the savings of more uses than fit into one ap
   const story = new AssetStory({ rules: { openingHours: [] } });
   function verifies(rate: string, correction: { corrects?: string } = {}) {
     const quote = { rate: price(rate), source: 'A firm', quotedAt: monday('00:00'), evidence: paper, ...correction };
-    const baselineId = idIn(story.does(DeclareHireBaseline, { basis: 'HIRE_RATE', per: 'HOUR', ...quote }), 'baselineId');
+    const baselineId = idIn(
+      story.does(DeclareHireBaseline, { basis: 'HIRE_RATE', per: 'HOUR', ...quote }),
+      'baselineId',
+    );
     return { baselineId, events: story.does(VerifyHireBaseline, { baselineId }, verifier).events };
   }
   const { baselineId: corrects } = verifies('3500');
