@@ -35,7 +35,24 @@ async function sumOfColumn(heading: string): Promise<number> {
   return sumBy(data, (row) => Number(row[heading]));
 }
 
-/** In 2026, 1,230 come in and 1,000 go out. */
+/**
+ * A member reports that it paid an opening debt, and the officers dismiss the notice despite its receipt.
+ * A payment with that debt's reference goes to the other member.
+ */
+async function dismissNotice(): Promise<void> {
+  const { by, enterpriseId } = village.members[0]!;
+  const lines = [{ kind: 'RECEIVABLE', party: { kind: 'MEMBER', id: enterpriseId }, amount: birr(640) }];
+  await approved('proposeOpeningList', { datedAt: '2026-01-01T09:00:00Z', lines });
+  const { myObligations } = await by.ask('{ myObligations { id paymentReference } }');
+  const { id: itemId, paymentReference } = myObligations[0];
+  const headers = { authorization: `Bearer ${await server.token('delegate0@village')}`, 'content-type': 'application/pdf' };
+  const receipt = await (await fetch(`${server.url}/evidence`, { method: 'POST', headers, body: '%PDF-1.7 slip' })).json();
+  await by.does('reportPayment', { itemId, amount: birr(410), paidAt, through: 'CASH', evidence: receipt });
+  await approved('dismissPaymentNotice', { itemId, reason: 'Never handed over' });
+  await pay({ kind: 'MEMBER', id: village.members[1]!.enterpriseId }, 'IN', 70, `Bill ${paymentReference}`);
+}
+
+/** In 2026, 1,300 come in and 1,000 go out. */
 async function keepBooks(): Promise<void> {
   const [first, second] = village.members.map(({ enterpriseId: id }) => ({ kind: 'MEMBER', id }));
   const { supplierId } = village;
@@ -51,6 +68,7 @@ async function keepBooks(): Promise<void> {
   await pay(first!, 'IN', 110, 'TRF FROM PRESSER 0 DUES');
   await pay(second!, 'IN', 100, 'For the presser', { correctedFrom: '10.02.2026 | PRESSER 0 | 100.00' });
   await pay(second!, 'IN', 15, 'Withheld', { through: 'TAX' });
+  await dismissNotice();
   await moveClock(server, '2027-01-20T09:00:00.000Z');
   await transfer(7_777, 'BANK', 'EQUITY', 'Next year');
 }
@@ -78,7 +96,15 @@ test('An auditor of one year', async () => {
     expect(await text()).toMatch(
       /PRESSER 1 DUES.*120\.00.*names another member.*For the presser.*names another member/,
     );
+    expect(await text()).toMatch(/Bill \d{4} \d{4}.*70\.00.*names another member/);
     expect(await text()).not.toContain('PRESSER 0 DUES');
+  });
+
+  await step('sees who dismissed a notice and why, and opens its receipt', async () => {
+    await open('audit/review?show=dismissed_notice');
+    expect(await text()).toMatch(/Never handed over.*by treasurer.*Approved by cashier.*410\.00.*despite a receipt/);
+    const receipt = await auditor.getByRole('link', { name: 'Paper' }).first().getAttribute('href');
+    expect((await auditor.goto(`${server.url}${receipt}`))?.status()).toBe(200);
   });
 
   await step('opens the counted payments of approved bills', async () => {
@@ -92,10 +118,10 @@ test('An auditor of one year', async () => {
 
   await step('finds the same money in and out in the report and in the files', async () => {
     await open('audit/report');
-    expect(await text()).toMatch(/Money in 1,230\.00 ETB Money out 1,000\.00.*What left the books.*Agrees/);
+    expect(await text()).toMatch(/Money in 1,300\.00 ETB Money out 1,000\.00.*What left the books.*Agrees/);
     await open('audit/review');
     expect(await sumOfColumn('Money out (ETB)')).toBe(1_000);
     await open('money/payments');
-    expect([await sumOfColumn('Money in'), await sumOfColumn('Money out')]).toEqual([1_230, 1_000]);
+    expect([await sumOfColumn('Money in'), await sumOfColumn('Money out')]).toEqual([1_300, 1_000]);
   });
 });

@@ -29,10 +29,17 @@ export async function loadReview(viewer: Viewer, asked: Asked, models: ReadModel
 /** A process can react to what another process did, so a posting can be several events away from a person's command. */
 const mostCauses = 6;
 
+/** A change that waited for a second person takes effect right after its approval, and only that names both people. */
+function findApproval(sequence: number, models: ReadModels): number | undefined {
+  const { commandId } = eventAt(sequence, models).event.metadata;
+  const { type, metadata } = eventAt(Math.max(1, sequence - 1), models).event;
+  return type === 'ChangeApproved' && metadata.commandId === commandId ? sequence - 1 : undefined;
+}
+
 /** The number of the event of a person that an automatic one followed from. Null if it followed from time alone. */
 async function findCause(sequence: number, models: ReadModels, stepsLeft = mostCauses): Promise<number | null> {
   const { actor, causationId } = eventAt(sequence, models).event.metadata;
-  if (actor !== systemActor) return sequence;
+  if (actor !== systemActor) return findApproval(sequence, models) ?? sequence;
   const [cause] = stepsLeft > 0 ? await models.history.mentions('EVENT', [causationId]) : [];
   return cause && cause.sequence < sequence ? findCause(cause.sequence, models, stepsLeft - 1) : null;
 }

@@ -197,7 +197,7 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
     },
     paper: {
       label: t('audit.history.papers'),
-      cell: ({ entry, cause }) => <Papers of={cause ?? entry} />,
+      cell: ({ entry, cause }) => <Papers of={entry.papers.length > 0 ? entry : (cause ?? entry)} />,
       place: 'end',
     },
   };
