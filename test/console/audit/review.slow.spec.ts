@@ -45,8 +45,13 @@ async function dismissNotice(): Promise<void> {
   await approved('proposeOpeningList', { datedAt: '2026-01-01T09:00:00Z', lines });
   const { myObligations } = await by.ask('{ myObligations { id paymentReference } }');
   const { id: itemId, paymentReference } = myObligations[0];
-  const headers = { authorization: `Bearer ${await server.token('delegate0@village')}`, 'content-type': 'application/pdf' };
-  const receipt = await (await fetch(`${server.url}/evidence`, { method: 'POST', headers, body: '%PDF-1.7 slip' })).json();
+  const headers = {
+    authorization: `Bearer ${await server.token('delegate0@village')}`,
+    'content-type': 'application/pdf',
+  };
+  const receipt = await (
+    await fetch(`${server.url}/evidence`, { method: 'POST', headers, body: '%PDF-1.7 slip' })
+  ).json();
   await by.does('reportPayment', { itemId, amount: birr(410), paidAt, through: 'CASH', evidence: receipt });
   await approved('dismissPaymentNotice', { itemId, reason: 'Never handed over' });
   await pay({ kind: 'MEMBER', id: village.members[1]!.enterpriseId }, 'IN', 70, `Bill ${paymentReference}`);

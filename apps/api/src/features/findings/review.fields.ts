@@ -40,7 +40,10 @@ const lineShape = defineDocument('ReviewLine', 'An entry that an auditor of the 
   ...reviewLineFields,
   ...figureFields,
   entry: described(logEntryShape, 'The event that entered it, with its people and its papers.'),
-  cause: nullable(logEntryShape, 'What a person did that led to an automatic posting, or the approval of a change that waited. Null for other lines.'),
+  cause: nullable(
+    logEntryShape,
+    'What a person did that led to an automatic posting, or the approval of a change that waited. Null for other lines.',
+  ),
 });
 
 class ReviewArgs extends PageArgs {
