@@ -3,6 +3,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found, kg, opening } from '../../scenes/village';
 import { send, signIn, type Page, paper } from '../driver';
+import { correct } from './correcting';
 
 test('A purchase whose plan changes, and whose every figure is corrected', async () => {
   const server = await SpawnedServer.here();
@@ -68,8 +69,7 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
     await by.approver.does('decide', verdict(await by.coordinator.does('awardDirectly', { offerId }, proposals)));
     await follow(coordinator, 'Correct: Buying alone');
     expect(await coordinator.getByLabel('ETB per kg').first().inputValue()).toBe('8.9');
-    await coordinator.getByLabel('ETB per kg').first().fill('89');
-    await coordinator.getByRole('button', { name: 'Save correction' }).click();
+    expect(await correct(coordinator, { 'ETB per kg': '89' })).toContain('80.1 ETB more');
     await coordinator.getByText('The correction is saved.').waitFor();
     await shows(verifier, 'Corrected after an offer');
     await send(verifier, 'Approve');
@@ -84,8 +84,8 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
     await send(coordinator, 'Move date', { 'Last day for orders': '2026-02-20' });
     await follow(coordinator, 'Edit terms');
     await send(coordinator, 'Save', { 'Total quantity': '300' });
-    await coordinator.getByRole('link', { name: /^Correct: (?!Buying)/ }).click();
-    await send(coordinator, 'Save correction', { 'ETB per kg': '80' });
+    await coordinator.getByRole('link', { name: 'Correct: Seed Union' }).click();
+    await correct(coordinator, { 'ETB per kg': '80' });
     await open(approver);
     await send(approver, 'Approve');
     await open(coordinator);
@@ -97,11 +97,11 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
   await step('has its delivery and its inspection corrected', async () => {
     await by.coordinator.does('recordDelivery', { purchaseId, quantity: kg(60) });
     await follow(coordinator, 'Correct: 60 kg delivered');
-    await send(coordinator, 'Save correction', { Quantity: '600' });
+    expect(await correct(coordinator, { Quantity: '600' })).toContain('540 kg more');
     await open(inspector);
     await send(inspector, 'Save inspection', { Accepted: '500' });
     await follow(inspector, 'Correct: 500 kg accepted');
-    await send(inspector, 'Save correction', { Accepted: '600' });
+    expect(await correct(inspector, { Accepted: '600' })).toContain('100 kg more');
     await shows(coordinator, '600 kg accepted');
   });
 

@@ -5,6 +5,7 @@ import { step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
 import { lookAt } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
+import { correct } from './correcting';
 
 let server: SpawnedServer;
 let coordinator: Page, approver: Page, treasurer: Page, inspector: Page, member: Page;
@@ -54,7 +55,7 @@ test('Corrections in the pages of an order round', async () => {
     await inspector.goto(round);
     await send(inspector, 'Confirm delivery');
     await inspector.goto(`${round}/receipt`);
-    await send(inspector, 'Save correction', { 'Received: White flour': '3' });
+    expect(await correct(inspector, { 'Received: White flour': '3' })).toContain('1 bag less');
     expect(await textAt(treasurer, round)).toContain('it should be 360.00 ETB');
     await send(treasurer, 'Record invoice', { 'Invoice number': 'A-1', 'Total with tax': '360' });
     await treasurer.goto(`${round}/billing`);
@@ -69,7 +70,7 @@ test('Corrections in the pages of an order round', async () => {
     await treasurer.getByRole('button', { name: /^Bill / }).click();
     await treasurer.getByRole('link', { name: 'Correct: Invoice A-1' }).click();
     expect(await treasurer.getByLabel('Price: White flour').inputValue()).toBe('90');
-    await send(treasurer, 'Save correction', { 'Price: White flour': '100', 'Total with tax': '360' });
+    await correct(treasurer, { 'Price: White flour': '100', 'Total with tax': '360' });
     expect(await treasurer.getByRole('row').filter({ hasText: 'Presser 0' }).innerText()).toMatch(
       /White flour[^]*33\.00\s*$/,
     );
@@ -108,6 +109,7 @@ test('Corrections in the pages of an order round', async () => {
       '/invoice/other',
       '/invoice/x',
       '/correct/x',
+      '/price?article=F1',
       '/empties/x',
       '/empties',
       '/billing',

@@ -6,6 +6,7 @@ import { afterTest, step } from '../../harness/story';
 import { opened } from '../../scenes/mill';
 import { birr, evidence, found } from '../../scenes/village';
 import { send, signIn, type Page } from '../driver';
+import { correct } from './correcting';
 
 const textAt = async (page: Page, url: string) => page.goto(url).then(() => page.getByRole('main').innerText());
 
@@ -126,7 +127,7 @@ test('Suppliers’ papers, deposits and members’ invoices in the pages of an o
     await record('60');
     await billed(url, 'Bill 60.00 ETB');
     await receiver.goto(`${url}/receipt`);
-    await send(receiver, 'Save correction', { 'Received: Yeast': '20' });
+    await correct(receiver, { 'Received: Yeast': '20' });
     await biller.goto(url);
     await record('40');
     expect(await billed(url, 'Bill the differences')).toEqual(['60.00', '40.00']);

@@ -5,6 +5,7 @@ import { found } from '../../scenes/village';
 import { demanded } from '../../scenes/tender';
 import { flawsOf, withScript } from '../browser/browser';
 import { newPage, paper, send, signIn, type Page } from '../driver';
+import { correct } from './correcting';
 
 const names = ['Gojam Grain', 'Metema House', 'Wollo Seed'];
 
@@ -134,6 +135,13 @@ test('Sealed bids from phones', async () => {
     const prices = await costs.locator('[data-label^="All included"]').allInnerTexts();
     expect(prices.map((cell) => /[\d,.]+/.exec(cell)![0])).toEqual(['640.00', '700.00', '940.00', '1,000.00']);
     expect(await costs.getByText('Written offer').count()).toBe(2);
+    expect(await costs.getByRole('link', { name: /^Correct: (?!Buying)/ }).count()).toBe(1);
+    await costs.getByRole('link', { name: 'Correct: Wollo Seed' }).click();
+    expect(await correct(coordinator, { 'ETB per kg': '990' })).toContain('10 ETB less');
+    await approver.goto(purchase);
+    await send(approver, 'Approve');
+    await coordinator.goto(purchase);
+    expect(await costs.innerText()).toMatch(/^(?![^]*1,000\.00)[^]*990\.00/);
     await coordinator.getByLabel('Offer', { exact: true }).selectOption({ index: 1 });
     await coordinator.getByRole('button', { name: 'Propose this offer' }).click();
     await coordinator.getByRole('alert').getByText('Another offer costs less').waitFor();
@@ -188,6 +196,6 @@ test('Sealed bids from phones', async () => {
       /sent no sealed bid/,
       /tried after the deadline/,
     ];
-    expect(sentences.map(count)).toEqual([2, 1, 2, 1]);
+    expect(sentences.map(count)).toEqual([2, 2, 2, 1]);
   });
 });

@@ -73,6 +73,14 @@ function correctBaseline(play: Play, purchaseId: string): void {
   play.officer(domain.DeclareBaseline, { purchaseId, basis: 'STANDALONE', schedule, ...source, corrects });
 }
 
+function correctCommitment(play: Play, purchaseId: string): void {
+  const enterpriseId = play.dice.pick(
+    members.filter((id) => purchaseOf(play, purchaseId).commitments.has(id)).toReversed(),
+  );
+  const quantity = kg(play.dice.pick([45, 20, 70]));
+  play.officer(domain.CorrectCommitment, { purchaseId, enterpriseId, quantity, evidence: paper });
+}
+
 export const afterOrder: Detours = {
   'it is called off': ending((play, purchaseId) => play.officer(domain.CancelBulkPurchase, { purchaseId, reason })),
   'only a part ever arrives': ending((play, purchaseId) => {
@@ -80,6 +88,7 @@ export const afterOrder: Detours = {
     play.officer(domain.DeclareDeliveryComplete, { purchaseId });
     invoice(play, purchaseId, 'GOODS', 240);
   }),
+  'a member’s order is corrected': correctCommitment,
   'a part arrives early': (play, purchaseId) => receive(play, purchaseId, 30),
 };
 
@@ -95,6 +104,7 @@ export const afterInvoice: Detours = {
     const invoiceId = domain.memberInvoiceId(billingId, enterpriseId);
     play.officer(domain.ReplaceMemberInvoice, { action: { kind: 'bulkPurchase', id }, enterpriseId, invoiceId });
   },
+  'a member’s order is corrected after the bills': correctCommitment,
   'members took other quantities': handOut,
   'the supplier sends a credit note': (play, purchaseId) =>
     invoice(play, purchaseId, 'GOODS', play.dice.typed(100), { credits: play.anyId(purchaseId, 'invoiceId') }),

@@ -96,8 +96,17 @@ function returnEmpties(play: Play, roundId: string): void {
   play.officer(domain.RecordRoundEmpties, { roundId, enterpriseId, lines, isFromEarlierRounds: true });
 }
 
+function confirmHandOut(play: Play, roundId: string): void {
+  handOut(play, roundId);
+  const entries = [...roundOf(play, roundId).handOuts].flatMap(([enterpriseId, lines]) =>
+    [...lines].flatMap(([article, { quantity, by }]) => (by ? { enterpriseId, article, quantity } : [])),
+  );
+  if (entries.length > 0) play.officer(domain.ConfirmRoundHandOuts, { roundId, entries: entries.slice(0, 1) });
+}
+
 export const afterReceipt: Detours = {
   'members take other quantities': handOut,
+  'another person confirms a hand-out': confirmHandOut,
   'members are billed before the invoice': bill,
 };
 

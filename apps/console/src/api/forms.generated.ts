@@ -140,6 +140,12 @@ const TermsInput: Fields = [
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
 ];
+const HandOutEntryInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'isEmpties', type: 'Boolean' },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
+];
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
 const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
@@ -764,6 +770,16 @@ export const forms = {
   confirmPurchase: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reference', type: 'String' },
+  ] as Fields,
+  confirmRoundHandOuts: [
+    { name: 'entries', type: 'HandOutEntryInput', isRequired: true, isList: true, fields: HandOutEntryInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctCommitment: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
   ] as Fields,
   correctEntry: [
     { name: 'collection', type: 'String' },

@@ -32,6 +32,7 @@ describe('The formatter', () => {
     const writer = (locale: string) => formatterFor(locale, 'UTC', english.now);
     expect(writer('am-ET').read('1.250', { currency: 'ETB' })).toMatchObject({ code: 'FIGURE_IN_TWO_WAYS' });
     expect(writer('ar-EG').typed('1250.5')).toBe('1,250.5');
+    expect(writer('ar-EG').typed('-5.00')).toBe('-5');
     expect(writer('tr').moment('9 Şubat 2026', 'start')).toBe('2026-02-09T00:00:00Z');
     expect(writer('am-ET').moment('9 ሜይ 2026', 'start')).toBe('2026-05-09T00:00:00Z');
     expect(writer('pl').moment('9 lutego 2026', 'start')).toBe('2026-02-09T00:00:00Z');

@@ -131,6 +131,7 @@ export class Formatter extends DateFormatter {
    * depending on the language and on the decimals that the field expects: 0, 2 or 3.
    */
   typed(value: string): string {
+    if (value.startsWith('-')) return `-${this.typed(value.slice(1))}`;
     // Fields are read in the digits 0 to 9, also where a language shows others.
     const grouped = this.number(value, { numberingSystem: 'latn' });
     const plain = this.number(value, { numberingSystem: 'latn', useGrouping: false });

@@ -161,7 +161,8 @@ function commandInput({ type, data, metadata }: RecordedEvent): JsonObject {
   // A delegate who stood in for an officer left the whole input.
   if (metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE') return metadata.lookups['input'] as JsonObject;
   // Its events have the `id` of what was corrected under another name.
-  if (metadata.command === 'CorrectEntry') return ifSet({ id: data['subjectId'] ?? data['personId'] });
+  if (metadata.command === 'CorrectEntry')
+    return (data['said'] as JsonObject | undefined) ?? ifSet({ id: data['subjectId'] ?? data['personId'] });
   const { consent } = data as { readonly consent?: JsonObject };
   return consent?.['evidence'] === undefined ? data : { ...data, evidence: consent['evidence'] };
 }

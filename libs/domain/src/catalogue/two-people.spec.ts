@@ -59,7 +59,13 @@ const onePerson = /One person is enough/;
 
 /** Commands that need two people in another way, which the specs beside them show. */
 const otherwiseByTwo = {
-  'It refuses whoever took the step before': ['AbsorbExcessCost', 'BillRound', 'ConfirmFirstContacts', 'OpenBids'],
+  'It refuses whoever took the step before': [
+    'AbsorbExcessCost',
+    'BillRound',
+    'ConfirmFirstContacts',
+    'ConfirmRoundHandOuts',
+    'OpenBids',
+  ],
   'The step after it refuses its sender': ['RecordRoundEmpties', 'RecordRoundHandOut', 'RecordSaleCost'],
   'It opens a proposal that no story here has': ['ChangeOwnContacts', 'CorrectRunCost'],
 };

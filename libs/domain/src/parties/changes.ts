@@ -106,7 +106,13 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | Chan
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
   ChangeProposed: {
     leftOut: ['said', 'subjectId', ...ownFirmGains],
-    adds: (change) => ({ ...pick(change, ownFirmGains), ...change.said, rulesVersion: undefined }),
+    adds: (change) => ({
+      ...pick(change, ownFirmGains),
+      ...change.said,
+      rulesVersion: undefined,
+      former: undefined,
+      id: undefined,
+    }),
   },
   WordRecorded: {
     leftOut: ['said'],

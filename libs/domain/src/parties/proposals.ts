@@ -164,6 +164,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         'roundId',
         'saleId',
       ]) as object),
+      ...(command === 'CorrectEntry' && { purchaseId: said['id'] as string }),
       ...ifSet({ subjectId: (said['actionId'] ?? said['roundId']) as string | undefined }),
       ...ifSet({ enterpriseId: (said['party'] as { readonly id: EnterpriseId } | undefined)?.id }),
       terms: toTerms({ command }),

@@ -128,6 +128,7 @@ const offer = defineDocument('Offer', 'A supplier’s offer on the pooled quanti
     Type.Boolean(),
     'Whether it is not valid: it expired before it was awarded, it was corrected, the supplier will not deliver, or it is a bid on paper that nobody has confirmed.',
   ),
+  isOnPaper: described(Type.Boolean(), 'Whether an officer entered it from a sealed bid that came in an envelope.'),
   evidence: described(evidence, 'The offer as it was received.'),
   paper: optional(evidence, 'The signed offer that came with a sealed bid, if there was one.'),
 });

@@ -101,6 +101,9 @@ export const participantFolds = changeFolds(updateParticipant)({
   DemandRevised: (event) => ({ ...joinedFields, demand: withConsent(event) }),
   DemandWithdrawn: () => ({ demand: null }),
   CommitmentMade: (event) => ({ ...joinedFields, commitment: { ...withConsent(event), status: 'BINDING' } }),
+  CommitmentCorrected: ({ data: { quantity, estimatedCost } }, { commitment }) => ({
+    commitment: commitment && { ...commitment, quantity, estimatedCost },
+  }),
   CommitmentWithdrawn: (_event, part) => withStatus(part, 'WITHDRAWN'),
   PurchasePartLapsed: (_event, part) => ({
     ...withStatus(part, 'WITHDRAWN'),

@@ -1,7 +1,7 @@
 // Keeps the part of a purchase that all members share up to date: offers, award, deliveries and invoices.
 import { mapValues, pick } from 'es-toolkit';
 import { type BulkPurchaseEvent, termsWithDates } from '@jointly/domain';
-import { ifSet, parseStreamId } from '@jointly/kernel';
+import { ifSet, money, parseStreamId } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
 import {
   changeFolds,
@@ -27,8 +27,16 @@ type Invoice = PurchaseDocument['invoices'][number];
 function withOffer(event: EventOfType<'OfferRecorded' | 'PaperBidEntered'>, { offers }: PurchaseDocument) {
   const { offerId: id, ...offer } = dataWithSealPlaces(event);
   // A bid on paper is not valid until another person has confirmed it.
-  return { offers: [...offers, { id, ...offer, expired: event.type === 'PaperBidEntered' }] };
+  const isOnPaper = event.type === 'PaperBidEntered';
+  return { offers: [...offers, { id, ...offer, isOnPaper, expired: isOnPaper }] };
 }
+
+/** The purchase without an offer that is corrected, and without the award of that offer. */
+const withoutOffer = (purchase: PurchaseDocument, id = ''): PurchaseDocument => ({
+  ...purchase,
+  offers: withChangesWhere(purchase.offers, { id }, { expired: true }),
+  award: purchase.award?.offerId === id ? null : purchase.award,
+});
 
 const setExpired =
   (expired: boolean) =>
@@ -73,6 +81,14 @@ const changeInvoice =
 export const purchaseFolds = {
   BulkPurchaseOpened: (event, { purchases }) => purchases.put(event.data.purchaseId, newPurchase(event)),
   PaperBidRejected: documentsUnchanged,
+  PurchaseOrderCorrected: (event, tables) => {
+    const { purchaseId, quantity, unitPrice, landedCost, costs } = event.data;
+    update(event, tables, ({ confirmation }) => ({
+      confirmation: confirmation && { ...confirmation, quantity, unitPrice, landedCost },
+    }));
+    for (const { enterpriseId, minor } of costs)
+      tables.participants.update([purchaseId, enterpriseId], { confirmedCost: money(minor, landedCost.currency) });
+  },
   CostsAllocated: (event, tables) => {
     const { allocationId, invoiceIds, again } = event.data;
     // Invoices that are only shared again, by other quantities, keep their first allocation.
@@ -109,12 +125,14 @@ export const purchaseFolds = {
       baselines: baselines.filter(({ id }) => id !== data.baselineId),
     }),
     OfferRecorded: (event, purchase) => {
-      const { corrects: id = '' } = event.data;
-      const offers = withChangesWhere(purchase.offers, { id }, { expired: true });
-      return { ...withOffer(event, { ...purchase, offers }), ...(purchase.award?.offerId === id && { award: null }) };
+      const corrected = withoutOffer(purchase, event.data.corrects);
+      return { ...withOffer(event, corrected), award: corrected.award };
     },
     PaperBidEntered: withOffer,
-    PaperBidConfirmed: setExpired(false),
+    PaperBidConfirmed: (event, purchase) => {
+      const corrected = withoutOffer(purchase, event.data.corrects);
+      return { ...setExpired(false)(event, corrected), award: corrected.award };
+    },
     OfferExpired: setExpired(true),
     AwardProposed: (event) => {
       const { approvalsNeeded: approvalsOutstanding, ...proposed } = dataWithSealPlaces(event);

@@ -26,6 +26,7 @@ const consequences = new Set([
   'MemberShareConfirmed',
   'NetAssetsNoted',
   'PrepaymentChanged',
+  'PurchaseOrderCorrected',
   'RoundBillingFinished',
   'RoundMemberBilled',
   'RunCostShared',

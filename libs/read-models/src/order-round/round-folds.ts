@@ -135,6 +135,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
       deliveryNote: withSealPlaces(event.data.evidence, event) ?? deliveryNote,
     }),
     RoundEmptiesReturned: () => ({ work: 'WAITS' }),
+    RoundHandOutConfirmed: () => ({ work: 'WAITS' }),
     RoundInvoiceRecorded: (event, { invoices }) => ({
       invoices: [...invoices, newInvoice(event)],
       work: 'WAITS',

@@ -7,6 +7,8 @@ const laterActions = new Set([
   'callOffAsset',
   'callOffConsortium',
   'callOffQualityMark',
+  'confirmRoundHandOuts',
+  'correctCommitment',
   'correctFundingTarget',
   'correctGrant',
   'correctGuaranteedDebt',

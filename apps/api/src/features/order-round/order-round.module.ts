@@ -12,6 +12,7 @@ import { agreementsShownTo, priceListsShownTo } from './agreement.fields';
 import * as basketFields from './basket.fields';
 import * as billingFields from './billing.fields';
 import * as comparisonFields from './comparison.fields';
+import * as confirmationFields from './confirmation.fields';
 import { roundKind } from './kind';
 import * as listChangesFields from './list-changes.fields';
 import * as nextStepFields from './next-step.fields';
@@ -33,6 +34,7 @@ import { PapersModule } from '../papers/papers.module';
       basketFields,
       billingFields,
       comparisonFields,
+      confirmationFields,
       listChangesFields,
       nextStepFields,
       orderFields,

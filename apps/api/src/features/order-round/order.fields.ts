@@ -41,11 +41,10 @@ import { asMoney, provenSavingOn, savingOn } from './basket-view';
 import { invoicedFields } from './papers.fields';
 import { loadAgreement, loadRound, seesOrder, type LoadedRound } from './reading';
 
-const invoicedShape = defineDocument(
-  'InvoicedArticle',
-  'An article over all invoices and credit notes.',
-  invoicedFields,
-);
+const invoicedShape = defineDocument('InvoicedArticle', 'An article over all invoices and credit notes.', {
+  ...invoicedFields,
+  amount: described(moneySchema, 'The invoiced quantity at that price.'),
+});
 
 const restFields = {
   rest: described(quantityValueSchema, 'The part of the order that no member accepts.'),
@@ -111,6 +110,9 @@ const withRestCost = ({ quantity, rest, unitPrice }: Omit<OrderFigures['lines'][
   restCost: money(minorAt(unitPrice, rest), unitPrice.currency),
 });
 
+const withAmount = (line: ReturnType<typeof invoicedIn>['lines'][number] | undefined) =>
+  line ? { ...line, amount: money(minorAt(line.unitPrice, line.quantity), line.unitPrice.currency) } : null;
+
 function listOrderLines(
   { round, articles }: LoadedRound,
   demands: ReadonlyMap<string, ArticleDemand>,
@@ -152,7 +154,7 @@ function listOrderLines(
         taken: taken ? (taken.get(code)?.toFixed() ?? '0') : null,
         left: taken ? Decimal.max(0, new Decimal(received).minus(taken.get(code) ?? 0)).toFixed() : null,
         membersPrice: priceOf?.(article).unitPrice ?? null,
-        invoiced: invoiced.get(code) ?? null,
+        invoiced: withAmount(invoiced.get(code)),
       };
     });
 }

@@ -5,6 +5,7 @@ import { idsOf } from '@jointly/kernel';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import { askToAnswer, type FindTasks } from '../joint-actions/tasks';
+import { handOutsToConfirm } from './confirmation.fields';
 import { nextStep } from './next-step.fields';
 import { loadRound } from './reading';
 import { wholeList } from '@jointly/read-models';
@@ -25,6 +26,9 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
   return flatMapAsync(entries, async ({ id }) => {
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     if (!command) return [];
+    const toConfirm = command === 'billRound' ? await handOutsToConfirm.answer(viewer, { id }, models) : [];
+    if (toConfirm.some(({ personIds }) => personIds.includes(viewer.person)))
+      return [{ command: 'confirmRoundHandOuts', dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);
     return action && action.refusal?.remedy !== 'ASK_SOMEBODY' ? [{ command, dueAt, subjectId: id }] : [];
   });

@@ -1,4 +1,5 @@
 import { Hidden, Input } from '../../components';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { withoutSign } from '../../parts/money/amounts';
 import { useVisit, type Visit } from '../../visit';
 
@@ -44,6 +45,9 @@ export function CostInputs({ list, kinds, costs = [], currency }: CostInputsProp
         value={amount && withoutSign(amount)}
         expected={null}
       />
+      {list === 'charges' && amount && (
+        <RecordedFigure path={`charges.${row}.amount.amount`} of={amount} currency={currency} />
+      )}
       {taxRate && <Input name={`${list}.${row}.taxRate`} label={visit.t('round.sum.tax')} value={taxRate} size={4} />}
     </>
   ));

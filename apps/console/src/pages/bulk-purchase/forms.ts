@@ -2,6 +2,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBaseline, askAboutOffer } from '../../parts/prices-alone/questions';
 import { requireShownQuantity } from './member/answer';
+import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutQuantities } from './planned-quantity';
 import { askAboutTotal } from './staff/invoices';
@@ -14,11 +15,12 @@ export const bulkPurchaseForms = [
   defineForm('changeTerms', { replacesRecord: true }),
   defineForm('closeDemand'),
   defineForm('confirmPurchase'),
-  defineForm('declareBaseline', { checks: [citeEarlierPaper], questions: [askAboutBaseline] }),
+  defineForm('correctCommitment', { questions: [showCorrection] }),
+  defineForm('declareBaseline', { checks: [citeEarlierPaper], questions: [askAboutBaseline, showCorrection] }),
   defineForm('declareDeliveryComplete'),
   defineForm('declineInvitation'),
   defineForm('endConflictOfInterest'),
-  defineForm('inspectDelivery'),
+  defineForm('inspectDelivery', { questions: [showCorrection] }),
   defineForm('inviteEnterprises'),
   defineForm('inviteSuppliers'),
   defineForm('leaveOutUnpaid'),
@@ -28,11 +30,11 @@ export const bulkPurchaseForms = [
   defineForm('openBids'),
   defineForm('openBulkPurchase', { questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain'),
-  defineForm('recordDelivery'),
-  defineForm('recordHandOut', { replacesRecord: true }),
+  defineForm('recordDelivery', { questions: [showCorrection] }),
+  defineForm('recordHandOut', { questions: [showCorrection], replacesRecord: true }),
   defineForm('recordInvoice', { checks: [citeEarlierPaper], questions: [askAboutTotal] }),
   defineForm('recordLinksSent'),
-  defineForm('recordOffer', { checks: [citeEarlierPaper], questions: [askAboutOffer] }),
+  defineForm('recordOffer', { checks: [citeEarlierPaper], questions: [askAboutOffer, showCorrection] }),
   defineForm('registerDemand', { questions: [askAboutQuantities] }),
   defineForm('remindSuppliers'),
   defineForm('stateConflictOfInterest'),

@@ -9,6 +9,7 @@ import { purchaseList } from './list';
 import { route } from '../../page';
 import { type PageContent } from '../../frame';
 import { correctInspection, correctRecord } from './mending/correct';
+import { correctOrder } from './mending/order';
 import { editTerms } from './mending/terms';
 import { withdrawInspection, withdrawRecord } from './mending/withdraw';
 
@@ -22,6 +23,7 @@ const parts = new Map<string, Part>([
   ['again', openAgain],
   ['terms', editTerms],
   ['correct', correctRecord],
+  ['order', correctOrder],
   ['inspection', correctInspection],
   ['withdraw', withdrawRecord],
   ['withdraw-inspection', withdrawInspection],

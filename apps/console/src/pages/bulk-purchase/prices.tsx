@@ -1,4 +1,5 @@
 import { FieldGroup, Input, showsNextRow, type GivenFigure } from '../../components';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
 
 interface PricesProps {
@@ -36,6 +37,9 @@ export function Prices({ name, rows, currency, unit, expected = null, tiers }: P
         required={row === 0}
         placeholder={showsNextRow}
       />
+      {tiers?.[row] && (
+        <RecordedFigure path={`${name}.${row}.unitPrice.amount`} of={tiers[row].unitPrice} currency={currency} />
+      )}
     </FieldGroup>
   ));
 }

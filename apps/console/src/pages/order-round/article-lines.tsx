@@ -1,6 +1,7 @@
 // The columns and fields of tables that have a line for each article.
 import { Hidden, Input, Notice, type Column } from '../../components';
 import type { InputProps } from '../../components/input';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit, type Visit } from '../../visit';
 import type { Article } from './fields.query';
 
@@ -26,15 +27,24 @@ export const quantityColumn = <Field extends string>(
   value: (line) => (line[field] === null ? undefined : { value: line[field], unit: line.article.unit }),
 });
 
-/** The quantity of one line of a form. `at` is the line's path in the mutation's input. */
-export const LineInput = ({ at, code, ...input }: Omit<InputProps, 'name'> & Record<'at' | 'code', string>) => (
+interface LineInputProps extends Omit<InputProps, 'name'> {
+  /** The line's path in the mutation's input. */
+  readonly at: string;
+  readonly code: string;
+  /** Set if `value` is a recorded figure. The form then shows the difference before it is saved. */
+  readonly isCorrection?: boolean;
+}
+
+/** The quantity of one line of a form. */
+export const LineInput = ({ at, code, isCorrection, ...input }: LineInputProps) => (
   <>
     <Hidden values={{ [`${at}.article`]: code }} />
     <Input name={`${at}.quantity`} {...input} />
+    {isCorrection && <RecordedFigure path={`${at}.quantity`} of={input.value} unit={input.unit} />}
   </>
 );
 
-/** An association with one treasurer can't bill a hand-out that this treasurer recorded. */
+/** A treasurer can't bill a hand-out or empties that they recorded, unless another person confirms them. */
 export function TreasurerWarning() {
   const { t, who } = useMemberVisit();
   return who.me?.roles.includes('TREASURER') ? <Notice tone="wait">{t('round.handOut.byTreasurer')}</Notice> : null;

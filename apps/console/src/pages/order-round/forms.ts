@@ -5,6 +5,9 @@ import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
 import { forgetUnsaved } from './basket/unsaved';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
+import { followCorrectedPrice } from './staff/price-correction';
+import { showCorrectedCount } from './staff/receipt';
+import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const orderRoundForms = [
@@ -12,6 +15,7 @@ export const orderRoundForms = [
   defineForm('cancelOrderRound'),
   defineForm('changeRoundCollection', { replacesRecord: true }),
   defineForm('changeRoundDeadline', { replacesRecord: true }),
+  defineForm('confirmRoundHandOuts'),
   defineForm('endSupplierInterest'),
   defineForm('endSupplyAgreement'),
   defineForm('importPriceListFile', { checks: [requireShown] }),
@@ -20,10 +24,14 @@ export const orderRoundForms = [
   defineForm('proposePriceChange', { questions: [askAboutArticlePrices], replacesRecord: true }),
   defineForm('proposeSupplyTerms', { replacesRecord: true }),
   defineForm('recordPhoneOrder'),
-  defineForm('recordRoundEmpties', { checks: [refuseUnnoticedReplacement], replacesRecord: true }),
-  defineForm('recordRoundHandOut', { checks: [requireQuantity], replacesRecord: true }),
-  defineForm('recordRoundInvoice', { checks: [citeEarlierPaper] }),
-  defineForm('recordRoundReceipt', { replacesRecord: true }),
+  defineForm('recordRoundEmpties', {
+    checks: [refuseUnnoticedReplacement],
+    questions: [showCorrection],
+    replacesRecord: true,
+  }),
+  defineForm('recordRoundHandOut', { checks: [requireQuantity], questions: [showCorrection], replacesRecord: true }),
+  defineForm('recordRoundInvoice', { checks: [citeEarlierPaper, followCorrectedPrice], questions: [showCorrection] }),
+  defineForm('recordRoundReceipt', { questions: [showCorrectedCount], replacesRecord: true }),
   defineForm('setBasket', { checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),
   defineForm('stateSupplierInterest'),

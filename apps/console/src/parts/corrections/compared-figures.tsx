@@ -4,7 +4,7 @@ import { Hidden, Input, type InputProps } from '../../components';
 import type { Ask } from '../../forms/define-form';
 import { parsedField, readText } from '../../forms/form-text';
 import { question } from '../../forms/questions';
-import { toDecimal } from '../../components/expected';
+import { toDecimal, type GivenFigure } from '../../components/expected';
 import type { Money } from '../../texts/formatter';
 import type { Visit } from '../../visit';
 
@@ -27,13 +27,18 @@ export function CorrectedInput({ follows, unit, ...input }: CorrectedProps) {
   // A meter's reading is a plain number, and has its unit only in the question.
   const isQuantity = typeof value === 'object' && value !== null && 'value' in value;
   const path = currency ? `${name}.amount` : isQuantity ? `${name}.value` : name;
-  const recorded: Comparison = { path, figure: toDecimal(value) ?? '0', currency, unit, follows };
   return (
     <>
       <Input hint={follows} required {...input} {...(isQuantity && { unit })} expected={null} />
-      <Hidden values={{ recordedFigure: JSON.stringify(recorded) }} />
+      <RecordedFigure of={value} {...{ path, currency, unit, follows }} />
     </>
   );
+}
+
+/** What the field at `path` has recorded. A form can have several, and needs the question `showCorrection`. */
+export function RecordedFigure({ of, ...field }: Omit<Comparison, 'figure'> & { readonly of: GivenFigure }) {
+  const recorded: Comparison = { ...field, figure: toDecimal(of) ?? '0' };
+  return <Hidden values={{ recordedFigure: JSON.stringify(recorded) }} />;
 }
 
 /** The plan for the amount with this name. Its form needs the question `askAboveTarget` or `askAboutPlannedPrice`. */
@@ -56,8 +61,8 @@ function compare(form: FormData, comparison: Partial<Comparison>, { format }: Vi
   return { difference, ask: (code: string) => [question(code, `${path}=${figure}:${typed}`, values, path)] };
 }
 
-/** A budget has two figures in each of 50 lines. */
-const mostCompared = 100;
+/** A round's delivery shows up to 250 lines. */
+const mostCompared = 250;
 
 const askIf =
   (field: string, code: string, isAsked: (difference: Decimal) => boolean): Ask =>

@@ -4,7 +4,7 @@ import { graphql } from '../../api/graphql';
 import { Hidden, Input } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
-import { useVisit } from '../../visit';
+import { keepsBooks, useMemberVisit } from '../../visit';
 
 export const earlierPaperFields = graphql(`
   fragment EarlierPaperFields on Evidence {
@@ -23,9 +23,10 @@ interface EarlierPaperProps {
 
 /** The form's `evidence`. Its declaration needs the check `citeEarlierPaper`. */
 export function EarlierPaper({ of: paper, isHidden = false, ...field }: EarlierPaperProps) {
-  const { t } = useVisit();
-  // People can cite only the papers that they may open.
-  if (!paper?.path || !paper.uri) return <Input name="evidence" {...field} />;
+  const visit = useMemberVisit();
+  const { t } = visit;
+  // People can cite the papers that they may open. Coordinators and treasurers can also cite those stored elsewhere.
+  if (!paper?.uri || !(paper.path || keepsBooks(visit))) return <Input name="evidence" {...field} />;
   return (
     <>
       {!isHidden && <Input name="evidence" hint={t('mend.paperStays')} required={false} {...field} />}

@@ -16,7 +16,8 @@ const document = graphql(`
           offerId
         }
         baselines {
-          status
+          id
+          corrects
           schedule {
             unitPrice {
               amount
@@ -25,6 +26,7 @@ const document = graphql(`
         }
         offers {
           id
+          expired
           exchange {
             rate
           }
@@ -192,13 +194,14 @@ export async function loadPrices(visit: MemberVisit, id: string): Promise<Prices
   return things ?? [];
 }
 
+/** A price that is being corrected, or was, is not compared any more. */
 const ofPurchase = ({ title, baselines, offers, award }: Stored<'BulkPurchase'>): Prices => ({
   name: title,
   alone: baselines
-
+    .filter(({ id }) => baselines.every(({ corrects }) => corrects !== id))
     .map(({ schedule }) => toPrice(schedule?.[0]?.unitPrice)),
   together: (offers ?? [])
-    .filter(({ id }) => !award || id === award.offerId)
+    .filter(({ id, expired }) => (award ? id === award.offerId : !expired))
     .map(({ tiers, exchange }) => toPrice(tiers[0]?.unitPrice, exchange?.rate)),
 });
 

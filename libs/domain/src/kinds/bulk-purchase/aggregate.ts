@@ -55,6 +55,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
     ...confirmationCommands<Purchase, BulkPurchaseEvent, 'purchaseId'>('BulkPurchase', purchaseApproval, [
       commands.MakeCommitment,
       commands.WithdrawFromPurchase,
+      commands.CorrectCommitment,
     ]),
   ],
   deadlines: purchaseDeadlines,

@@ -6,7 +6,7 @@ import { amountAt } from '../../framework/price';
 import { baselineClass } from '../../parts/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { memberCostWith, memberCostOf } from './state/evolve/settlement';
-import type { Purchase } from './state/purchase';
+import type { Commitment, Purchase } from './state/purchase';
 import { factIds } from '../../parts/fact-ids';
 import { withVerifiedBaseline } from './state/evolve/baseline';
 
@@ -40,6 +40,12 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   ],
   MemberShareConfirmed: (before, { data: { enterpriseId, quantity, cost } }) =>
     savingFacts(before, 'CONTRACTED', enterpriseId, quantity, cost),
+  CommitmentCorrected: correctedFacts,
+  PurchaseOrderCorrected: (before, { data: { costs } }) =>
+    costs.flatMap(({ enterpriseId, minor }) => {
+      const { quantity } = getOrThrow(before.commitments, enterpriseId);
+      return savingFacts(before, 'CONTRACTED', enterpriseId, quantity, money(minor, before.currency));
+    }),
   PurchaseFailed: calledOffFacts,
   // A member that received nothing lost its contracted saving, so its realised saving is zero.
   MemberDeliveryShared: (before, { data: { enterpriseId, quantity } }) =>
@@ -126,20 +132,29 @@ function intendedFact(purchase: Purchase, { data, eventId }: MemberEvent): NewFa
 }
 
 function committedFacts(purchase: Purchase, { data, eventId }: RecordedBulkPurchaseEvent<'CommitmentMade'>): NewFact[] {
-  const { enterpriseId: enterprise, quantity, baselines, estimatedCost } = data;
-  const value = amountAt(data.maximumLandedUnitPrice, quantity);
+  const commitment = { ...data, madeBy: eventId };
+  return [...joinedFacts(purchase, data.enterpriseId), ...boundFacts(purchase, data.enterpriseId, commitment)];
+}
+
+/** A baseline may have no price for the corrected quantity, so the savings by the old prices end first. */
+function correctedFacts(purchase: Purchase, { data, eventId }: RecordedBulkPurchaseEvent<'CommitmentCorrected'>) {
+  const { enterpriseId: enterprise } = data;
+  const earlier = getOrThrow(purchase.commitments, enterprise);
   return [
-    ...joinedFacts(purchase, enterprise),
-    purchaseFact(data, {
-      fact: 'committed',
-      enterprise,
-      quantity,
-      value,
-      binding: true,
-      ...factIds('committed', eventId),
-    }),
+    ...zeroSavingFacts(purchase, enterprise, 'ESTIMATED'),
+    ...(purchase.confirmation ? zeroSavingFacts(purchase, enterprise, 'CONTRACTED') : []),
+    ...boundFacts(purchase, enterprise, { ...earlier, ...data, madeBy: eventId }, earlier),
+  ];
+}
+
+function boundFacts(purchase: Purchase, enterprise: EnterpriseId, commitment: Commitment, earlier?: Commitment) {
+  const { quantity, maximumLandedUnitPrice, baselines, estimatedCost, madeBy } = commitment;
+  const value = amountAt(maximumLandedUnitPrice, quantity);
+  const ids = factIds('committed', madeBy, earlier?.madeBy);
+  return [
+    purchaseFact(purchase, { fact: 'committed', enterprise, quantity, value, binding: true, ...ids }),
     // The member is bound for this amount, and nothing of it is secured.
-    purchaseFact(data, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }),
+    purchaseFact(purchase, { fact: 'exposure', enterprise, value, secured: money(0, value.currency) }),
     ...savingFacts(purchase, 'ESTIMATED', enterprise, quantity, estimatedCost, baselines),
   ];
 }

@@ -2,9 +2,11 @@ import { omit } from 'es-toolkit';
 import { ifSet, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import { presentContacts, type Values } from '../../framework/changes';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
+import { describeEdit, type Edit } from '../../parties/entry/texts';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { handOutEffects, quantitiesBefore } from './hand-out/rules';
 import { agreedAndInvoiced } from './rules/contract';
+import { correctionEffects, describeCommitment, type CorrectedQuantity } from './rules/corrected-order';
 import type { Purchase, Offer } from './state/purchase';
 import { findCreditNotes } from './rules/corrected-invoices';
 import { awardedOffer } from './rules/pool';
@@ -58,6 +60,12 @@ function correctedPrices({ corrects = '' }: Correcting, { baselines }: Purchase)
   const { schedule, memberPrices } = baselines.get(corrects) ?? {};
   return { schedule, memberPrices };
 }
+
+const offerTerms = (offer = {} as Offer): Values =>
+  omit(offer, ['offerId', 'termsVersion', 'expired', 'quotedCurrency', 'paperHash', 'corrects']);
+
+const correctedOffer = ({ corrects = '' }: Correcting, { offers }: Purchase): Values =>
+  offerTerms(offers.get(corrects));
 
 function correctedFigures({ corrects = '' }: Correcting, { invoices }: Purchase): Values {
   const { number, total } = invoices.get(corrects) ?? {};
@@ -131,15 +139,14 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   },
   changes: {
     AwardProposed: {
-      effects: ({ offerId }, { offers }) =>
-        omit(offers.get(offerId) ?? ({} as Offer), ['offerId', 'termsVersion', 'expired', 'quotedCurrency']),
+      effects: ({ offerId }, { offers }) => offerTerms(offers.get(offerId)),
     },
     // The links to bid go to these contacts.
     SuppliersInvited: {
       leftOut: ['supplierIds'],
       adds: ({ supplierIds }) => ({ suppliers: supplierIds.map((id) => ({ supplierId: id, ...presentContacts(id) })) }),
     },
-    PaperBidEntered: { leftOut: ['termsVersion', 'paper'] },
+    PaperBidEntered: { leftOut: ['termsVersion', 'paper', 'corrects'], before: correctedOffer },
     BaselineDeclared: { leftOut: ['corrects'], before: correctedPrices },
     HandOutRecorded: { leftOut: ['handOutId', 'members'], effects: handOutEffects, before: quantitiesBefore },
     InvoiceRecorded: { leftOut: ['corrects'], effects: invoiceEffects, before: correctedFigures },
@@ -157,6 +164,14 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     VoidInvoice: { effects: voidedInvoice },
     WithdrawAward: { effects: endedAward },
     CancelBulkPurchase: { effects: endedAward },
+    CorrectEntry: {
+      effects: (said) => describeEdit(said as Edit).leftOut,
+      before: (said) => describeEdit(said as Edit).before,
+    },
+    CorrectCommitment: {
+      effects: (said, purchase) => correctionEffects(said as unknown as CorrectedQuantity, purchase),
+      before: ({ enterpriseId }, purchase) => describeCommitment(purchase, enterpriseId as EnterpriseId),
+    },
   },
   approved: {
     // A large award needs several approvals.
@@ -179,6 +194,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     OfferExpired: 'offerId',
     // The award of a corrected offer is proposed again.
     OfferRecorded: 'corrects',
+    PaperBidConfirmed: 'corrects',
     // The accepted quantity may change.
     DeliveryRecorded: handOutProposalId,
     InspectionWithdrawn: handOutProposalId,

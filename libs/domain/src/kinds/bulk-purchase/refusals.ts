@@ -77,13 +77,15 @@ export const purchaseRefusals = {
     'reason',
   ],
   ALREADY_AWARDED:
-    'An offer has been awarded already, so no second one can be. Of the terms, only the dates can move and the minimum can fall.',
+    'An offer has been awarded already, so no second one can be. Until the order, the deadline for commitments can move, and the minimum can fall while they are open. Other terms are fixed.',
   MEMBERS_ARE_COMMITTED:
     'Members are committed under these terms, so the terms can’t change. Award another offer, or call the purchase off and open a new one.',
   NOT_AWARDED: ['No award is approved, and none waits for a decision. Wait until an award is proposed.', 'WAIT'],
 
   NOT_COMMITTED: ['The enterprise has no commitment in this purchase.', 'enterpriseId', 'REFRESH'],
   COMMITMENTS_CLOSED: 'Commitments are closed. Nobody can join, commit or withdraw any more.',
+  COMMITMENTS_STILL_OPEN: 'Commitments are still open. Record a new commitment, which replaces this one.',
+  GOODS_HANDED_OUT: 'A hand-out says what members took, and their bills follow it. Correct the hand-out instead.',
   PREPAYMENT_OUT_OF_TIME: [
     'Members have to pay after commitments close, and more than {days} days before the last day of the order. Choose another day, or allow more days for the order.',
     'terms.prepayment.dueAt',

@@ -92,6 +92,16 @@ function withHandOut(round: Round, data: RoundData<'RoundGoodsHandedOut'>, by: P
   return { ...round, handOuts, isUnbilled: true };
 }
 
+function withRecorder(
+  entries: Round['handOuts'],
+  member: EnterpriseId,
+  confirmed: readonly { readonly article: string }[],
+  by: PersonId,
+): Round['handOuts'] {
+  const codes = byArticle(confirmed);
+  return entries.update(member, (lines) => lines?.map((line, code) => (codes.has(code) ? { ...line, by } : line)));
+}
+
 const asBilled = (entries: Round['handOuts']) => entries.map((lines) => lines.map(({ by: _by, ...line }) => line));
 
 function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
@@ -182,6 +192,11 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     const empties = (round.empties ?? Map()).update(enterpriseId, (earlier) => earlier?.merge(stated) ?? stated);
     return { ...withTaker(round, enterpriseId), empties, isUnbilled: true };
   },
+  RoundHandOutConfirmed: (round, { data: { enterpriseId, lines, empties }, metadata: { actor } }) => ({
+    ...round,
+    handOuts: withRecorder(round.handOuts, enterpriseId, lines, actor),
+    ...(round.empties && { empties: withRecorder(round.empties, enterpriseId, empties, actor) }),
+  }),
   RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy } }) => {
     const { lines, freight, freeLines, grounds, corrects, ...owed } = omit(data, ['agreed', 'excess', 'evidence']);
     const approval = grounds.length > 0 && { approval: 'AWAITED' as const };

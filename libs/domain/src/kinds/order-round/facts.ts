@@ -68,6 +68,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     'RoundReceiptRecorded',
     'RoundGoodsHandedOut',
     'RoundEmptiesReturned',
+    'RoundHandOutConfirmed',
     'RoundInvoiceRecorded',
     'RoundInvoiceApproved',
     'RoundInvoiceVoided',

@@ -5,6 +5,7 @@ export { ProposeSupplyTerms } from './agreement/propose';
 export * from './agreement/state';
 export { basketRefusal, SetBasket } from './commands/basket';
 export * from './commands/bill';
+export * from './commands/confirm-hand-outs';
 export { ApproveRoundInvoice, VoidRoundInvoice } from './commands/deciding-invoices';
 export * from './commands/empties';
 export * from './commands/goods';

@@ -94,6 +94,11 @@ export const roundRefusals = {
   ROUND_RECEIVED: 'The goods have arrived, so the round can’t be cancelled. Correct the receipt instead.',
   ROUND_NOT_RECEIVED: ['The goods have not arrived yet. Record the receipt first.', 'WAIT'],
   ROUND_BUSY: ['The members’ parts are still being recorded. Try again in a few seconds.', 'WAIT'],
+  HAND_OUT_CHANGED: [
+    'An entry was changed or billed meanwhile. Load the entries again, and confirm what they say now.',
+    'entries',
+    'REFRESH',
+  ],
   HAND_OUT_TOO_LONG: [
     'One entry can have {most} lines at most, and one member can take {each} articles at most. Enter fewer lines.',
     'members',

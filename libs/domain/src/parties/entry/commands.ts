@@ -14,7 +14,7 @@ import {
   type Policy,
   type StreamId,
 } from '@jointly/kernel';
-import { administersPeople, type AssociationLookups, type PlatformLookups } from '../../authority';
+import { administersPeople, needsSecondPerson, type AssociationLookups, type PlatformLookups } from '../../authority';
 import { isSettled } from '../../accounts/state/balances';
 import type { AccountState } from '../../accounts/state/account';
 import type { BookOwnerState } from '../../book-owner/state';
@@ -49,7 +49,16 @@ import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events'
 import { proposedContacts, removedContacts } from '../contact/own';
 import { grantsIn } from '../association/state';
 import { stakeholderSchema } from '../../programme/bodies/events';
-import { hasTheseTexts, mayEdit, partExists, textEvents, textFields, titledStream, type EntryCommand } from './texts';
+import {
+  changesBindingQuality,
+  hasTheseTexts,
+  mayEdit,
+  partExists,
+  textEvents,
+  textFields,
+  titledStream,
+  type EntryCommand,
+} from './texts';
 
 type Entry = PersonState | EnterpriseState | SupplierState;
 interface OfEntry {
@@ -130,7 +139,7 @@ function personCorrections(command: Command<Correction>): CorrectionEvents {
   ];
 }
 
-export const CorrectEntry = defineCommand<
+const correctEntry = defineCommand<
   Correction,
   HasStatus,
   AssociationLookups & IdentityLookups,
@@ -138,7 +147,7 @@ export const CorrectEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it.',
+    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. So does the required quality of a purchase once members are committed.',
   foundByServer: ['former'],
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
@@ -162,6 +171,8 @@ export const CorrectEntry = defineCommand<
     return accept(...(command.data.id.startsWith('person_') ? personCorrections(command) : firmCorrections(command)));
   },
 });
+
+export const CorrectEntry = needsSecondPerson(correctEntry, changesBindingQuality);
 
 const erasure = objectSchema({
   id: described(idSchema, 'The id of the person, enterprise or supplier.'),

@@ -1,6 +1,8 @@
 import {
+  approvalsIn,
   CampaignStory,
   ConsortiumStory,
+  coordinator,
   hawi,
   idIn,
   MarkStory,
@@ -20,6 +22,21 @@ describe('Editing texts', () => {
     story.does(CorrectEntry, { id: story.id, goods: 'Noug', specification: 'Dry and clean', collection: 'The hall' });
     expect(story.purchase.item).toEqual({ ...item, name: 'Noug', specification: 'Dry and clean' });
     expect(story.purchase.collection).toBe('The hall');
+  });
+
+  it('changes the required quality of a purchase with committed members only after an approval', () => {
+    const story = new PurchaseStory().order();
+    story.does(CorrectEntry, { id: story.id, collection: 'The hall' });
+    const former = { name: 'Niger seed', specification: 'Grade 1' };
+    const edit = { id: story.id, ...former, specification: 'Grade 3', former };
+    const proposed = story.world.ask(CorrectEntry, edit, coordinator);
+    expect([story.purchase.collection, story.purchase.item.specification]).toEqual(['The hall', undefined]);
+    story.world.approved(proposed);
+    expect(story.purchase.item.specification).toBe('Grade 3');
+    const changes = approvalsIn(story.world)
+      .at(-1)
+      ?.changes.filter(({ field }) => field !== 'command');
+    expect(changes).toMatchObject([{ before: [{ value: 'Grade 1' }], after: [{ value: 'Grade 3' }] }]);
   });
 
   it('records the former words of what changes, and nothing for what stays', () => {

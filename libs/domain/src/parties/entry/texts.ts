@@ -1,6 +1,6 @@
 // Edits the title and the other texts of a joint action, a quality mark, a cluster, a network or the association.
 import { Type } from '@sinclair/typebox';
-import { mapValues } from 'es-toolkit';
+import { mapValues, partition, pick } from 'es-toolkit';
 import { ifSet, optional, streamId, type Command, type Policy, type StreamId } from '@jointly/kernel';
 import { hasRoleOrOffice, officeIn, roleRefusal, placeOf, type AssociationLookups } from '../../authority';
 import { noSuch, refusal } from '../../framework/refusals';
@@ -13,6 +13,7 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 import { associationStream } from '../../framework/streams';
+import type { Item } from '../../parts/item';
 import type { EditedText, TitleEvent } from './events';
 
 export type EntryCommand = Pick<Command<{ readonly id: string }>, 'association' | 'data'>;
@@ -87,7 +88,7 @@ export const textFields = {
   ),
 };
 
-type Edit = FieldValues<typeof textFields> & { readonly id: string; readonly name?: string };
+export type Edit = FieldValues<typeof textFields> & { readonly id: string; readonly name?: string };
 
 /**
  * Coordinators edit all texts, and treasurers those of the suppliers that they too can enter. A consortium's officers
@@ -109,6 +110,19 @@ export const hasTheseTexts: Policy<Edit, unknown, unknown> = ({ association, dat
   const foreign = editedTexts.find((text) => data[fieldOfText[text]] !== undefined && !ownTexts.includes(text));
   return foreign && refusal('NO_SUCH_TEXT', { field: fieldOfText[foreign] });
 };
+
+/** Members of a purchase are bound to goods of the quality that they read when they committed. */
+export function changesBindingQuality(state: object, { data: { specification } }: Command<Edit>): boolean {
+  const { item, commitments } = state as { item?: Item; commitments?: { readonly size: number } };
+  return Boolean(commitments?.size) && specification !== undefined && specification !== item?.specification;
+}
+
+/** For whoever approves: the texts that change, as they were and as they will be. */
+export function describeEdit({ former = {}, ...given }: Edit) {
+  const fields = Object.values(fieldOfText).filter((field) => given[field] !== undefined);
+  const [unchanged, changed] = partition(fields, (field) => given[field] === former[field]);
+  return { before: pick(former, changed), leftOut: Object.fromEntries(unchanged.map((field) => [field, undefined])) };
+}
 
 type Parts = { has(id: string): boolean } | undefined;
 

@@ -68,8 +68,8 @@ describe('The page of a purchase for a member', () => {
     expect(html.includes('Buying alone costs 35,000')).toBe(isPromised);
   });
 
-  it('says that a confirmed order is final', async () => {
-    expect(await pageOf('ORDERED', order('BINDING'))).toMatch(/no longer change or withdraw it[^]*350 kg/);
+  it('says who corrects a confirmed order', async () => {
+    expect(await pageOf('ORDERED', order('BINDING'))).toMatch(/ask a coordinator to correct it[^]*350 kg/);
   });
 
   it('says why the member gets less than it ordered, and shows the price of what it gets', async () => {

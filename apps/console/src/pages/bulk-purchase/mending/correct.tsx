@@ -39,7 +39,7 @@ function correctOffer(visit: MemberVisit, data: StaffData, corrects: string) {
   const { purchase } = data;
   const offer = purchase.offers.find(({ id }) => id === corrects);
   if (!offer || !mayCorrectOffer(purchase, offer)) return undefined;
-  const effect = purchase.award?.offerId === corrects ? 'awarded' : 'open';
+  const effect = offer.isOnPaper ? 'onPaper' : purchase.award?.offerId === corrects ? 'awarded' : 'open';
   const words = { title: t('purchase.correct.offer.title'), note: t(`purchase.correct.offer.${effect}`) };
   const form = { mutation: 'recordOffer', values: { corrects }, done: t('purchase.correct.done') } as const;
   return mendingPage(visit, purchase, { ...words, ...form }, <RecordedOfferFields {...data} offer={offer} />);

@@ -1,7 +1,7 @@
 // The page that corrects a supplier's invoice or credit note.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Facts, FieldGroup, Hidden, Input, Row } from '../../../components';
-import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
+import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { UpdateButton } from '../../../parts/lists/fields';
 import { isZero, subtract, sum, withoutSign } from '../../../parts/money/amounts';
@@ -30,10 +30,10 @@ const document = graphql(`
           id
         }
         evidence {
+          path
           uri
           sha256
         }
-
         lines {
           kind
           description
@@ -95,7 +95,7 @@ function InvoiceFields({ invoice, agreed, currency }: InvoiceFieldsProps) {
       <FieldGroup label={t('purchase.fields.amounts')}>
         <CostInputs list="lines" kinds={['GOODS', 'FREIGHT', 'OTHER']} costs={invoice.lines} currency={currency} />
       </FieldGroup>
-      <PaperInput earlier={invoice.evidence} />
+      <EarlierPaper of={invoice.evidence} />
       <Facts
         of={[
           [t('purchase.correct.agreed'), agreedTotal],

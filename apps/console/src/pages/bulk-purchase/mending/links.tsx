@@ -15,13 +15,14 @@ export function mayCorrectBaseline(purchase: StaffPurchase, { schedule, status, 
   return schedule !== null && isRefusedAtMostWith(purchase, 'declareBaseline', ...codes);
 }
 
-/** A supplier's sealed bid is its own word, and no offer may undercut one. */
-export function mayCorrectOffer(purchase: StaffPurchase, { id }: Offer): boolean {
+/** A supplier's sealed bid is its own word, and no offer may undercut one. What was entered from paper can be wrong. */
+export function mayCorrectOffer(purchase: StaffPurchase, { id, isOnPaper }: Offer): boolean {
   const { offers, offerComparison, award, phase, confirmation, tender } = purchase;
   const hasBids = tender?.isSealed === true || offers.some(({ receivedAt, expired }) => receivedAt && !expired);
   const isValid = offerComparison?.offers.some(({ offerId }) => offerId === id) === true;
   const isOpen = !confirmation && (phase !== 'COMMITTING' || award?.offerId === id);
-  return isValid && isOpen && !hasBids && isRefusedAtMostWith(purchase, 'recordOffer', 'ALREADY_AWARDED');
+  const codes = ['ALREADY_AWARDED', ...(isOnPaper ? ['BIDS_WERE_OPENED'] : [])];
+  return isValid && isOpen && (isOnPaper || !hasBids) && isRefusedAtMostWith(purchase, 'recordOffer', ...codes);
 }
 
 export const mayWithdrawDelivery = (purchase: StaffPurchase, { inspection }: Delivery): boolean =>

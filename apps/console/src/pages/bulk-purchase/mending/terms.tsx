@@ -116,7 +116,8 @@ export async function editTerms(visit: MemberVisit, id: string) {
   const terms = (await visit.query(document, { id })).bulkPurchase?.terms;
   if (!purchase || !terms || !maySend(purchase, 'changeTerms')) return undefined;
   const isFixed = isDemandFixed(purchase);
-  const note = t(isFixed ? 'purchase.editTerms.onlyMinimum' : 'purchase.editTerms.effect');
+  const effect = t(isFixed ? 'purchase.editTerms.onlyMinimum' : 'purchase.editTerms.effect');
+  const note = `${effect} ${t('purchase.editTerms.unit', { unit: purchase.item.unit })}`;
   const fixed = isFixed && fixedFields(visit, terms);
   return mendingPage(
     visit,

@@ -15,7 +15,7 @@ describe('The members on the officers’ page of a purchase', () => {
       h(
         VisitContext.Provider,
         { value: visit },
-        h(Answers, { purchase: { phase, participants }, invoices: [] } as never),
+        h(Answers, { purchase: { phase, participants, viewerActions: [] }, invoices: [] } as never),
       ),
     ).replaceAll(/<[^>]*>/g, '|');
 

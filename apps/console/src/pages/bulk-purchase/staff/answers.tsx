@@ -4,13 +4,11 @@ import { Table, type Tone } from '../../../components';
 import { plus, isAboveZero } from '../../../parts/money/amounts';
 import { InvoiceLinks } from '../invoice-links';
 import { type MemberInvoice, hasBill } from '../outcome.query';
-import type { OfPurchase, Participant, StaffPurchase } from './data';
+import { isBound, type OfPurchase, type Participant, type StaffPurchase } from './data';
 import { useMemberVisit } from '../../../visit';
 import { sumValues } from '../../../components/table/columns';
 import { memberColumn } from '../../../parts/members/member-column';
-import { maySend } from '../../../api/mutations';
-
-const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
+import { CorrectQuantity, findQuantityForm } from '../mending/order';
 
 /** Whether the member has asked for goods, and has neither ordered nor declined. */
 const hasOnlyRequested = (one: Participant): boolean =>
@@ -127,13 +125,11 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           total: true,
           place: 'brief',
         },
-        correct: rows.some(({ isHandedOut }) => isHandedOut) &&
-          maySend(purchase, 'recordHandOut') && {
-            label: t('mend.correct'),
-            cell: ({ isHandedOut }) =>
-              isHandedOut && <a href={linkTo('purchases', purchase.id, 'hand-out')}>{t('mend.correct')}</a>,
-            place: 'end',
-          },
+        correct: rows.some((row) => findQuantityForm(visit, purchase, row)) && {
+          label: t('mend.correct'),
+          cell: (row) => <CorrectQuantity purchase={purchase} member={row} />,
+          place: 'end',
+        },
       }}
     />
   );

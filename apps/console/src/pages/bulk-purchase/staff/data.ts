@@ -29,6 +29,8 @@ export interface OfPurchase {
   readonly purchase: StaffPurchase;
 }
 
+export const isBound = ({ commitment }: Participant): boolean => commitment?.status === 'BINDING';
+
 /** Answers from a signed paper, which count only once a second person has approved them. */
 export const waitingAnswers = ({ waiting }: StaffPurchase) => waiting.filter(({ kind }) => kind === 'WORD');
 

@@ -1,7 +1,8 @@
 // The fields with which baselines, offers, deliveries and inspections are recorded, and corrected.
 import Decimal from 'decimal.js';
 import { FieldGroup, Hidden, Input } from '../../../components';
-import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
+import { RecordedFigure } from '../../../parts/corrections/compared-figures';
+import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { Exchange } from '../../../parts/money/exchange';
 import { useVisit } from '../../../visit';
 import { OfferFields } from '../offer-fields';
@@ -25,7 +26,7 @@ export function BaselineFields({
         label={t('purchase.fields.quotedOn')}
         value={baseline?.quotedAt ?? format.now}
       />
-      <PaperInput earlier={baseline?.evidence} />
+      <EarlierPaper of={baseline?.evidence} />
     </>
   );
 }
@@ -47,7 +48,7 @@ export function RecordedOfferFields({ purchase, suppliers, offer }: StaffData & 
         expectedPrice={currency === ownCurrency ? baselines.at(-1)?.schedule?.[0]?.unitPrice : null}
         offer={offer}
       />
-      <PaperInput earlier={offer?.evidence} />
+      <EarlierPaper of={offer?.evidence} />
     </>
   );
 }
@@ -75,6 +76,7 @@ export function DeliveryFields({ purchase, delivery }: OfPurchase & { readonly d
         value={delivery?.quantity ?? expected}
         expected={expected}
       />
+      {delivery && <RecordedFigure path="quantity.value" of={delivery.quantity} unit={item.unit} />}
       <Input name="reference" label={t('purchase.fields.deliveryNote')} value={delivery?.reference} />
       <Input name="occurredAt" label={t('common.arrivedAt')} hint={timeHint} />
       <Input name="collection" label={t('purchase.collection.label')} value={delivery && collection} />
@@ -108,6 +110,12 @@ export function InspectionFields({ purchase, delivery }: OfPurchase & { readonly
           expected={null}
         />
       </FieldGroup>
+      {delivery?.inspection && (
+        <>
+          <RecordedFigure path="accepted.value" of={accepted} unit={unit} />
+          <RecordedFigure path="rejected.value" of={rejected} unit={unit} />
+        </>
+      )}
       <Input
         name="rejectionReason"
         label={t('purchase.fields.rejectionReason')}

@@ -1,6 +1,7 @@
 import { maySend } from '../../../api/mutations';
 import { Field, Form, Hidden, Input, LinkButton, Notice, rowsPerForm, Table } from '../../../components';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
+import { RecordedFigure } from '../../../parts/corrections/compared-figures';
 import { readText } from '../../../forms/form-text';
 import type { PageContent } from '../../../frame';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
@@ -105,7 +106,7 @@ function Taken({ purchase }: OfPurchase) {
 }
 
 function TakenInput({
-  row: { field, name, id, earlier, planned },
+  row: { field, name, id, earlier, planned, share },
   unit,
 }: {
   readonly row: Row;
@@ -123,6 +124,7 @@ function TakenInput({
         text={earlier}
         expected={planned}
       />
+      {earlier && <RecordedFigure path={`${field}.quantity.value`} of={share} unit={unit} />}
     </>
   );
 }

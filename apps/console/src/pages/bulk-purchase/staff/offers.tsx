@@ -33,7 +33,7 @@ interface Row {
 /** Until an offer is chosen, the table says what each one costs in total, the cheapest first. */
 export function Offers({ purchase }: OfPurchase) {
   const visit = useMemberVisit();
-  const { t, format } = visit;
+  const { t } = visit;
   const { currency, item, phase } = purchase;
   // Null for viewers who may not see how much all members want.
   const compared = comparesOffers(phase) && purchase.offers.length > 0 ? purchase.offerComparison : null;
@@ -44,7 +44,7 @@ export function Offers({ purchase }: OfPurchase) {
       {phase === 'AWARDED' && listWarnings(visit, purchase).map((warning) => <Notice tone="bad">{warning}</Notice>)}
       <Table
         title={t('purchase.offers.title')}
-        note={compared && t('purchase.offers.compared', { quantity: format.quantity(compared.quantity) })}
+        note={describeOffers(visit, purchase, compared)}
         rows={rows}
         pageSize={Infinity}
         columns={{
@@ -80,6 +80,20 @@ export function Offers({ purchase }: OfPurchase) {
       />
     </>
   );
+}
+
+/** What the totals are for, and what to do about a price that can't be corrected. */
+function describeOffers(
+  { t, format }: MemberVisit,
+  purchase: StaffPurchase,
+  compared: StaffPurchase['offerComparison'],
+) {
+  if (purchase.confirmation) return t('purchase.offers.finalAfterOrder');
+  const hasBids = purchase.offers.some(({ receivedAt, isOnPaper, expired }) => receivedAt && !isOnPaper && !expired);
+  return present([
+    compared && t('purchase.offers.compared', { quantity: format.quantity(compared.quantity) }),
+    hasBids && t('purchase.offers.finalBids'),
+  ]).join(' ');
 }
 
 /** What can't be ordered, because members want less than the smallest order, comes last. */

@@ -12,10 +12,10 @@ export const recordFields = graphql(`
       corrects
       isAfterOffer
       evidence {
+        path
         uri
         sha256
       }
-
       schedule {
         from
         unitPrice {
@@ -29,6 +29,7 @@ export const recordFields = graphql(`
       expired
       expiresAt
       receivedAt
+      isOnPaper
       exchange {
         rate
         source

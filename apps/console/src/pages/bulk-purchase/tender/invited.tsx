@@ -73,6 +73,7 @@ export function Invited({ purchase }: OfPurchase) {
           />
         </FoldedForm>
       )}
+      {maySend(purchase, 'answerBidder') && <small>{t('tender.isFinal')}</small>}
       {tender.answers.length > 0 && <Answers all={tender.answers} />}
     </>
   );

@@ -8,6 +8,7 @@ import { SellerWarning } from '../../../parts/money/seller-warning';
 import { describeSums } from '../words';
 import { withoutSign } from '../../../parts/money/amounts';
 import { nameColumn } from '../../../parts/members/member-column';
+import { HandOutsToConfirm } from './confirmation';
 import { CorrectLink } from './correct-link';
 
 export function BillingCard({ round }: StaffProps) {
@@ -41,7 +42,7 @@ export function BillingCard({ round }: StaffProps) {
       )}
       {isDue && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
       {isDue && <SellerWarning missing={round.missingSellerDetails} />}
-      {isLeftToOthers && <Notice tone="wait">{t('step.billRound.waits')}</Notice>}
+      {isLeftToOthers && !round.handOutsToConfirm?.length && <Notice tone="wait">{t('step.billRound.waits')}</Notice>}
       {refusal && <Notice tone="bad">{t.refusal(refusal)}</Notice>}
       <Row>
         {isDue && !refusal && (
@@ -86,7 +87,7 @@ function Differences({ round: { billDifferences } }: StaffProps) {
 const tones = { OWED: 'good', WAITING: 'wait', VOIDED: undefined } as const;
 
 /** Only those who record invoices find the command among their actions, even while it is refused. */
-const isTreasurer = ({ viewerActions }: StaffRound): boolean =>
+export const isTreasurer = ({ viewerActions }: StaffRound): boolean =>
   viewerActions.some(({ command }) => command === 'recordRoundInvoice');
 
 function SupplierInvoices({ round }: StaffProps) {
@@ -168,6 +169,7 @@ export const billingPage: RoundPage = (visit, round) =>
     visit,
     round,
     <>
+      <HandOutsToConfirm round={round} />
       <BillingCard round={round} />
       <SupplierInvoices round={round} />
     </>,

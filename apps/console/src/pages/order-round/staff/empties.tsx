@@ -7,7 +7,7 @@ import { readText } from '../../../forms/form-text';
 import { loadMembers } from '../../../parts/pickers/parties';
 import { unclear } from '../../../texts/typed';
 import { tabPage, type RoundPage, subpage } from './head';
-import { quantityColumn, LineInput } from '../article-lines';
+import { quantityColumn, LineInput, TreasurerWarning } from '../article-lines';
 import { nameColumn } from '../../../parts/members/member-column';
 import { type MemberVisit } from '../../../visit';
 import { CorrectLink } from './correct-link';
@@ -66,6 +66,7 @@ export const emptiesPage: RoundPage = async (visit, round, memberId) => {
             {orderRound.empties.map(({ enterprise, article }) => (
               <Hidden values={{ recorded: `${enterprise?.id} ${article.code}` }} />
             ))}
+            <TreasurerWarning />
           </Form>
         </Card>
       )}
@@ -115,11 +116,14 @@ function correctionPage(visit: MemberVisit, round: StaffRound, returned: Returne
             label={article.name}
             value={quantity}
             expected={null}
+            unit={article.unit}
+            isCorrection
             size={6}
             required
           />
         ))}
         <Checkbox name="isFromEarlierRounds">{t('round.empties.earlier')}</Checkbox>
+        <TreasurerWarning />
       </Form>
     </Card>,
   );

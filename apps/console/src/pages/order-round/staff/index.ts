@@ -10,6 +10,7 @@ import { memberPage } from './member';
 import { overviewPage } from './overview';
 import { slipsPage } from './slips';
 import { purchaseOrderPage } from './purchase-order';
+import { priceCorrectionPage } from './price-correction';
 import { loadRound } from './query';
 import { receiptPage } from './receipt';
 import type { RoundPage } from './head';
@@ -27,6 +28,7 @@ const parts: Record<string, RoundPage> = {
   empties: emptiesPage,
   invoice: invoicePage,
   correct: invoiceCorrectionPage,
+  price: priceCorrectionPage,
   billing: billingPage,
 };
 

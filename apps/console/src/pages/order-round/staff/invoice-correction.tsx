@@ -1,7 +1,8 @@
 // Corrects an invoice or a credit note of a round in one step.
 import { graphql, type ResultField } from '../../../api/graphql';
 import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
-import { PaperInput } from '../../../parts/joint-actions/earlier-paper';
+import { RecordedFigure } from '../../../parts/corrections/compared-figures';
+import { EarlierPaper } from '../../../parts/corrections/earlier-paper';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { withoutSign } from '../../../parts/money/amounts';
 import { useVisit } from '../../../visit';
@@ -22,6 +23,7 @@ const document = graphql(`
           id
         }
         evidence {
+          path
           uri
           sha256
         }
@@ -123,7 +125,8 @@ function PaperFields({ paper: { number, creditsId, total, invoicedAt, evidence }
         expected={null}
         size={14}
       />
-      <PaperInput earlier={evidence} label={t('round.invoice.paper')} />
+      <RecordedFigure path="total.amount" of={withoutSign(total)} currency={currency} />
+      <EarlierPaper of={evidence} label={t('round.invoice.paper')} />
       <Input name="invoicedAt" day="start" label={t('common.date')} value={invoicedAt} />
     </>
   );

@@ -8,6 +8,9 @@ export const draftDocument = graphql(`
           amount
           currency
         }
+        total {
+          amount
+        }
         lines {
           quantity
           received

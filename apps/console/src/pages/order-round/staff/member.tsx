@@ -47,6 +47,7 @@ function HandOutForm({ round, basket: { lines, enterprise } }: StaffProps & { re
             value={taken ?? '0'}
             expected={planned}
             unit={unit}
+            isCorrection={round.billedAt !== null}
             required
           />
         ))}

@@ -16,8 +16,10 @@ import { useVisit, useMemberVisit } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { RoundDecisions } from '../decisions';
 import { comesInCases, describePack, isPositive } from '../words';
+import { FormsInCell } from '../../../parts/corrections/row-forms';
 import { priced } from '../../../parts/money/amounts';
-import { BillingCard } from './billing';
+import { BillingCard, isTreasurer } from './billing';
+import { HandOutsToConfirm } from './confirmation';
 import { isViewersStep, tabPage, type RoundPage } from './head';
 import { InvoiceForm } from './invoice';
 import { PlaceOrder } from './place-order';
@@ -42,32 +44,59 @@ function Cases({ line: { article, toFillCase, cases, rest } }: { readonly line: 
   );
 }
 
+/** Whoever counts goods corrects the quantity, and a treasurer the price. */
+function Corrections({ round, line: { article } }: StaffProps & { readonly line: OrderLine }) {
+  const { t, linkTo } = useMemberVisit();
+  const pricePage = new URL(linkTo('rounds', round.id, 'price'), useVisit().address);
+  pricePage.searchParams.set('article', article.code);
+  return (
+    <FormsInCell>
+      {maySend(round, 'recordRoundReceipt') && (
+        <CorrectLink href={linkTo('rounds', round.id, 'receipt')} name={article.name} />
+      )}
+      {isTreasurer(round) && (
+        <a href={pricePage.pathname + pricePage.search} aria-label={`${t('round.price.correct')}: ${article.name}`}>
+          {t('round.price.correct')}
+        </a>
+      )}
+    </FormsInCell>
+  );
+}
+
 function Articles({ round }: StaffProps) {
-  const { id, order, receivedAt, orderedAt, reference } = round;
+  const { order, receivedAt, orderedAt, reference } = round;
   const visit = useMemberVisit();
-  const { t } = visit;
+  const { t, format } = visit;
   if (!order) return null;
   return (
     <Table
       name={reference}
       title={t('round.articles')}
-      note={t(orderedAt ? 'round.withoutTax' : 'round.cases.about')}
+      note={`${t(orderedAt ? 'round.withoutTax' : 'round.cases.about')} ${t('round.price.follows')}`}
       rows={order.lines}
       hasSearch={order.lines.length > 12}
       download={receivedAt ? 'round.received' : orderedAt ? 'round' : 'round.open'}
       columns={{
         article: articleColumn(visit, (one: OrderLine) => describePack(visit, one.article)),
-        price: { label: t('common.price'), value: (one) => priced(one.unitPrice), place: 'wide-only' },
+        price: {
+          label: t('common.price'),
+          value: (one) => priced((one.invoiced ?? one).unitPrice),
+          note: ({ invoiced, unitPrice }) =>
+            invoiced &&
+            Number(invoiced.unitPrice.amount) !== Number(unitPrice.amount) &&
+            t('round.price.agreed', { price: format.exact(priced(unitPrice)) }),
+          place: receivedAt ? 'brief' : 'wide-only',
+        },
         wanted: quantityColumn(t('round.wanted'), 'wanted'),
         ordered: quantityColumn(t(orderedAt ? 'round.ordered' : 'round.toOrder'), 'quantity'),
         cases: !orderedAt && { label: t('round.cases.title'), cell: (one) => <Cases line={one} />, place: 'brief' },
         received: receivedAt !== null && quantityColumn(t('round.received'), 'received'),
         taken: receivedAt !== null && quantityColumn(t('round.taken'), 'taken'),
-        amount: { label: t('common.amount'), value: 'amount', total: true, place: 'key' },
+        amount: { label: t('common.amount'), value: (one) => (one.invoiced ?? one).amount, total: true, place: 'key' },
         correct: receivedAt !== null &&
-          maySend(round, 'recordRoundReceipt') && {
+          (maySend(round, 'recordRoundReceipt') || isTreasurer(round)) && {
             label: t('mend.correct'),
-            cell: ({ article }) => <CorrectLink href={visit.linkTo('rounds', id, 'receipt')} name={article.name} />,
+            cell: (one) => <Corrections round={round} line={one} />,
             place: 'end',
           },
       }}
@@ -90,6 +119,7 @@ function NextStep({ round }: StaffProps) {
   if (nextStep?.command === null) return <Notice tone="wait">{t('round.busy')}</Notice>;
   const command = (Object.keys(forms) as (keyof typeof forms)[]).find((one) => one === nextStep?.command);
   if (!command) return null;
+  if (command === 'billRound' && round.handOutsToConfirm?.length) return <HandOutsToConfirm round={round} />;
   const StepForm = forms[command];
   return isViewersStep(round, command) ? (
     <StepForm round={round} />

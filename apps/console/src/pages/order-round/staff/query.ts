@@ -4,6 +4,7 @@ import { unlessWithheld } from '../../../api/withheld';
 import type { MemberVisit } from '../../../visit';
 import { waitingFields } from '../decisions';
 import { roundFields } from '../fields.query';
+import { confirmationFields } from './confirmation.query';
 import { paperFields } from './invoice.query';
 import { actionSavingFields } from '../../../parts/results/action-savings';
 
@@ -111,6 +112,16 @@ const document = graphql(
             received
             taken
             left
+            invoiced {
+              unitPrice {
+                amount
+                currency
+              }
+              amount {
+                amount
+                currency
+              }
+            }
             membersPrice {
               amount
               currency
@@ -136,6 +147,7 @@ const document = graphql(
         results {
           ...ActionSavingFields
         }
+        ...HandOutsToConfirmFields
         billDifferences {
           articles
           enterprise {
@@ -193,7 +205,7 @@ const document = graphql(
       }
     }
   `,
-  [actionSavingFields, roundFields, waitingFields, paperFields],
+  [actionSavingFields, roundFields, waitingFields, paperFields, confirmationFields],
 );
 
 type Answer = ResultField<typeof document, 'orderRound'>;

@@ -1,5 +1,7 @@
 // Counts what arrived, or corrects the count.
 import { Card, FollowUpButton, Input, MutationForm, Row, Stack } from '../../../components';
+import type { Ask } from '../../../forms/define-form';
+import { showCorrection } from '../../../parts/corrections/compared-figures';
 import { KeepingTyped } from '../../../parts/lists/list-preview';
 import { LinesTable } from './lines-table';
 import { describePack, isPositive } from '../words';
@@ -8,6 +10,9 @@ import { OtherArticles } from './other-articles';
 import type { OrderLine, StaffProps } from './query';
 import { useMemberVisit } from '../../../visit';
 import { articleColumn, LineInput, quantityColumn } from '../article-lines';
+
+/** Whoever began with the first count corrects nothing, even if somebody else has saved theirs meanwhile. */
+export const showCorrectedCount: Ask = (form, visit) => (form.has('isFirstCount') ? [] : showCorrection(form, visit));
 
 export function ReceiptForm({ round: { id, order, articles, receivedAt } }: StaffProps) {
   const visit = useMemberVisit();
@@ -23,6 +28,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
       value={line.received ?? line.quantity}
       expected={isPositive(line.quantity) ? line.quantity : null}
       unit={line.article.unit}
+      isCorrection={receivedAt !== null}
       isLabelHidden
       size={5}
       required
@@ -36,6 +42,7 @@ export function ReceiptForm({ round: { id, order, articles, receivedAt } }: Staf
         start={lines.length}
         articles={articles.pageInfo.hasNextPage ? undefined : others}
       />
+      {(!receivedAt || visit.form?.has('isFirstCount')) && <input type="hidden" name="isFirstCount" value="true" />}
       {!receivedAt && <Input name="occurredAt" label={t('common.arrivedAt')} hint={t('common.arrivedAtHint')} />}
       <Input name="evidence" label={t('round.receipt.photo')} />
       <Row>

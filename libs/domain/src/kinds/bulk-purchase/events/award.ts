@@ -101,7 +101,7 @@ export const OfferRecorded = defineEvent(
 export const PaperBidEntered = defineEvent(
   'PaperBidEntered',
   'After the deadline for sealed bids, an officer entered what a bid on paper says. It is an offer once another person has confirmed it.',
-  recordedOffer,
+  { ...recordedOffer, corrects: optional(idSchema, 'The bid on paper that it replaces once it is confirmed.') },
 );
 
 const ofOffer = { purchaseId: idSchema, offerId: idSchema, supplierId: idSchema };
@@ -110,7 +110,7 @@ const offerWithReason = { ...ofOffer, reason: personal(reasonSchema, 'supplierId
 export const PaperBidConfirmed = defineEvent(
   'PaperBidConfirmed',
   'Another person confirmed what a bid on paper says.',
-  ofOffer,
+  { ...ofOffer, corrects: optional(idSchema, 'The bid that it replaces. An award of that bid ends.') },
 );
 
 export const PaperBidRejected = defineEvent(

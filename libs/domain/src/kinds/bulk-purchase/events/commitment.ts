@@ -5,10 +5,12 @@ import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
 import {
   countSchema,
+  enterpriseIdSchema,
   idSchema,
   instantSchema,
   listSchema,
   nameSchema,
+  objectSchema,
   oneOfSchema,
   optionalFlag,
   positiveIntegerSchema,
@@ -111,6 +113,32 @@ export const MemberShareConfirmed = defineEvent(
     ...memberInPurchase,
     quantity: quantitySchema,
     cost: moneySchema,
+  },
+);
+
+export const CommitmentCorrected = defineEvent(
+  'CommitmentCorrected',
+  'A member’s quantity was corrected after commitments had closed. Its maximum price stays.',
+  {
+    ...memberInPurchase,
+    was: quantitySchema,
+    quantity: quantitySchema,
+    consent: consentSchema,
+    baselines: listSchema(frozenBaselineSchema, 10),
+    estimatedCost: moneySchema,
+  },
+);
+
+export const PurchaseOrderCorrected = defineEvent(
+  'PurchaseOrderCorrected',
+  'The order followed a corrected commitment, at the price tier that it now reaches.',
+  {
+    purchaseId: idSchema,
+    quantity: quantitySchema,
+    unitPrice: unitPriceSchema,
+    landedCost: moneySchema,
+    /** The landed cost of each member's part, in minor units. */
+    costs: listSchema(objectSchema({ enterpriseId: enterpriseIdSchema, minor: countSchema }), 2000),
   },
 );
 

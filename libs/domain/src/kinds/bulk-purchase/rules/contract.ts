@@ -4,7 +4,7 @@ import { exactAmount } from '../../../framework/price';
 import { atRate } from '../state/exchange';
 import type { Invoice, Purchase } from '../state/purchase';
 import { awardedOffer } from './pool';
-import { unitPriceAt } from '../../../parts/tiers';
+import { estimatedUnitPrice } from './pricing';
 import { totalAccepted } from './sharing';
 import { findStandingOriginal, isWaiting } from './waiting-invoices';
 import { type CostKind, type InvoiceLine } from '../events/schemas';
@@ -15,7 +15,7 @@ function agreedLines(purchase: Purchase): { readonly kind: CostKind; readonly mi
   const { tiers, charges } = awardedOffer(purchase)!;
   const ordered = quantityToDecimal(confirmation!.quantity);
   const value = (accepted ? totalAccepted(purchase) : ordered).toFixed();
-  const goods = exactAmount(unitPriceAt(tiers, ordered)!, { value, unit: item.unit });
+  const goods = exactAmount(estimatedUnitPrice(tiers, ordered), { value, unit: item.unit });
   return [
     { kind: 'GOODS', minor: goods },
     ...charges.map(({ kind, amount }) => ({ kind, minor: new Decimal(amount.minor) })),

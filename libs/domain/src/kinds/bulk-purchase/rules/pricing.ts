@@ -33,8 +33,8 @@ export const nextTier = (tiers: readonly Tier[], quantity: Decimal): Tier | unde
 export const highestPrice = (tiers: readonly Pick<Tier, 'unitPrice'>[]): Decimal =>
   Decimal.max(0, ...tiers.map(({ unitPrice }) => unitPrice.amount));
 
-/** A purchase below the first tier is never confirmed, so an estimate uses the price of the first tier. */
-const estimatedUnitPrice = (tiers: readonly Tier[], quantity: Decimal): UnitPrice =>
+/** An estimate, or an order that was corrected, can be below the first tier. It then has the price of that tier. */
+export const estimatedUnitPrice = (tiers: readonly Tier[], quantity: Decimal): UnitPrice =>
   unitPriceAt(tiers, quantity) ?? tiers[0]!.unitPrice;
 
 /** In whole minor units, and at least one, since nobody can be paid less than the smallest coin. */

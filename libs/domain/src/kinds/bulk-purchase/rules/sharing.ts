@@ -8,10 +8,12 @@ import {
   partId,
   quantityOf,
   quantityToDecimal,
+  sumDecimalsBy,
   type EnterpriseId,
   type Quantity,
 } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
+import { associationBook } from '../../../framework/streams';
 import { maxMembersPerAppend } from '../../../parts/appends';
 import { allocateInvoices, isSharedAgain, type MemberAllocation } from './allocation';
 import type { BulkPurchaseEvent } from '../events';
@@ -59,17 +61,17 @@ export function contractEvents(purchase: Purchase, { bound, released }: Outlook)
 /**
  * The pool's cost, shared exactly. The purchase and the `line` determine who gets the odd cents. No member's part
  * exceeds `highestShare`, which was compared with the member's maximum price.
+ * @param ordered more than the parts if a commitment was lowered after its goods arrived. The association takes the rest.
  */
-function contractedCosts(purchase: Purchase, parts: Outlook['bound']) {
-  const cost = poolCost(awardedOffer(purchase)!, purchase, toPool(parts).quantity);
-  const share = (minor: Decimal, line: string, weight: (quantity: Quantity) => Decimal) =>
-    allocate(
-      toMoney(minor, purchase),
-      [...parts].map(([id, { quantity }]) => ({ id, weight: weight(quantity) })),
-      { action: purchase.purchaseId, line: `contract/${line}` },
-    );
-  const byQuantity = share(cost.byQuantity, 'quantity', quantityToDecimal);
-  const byHead = share(cost.byHead, 'head', () => new Decimal(1));
+export function contractedCosts(purchase: Purchase, parts: Outlook['bound'], ordered = toPool(parts).quantity) {
+  const cost = poolCost(awardedOffer(purchase)!, purchase, ordered);
+  const share = (minor: Decimal, line: string, weights: readonly { id: string; weight: Decimal }[]) =>
+    allocate(toMoney(minor, purchase), weights, { action: purchase.purchaseId, line: `contract/${line}` });
+  const quantities = [...parts].map(([id, { quantity }]) => ({ id, weight: quantityToDecimal(quantity) }));
+  const rest = { id: associationBook, weight: ordered.minus(toPool(parts).quantity) };
+  const heads = quantities.map(({ id }) => ({ id, weight: new Decimal(1) }));
+  const byQuantity = share(cost.byQuantity, 'quantity', rest.weight.gt(0) ? [...quantities, rest] : quantities);
+  const byHead = share(cost.byHead, 'head', heads);
   return (id: EnterpriseId) => addMoney(byQuantity.get(id)!, byHead.get(id)!);
 }
 
@@ -88,8 +90,9 @@ export function memberQuantities(purchase: Purchase, accepted: Decimal): [Enterp
     id,
     weight: quantityToDecimal(quantity),
   }));
-  // Members get at most what they are committed to, which is the ordered quantity.
-  const shares = sharedByWeight(purchase, Decimal.min(accepted, confirmation?.quantity.value ?? 0), weights);
+  // Members get at most what they are committed to.
+  const committed = sumDecimalsBy(weights, ({ weight }) => weight);
+  const shares = sharedByWeight(purchase, Decimal.min(accepted, committed), weights);
   return ([...shares] as [EnterpriseId, Decimal][]).map(([id, value]) => [
     id,
     taken?.get(id) ?? quantityOf(value, item.unit),

@@ -47,6 +47,9 @@ export interface Offer extends Readonly<FieldValues<typeof offerFields>> {
   readonly expired: boolean;
   /** Who entered it from paper, while it waits for another person. */
   readonly enteredBy?: PersonId | undefined;
+  /** For a bid on paper: the hash of that paper, and the bid that it replaces once it is confirmed. */
+  readonly paperHash?: string;
+  readonly corrects?: string;
 }
 
 interface Award {
@@ -232,6 +235,8 @@ export interface Purchase extends Opened, Accepted {
   /** When the ordered goods are expected, if a coordinator has said so. */
   readonly deliveryAt?: Instant;
   readonly deliveries: Map<string, Delivery>;
+  /** What members were billed for, from the correction of a delivery or an inspection until the delivery is complete again. */
+  readonly acceptedBefore?: Quantity;
   readonly handOut?: HandOut;
   /** A hand-out that waits for another person. */
   readonly recordedHandOut?: Pick<HandOut, 'taken'> & { readonly handOutId: string; readonly by: PersonId };

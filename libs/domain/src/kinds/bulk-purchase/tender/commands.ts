@@ -23,7 +23,7 @@ import { supplierStream } from '../../../framework/streams';
 import type { SupplierState } from '../../../parties/supplier/state';
 import { hasNoConflict } from '../../../parts/conflict';
 import { evidenceSchema } from '../../../parts/evidence';
-import { baselineIsVerified, demandIsClosed, nothingAwarded } from '../commands/awarding/award';
+import { baselineIsVerified, correctionRefusal, demandIsClosed, nothingAwarded } from '../commands/awarding/award';
 import { purchaseCommand, purchaseApproval } from '../commands/purchase-command';
 import { bidTimes, offerFields, type BulkPurchaseEvent } from '../events';
 import { refusal } from '../refusals';
@@ -191,6 +191,11 @@ const withSupplier = <Data extends { readonly offerId: string }>(data: Data, { o
   supplierId: getOrThrow(offers, data.offerId).supplierId,
 });
 
+const canStillCorrect: PurchaseRule<{ readonly offerId: string }> = (purchase, { data }) => {
+  const { corrects } = getOrThrow(purchase.offers, data.offerId);
+  return corrects === undefined ? undefined : correctionRefusal(purchase, corrects);
+};
+
 export const [ConfirmPaperBid, RejectPaperBid] = purchaseApproval({
   fields: { offerId: described(idSchema, 'The bid.') },
   allowed: [officers],
@@ -202,7 +207,11 @@ export const [ConfirmPaperBid, RejectPaperBid] = purchaseApproval({
   approve: {
     type: 'ConfirmPaperBid',
     description: 'Another person confirms what an officer entered from a bid on paper.',
-    decide: ({ data }, purchase) => accept({ type: 'PaperBidConfirmed', data: withSupplier(data, purchase) }),
+    rules: [canStillCorrect],
+    decide: ({ data }, purchase) => {
+      const { supplierId, corrects } = getOrThrow(purchase.offers, data.offerId);
+      return accept({ type: 'PaperBidConfirmed', data: { ...data, supplierId, ...ifSet({ corrects }) } });
+    },
   },
   reject: {
     type: 'RejectPaperBid',

@@ -1,5 +1,6 @@
 export * from './basket';
 export * from './bill';
+export * from './confirm-hand-outs';
 export * from './deciding-invoices';
 export * from './empties';
 export * from './goods';

@@ -60,6 +60,14 @@ export const RoundEmptiesReturned = defineEvent('RoundEmptiesReturned', 'A membe
   lines: Type.Array(articleQuantitySchema),
 });
 
+const confirmedLines = Type.Array(articleQuantitySchema, { maxItems: 100 });
+
+export const RoundHandOutConfirmed = defineEvent(
+  'RoundHandOutConfirmed',
+  'Another person confirmed what a member took and returned, so that whoever recorded it can bill it.',
+  { ...ofMember, lines: confirmedLines, empties: confirmedLines },
+);
+
 const invoicedLineSchema = objectSchema({
   ...articleQuantitySchema.properties,
   unitPrice: unitPriceSchema,

@@ -19,7 +19,7 @@ import type { OfferCharge } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { amountRefusal, highestTotal, toMoney } from '../../rules/bounds';
 import { isBestOffer } from '../../rules/compare-offers';
-import { demandPool } from '../../rules/pool';
+import { awardedOffer, demandPool } from '../../rules/pool';
 import { landedTotal } from '../../rules/pricing';
 import { positiveAmountRefusal, scheduleRefusal, hasDemand, type PurchaseRule } from '../../rules/purchase';
 import { inPurchaseCurrency, offerCurrency } from '../../state/exchange';
@@ -68,7 +68,15 @@ const chargeRefusal = (purchase: Purchase, { kind, amount }: OfferCharge, field:
 const isValidOffer: PurchaseRule<{ readonly offerId: string }> = (purchase, { data }) =>
   offerRefusal(purchase, data.offerId);
 
-export function offerRefusal({ offers, answersCountFrom }: Purchase, offerId: string): Refusal | undefined {
+/** An offer can be corrected until the order, unless another one has the approved award. */
+export function correctionRefusal(purchase: Purchase, corrects: string): Refusal | undefined {
+  if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
+  if ((awardedOffer(purchase)?.offerId ?? corrects) !== corrects) return refusal('ALREADY_AWARDED');
+  const refused = offerRefusal(purchase, corrects);
+  return refused && { ...refused, field: 'corrects' };
+}
+
+function offerRefusal({ offers, answersCountFrom }: Purchase, offerId: string): Refusal | undefined {
   const offer = offers.get(offerId);
   if (!offer) return noSuch('offer', 'offerId');
   if (offer.termsVersion < answersCountFrom) return refusal('OFFER_VOID');

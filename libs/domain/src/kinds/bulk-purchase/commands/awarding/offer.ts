@@ -14,23 +14,22 @@ import { idSchema } from '../../../../framework/schemas';
 import { hasNoConflict } from '../../../../parts/conflict';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { offerFields, type BulkPurchaseEvent } from '../../events';
-import { refusal } from '../../refusals';
 import { isBestOffer } from '../../rules/compare-offers';
-import { awardedOffer } from '../../rules/pool';
 import { hasDemand, type PurchaseRule, correctedId, type Correcting } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
-import { needsNoSealedBid, bidsAreNotSealed, undercutsNoKnownBid } from '../../tender/rules';
+import { findCorrectedBid, isFairToBidders } from '../../tender/correct-bid';
+import { needsNoSealedBid, bidsAreNotSealed } from '../../tender/rules';
 import { purchaseCommand } from '../purchase-command';
 import { withRecordedOffer } from '../../state/evolve/award';
 import {
   awardProposedEvent,
   awardValue,
   baselineIsVerified,
+  correctionRefusal,
   demandIsClosed,
   isAnOffer,
   newOfferId,
   nothingAwarded,
-  offerRefusal,
 } from './award';
 import { areBidsSealed } from '../../tender/tender';
 import { replacedReason } from '../../../../framework/approval';
@@ -44,14 +43,11 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
   supplierIsActive,
 ];
 
-/** An offer can be corrected until the order, unless another one has the approved award. */
 const canBeRecorded: PurchaseRule<Correcting> = (purchase, command, known) => {
   const corrects = correctedId(command.data);
   if (corrects === undefined) return nothingAwarded(purchase, command, known);
-  if (purchase.confirmation) return refusal('ALREADY_CONFIRMED');
-  if ((awardedOffer(purchase)?.offerId ?? corrects) !== corrects) return refusal('ALREADY_AWARDED');
-  const refused = offerRefusal(purchase, corrects);
-  return refused ? { ...refused, field: 'corrects' } : bidsAreNotSealed(purchase, command, known);
+  const isOnPaper = findCorrectedBid(purchase, command.data) !== undefined;
+  return correctionRefusal(purchase, corrects) ?? (isOnPaper ? undefined : bidsAreNotSealed(purchase, command, known));
 };
 
 /** The correction of an awarded offer ends its award, which a cluster development agent may not do. */
@@ -79,7 +75,7 @@ const replacedBids = ({ purchaseId, offers }: Purchase, supplierId: string): Bul
 export const RecordOffer = purchaseCommand({
   type: 'RecordOffer',
   description:
-    'A coordinator records a supplier’s offer on the pooled quantity, or corrects one. When sealed bids are opened, it is a bid on paper, which another person has to confirm. One person is enough: prices count only once another person approves them.',
+    'A coordinator records a supplier’s offer on the pooled quantity, or corrects one. When sealed bids are opened, it is a bid on paper, which another person has to confirm, as they do its correction. One person is enough: prices count only once another person approves them.',
   fields: {
     ...offerFields,
     evidence: described(evidenceSchema, 'The offer as it was received.'),
@@ -97,7 +93,7 @@ export const RecordOffer = purchaseCommand({
     baselineIsVerified,
     canBeRecorded,
     mayEndAward,
-    undercutsNoKnownBid,
+    isFairToBidders,
     isAnOffer,
     // Above the association's limit, an offer has to be a sealed bid.
     needsNoSealedBid,
@@ -106,7 +102,7 @@ export const RecordOffer = purchaseCommand({
     const { id, data, now } = command;
     const { termsVersion, tender, award } = purchase;
     const offer = { offerId: newOfferId(id), ...data, termsVersion };
-    if (areBidsSealed(tender))
+    if (areBidsSealed(tender) || findCorrectedBid(purchase, data))
       return accept(...replacedBids(purchase, data.supplierId), {
         type: 'PaperBidEntered',
         data: { ...offer, receivedAt: now },

@@ -118,7 +118,7 @@ export const MakeCommitment = memberPurchaseCommand({
  * The most that the member would pay for this quantity. If members may not see each other's quantities, it is
  * calculated for the last published step of the pool (see `quotedPool`) and not for the exact quantity.
  */
-function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): Money {
+export function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): Money {
   const wanted = quantityToDecimal(quantity);
   const pool = quotedPool(purchase, enterprise, wanted, isBanded(purchase));
   return toMoney(highestShare(poolCost(awardedOffer(purchase)!, purchase, pool.quantity), pool, wanted), purchase);

@@ -123,7 +123,7 @@ export const RecordDelivery = purchaseCommand({
   },
 });
 
-const isUninspected = ({ inspection }: Delivery): boolean => inspection === undefined;
+export const isUninspected = ({ inspection }: Delivery): boolean => inspection === undefined;
 
 /** Whether everything that was ordered has arrived, and no goods wait for inspection. */
 export function isAllInspected({ deliveries, confirmation }: Purchase): boolean {
@@ -156,11 +156,14 @@ export function deliveryCompletedEvents(
   by: 'LAST_INSPECTION' | 'COORDINATOR',
   correctsQuantity = false,
 ): BulkPurchaseEvent[] {
-  const { purchaseId, item } = purchase;
+  const { purchaseId, item, acceptedBefore } = purchase;
   const accepted = totalAccepted(purchase);
   const members = deliveryEvents(purchase, accepted);
   const quantities = { accepted: quantityOf(accepted, item.unit), surplus: surplusGoods(purchase, accepted) };
-  const again = (correctsQuantity || changesWhoPays(purchase, accepted)) && { sharesAgain: true as const };
+  const isRecounted = acceptedBefore !== undefined && !accepted.eq(acceptedBefore.value);
+  const again = (correctsQuantity || isRecounted || changesWhoPays(purchase, accepted)) && {
+    sharesAgain: true as const,
+  };
   const data = { purchaseId, by, ...quantities, ...again, members: members.length, parts: appendCount(members) };
   return [{ type: 'DeliveryCompleted', data }, ...members.slice(0, maxMembersPerAppend())];
 }

@@ -16,7 +16,7 @@ import { totalAccepted } from '../../rules/sharing';
 import { withoutAcceptedGoods, withInspection } from '../../state/evolve/settlement';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
-import { deliveryCompletedEvents, isAllInspected } from './delivery';
+import { deliveryCompletedEvents, isAllInspected, isUninspected } from './delivery';
 
 interface InspectionInput {
   readonly deliveryId: string;
@@ -56,6 +56,12 @@ const isPossibleInspection: PurchaseRule<InspectionInput> = (purchase, { data })
   return refusal('REASON_NEEDED');
 };
 
+/** Whether this is the only delivery left to inspect, and it was corrected after members had been billed. */
+const endsRecount = ({ acceptedBefore, deliveries }: Purchase, deliveryId: string): boolean =>
+  acceptedBefore !== undefined &&
+  getOrThrow(deliveries, deliveryId).wasAccepted === true &&
+  !deliveries.delete(deliveryId).some(isUninspected);
+
 /** Completes the delivery if everything that was ordered has arrived and no goods wait for inspection. */
 export const InspectDelivery = purchaseCommand({
   type: 'InspectDelivery',
@@ -75,7 +81,7 @@ export const InspectDelivery = purchaseCommand({
     const inspection = { ...data, supplierId: purchase.confirmation!.supplierId };
     const after = withInspection(purchase, inspection);
     // A correction completes a delivery again that was complete before.
-    const isLast = purchase.accepted !== undefined || isAllInspected(after);
+    const isLast = purchase.accepted !== undefined || isAllInspected(after) || endsRecount(purchase, deliveryId);
     const correctsQuantity = isCorrection === true && !totalAccepted(after).eq(totalAccepted(purchase));
     return accept<BulkPurchaseEvent>(
       ...(isCorrection ? withdrawalEvents(purchase, { purchaseId, deliveryId, reason: replacedReason }) : []),

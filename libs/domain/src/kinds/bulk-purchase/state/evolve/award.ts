@@ -13,7 +13,7 @@ type Recorded = EventOf<typeof awardEvents> & { readonly type: 'OfferRecorded' }
 function withOffer(
   purchase: Purchase,
   { purchaseId: _, evidence: _evidence, paper: _paper, ...offer }: Recorded['data'],
-  status: Pick<Offer, 'expired' | 'enteredBy'>,
+  status: Pick<Offer, 'expired' | 'enteredBy' | 'paperHash'>,
 ): Purchase {
   const foreign = offer.exchange && { quotedCurrency: offerCurrency(offer, purchase) };
   const offers = purchase.offers.set(offer.offerId, { ...inPurchaseCurrency(offer, purchase), ...foreign, ...status });
@@ -47,8 +47,8 @@ export const awardFolds: FoldTable<BulkPurchaseState, EventOf<typeof awardEvents
   OfferRecorded: (purchase, { data }) => withBidOnRecord(withRecordedOffer(purchase, data), data.supplierId),
   // A bid on paper is stored as `expired`, so that it can't be chosen until another person has confirmed it.
   PaperBidEntered: (purchase, { data, metadata }) =>
-    withOffer(purchase, data, { expired: true, enteredBy: metadata.actor }),
-  PaperBidConfirmed: (purchase, { data }) => withExpired(purchase, data, false),
+    withOffer(purchase, data, { expired: true, enteredBy: metadata.actor, paperHash: data.evidence.sha256 }),
+  PaperBidConfirmed: (purchase, { data }) => withExpired(withoutOffer(purchase, data.corrects), data, false),
   PaperBidRejected: (purchase, { data }) => withExpired(purchase, data, true),
   OfferExpired: (purchase, { data }) => withExpired(purchase, data, true),
   AwardProposed: (purchase, { data, metadata }) => {

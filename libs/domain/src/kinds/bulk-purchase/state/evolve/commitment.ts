@@ -1,6 +1,6 @@
 // How commitments change the state of a purchase.
 import { Map } from 'immutable';
-import { quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, type Quantity } from '@jointly/kernel';
+import { money, quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, type Quantity } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { withWaiver } from '../../../../accounts/rules/waiver';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -55,9 +55,39 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
     const shares = confirmation.shares.set(enterpriseId, { quantity, cost });
     return withoutOnePending({ ...purchase, confirmation: { ...confirmation, shares } });
   },
+  CommitmentCorrected: (purchase, { data, eventId: madeBy }) => {
+    const { enterpriseId, baselines, estimatedCost } = data;
+    const corrected = withQuantity(purchase, data);
+    const commitments = updateOrThrow(corrected.commitments, enterpriseId, { baselines, estimatedCost, madeBy });
+    return { ...corrected, commitments };
+  },
+  PurchaseOrderCorrected: (purchase, { data }) => withCorrectedOrder(purchase, data),
   // `thresholdMet` stays as it is if commitments were closed before.
   PurchaseFailed: (purchase) => ({ thresholdMet: false, ...purchase, status: 'FAILED' }),
 };
+
+export function withQuantity(
+  purchase: Purchase,
+  { enterpriseId, quantity }: { readonly enterpriseId: EnterpriseId; readonly quantity: Quantity },
+): Purchase {
+  const others = minus(purchase.committedQuantity, getOrThrow(purchase.commitments, enterpriseId).quantity);
+  const commitments = updateOrThrow(purchase.commitments, enterpriseId, { quantity });
+  return { ...purchase, commitments, committedQuantity: plus(others, quantity) };
+}
+
+export function withCorrectedOrder(
+  purchase: Purchase,
+  { quantity, landedCost, costs }: EventOf<typeof commitmentEvents.PurchaseOrderCorrected>['data'],
+): Purchase {
+  const { confirmation, commitments, currency } = purchase;
+  const shares = Map(
+    costs.map(({ enterpriseId, minor }) => [
+      enterpriseId,
+      { quantity: getOrThrow(commitments, enterpriseId).quantity, cost: money(minor, currency) },
+    ]),
+  );
+  return confirmation ? { ...purchase, confirmation: { ...confirmation, quantity, landedCost, shares } } : purchase;
+}
 
 function withoutCommitment(purchase: Purchase, enterprise: EnterpriseId): Purchase {
   const commitment = purchase.commitments.get(enterprise);

@@ -6,6 +6,7 @@ import {
   Decimal,
   ifSet,
   money,
+  quantityOf,
   type EventOf,
   type EnterpriseId,
   type Instant,
@@ -26,9 +27,9 @@ export const settlementFolds: FoldTable<BulkPurchaseState, EventOf<typeof settle
   DeliveryInspected: (purchase, { data }) => withInspection(purchase, data),
   InspectionWithdrawn: (purchase, { data: { deliveryId } }) => {
     const { inspection: _, ...delivery } = getOrThrow(purchase.deliveries, deliveryId);
-    return { ...withoutAcceptedGoods(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
+    return { ...withRecount(purchase), deliveries: purchase.deliveries.set(deliveryId, delivery) };
   },
-  DeliveryCompleted: (before, { data: { accepted, surplus, sharesAgain, members } }) => {
+  DeliveryCompleted: ({ acceptedBefore: _, ...before }, { data: { accepted, surplus, sharesAgain, members } }) => {
     const purchase = withoutOutdatedHandOut(sharesAgain ? withCostsToShareAgain(before) : before, accepted);
     return withPendingEvents({ ...purchase, accepted: Map(), surplus }, 'DELIVERY', members);
   },
@@ -122,8 +123,9 @@ export function withDelivery(
   const others = purchase.deliveries.delete(corrects);
   const deliveries =
     quantity.value === '0' ? others : others.set(deliveryId, { ...inherited, arrivedAt, quantity, recordedBy });
+  const reopened = corrected && hasAcceptedGoods(corrected) ? withRecount(purchase) : withoutAcceptedGoods(purchase);
   return {
-    ...(keepsInspection ? purchase : withoutAcceptedGoods(purchase)),
+    ...(keepsInspection ? purchase : reopened),
     ...(collection && { collection }),
     deliveries,
   };
@@ -144,6 +146,15 @@ export const withoutAcceptedGoods = ({
   recordedHandOut: _handOut,
   ...purchase
 }: Purchase): Purchase => purchase;
+
+/** Notes what was accepted before a correction, if members were billed for it. */
+function withRecount(purchase: Purchase): Purchase {
+  const { acceptedBefore, deliveries, invoices, item } = purchase;
+  if (acceptedBefore || !invoices.some(({ voided, sharedBy }) => !voided && sharedBy !== undefined))
+    return withoutAcceptedGoods(purchase);
+  const accepted = Decimal.sum(0, ...[...deliveries.values()].map(({ inspection }) => inspection?.accepted.value ?? 0));
+  return { ...withoutAcceptedGoods(purchase), acceptedBefore: quantityOf(accepted, item.unit) };
+}
 
 export const withInvoice = (purchase: Purchase, id: string, change: Partial<Invoice>): Purchase => ({
   ...purchase,

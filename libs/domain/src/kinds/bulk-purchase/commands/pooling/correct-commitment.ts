@@ -1,0 +1,101 @@
+// Corrects a member's quantity once the member can no longer change it. The order, the parts and the bills follow.
+import { accept, described, inputRefusal, quantitySchema, quantityToDecimal } from '@jointly/kernel';
+import type { MemberLookups } from '../../../../authority';
+import { spendingRefusal } from '../../../../book-owner/spending';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { exactAmount } from '../../../../framework/price';
+import { notInOwnMatter } from '../../../../parts/another-person';
+import type { BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { amountRefusal, highestCostAlone, highestTotal } from '../../rules/bounds';
+import { afterCorrection, correctedOrder, type CorrectedQuantity } from '../../rules/corrected-order';
+import { memberQuantityRefusal } from '../../rules/packs';
+import { awardedOffer } from '../../rules/pool';
+import { prepaymentFor, prepaymentRequestEvents } from '../../rules/prepayment';
+import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../../rules/purchase';
+import { frozenBaselines } from '../../state/baseline';
+import type { Purchase } from '../../state/purchase';
+import { memberPurchaseCommand } from '../purchase-command';
+import { deliveryCompletedEvents, isAllInspected } from '../settling/delivery';
+import { estimatedCost } from './commitment';
+
+type CorrectionRule = PurchaseRule<CorrectedQuantity, MemberLookups>;
+
+const isFixed: CorrectionRule = ({ commitments, thresholdMet }, { data }) => {
+  const commitment = commitments.get(data.enterpriseId);
+  if (!commitment || commitment.released) return refusal('NOT_COMMITTED');
+  return thresholdMet === undefined ? refusal('COMMITMENTS_STILL_OPEN') : undefined;
+};
+
+/** A hand-out says who took the goods, whatever was ordered. */
+const isNotHandedOut: CorrectionRule = ({ handOut, recordedHandOut }) => {
+  if (recordedHandOut) return refusal('HAND_OUT_WAITS');
+  return handOut && !handOut.taken.isEmpty() ? refusal('GOODS_HANDED_OUT') : undefined;
+};
+
+/** The limits are those of a new commitment. */
+const isAnotherQuantity: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
+  const [offer, commitment] = [awardedOffer(purchase), getOrThrow(purchase.commitments, enterpriseId)];
+  if (!offer) return refusal('NOT_AWARDED');
+  const wanted = quantityToDecimal(quantity);
+  return (
+    memberQuantityRefusal(purchase, quantity, 'quantity') ??
+    (wanted.eq(commitment.quantity.value) ? inputRefusal('quantity', 'must differ from the present one') : undefined) ??
+    amountRefusal(exactAmount(commitment.maximumLandedUnitPrice, quantity), 'quantity') ??
+    amountRefusal(highestTotal(offer, purchase, wanted.times(purchase.invitations.size)), 'quantity') ??
+    amountRefusal(highestCostAlone(purchase, wanted), 'quantity')
+  );
+};
+
+/** A dearer order stays within what its award allows. Before the order, the confirmation checks this. */
+const isWithinAward: CorrectionRule = (purchase, { data }, known) => {
+  const total = correctedOrder(purchase, data)?.landedCost;
+  if (!total || total.minor <= (purchase.confirmation?.landedCost.minor ?? 0)) return undefined;
+  const limit = purchase.award?.limit;
+  if (limit && total.minor > limit.minor) return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
+  return spendingRefusal(known, { on: purchase.purchaseId, total });
+};
+
+/** Shares the goods again if the delivery was complete, or is complete with the smaller order. */
+function sharingEvents(corrected: Purchase): BulkPurchaseEvent[] {
+  if (corrected.accepted) return deliveryCompletedEvents(corrected, 'COORDINATOR', true);
+  return isAllInspected(corrected) ? deliveryCompletedEvents(corrected, 'LAST_INSPECTION') : [];
+}
+
+export const CorrectCommitment = memberPurchaseCommand({
+  type: 'CorrectCommitment',
+  description:
+    'A coordinator corrects a member’s quantity after commitments have closed, with a signed paper as evidence. The order follows at the tier that it then reaches, and so do members’ parts and bills. Goods that have arrived stay ordered. Nobody pays more than their maximum price. It takes two people.',
+  fields: { quantity: described(quantitySchema, 'What the member really meant to buy.') },
+  mandate: 'COMMIT',
+  binds: true,
+  witnesses: ['COORDINATOR'],
+  replacesUnconfirmed: 'SAME_MATTER',
+  rules: [
+    notInOwnMatter,
+    isNotCalledOff,
+    isFixed,
+    everyMemberIsRecorded,
+    isNotHandedOut,
+    isAnotherQuantity,
+    isWithinAward,
+  ],
+  allowedWhenClosed: true,
+  decide: ({ id, data }, purchase) => {
+    const { enterpriseId: member, quantity } = data;
+    const estimate = { estimatedCost: estimatedCost(purchase, member, quantity) };
+    const was = getOrThrow(purchase.commitments, member).quantity;
+    const order = correctedOrder(purchase, data);
+    // A member that has paid too much ahead gets it back. One that has paid too little pays the rest with its bill.
+    const paysLessAhead = prepaymentFor(purchase, estimate) < purchase.prepayments.get(member, 0);
+    return accept<BulkPurchaseEvent>(
+      {
+        type: 'CommitmentCorrected',
+        data: { ...data, was, ...estimate, baselines: frozenBaselines(purchase, member, quantity) },
+      },
+      ...(paysLessAhead ? prepaymentRequestEvents(purchase, id, member, estimate) : []),
+      ...(order ? [{ type: 'PurchaseOrderCorrected' as const, data: order }] : []),
+      ...sharingEvents(afterCorrection(purchase, data)),
+    );
+  },
+});

@@ -1,0 +1,89 @@
+// What a corrected commitment changes in the order, and for whoever confirms it.
+import { Map as ImmutableMap } from 'immutable';
+import { Decimal, quantityOf, sumDecimalsBy, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import type { Values } from '../../../framework/changes';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { amountRoundedDown } from '../../../framework/price';
+import { withCorrectedOrder, withQuantity } from '../state/evolve/commitment';
+import { withCostsToShareAgain } from '../state/evolve/hand-out';
+import type { Purchase } from '../state/purchase';
+import { allocateInvoices, invoicesToShareAgain } from './allocation';
+import { toMoney } from './bounds';
+import { awardedOffer } from './pool';
+import { estimatedUnitPrice, landedTotal, sortedById, sumQuantities, toPool } from './pricing';
+import { contractedCosts, memberQuantities, surplusGoods, totalAccepted } from './sharing';
+
+export interface CorrectedQuantity {
+  readonly enterpriseId: EnterpriseId;
+  readonly quantity: Quantity;
+}
+
+/** The ordered goods that have arrived and were not rejected. They can't be taken out of the order any more. */
+function keptQuantity({ deliveries, confirmation }: Purchase): Decimal {
+  const kept = [...deliveries.values()].map(({ quantity, inspection }) => inspection?.accepted ?? quantity);
+  return Decimal.min(sumQuantities(kept), confirmation?.quantity.value ?? 0);
+}
+
+/** The order with the corrected quantity, at the tier that it reaches. Undefined before the order. */
+export function correctedOrder(purchase: Purchase, correction: CorrectedQuantity) {
+  const offer = awardedOffer(purchase);
+  if (!offer || !purchase.confirmation) return undefined;
+  const parts = new Map(withQuantity(purchase, correction).commitments.filter(({ released }) => !released));
+  const ordered = Decimal.max(toPool(parts).quantity, keptQuantity(purchase));
+  const costOf = contractedCosts(purchase, parts, ordered);
+  return {
+    purchaseId: purchase.purchaseId,
+    quantity: quantityOf(ordered, purchase.item.unit),
+    unitPrice: estimatedUnitPrice(offer.tiers, ordered),
+    landedCost: toMoney(landedTotal(offer, purchase, ordered), purchase),
+    costs: sortedById(parts).map(([enterpriseId]) => ({ enterpriseId, minor: costOf(enterpriseId).minor })),
+  };
+}
+
+/** The purchase as it would be with this correction, before goods and costs are shared again. */
+export function afterCorrection(purchase: Purchase, correction: CorrectedQuantity): Purchase {
+  const [order, corrected] = [correctedOrder(purchase, correction), withQuantity(purchase, correction)];
+  return order ? withCorrectedOrder(corrected, order) : corrected;
+}
+
+/** The cost of the order that no member pays: goods that nobody takes, and what exceeds maximum prices. */
+function uncoveredCost(purchase: Purchase, { landedCost, shares }: NonNullable<Purchase['confirmation']>): Money {
+  const paid = sumDecimalsBy([...shares], ([member, { quantity, cost }]) => {
+    const { maximumLandedUnitPrice } = getOrThrow(purchase.commitments, member);
+    return Decimal.min(cost.minor, amountRoundedDown(maximumLandedUnitPrice, quantity));
+  });
+  return toMoney(new Decimal(landedCost.minor).minus(paid), purchase);
+}
+
+/** The total of the order is left out, since the member can see the proposal and must not learn what others take. */
+export function describeCommitment(purchase: Purchase, member: EnterpriseId): Values {
+  const { commitments, confirmation } = purchase;
+  const [offer, quantity] = [awardedOffer(purchase), commitments.get(member)?.quantity];
+  if (!offer || !confirmation) return { quantity };
+  return {
+    quantity,
+    unitPrice: estimatedUnitPrice(offer.tiers, new Decimal(confirmation.quantity.value)),
+    cost: confirmation.shares.get(member)?.cost,
+    uncoveredCost: uncoveredCost(purchase, confirmation),
+  };
+}
+
+/** Once the delivery is complete: the goods that nobody takes, and how the bills change without tax. */
+function describeSharing(purchase: Purchase, member: EnterpriseId): Values {
+  const total = totalAccepted(purchase);
+  const goods = { accepted: ImmutableMap(memberQuantities(purchase, total)), surplus: surplusGoods(purchase, total) };
+  const sharedAgain = { ...withCostsToShareAgain(purchase), ...goods };
+  const invoiceIds = invoicesToShareAgain(sharedAgain);
+  if (invoiceIds.length === 0) return { surplus: goods.surplus };
+  const { members, borneByAssociation } = allocateInvoices(sharedAgain, invoiceIds);
+  const difference = members.find(({ enterpriseId }) => enterpriseId === member)?.amount;
+  return { surplus: goods.surplus, difference, borneByAssociation };
+}
+
+export function correctionEffects(correction: CorrectedQuantity, purchase: Purchase): Values {
+  const { enterpriseId: member } = correction;
+  const commitment = purchase.commitments.get(member);
+  if (!commitment || commitment.released || purchase.sharing) return {};
+  const corrected = afterCorrection(purchase, correction);
+  return { ...describeCommitment(corrected, member), ...(corrected.accepted && describeSharing(corrected, member)) };
+}
