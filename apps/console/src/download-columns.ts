@@ -91,6 +91,7 @@ export const downloadColumns = {
     'routine',
     'moneyOut',
     'givenUp',
+    'seen',
   ],
   round: [...articles, 'amount'],
   'round.open': [...articles, 'amount'],

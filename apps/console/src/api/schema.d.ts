@@ -1811,6 +1811,7 @@ export type introspection_types = {
     'FinancialYearStatus': { name: 'FinancialYearStatus'; enumValues: 'CLOSED' | 'OPEN' | 'RUNNING'; };
     'Finding': { kind: 'OBJECT'; name: 'Finding'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'count': { name: 'count'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'days': { name: 'days'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'events': { name: 'events'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'LogEntry'; ofType: null; }; }; }; } };
       'firstAt': { name: 'firstAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
@@ -1831,6 +1832,8 @@ export type introspection_types = {
       'subject': { name: 'subject'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'supplier': { name: 'supplier'; type: { kind: 'OBJECT'; name: 'Supplier'; ofType: null; } };
       'usualPrice': { name: 'usualPrice'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'valueAfter': { name: 'valueAfter'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'valueBefore': { name: 'valueBefore'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'variant': { name: 'variant'; type: { kind: 'ENUM'; name: 'FindingVariant'; ofType: null; } }; }; };
     'FindingGroup': { kind: 'OBJECT'; name: 'FindingGroup'; fields: { 'count': { name: 'count'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'definition': { name: 'definition'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
@@ -2437,6 +2440,21 @@ export type introspection_types = {
       'version': { name: 'version'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'years': { name: 'years'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'MarkDecision': { name: 'MarkDecision'; enumValues: 'GRANT' | 'RESTORE' | 'REVOKE' | 'SUSPEND'; };
+    'MarkDetail': { kind: 'OBJECT'; name: 'MarkDetail'; fields: { 'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'comparedAt': { name: 'comparedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
+      'count': { name: 'count'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'days': { name: 'days'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'earlier': { name: 'earlier'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'isByDelegate': { name: 'isByDelegate'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
+      'isPriceAlone': { name: 'isPriceAlone'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
+      'limit': { name: 'limit'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
+      'mark': { name: 'mark'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewMark'; ofType: null; }; } };
+      'ownMatter': { name: 'ownMatter'; type: { kind: 'ENUM'; name: 'OwnMatter'; ofType: null; } };
+      'percent': { name: 'percent'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'priceAfter': { name: 'priceAfter'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'priceBefore': { name: 'priceBefore'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'subject': { name: 'subject'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'usualPercent': { name: 'usualPercent'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'MarkHolder': { kind: 'OBJECT'; name: 'MarkHolder'; fields: { 'application': { name: 'application'; type: { kind: 'OBJECT'; name: 'MarkApplication'; ofType: null; } };
       'audits': { name: 'audits'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MarkAudit'; ofType: null; }; }; } };
       'code': { name: 'code'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
@@ -3154,6 +3172,7 @@ export type introspection_types = {
       'open': { name: 'open'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'overdue': { name: 'overdue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
     'OwnAccount': { name: 'OwnAccount'; enumValues: 'BANK' | 'CASH' | 'EQUITY' | 'LOAN' | 'LOSS' | 'MOBILE' | 'RESERVE' | 'TAX'; };
+    'OwnMatter': { name: 'OwnMatter'; enumValues: 'ADVANCE' | 'CASH' | 'CORRECTION' | 'NO_PAPER' | 'OTHER'; };
     'OwnerInput': { kind: 'INPUT_OBJECT'; name: 'OwnerInput'; isOneOf: false; inputFields: [{ name: 'enterpriseId'; type: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; defaultValue: null }, { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'OwnerKind'; ofType: null; }; }; defaultValue: null }, { name: 'name'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; }; defaultValue: null }]; };
     'OwnerKind': { name: 'OwnerKind'; enumValues: 'ASSOCIATION' | 'CONSORTIUM' | 'ENTERPRISE' | 'INSTITUTION' | 'SHAREHOLDERS'; };
     'OwnershipCostInput': { kind: 'INPUT_OBJECT'; name: 'OwnershipCostInput'; isOneOf: false; inputFields: [{ name: 'annualUnits'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }, { name: 'capitalRate'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Decimal'; ofType: null; }; }; defaultValue: null }, { name: 'fixedPerYear'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'lifeYears'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; defaultValue: null }, { name: 'price'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'salvage'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'MoneyInput'; ofType: null; }; }; defaultValue: null }, { name: 'variablePerUnit'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'INPUT_OBJECT'; name: 'UnitPriceInput'; ofType: null; }; }; defaultValue: null }]; };
@@ -4045,7 +4064,8 @@ export type introspection_types = {
       'overdue': { name: 'overdue'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'rulesVersion': { name: 'rulesVersion'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'sequence': { name: 'sequence'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
-      'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReliabilityStatus'; ofType: null; }; } }; }; };
+      'status': { name: 'status'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReliabilityStatus'; ofType: null; }; } };
+      'writtenOff': { name: 'writtenOff'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } }; }; };
     'ReliabilityOutlook': { kind: 'OBJECT'; name: 'ReliabilityOutlook'; fields: { 'afterNextMonth': { name: 'afterNextMonth'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'ifPaidNow': { name: 'ifPaidNow'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'monthsToGoodRecord': { name: 'monthsToGoodRecord'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
@@ -4256,6 +4276,7 @@ export type introspection_types = {
       'group': { name: 'group'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewGroup'; ofType: null; }; } };
       'isReversed': { name: 'isReversed'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'kind': { name: 'kind'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewKind'; ofType: null; }; } };
+      'markDetails': { name: 'markDetails'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'MarkDetail'; ofType: null; }; }; }; } };
       'marks': { name: 'marks'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'ReviewMark'; ofType: null; }; }; }; } };
       'moneyOut': { name: 'moneyOut'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'purpose': { name: 'purpose'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };

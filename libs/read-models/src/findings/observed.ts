@@ -39,6 +39,8 @@ export interface Priced extends Step {
 interface Offer extends Step {
   readonly offerId: string;
   readonly supplierId: string;
+  /** Of its first tier. */
+  readonly price?: UnitPrice | undefined;
 }
 
 export interface Award extends Offer {
@@ -94,6 +96,7 @@ interface RuleChange extends Step {
   readonly kind: 'rule';
   readonly name: string;
   readonly isLooser: boolean;
+  readonly values: Pick<Finding, 'valueBefore' | 'valueAfter'>;
 }
 
 /** A write-off or an excuse. */
@@ -108,6 +111,8 @@ export interface PaperUse extends Step {
   readonly actionId: string;
   /** Uses with the same `as` and the same `thing` are one. */
   readonly thing: string;
+  /** The same for all parts of an invoice that covers several rounds. */
+  readonly wholeId?: string;
 }
 
 export interface Paper {

@@ -26,7 +26,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

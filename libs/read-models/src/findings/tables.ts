@@ -1,11 +1,12 @@
 import type { AssociationRules, RoleGrant } from '@jointly/domain';
-import { ifSet } from '@jointly/kernel';
-import { compact } from 'es-toolkit';
+import { ifSet, type Currency } from '@jointly/kernel';
+import { compact, union } from 'es-toolkit';
 import { documents, type Writers } from '@jointly/projections';
 import type { Finding, FindingRule } from './documents';
-import { withStep, type Found, type Observation, type Step } from './observed';
+import { mostSteps, withStep, type Found, type Observation, type Step } from './observed';
 import { isOfSupplier, type Entry } from './review/documents';
-import type { Prices } from './review/prices';
+import type { MarkDetail } from './review/mark-documents';
+import type { Prices } from './review/rises';
 import { conflictingUses } from './rules/papers';
 import { addUp } from './rules/rule';
 
@@ -18,7 +19,7 @@ const isCompared = (entry: Entry): boolean => !entry.isWaiting && (entry.compare
 /** Most payments are like no earlier one and have no mark, so no review has to read them. */
 const mayBeListed = (entry: Entry): boolean =>
   isCompared(entry) ||
-  (!entry.isWaiting && Boolean(entry.kind !== 'OTHER' || (entry.amount && entry.marks[0]) || entry.earlierId));
+  (!entry.isWaiting && Boolean(entry.kind !== 'OTHER' || (entry.amount && entry.marks[0]) || entry.earlierId || entry.routine));
 
 export const tables = {
   /** Queries read the rows that have a `kind`. Most papers have one use, so they have none. */
@@ -45,10 +46,11 @@ export const tables = {
   observedIds: documents<{ readonly ids: readonly string[] }>(),
   /** The latest payment of each party with each amount. */
   latest: documents<{ readonly id: string }>(),
-  /** For a bill or an account: what its member reported as paid and nobody entered, in minor units, and whether a payment was reversed. */
-  bills: documents<{ readonly unentered?: number; readonly wasReversed?: true }>(),
+  /** For a bill or an account: what its member reported as paid and nobody entered, in minor units, and the last reversal of a payment. */
+  bills: documents<{ readonly unentered?: number; readonly reversal?: Omit<MarkDetail, 'mark'> }>(),
   /** The articles of a price list. Under a supplier's id: those of all its approved lists, with their latest prices. */
   articles: documents<{
+    readonly currency?: Currency | undefined;
     readonly listed: readonly { readonly code: string; readonly name: string; readonly prices: Prices }[];
   }>(),
   /** The last change that concerns a party, or the account that members pay to. */
@@ -75,10 +77,13 @@ export function observation<Kind extends Observation['kind']>(
   };
 }
 
-/** Adds an event to a finding. `first` is the finding before its first event, with the amount of this one. */
+/** Adds an event to a finding. `first` is the finding before its first event, with the amount, people and days of this one. */
 export function tally(tables: Tables, rule: FindingRule, id: string, step: Step, first: Partial<Found>): void {
   const { known, put } = observation(tables, 'tally', `${rule} ${id}`);
   const { steps = [], count = 0, ...fields } = known ?? first;
   const amount = first.amount && addUp(compact([known?.amount, first.amount]));
-  put({ key: id, ...fields, rule, count: count + 1, steps: withStep(steps, step), ...ifSet({ amount }) });
+  const personIds = first.personIds && union(known?.personIds ?? [], first.personIds).slice(0, mostSteps);
+  const days = first.days && Math.max(known?.days ?? 0, first.days);
+  const totals = { count: count + 1, ...ifSet({ amount, personIds, days }) };
+  put({ key: id, ...fields, rule, steps: withStep(steps, step), ...totals });
 }

@@ -3,7 +3,7 @@ import { sumBy } from 'es-toolkit';
 import type { VariablesOf } from 'gql.tada';
 import { days, instant, later } from '@jointly/kernel';
 import { graphql, type ResultField } from '../../api/graphql';
-import { Badge, loadPage, Notice, Row, Table, type TableColumns } from '../../components';
+import { loadPage, Notice, Table, type TableColumns } from '../../components';
 import { PeriodForm, readPeriod, type UsualDays } from '../../parts/pickers/period';
 import { joinWithDots } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
@@ -17,6 +17,7 @@ import {
   Papers,
 } from './entry-parts';
 import { inAuditFrame, type AuditPage, type AuditVisit } from './frame';
+import { describeMarks, markColumn, markFields } from './review-marks';
 import { keyOfPart, loadTotals, nameOfPart, ReviewTotals, type Part } from './review-totals';
 
 const document = graphql(
@@ -65,9 +66,8 @@ const document = graphql(
             }
             datedAt
             purpose
-            marks
+            ...MarkFields
             isReversed
-            repeats
             entry {
               ...EntryFields
             }
@@ -79,7 +79,7 @@ const document = graphql(
       }
     }
   `,
-  [entryFields],
+  [entryFields, markFields],
 );
 
 type Line = NonNullable<ResultField<typeof document, 'auditAccess'>['fullReview']>['nodes'][number];
@@ -143,6 +143,7 @@ export const review: AuditPage = async (visit) => {
           routine: ({ routine }) => routine && t(`review.routines.${routine}`),
           moneyOut: ({ moneyOut }) => moneyOut,
           givenUp: ({ givenUp }) => givenUp,
+          seen: (line) => describeMarks(visit, line),
         }}
       />
     </>,
@@ -163,7 +164,6 @@ function describeLine(visit: AuditVisit, { group, entry, cause }: Line): string 
 
 export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
   const { t } = visit;
-  const marksOf = ({ marks }: Line) => marks.map((mark) => t(`review.marks.${mark}`));
   return {
     what: {
       label: t('audit.history.what'),
@@ -180,21 +180,7 @@ export function reviewColumns(visit: AuditVisit): TableColumns<Line> {
         describeOtherDay(visit, entry) && t('review.recordedOn', { day: visit.format.dayAndYear(entry.recordedAt) }),
       place: 'brief',
     },
-    marks: {
-      label: t('review.marksTitle'),
-      value: (line) => marksOf(line).join('; '),
-      cell: (line) =>
-        line.marks.length > 0 && (
-          <Row>
-            {marksOf(line).map((mark) => (
-              <Badge tone="bad">{mark}</Badge>
-            ))}
-          </Row>
-        ),
-      note: ({ repeats }) =>
-        repeats && <a href={linkToEntry(visit, repeats)}>{t('review.repeats', { sequence: repeats })}</a>,
-      place: 'full',
-    },
+    marks: markColumn(visit),
     paper: {
       label: t('audit.history.papers'),
       cell: ({ entry, cause }) => <Papers of={entry.papers.length > 0 ? entry : (cause ?? entry)} />,

@@ -18,6 +18,9 @@ export const findingFields = graphql(`
     count
     outOf
     hours
+    days
+    valueBefore
+    valueAfter
     reason
     parts {
       title
@@ -64,7 +67,14 @@ type Figures = Pick<Finding, 'rule' | 'variant'> &
     readonly parts: readonly { readonly title: string }[];
   };
 
-export function findingInWords({ t, format }: Visit, finding: Figures): string {
+function ruleValueInWords({ t, format }: Visit, { subject }: Figures, value: string | null | undefined): string {
+  if (!value || (subject === 'sealedBidsAbove' && Number(value) === 0)) return t('change.none');
+  if (subject === 'disclosure') return t.optional(`code.disclosure.${value}`) ?? t.optional(`code.${value}`) ?? value;
+  return subject === 'invoiceTolerance' ? format.percent(value) : format.number(value);
+}
+
+export function findingInWords(visit: Visit, finding: Figures): string {
+  const { t, format } = visit;
   const { rule, variant, parts, subject, amount, limit, price, usualPrice, hours, supplier, enterprise } = finding;
   const priceOf = (one: Finding['price'] | undefined) => (one ? `${format.price(one)} ${one.currency}` : '');
   const names = compact([supplier, enterprise, ...(finding.persons ?? [])]).map(format.name);
@@ -79,6 +89,11 @@ export function findingInWords({ t, format }: Visit, finding: Figures): string {
     usualPrice: priceOf(usualPrice),
     count: finding.count ?? 0,
     outOf: finding.outOf ?? 0,
+    days: finding.days ?? 0,
+    before: ruleValueInWords(visit, finding, finding.valueBefore),
+    after: ruleValueInWords(visit, finding, finding.valueAfter),
+    entries: format.list((finding.sequences ?? []).map((sequence) => format.number(sequence))),
+    hasPrices: price && usualPrice ? 'yes' : 'no',
     // More than three days are rounded to whole days.
     time: format.hours((hours ?? 0) > 72 ? 24 * Math.round(hours! / 24) : (hours ?? 0)),
     month: finding.firstAt ? format.month(finding.firstAt) : '',

@@ -7,10 +7,12 @@ import {
   type AssociationState,
   type Role,
 } from '@jointly/domain';
+import { formatMoney, ifSet, type Money } from '@jointly/kernel';
 import { wholeAssociation, type Recorded, type StreamStates } from '@jointly/projections';
 import { toStep } from '../observed';
+import type { Entry } from '../review/documents';
 import { letCount, noteEntry } from '../review/fold';
-import { addMarks } from '../review/mark-fold';
+import { addMark } from '../review/mark-fold';
 import { observation, tally, type Tables } from '../tables';
 
 /** For each rule that controls something, a number that is higher when the rule is looser. */
@@ -26,6 +28,12 @@ const looseness = (rules: AssociationRules): Record<string, number> => ({
   disclosure: Number(rules.disclosure === 'OPEN'),
 });
 
+/** The value of a rule as text. Undefined for a limit that is not set. */
+function readRule(rules: AssociationRules, name: string): string | undefined {
+  const value = rules[name as keyof AssociationRules] as Money | string | number | undefined;
+  return typeof value === 'object' ? formatMoney(value) : value?.toString();
+}
+
 export function observeRules(event: Recorded, tables: Tables, { before, after }: StreamStates<AssociationState>): void {
   if (after.status !== 'ACTIVE') return;
   tables.associations.put(wholeAssociation, { rules: after.rules, grants: after.grants });
@@ -34,7 +42,8 @@ export function observeRules(event: Recorded, tables: Tables, { before, after }:
   for (const [name, value] of Object.entries(looseness(after.rules))) {
     if (value === earlier[name]) continue;
     const { put } = observation(tables, 'rule', `${event.sequence}/${name}`);
-    put({ ...toStep(event), name, isLooser: value > earlier[name]! });
+    const values = ifSet({ valueBefore: readRule(before.rules, name), valueAfter: readRule(after.rules, name) });
+    put({ ...toStep(event), name, isLooser: value > earlier[name]!, values });
   }
 }
 
@@ -46,17 +55,22 @@ export function observeApprovals(event: Recorded, tables: Tables): void {
   for (const approved of [lookUp(allProposals.approved, event) ?? []].flat()) {
     const proposal = tables.entries.get(typeof approved === 'string' ? approved : approved.partly);
     if (!proposal?.isWaiting) continue;
-    noteOwnMatter(event, proposal.id, tables);
+    noteOwnMatter(event, proposal, tables);
     if (proposal.by !== actor) countApproval(event, [proposal.by, actor].sort(), tables);
     if (approved === proposal.id) letCount(proposal, tables);
   }
 }
 
-function noteOwnMatter(event: Recorded, entryId: string, tables: Tables): void {
+function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Tables): void {
   const variant = event.metadata.lookups?.['withoutThirdOfficer'];
   if (variant !== 'INTERESTED_OFFICER' && variant !== 'DELEGATE') return;
-  addMarks(entryId, ['INTERESTED_OFFICER'], tables);
-  tally(tables, 'WITHOUT_THIRD_OFFICER', `${event.recordedAt.slice(0, 7)} ${variant}`, toStep(event), { variant });
+  if (!ownMatter) return tables.entries.update(id, { routine: 'OWN_PAYMENT' });
+  const { actor } = event.metadata;
+  // Every officer who is a member begins by acting for their own enterprise.
+  if (event.type === 'MandateConfirmed' && tables.delegates.get(actor)?.enterpriseIds.length === 1) return;
+  addMark(id, { mark: 'INTERESTED_OFFICER', ownMatter, isByDelegate: variant === 'DELEGATE' }, tables);
+  const month = event.recordedAt.slice(0, 7);
+  tally(tables, 'WITHOUT_THIRD_OFFICER', `${month} ${variant}`, toStep(event), { variant, personIds: [by, actor] });
 }
 
 function countApproval(event: Recorded, personIds: string[], tables: Tables): void {

@@ -14,6 +14,7 @@ import { daysAfter, daysBefore } from '@jointly/kernel';
 import type { Recorded, RecordedOfType } from '@jointly/projections';
 import { toStep, type Found } from '../observed';
 import type { Entry } from '../review/documents';
+import { daysBetween } from '../rules/rule';
 import { observation, tally, type Tables } from '../tables';
 
 /** A bank's list comes once a month, so a payment with a paper has more time. */
@@ -42,7 +43,7 @@ function noteIfLate(event: Posted, { sequence, at, datedAt, paper }: Entry, tabl
     'LATE_PAYMENTS',
     [at.slice(0, 7), variant, amount.currency].join(),
     { sequence, at },
-    { key: sequence, variant, amount },
+    { key: sequence, variant, amount, days: daysBetween(datedAt, at) },
   );
 }
 

@@ -31,5 +31,6 @@ export function observePapers(event: Recorded, tables: Tables): void {
   const { known, put } = observation(tables, 'paper', sha256);
   const uses = known?.uses ?? [];
   if (uses.some((use) => use.as === as && use.thing === thing)) return;
-  put({ sha256, uses: withStep(uses, { ...toStep(event), as, thing, actionId: id }) });
+  const whole = event.type === 'RoundInvoiceRecorded' && { wholeId: event.metadata.correlationId };
+  put({ sha256, uses: withStep(uses, { ...toStep(event), as, thing, actionId: id, ...whole }) });
 }

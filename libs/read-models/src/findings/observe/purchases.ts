@@ -50,7 +50,8 @@ function findChange(event: PurchaseEvent, known: Purchase, state: PurchaseState,
     case 'OfferRecorded':
     case 'PaperBidConfirmed': {
       const { offerId, supplierId, corrects } = { corrects: undefined, ...event.data };
-      const offers = [...known.offers.filter((offer) => offer.offerId !== corrects), { ...step, offerId, supplierId }];
+      const added = { ...step, offerId, supplierId, price: state.offers.get(offerId)?.tiers[0]?.unitPrice };
+      const offers = [...known.offers.filter((offer) => offer.offerId !== corrects), added];
       const wrongOffers = [...(known.wrongOffers ?? []), ...known.offers.filter((offer) => offer.offerId === corrects)];
       return { offers, wrongOffers, award: known.award?.offerId === corrects ? undefined : known.award };
     }
@@ -109,11 +110,11 @@ function toAward(
   const hasRivals = [...offers, ...wrongOffers].some((offer) => offer.supplierId !== supplierId);
   const found = {
     CORRECTED_OFFER: hasRivals &&
-      wrongOffers.length > 0 && { steps: [...wrongOffers, ...offers], count: wrongOffers.length },
+      wrongOffers.length > 0 && { steps: [...wrongOffers, ...offers], ...describeCorrection(wrongOffers, offers) },
     SINGLE_OFFER: offers.every((one) => one.supplierId === supplierId) && { steps: offers, supplierId, amount: value },
     NOT_CHEAPEST: !isBestOffer(state, offerId) &&
       extra.minor > 0 && { steps: compared, supplierId, reason, amount: extra },
-    IDENTICAL_PRICES: equal !== undefined && { steps: equal, count: equal.length },
+    IDENTICAL_PRICES: equal !== undefined && { steps: equal, count: equal.length, price: equal[0]!.unitPrice },
   };
   const rules = tables.associations.get(wholeAssociation)!.rules;
   const limits = ifSet({
@@ -122,6 +123,13 @@ function toAward(
   });
   const unitPrice = Number(compared.find((one) => one.offerId === offerId)?.unitPrice.amount ?? 0);
   return { ...toStep(event), offerId, supplierId, value, unitPrice, limits, found };
+}
+
+/** How many offers were corrected, and the prices of the last one before and after. */
+function describeCorrection(wrongOffers: Purchase['offers'], offers: Purchase['offers']) {
+  const { supplierId, price: usualPrice } = wrongOffers.at(-1) ?? {};
+  const price = offers.findLast((offer) => offer.supplierId === supplierId)?.price;
+  return { count: wrongOffers.length, ...ifSet({ supplierId, usualPrice, price }) };
 }
 
 /** The limits that a value stays within, so that it needs no sealed bids or only one approval. */
@@ -142,7 +150,8 @@ export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, table
       name,
       prices: [tiers[0]!.unitPrice, priceAlone].map((price) => Number(price?.amount ?? 0)),
     }));
-    return tables.articles.put(priceListId, { listed: [...listedIn(priceListId), ...added] });
+    const currency = articles[0]?.tiers[0]?.unitPrice.currency ?? tables.articles.get(priceListId)?.currency;
+    return tables.articles.put(priceListId, { currency, listed: [...listedIn(priceListId), ...added] });
   }
   const { id } = parseStreamId(event.stream);
   const { known, put } = observation(tables, 'round', id);

@@ -8,6 +8,7 @@ import { toStep } from '../observed';
 import { addUp } from '../rules/rule';
 import type { Tables } from '../tables';
 import type { Entry } from './documents';
+import { readMarkFacts } from './mark-facts';
 
 /** A bank's list comes once a month, and a year is closed some weeks after its end. */
 const backdatedAfterDays = 60;
@@ -71,6 +72,7 @@ export function describeEntry(event: Recorded, opened: Proposal | undefined, { e
     priceListId: firstOf('priceListId'),
     wholeId: event.type === 'RoundInvoiceRecorded' ? event.metadata.correlationId : undefined,
     marks: [],
+    ...readMarkFacts(event),
     ...classified,
   };
   if (event.type.endsWith('Voided')) return { ...entry, id: event.eventId, undoes: ownId, datedAt: entry.at };

@@ -5,7 +5,8 @@ import { described, enumSchema, moneySchema, nullable, type Instant, type Money,
 import { reviewGroupSchema, type Leaving } from '../../accounts/outflows/documents';
 import type { DocumentOf } from '../../document';
 import type { Step } from '../observed';
-import { markingFields } from './mark-documents';
+import { markingFields, type MarkFacts } from './mark-documents';
+import type { Rise } from './rises';
 
 const kindSchema = enumSchema('ReviewKind', 'What happened to the money, such as an expense or a write-off.', {
   EXPENSE: 'An expense of a book, income that it paid back, or a cost of an asset, a sale or a campaign.',
@@ -54,16 +55,10 @@ export interface ReviewLine extends EntryLine, Leaving {
 /** Gives the text of a sealed field, or null if it was erased. */
 export type Unseal = (text: SealedAt | string | undefined) => string | null;
 
-/** By how much some prices rose, as factors: the one that rose most, and the middle one. */
-export interface Rise {
-  readonly most: number;
-  readonly usual: number;
-}
-
 export const isOfSupplier = ({ partyId }: Entry): boolean => partyId?.startsWith('supplier_') === true;
 
 /** Something that a person entered or proposed. The rules on approvals read these too. */
-export interface Entry extends Step, Pick<EntryLine, 'kind' | 'datedAt' | 'marks'> {
+export interface Entry extends Step, MarkFacts, Pick<EntryLine, 'kind' | 'datedAt' | 'marks'> {
   readonly id: string;
   readonly by: string;
   /** It waits for a second person, or was rejected. */

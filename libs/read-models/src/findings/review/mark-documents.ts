@@ -1,7 +1,8 @@
 // The marks of the review: why a line deserves a look, and which lines are routine.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { described, enumSchema, nullable } from '@jointly/kernel';
-import type { DocumentOf } from '../../document';
+import { instantSchema, unitPriceSchema } from '@jointly/domain';
+import { described, enumSchema, moneySchema, nullable, optional, type Money } from '@jointly/kernel';
+import { defineDocument, type DocumentOf } from '../../document';
 
 const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a look. None is an accusation.', {
   NO_PAPER: 'An expense or a shortfall has no paper.',
@@ -32,8 +33,39 @@ export const routineSchema = enumSchema('ReviewRoutine', 'A kind of ordinary ent
 });
 export type Routine = Static<typeof routineSchema>;
 
+const ownMatterSchema = enumSchema('OwnMatter', 'Why a decision in which an officer had an interest is no routine.', {
+  CASH: 'The money did not go through a bank or a mobile money service.',
+  NO_PAPER: 'The payment has no evidence.',
+  CORRECTION: 'It reverses or corrects an entry, or differs from its row in the bank’s list.',
+  ADVANCE: 'It is an advance or a loan to the officer’s enterprise.',
+  OTHER: 'It is no payment.',
+});
+
+const markDetailShape = defineDocument('MarkDetail', 'What a mark saw. Fields that do not concern the mark are null.', {
+  mark: described(markSchema, 'The mark that these figures explain.'),
+  subject: optional(Type.String(), 'The article or the goods, the reference, or what the earlier entry was for.'),
+  earlier: optional(Type.Integer(), 'The number of the event that it repeats, is compared with, or follows.'),
+  comparedAt: optional(instantSchema, 'The date of that event, or the due date of a bill that was written off early.'),
+  amount: optional(
+    moneySchema,
+    'The amount of that event, what a member reported beyond what was entered, or the total of split purchases.',
+  ),
+  limit: optional(moneySchema, 'The limit that split purchases pass together.'),
+  count: optional(Type.Integer(), 'The number of split purchases, or of those that one supplier won.'),
+  days: optional(Type.Integer(), 'By how many days it is dated back, or was written off before it was due.'),
+  priceBefore: optional(unitPriceSchema, 'The price per unit before the rise.'),
+  priceAfter: optional(unitPriceSchema, 'The price per unit after the rise.'),
+  percent: optional(Type.Integer(), 'The rise, in whole percent.'),
+  usualPercent: optional(Type.Integer(), 'How much the prices of other goods rose, in whole percent.'),
+  isPriceAlone: optional(Type.Boolean(), 'True if what rose is the price that a member would pay alone.'),
+  ownMatter: optional(ownMatterSchema, 'Why an officer’s own matter is no routine.'),
+  isByDelegate: optional(Type.Boolean(), 'True if the delegate of another member approved, false if an officer did.'),
+});
+export type MarkDetail = DocumentOf<typeof markDetailShape>;
+
 export const markingFields = {
   marks: described(Type.Array(markSchema), 'Why it deserves a look. Empty for most lines, and if it is reversed.'),
+  markDetails: described(Type.Array(markDetailShape), 'What the marks saw. A price mark has one for each article, 10 at most.'),
   repeats: nullable(Type.Integer(), 'The number of the earlier event with the same paper or reference.'),
   routine: nullable(routineSchema, 'Which routine it is. Null for other lines, and for all that have a mark.'),
 };
@@ -42,8 +74,19 @@ export type Marking = DocumentOf<TObject<typeof markingFields>>;
 export const noMarking: Marking = { marks: [], repeats: null, routine: null };
 
 /** A mark that follows from comparing the entry of this event with others. */
-export interface Marked {
-  readonly sequence: number;
-  readonly mark: ReviewMark;
-  readonly repeats?: number;
+export type Marked = MarkDetail & { readonly sequence: number };
+
+/** What only the marks need to know of an entry. */
+export interface MarkFacts {
+  /** The account of the book that receives the amount, such as `expense:rent` or `cash`. */
+  readonly account?: string | undefined;
+  /** The money moved through a bank or a mobile money service, so a statement can show it. */
+  readonly isOnStatement?: boolean | undefined;
+  /** All that a bill asks for, without a sign. */
+  readonly billed?: Money | undefined;
+  /** Why it would be no routine if an officer had an interest in it. Absent for a payment with the bank's evidence. */
+  readonly ownMatter?: MarkDetail['ownMatter'] | undefined;
+  readonly routine?: Routine | null | undefined;
+  /** What the marks saw that the fold gave. */
+  readonly seen?: readonly MarkDetail[] | undefined;
 }

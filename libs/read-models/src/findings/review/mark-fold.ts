@@ -1,25 +1,34 @@
 // Gives the marks that are known when an entry takes effect.
-import type { AccountEvent } from '@jointly/domain';
-import { indexBy } from '@jointly/kernel';
+import { absoluteAmount, type AccountEvent } from '@jointly/domain';
+import { indexBy, money } from '@jointly/kernel';
 import type { Recorded } from '@jointly/projections';
-import { compact, sumBy, union, unionBy } from 'es-toolkit';
+import { compact, sumBy, union, unionBy, uniqBy } from 'es-toolkit';
+import { daysBetween } from '../rules/rule';
 import type { Tables } from '../tables';
-import type { ReviewMark } from './mark-documents';
-import { findRise } from './prices';
+import type { MarkDetail, ReviewMark } from './mark-documents';
+import { findRise } from './rises';
 
 export const addMarks = (id: string, marks: readonly (ReviewMark | false | undefined)[], { entries }: Tables): void =>
   entries.update(id, (entry) => ({ marks: union(entry.marks, compact(marks)) }));
 
+/** Gives a mark together with what it saw. */
+export function addMark(id: string, detail: MarkDetail, tables: Tables): void {
+  addMarks(id, [detail.mark], tables);
+  tables.entries.update(id, ({ seen = [] }) => ({ seen: uniqBy([...seen, detail], ({ mark }) => mark) }));
+}
+
 /** Compares an approved price list with the supplier's prices so far, article by article. */
 export function replacePrices(priceListId: string, supplierId: string, { articles }: Tables) {
-  const [before = [], after = []] = [supplierId, priceListId].map((id) => articles.get(id)?.listed);
-  articles.put(supplierId, { listed: unionBy(after, before, ({ code }) => code) });
+  const { listed = [], currency } = articles.get(priceListId) ?? {};
+  const before = articles.get(supplierId)?.listed ?? [];
+  articles.put(supplierId, { listed: unionBy(listed, before, ({ code }) => code) });
   const byCode = indexBy(before, 'code');
-  return findRise(after.map(({ code, prices }) => [byCode.get(code)?.prices, prices]));
+  const compared = listed.map(({ code, name, prices }) => ({ name, before: byCode.get(code)?.prices, after: prices }));
+  return currency ? findRise(compared, currency) : undefined;
 }
 
 /** Follows what is said about the payment of each bill, and marks the write-off of a bill whose payment is in doubt. */
-export function followBills({ type, data, stream }: Recorded<AccountEvent>, tables: Tables): void {
+export function followBills({ type, data, stream, sequence, recordedAt }: Recorded<AccountEvent>, tables: Tables): void {
   const { bills, entries } = tables;
   const note = (id: string, change: object) => bills.put(id, { ...bills.get(id), ...change });
   const unenteredOf = ({ itemId }: { readonly itemId: string }) => bills.get(itemId)?.unentered ?? 0;
@@ -31,7 +40,7 @@ export function followBills({ type, data, stream }: Recorded<AccountEvent>, tabl
     // The payment may also go to other bills than the one that the member named.
     const reported = sumBy(standing, unenteredOf);
     for (const { itemId: id, open } of standing)
-      if (undoes && open > 0) note(id, { wasReversed: true });
+      if (undoes && open > 0) note(id, { reversal: { earlier: sequence, comparedAt: recordedAt, amount: absoluteAmount(amount) } });
       else if (reported > 0) note(id, { unentered: open && Math.max(0, reported + amount.minor) });
     // What these bills can't explain was meant for others on the account.
     if (reported > 0)
@@ -40,12 +49,10 @@ export function followBills({ type, data, stream }: Recorded<AccountEvent>, tabl
   const writeOff = kind === 'WRITE_OFF' && !undoes && entries.get(itemId);
   if (!writeOff) return;
   for (const { itemId: id, dueAt } of standing) {
-    const { wasReversed, unentered = bills.get(stream)?.unentered } = bills.get(id) ?? {};
-    const isEarly = dueAt && writeOff.at < dueAt;
-    addMarks(
-      itemId,
-      [isEarly && 'BEFORE_DUE', wasReversed && 'AFTER_REVERSAL', !!unentered && 'LESS_THAN_REPORTED'],
-      tables,
-    );
+    const { reversal, unentered = bills.get(stream)?.unentered } = bills.get(id) ?? {};
+    if (dueAt && writeOff.at < dueAt)
+      addMark(itemId, { mark: 'BEFORE_DUE', comparedAt: dueAt, days: daysBetween(writeOff.at, dueAt) }, tables);
+    if (reversal) addMark(itemId, { mark: 'AFTER_REVERSAL', ...reversal }, tables);
+    if (unentered) addMark(itemId, { mark: 'LESS_THAN_REPORTED', amount: money(unentered, amount.currency) }, tables);
   }
 }

@@ -1,13 +1,14 @@
 // Gives the entries of a review their marks, and tells which of them are routine.
-import { groupBy } from '@jointly/kernel';
-import { union } from 'es-toolkit';
+import { groupBy, ifSet } from '@jointly/kernel';
+import { partition, uniq, uniqBy } from 'es-toolkit';
 import type { Reader } from '../../reader';
 import type { Observed } from '../observed';
 import type { findings } from '../projection';
+import { daysBetween } from '../rules/rule';
 import type { Entry, Unseal } from './documents';
-import type { Marking } from './mark-documents';
+import type { MarkDetail, Marked, Marking, ReviewMark } from './mark-documents';
 import { markPurchases } from './prices';
-import { markRepeats } from './repeats';
+import { findRepeats, type Repeat } from './repeats';
 
 /** @param stands whether an entry is still in the books at the end of the period */
 export async function markEntries(
@@ -18,19 +19,28 @@ export async function markEntries(
   const earlierIds = entries.flatMap(({ earlierId }) => earlierId ?? []);
   const earlier = await reader.byIds('entries', earlierIds);
   const compared = await reader.find('entries', { isCompared: 1 });
-  const marked = groupBy(
-    [
-      ...markRepeats([...entries, ...earlier, ...compared].filter(stands), unseal),
-      ...markPurchases(observed, compared),
-    ],
+  const repeats = findRepeats([...entries, ...earlier, ...compared].filter(stands), unseal);
+  const found = groupBy<Marked & Partial<Repeat>, string>(
+    [...repeats, ...markPurchases(observed, compared)],
     ({ sequence }) => `${sequence}`,
   );
   return (entry) => {
-    const found = marked.get(`${entry.sequence}`) ?? [];
-    const marks = union(
-      entry.marks,
-      found.map(({ mark }) => mark),
-    );
-    return { marks: stands(entry) ? marks : [], repeats: found[0]?.repeats ?? null, routine: null };
+    if (!stands(entry)) return { marks: [], markDetails: [], repeats: null, routine: null };
+    const [excused, marked] = partition(found.get(`${entry.sequence}`) ?? [], ({ routine }) => routine !== undefined);
+    const all = [...entry.marks.map((mark) => explain(mark, entry, unseal)), ...marked];
+    const markDetails = uniqBy(all, (one) => [one.mark, one.priceAfter && one.subject, one.isPriceAlone].join());
+    return {
+      marks: uniq(all.map(({ mark }) => mark)),
+      markDetails,
+      repeats: marked.find(({ mark }) => mark.endsWith('_REUSED'))?.earlier ?? null,
+      routine: all.length > 0 ? null : (entry.routine ?? excused[0]?.routine ?? null),
+    };
   };
+}
+
+/** What a mark saw that the fold gave. */
+function explain(mark: ReviewMark, { seen, reference, datedAt, at }: Entry, unseal: Unseal): MarkDetail {
+  if (mark === 'BACKDATED') return { mark, days: daysBetween(datedAt, at) };
+  if (mark === 'NO_PAPER') return { mark, ...ifSet({ subject: unseal(reference) || undefined }) };
+  return seen?.find((detail) => detail.mark === mark) ?? { mark };
 }

@@ -1,7 +1,7 @@
 import * as domain from '@jointly/domain';
 import { article, etb, price, RoundStory, Story, supplierId } from '@jointly/domain/testing';
 import { awarded, newSupplier, wait } from '../findings.fixture';
-import { linesOf } from './review.fixture';
+import { linesOf, review } from './review.fixture';
 
 describe('Prices', () => {
   const list = (soap: number, alone: number, rice = soap) => [
@@ -21,6 +21,23 @@ describe('Prices', () => {
     const story = new RoundStory().agreed(list(100, 120));
     wait(story, 30);
     expect(await linesOf(story.agreed(articles))).toEqual(expected);
+  });
+
+  it('name each article that jumped, with both prices and the rise', async () => {
+    const story = new RoundStory().agreed(list(100, 120));
+    const [line] = await review(story.agreed(list(160, 192, 110)));
+    const [priceBefore, priceAfter] = [price('100'), price('160')];
+    expect(line!.markDetails).toMatchObject([
+      { mark: 'PRICE_JUMP', subject: article('SOAP', '1').name, priceBefore, priceAfter, percent: 60, isPriceAlone: false },
+      { priceBefore: price('120'), priceAfter: price('192'), isPriceAlone: true },
+    ]);
+  });
+
+  it('of a sole supplier are compared with its first one', async () => {
+    const story = new Story();
+    for (const unitPrice of [100, 108, 116]) buy(story, 'Maize', unitPrice);
+    const saw = { mark: 'SOLE_SUPPLIER', subject: 'Maize', count: 3, priceBefore: price('100'), percent: 16 };
+    expect((await review(story)).flatMap(({ markDetails }) => markDetails)).toContainEqual(expect.objectContaining(saw));
   });
 
   it('that rise as much as those of other goods are not marked', async () => {
@@ -61,5 +78,6 @@ describe('Prices', () => {
     wait(story, 3);
     buy(story, 'Corn', 50);
     expect(await linesOf(story)).toEqual(['PURCHASE 60000 SPLIT', 'PURCHASE 50000 SPLIT']);
+    expect((await review(story))[0]!.markDetails).toEqual([expect.objectContaining({ count: 2, amount: etb(110_000), limit: etb(100_000) })]);
   });
 });

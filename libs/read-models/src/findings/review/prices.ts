@@ -1,61 +1,79 @@
 // The marks on purchases and price lists. They follow from comparing several of them.
-import { groupBy } from '@jointly/kernel';
+import { groupBy, ifSet, type Currency } from '@jointly/kernel';
 import { median } from 'es-toolkit';
 import type { Observed, Step } from '../observed';
 import { sameGoods } from '../rules/goods';
 import { hoursBetween, listAwards } from '../rules/rule';
 import { splitBySupplier } from '../rules/split';
-import type { Entry, Rise } from './documents';
-import type { Marked, ReviewMark } from './mark-documents';
+import type { Entry } from './documents';
+import type { Marked } from './mark-documents';
+import { factorOf, findRise, type PriceChange, type Rise } from './rises';
 
 const jump = { factor: 1.25, days: 183 };
 const sole = { leastEarlier: 2, factor: 1.1, days: 730 };
 
-/** The price and the price alone. One that is not known is zero. */
-export type Prices = readonly number[];
+/** The cap keeps it within the API's integers, even with a mistyped price. */
+const toPercent = (factor: number): number => Math.min(1e9, Math.round(100 * (factor - 1)));
 
-/** Undefined if no price can be compared with an earlier one. */
-export function findRise(pairs: readonly (readonly [before: Prices | undefined, after: Prices])[]): Rise | undefined {
-  const factors = pairs.flatMap(([before, after]) =>
-    after.flatMap((price, place) => (price && before?.[place] ? price / before[place] : [])),
-  );
-  return factors.length > 0 ? { most: Math.max(...factors), usual: median(factors) } : undefined;
-}
+const describeRise = (change: PriceChange, currency: Currency) => ({
+  subject: change.name,
+  priceBefore: { amount: `${change.before}`, currency },
+  priceAfter: { amount: `${change.after}`, currency },
+  percent: toPercent(factorOf(change)),
+  isPriceAlone: change.isPriceAlone,
+});
+
+type Risen = Step & { readonly rise: Rise; readonly source: unknown; readonly last?: Step | undefined };
 
 /** When all prices rise, none is marked. Prices of the same goods or the same list are no measure for each other. */
-const findJumps = (all: readonly (Step & { readonly rise: Rise; readonly source: unknown })[]): Step[] =>
-  all.filter(({ at, source, rise }) => {
+const markJumps = (all: readonly Risen[]): Marked[] =>
+  all.flatMap(({ sequence, at, source, rise, last }) => {
     const others = all.filter((one) => one.source !== source && Math.abs(hoursBetween(one.at, at)) <= 24 * jump.days);
     // Without others, the median is not a number.
-    return rise.most > jump.factor * Math.max(1, median(others.map((one) => one.rise.usual)) || 1);
+    const usual = median(others.map((one) => one.rise.usual)) || undefined;
+    const compared = ifSet({ usualPercent: usual && toPercent(usual), earlier: last?.sequence, comparedAt: last?.at });
+    return rise.steepest
+      .filter((change) => factorOf(change) > jump.factor * Math.max(1, usual ?? 1))
+      .map((change) => ({ sequence, mark: 'PRICE_JUMP', ...describeRise(change, rise.currency), ...compared }));
   });
 
-export function markPurchases(observed: Observed, entries: readonly Entry[]): Marked[] {
+/** Each award with those of the same goods in the two years before it. */
+function compareAwards(observed: Observed) {
   const awards = listAwards(observed).map((award) => ({
     ...award,
     source: `${sameGoods(award.goods)}/${sameGoods(award.unit)}`,
     prices: [award.unitPrice, Number(award.baselines.at(-1)?.price.amount ?? 0)],
   }));
-  const compared = [...groupBy(awards, ({ source }) => source).values()].flatMap((series) =>
+  return [...groupBy(awards, ({ source }) => source).values()].flatMap((series) =>
     series.map((award, index) => {
-      const { at, supplierId, unitPrice, prices } = award;
-      const earlier = series.slice(0, index).filter((one) => hoursBetween(one.at, at) <= 24 * sole.days);
-      const winsAll = earlier.length >= sole.leastEarlier && earlier.every((one) => one.supplierId === supplierId);
-      const isSole = winsAll && unitPrice > Math.max(sole.factor * earlier[0]!.unitPrice, earlier.at(-1)!.unitPrice);
-      return { ...award, isSole, rise: findRise([[earlier.at(-1)?.prices, prices]])! };
+      const earlier = series.slice(0, index).filter((one) => hoursBetween(one.at, award.at) <= 24 * sole.days);
+      const last = earlier.at(-1);
+      const rise = findRise([{ name: award.goods, before: last?.prices, after: award.prices }], award.value.currency);
+      return { ...award, earlier, last, rise };
     }),
   );
-  const lists = entries.map((list) => ({ ...list, rise: list.rise!, source: list.partyId }));
-  const withMark = (mark: ReviewMark, steps: readonly Step[]) => steps.map((step) => ({ ...step, mark }));
-  return [
-    ...withMark('PRICE_JUMP', findJumps([...compared, ...lists].filter(({ rise }) => rise))),
-    ...withMark(
-      'SPLIT',
-      splitBySupplier(observed).flatMap(({ steps }) => steps),
-    ),
-    ...withMark(
-      'SOLE_SUPPLIER',
-      compared.filter(({ isSole }) => isSole),
-    ),
-  ];
+}
+
+function markSoleSupplier(award: ReturnType<typeof compareAwards>[number]): Marked | [] {
+  const { sequence, supplierId, unitPrice, goods, value, earlier, last } = award;
+  const [first] = earlier;
+  const winsAll = earlier.length >= sole.leastEarlier && earlier.every((one) => one.supplierId === supplierId);
+  if (!winsAll || !first?.unitPrice || unitPrice <= Math.max(sole.factor * first.unitPrice, last?.unitPrice ?? 0))
+    return [];
+  const change = { name: goods, before: first.unitPrice, after: unitPrice, isPriceAlone: false };
+  const compared = { count: earlier.length + 1, earlier: first.sequence, comparedAt: first.at };
+  return { sequence, mark: 'SOLE_SUPPLIER', ...describeRise(change, value.currency), ...compared };
+}
+
+const markSplits = (observed: Observed): Marked[] =>
+  splitBySupplier(observed).flatMap(({ steps, amount, limit }) => {
+    const together = { count: new Set(steps.map(({ sequence }) => sequence)).size, ...ifSet({ amount, limit }) };
+    return steps.map(({ sequence }) => ({ sequence, mark: 'SPLIT', ...together }));
+  });
+
+export function markPurchases(observed: Observed, entries: readonly Entry[]): Marked[] {
+  const awards = compareAwards(observed);
+  const lists = entries.map((list) => ({ ...list, source: list.partyId }));
+  const risen = [...awards, ...lists].flatMap(({ rise, ...one }) => (rise ? { ...one, rise } : []));
+  return [...markJumps(risen), ...markSplits(observed), ...awards.flatMap(markSoleSupplier)];
 }

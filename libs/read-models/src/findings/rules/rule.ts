@@ -39,6 +39,9 @@ export const addUp = (amounts: readonly Money[]): Money =>
 
 export const hoursBetween = (from: string, to: string): number => Math.floor(millisecondsBetween(from, to) / 3_600_000);
 
+/** Whole days, to the nearest one. */
+export const daysBetween = (from: string, to: string): number => Math.round(hoursBetween(from, to) / 24);
+
 /** A period is judged by this many events at most, so that the work stays in proportion to the number of events. */
 const mostInPeriod = 200;
 

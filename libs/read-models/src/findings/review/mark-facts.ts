@@ -1,0 +1,33 @@
+// Reads what the marks need from the event of an entry.
+import { absoluteAmount, type AccountEvent } from '@jointly/domain';
+import type { DataOfType, Money } from '@jointly/kernel';
+import type { Recorded } from '@jointly/projections';
+import type { MarkFacts } from './mark-documents';
+
+type Item = DataOfType<AccountEvent, 'ItemEntered'>;
+
+const hasStatement = (account: string | undefined): boolean => account === 'bank' || account === 'mobile';
+
+/** A payout needs no further check here: an account pays out only what it owes, or an advance. */
+function findOwnMatter(item: Item): MarkFacts['ownMatter'] {
+  if (item.undoes ?? item.replaces ?? item.correctedFrom) return 'CORRECTION';
+  if (item.kind !== 'PAYMENT') return 'OTHER';
+  if (item.amount.minor > 0 && item.action) return 'ADVANCE';
+  if (!hasStatement(item.against ?? 'bank')) return 'CASH';
+  return item.evidence ? undefined : 'NO_PAPER';
+}
+
+export function readMarkFacts({ type, data }: Recorded): MarkFacts {
+  const total = (data['total'] ?? data['amount']) as Money | undefined;
+  const billed = total && absoluteAmount(total);
+  if (type !== 'ItemEntered') return { billed, ownMatter: 'OTHER' };
+  const item = data as Item;
+  const { kind, against = 'bank', to } = item;
+  const isBill = kind === 'OBLIGATION';
+  return {
+    account: isBill ? against : to,
+    isOnStatement: !isBill && [against, to].some(hasStatement),
+    billed: isBill ? billed : undefined,
+    ownMatter: findOwnMatter(item),
+  };
+}

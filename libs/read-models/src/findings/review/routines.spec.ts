@@ -1,0 +1,158 @@
+import * as domain from '@jointly/domain';
+import { etb, memberId, Story, supplierId, treasurer } from '@jointly/domain/testing';
+import { instant } from '@jointly/kernel';
+import { foundBy, newPaper, wait } from '../findings.fixture';
+import { review, spend } from './review.fixture';
+
+const on = (story: Story, day: string) => (story.world.now = instant(`2027-${day}T08:00:00Z`));
+
+/** Each line as its marks, its routine, or a dash. */
+const verdictsIn = async (story: Story) =>
+  (await review(story)).map(({ marks, routine }) => marks.join('+') || (routine ?? '-'));
+
+/** Spends on each day, such as "01-03", or "01-03 350" for another amount than 300. Gives the days with a mark. */
+async function markedDays(category: string, days: string): Promise<string[]> {
+  const story = new Story();
+  const evidence = newPaper();
+  for (const [day = '', birr = '300'] of days.split(', ').map((one) => one.split(' '))) {
+    on(story, day);
+    spend(story, Number(birr), { category, evidence, reference: 'Lease 17' });
+  }
+  return (await review(story)).flatMap(({ marks, datedAt }) => (marks.length > 0 ? datedAt.slice(5, 10) : []));
+}
+
+describe('Expenses that cite one paper', () => {
+  it.each([
+    ['monthly', '01-03, 02-03, 03-03, 04-03'],
+    ['for two months so far', '01-03, 02-03'],
+    ['at the end of each month', '01-31, 02-28, 03-31, 04-30'],
+    ['once early', '01-03, 01-29, 03-03, 04-03'],
+    ['late at first', '01-20, 02-01, 03-01'],
+    ['once late', '01-03, 03-02, 03-05, 04-03'],
+    ['for two months at once', '01-03, 03-03, 03-03, 04-03'],
+    ['quarterly', '01-05, 04-05, 07-05, 10-05'],
+    ['quarterly, early and late', '02-02, 03-28, 07-20, 10-01'],
+  ])('are routine if the rent is paid %s', async (_, days) => {
+    expect(await markedDays('RENT', days)).toEqual([]);
+  });
+
+  it.each([
+    ['twice in one month', '01-03, 02-03, 02-20, 03-03', ['02-20']],
+    ['twice at the end of a month', '01-28, 02-27, 02-28, 03-28', ['02-28']],
+    ['thirteen times, as if one were early', '01-03, 02-03, 02-26, 03-03, 04-03', ['03-03']],
+    ['twice in one quarter', '01-05, 04-05, 04-20, 07-05, 10-05', ['04-20']],
+    ['with another amount', '01-03, 02-03, 03-03 900, 04-03', ['03-03']],
+    ['with a new amount from then on', '01-03, 02-03, 03-03, 04-03 330, 05-03 330, 06-03 330', ['04-03']],
+  ])('are marked if the rent is paid %s', async (_, days, marked) => {
+    expect(await markedDays('RENT', days)).toEqual(marked);
+  });
+
+  it('are marked once in a category without contracts, however regular they are', async () => {
+    expect(await markedDays('OFFICE', '01-03, 02-03')).toEqual(['02-03']);
+    expect(await markedDays('OFFICE', '01-03, 02-03, 03-03, 04-03')).toEqual(['02-03']);
+  });
+
+  it('are marked if a bill for power is paid twice and never again', async () => {
+    const story = new Story();
+    const evidence = newPaper();
+    for (const dayCount of [30, 120]) {
+      spend(story, 300, { category: 'RENT', evidence });
+      wait(story, dayCount);
+    }
+    spend(story, 40);
+    expect(await verdictsIn(story)).toEqual(['-', 'PAPER_REUSED', '-']);
+  });
+});
+
+describe('A month’s statement', () => {
+  function withStatement() {
+    const story = new Story().saves(1_000_000);
+    const evidence = newPaper();
+    const cites = (category: string, birr: number, more: object = {}) =>
+      spend(story, birr, { category, evidence, ...more });
+    const withdrawal = { amount: etb(500), from: 'BANK', to: 'CASH', reason: 'Change.', evidence } as const;
+    const withdraws = () => story.confirm(story.does(domain.EnterTransfer, withdrawal, treasurer));
+    return { story, cites, withdraws };
+  }
+  const marksIn = async (story: Story) => (await review(story)).flatMap(({ marks }) => marks);
+
+  it('proves several fees, equal transfers and the rent', async () => {
+    const { story, cites, withdraws } = withStatement();
+    for (const _ of [1, 2]) {
+      withdraws();
+      cites('BANK_FEES', 5, { reference: 'Statement 01/2027' });
+      wait(story, 7);
+    }
+    cites('BANK_FEES', 30, { reference: 'Statement 01/2027' });
+    cites('RENT', 300);
+    expect(await marksIn(story)).toEqual([]);
+    expect((await verdictsIn(story)).at(-1)).toBe('SAME_STATEMENT');
+  });
+
+  it.each([
+    ['the same fee again', 0, 'BANK_FEES', 15, {}],
+    ['a fee far above the usual one', 1, 'BANK_FEES', 4_000, {}],
+    ['a fee of a much later month', 90, 'BANK_FEES', 12, {}],
+    ['a fee in cash', 1, 'BANK_FEES', 12, { through: 'CASH' }],
+    ['an unusual expense', 1, 'TRAVEL', 900, {}],
+  ])('does not prove %s', async (_, dayCount, category, birr, more) => {
+    const { story, cites } = withStatement();
+    cites('BANK_FEES', 15);
+    wait(story, dayCount);
+    cites(category, birr, more);
+    expect(await marksIn(story)).toEqual(['PAPER_REUSED']);
+  });
+});
+
+describe('Equal instalments that cite their invoice', () => {
+  it.each([
+    ['stay within it', 3, 10, []],
+    ['exceed it', 4, 10, ['PAPER_REUSED', 'REFERENCE_REUSED']],
+    ['are paid on one day', 2, 0, ['PAPER_REUSED', 'REFERENCE_REUSED']],
+  ])('and %s have these marks', async (_, count, gapDays, expected) => {
+    const story = new Story().saves(1_000_000);
+    const invoice = { reference: 'INV-77', evidence: newPaper() };
+    const bill = { account: 'expense:office', amount: etb(900), reason: 'A desk.', isUnpaid: true, supplierId };
+    for (const cited of [invoice, { evidence: newPaper() }])
+      story.confirm(story.does(domain.EnterIncomeOrExpense, { ...bill, ...cited, paidAt: story.world.now }, treasurer));
+    for (let paid = 0; paid < count; paid++) {
+      wait(story, gapDays);
+      story.pay(supplierId, 30_000, invoice);
+    }
+    expect((await review(story)).flatMap(({ marks }) => marks)).toEqual(expected);
+  });
+});
+
+describe('A payment of an officer’s own firm', () => {
+  function paysOwn(story: Story, more: object): void {
+    story.pay(memberId(1), 5_000, { reference: 'Dues', ...more });
+    Object.assign(story.world.log.at(-1)!.metadata, { lookups: { withoutThirdOfficer: 'INTERESTED_OFFICER' } });
+  }
+
+  it.each(['BANK', 'MOBILE'])('through %s with evidence is routine, and no finding', async (through) => {
+    const story = new Story();
+    paysOwn(story, { through, evidence: newPaper() });
+    expect([await verdictsIn(story), await foundBy('WITHOUT_THIRD_OFFICER', story)]).toEqual([['OWN_PAYMENT'], []]);
+  });
+
+  it.each([
+    ['NO_PAPER', {}],
+    ['CASH', { through: 'CASH' }],
+    ['CASH', { through: 'CASH', evidence: newPaper() }],
+    ['CORRECTION', { correctedFrom: '5.00', evidence: newPaper() }],
+  ])('is marked as %s with %j', async (ownMatter, more) => {
+    const story = new Story();
+    paysOwn(story, more);
+    expect(await review(story)).toMatchObject([{ routine: null, markDetails: [{ mark: 'INTERESTED_OFFICER', ownMatter }] }]);
+    expect(await foundBy('WITHOUT_THIRD_OFFICER', story)).toMatchObject([{ count: 1 }]);
+  });
+
+  it('is marked if it cites the slip of last month’s payment', async () => {
+    const story = new Story();
+    const evidence = newPaper();
+    paysOwn(story, { evidence });
+    wait(story, 30);
+    paysOwn(story, { evidence });
+    expect(await verdictsIn(story)).toEqual(['OWN_PAYMENT', 'PAPER_REUSED']);
+  });
+});

@@ -1,0 +1,53 @@
+// Tells regular payments under one contract from a paper that is paid twice.
+import { daysAfter, type Instant } from '@jointly/kernel';
+import { sortBy } from 'es-toolkit';
+import { daysBetween } from '../rules/rule';
+import type { Entry } from './documents';
+
+/** A payment this close to the end of a month can be for the next one, unless the last payment was only just made. */
+const early = { days: 7, leastGapDays: 15 };
+
+/** Shorter gaps say nothing of the rhythm, since a late payment is soon followed by the next. */
+const leastGapDays = 20;
+
+const monthOf = (at: Instant): number => 12 * Number(at.slice(0, 4)) + Number(at.slice(5, 7));
+
+/** People often give only a day, which is stored as its first moment in their time zone. This finds its month. */
+const monthOfDay = (at: Instant, daysLater = 0): number => monthOf(daysAfter(at, daysLater + 0.5));
+
+export const lowerMedian = (values: readonly number[]): number | undefined =>
+  values.toSorted((one, other) => one - other)[Math.floor((values.length - 1) / 2)];
+
+/** The usual number of months from one payment to the next. */
+function findRhythm(dates: readonly Instant[]): number {
+  const gaps = dates.slice(1).map((at, place) => daysBetween(dates[place] ?? at, at));
+  return Math.max(1, Math.round((lowerMedian(gaps.filter((gap) => gap >= leastGapDays)) ?? 0) / 30.4));
+}
+
+/** Whether a period has begun that the payments so far do not cover. So a late payment leaves room for the next. */
+function isDue(at: Instant, paid: readonly Instant[], rhythm: number): boolean {
+  const [first, last] = [paid[0], paid.at(-1)];
+  if (!first || !last) return true;
+  const hasBegun = (daysLater: number) =>
+    monthOfDay(at, daysLater) - monthOfDay(first, daysLater) > (paid.length - 1) * rhythm;
+  return hasBegun(0) || (hasBegun(early.days) && daysBetween(last, at) >= early.leastGapDays);
+}
+
+/**
+ * Of entries with one paper, category and amount: those that are at most one for each month, quarter or year, by date.
+ * Two are a series only while the third can still come.
+ * @param latestAt when the latest bill of the association was entered
+ */
+export function findSeries(entries: readonly Entry[], latestAt: Instant): Entry[] {
+  const byDate = sortBy(entries, ['datedAt', 'sequence']);
+  const rhythm = findRhythm(byDate.map(({ datedAt }) => datedAt));
+  const series: Entry[] = [];
+  const paid: Instant[] = [];
+  for (const entry of byDate) {
+    if (!isDue(entry.datedAt, paid, rhythm)) continue;
+    series.push(entry);
+    paid.push(entry.datedAt);
+  }
+  const hasEnded = paid.length === 2 && daysBetween(paid[1] ?? latestAt, latestAt) > 31 * (rhythm + 1);
+  return hasEnded ? [] : series;
+}

@@ -1,0 +1,95 @@
+// The joint actions of the honest year. The firms of both officers take part in all of them.
+import { caughtUp } from '../../../harness/caught-up';
+import { birr, kg, opening } from '../../../scenes/village';
+import { hourly, personOf, press, slot } from '../../../scenes/workshop';
+import { day, paper, type Officers } from './officers';
+
+/** The last member only owes its dues. */
+const buyers = [0, 1, 2, 3];
+
+/** Flour gets dearer by 2 % a month, and salt goes up and down. */
+const pricesIn = (month: number) => ({ flour: 98 + 2 * month, salt: 5 + (month % 3) / 4 });
+
+async function agreeOnPrices(officers: Officers, month: number): Promise<string> {
+  const { supplierId, by } = officers.village;
+  const { flour, salt } = pricesIn(month);
+  const text = `Code\tName\tUnit\tPrice\tVAT\nF1\tWhite flour\tbag\t${flour}\t0%\nS1\tSalt\tpiece\t${salt}\t0%`;
+  const { priceListId } = await by.coordinator.does('importPriceListFile', { supplierId, text }, 'priceListId');
+  const terms = { freight: birr(0), ceiling: birr(50_000), expiresAt: day(month + 2, 1) };
+  const version = { supplierId, code: 'MILL', priceListId, terms, evidence: paper(`Price list ${month}`) };
+  return (await officers.do('proposeSupplyTerms', version, by.coordinator, 'agreementId'))['agreementId'];
+}
+
+/** Resolves to the total of the supplier's invoice. */
+export async function playRound(officers: Officers, month: number): Promise<number> {
+  const { by, members, clusterId } = officers.village;
+  const round = { agreementId: await agreeOnPrices(officers, month), number: month, clusterId, closesAt: day(month, 9) };
+  const { roundId } = await by.coordinator.does('openOrderRound', round, 'roundId');
+  const lines = ['F1', 'S1'].map((article) => ({ article, quantity: '4' }));
+  for (const place of buyers) await members[place]!.by.does('setBasket', { roundId, ...officers.firm(place), lines });
+  await by.coordinator.does('changeRoundDeadline', { roundId });
+  await by.coordinator.does('placeRoundOrder', { roundId });
+  await caughtUp(officers.server);
+  await officers.do('recordRoundReceipt', { roundId, lines: [] });
+  const { flour, salt } = pricesIn(month);
+  const total = 4 * buyers.length * (flour + salt);
+  const invoice = { roundId, number: `MILL-${month}`, total: birr(total), evidence: paper(`Invoice ${month}`) };
+  await officers.do('recordRoundInvoice', invoice);
+  await officers.do('billRound', { roundId });
+  return total;
+}
+
+async function chooseSupplier(officers: Officers, purchaseId: string): Promise<string> {
+  const { coordinator } = officers.village.by;
+  const quoted = { basis: 'STANDALONE', source: 'Merkato', quotedAt: day(1, 4), evidence: paper('Shop price') };
+  const schedule = [{ from: '0', unitPrice: birr(100) }];
+  await officers.do('declareBaseline', { purchaseId, ...quoted, schedule }, coordinator);
+  const offers: { offerId: string; supplierId: string }[] = [];
+  for (const [name, price] of Object.entries({ 'Gojam Grain': 80, 'Bako Seed': 86 })) {
+    const { supplierId } = await coordinator.does('registerSupplier', { name }, 'supplierId');
+    const terms = { tiers: [{ from: '1', unitPrice: birr(price) }], charges: [], expiresAt: day(3, 1) };
+    const offer = { purchaseId, supplierId, ...terms, evidence: paper(name) };
+    offers.push({ supplierId, offerId: (await coordinator.does('recordOffer', offer, 'offerId'))['offerId'] });
+  }
+  await officers.do('awardDirectly', { offerId: offers[0]!.offerId, reason: 'The cheapest.' }, coordinator);
+  return offers[0]!.supplierId;
+}
+
+/** Buys 600 kg for 48,000, and resolves to the id of the supplier. */
+export async function buySeed(officers: Officers): Promise<string> {
+  const { village } = officers;
+  const { coordinator } = village.by;
+  const { purchaseId } = await coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+  const enterpriseIds = buyers.map((place) => officers.firm(place).enterpriseId);
+  await coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds });
+  const allSend = async (verb: string, more: object = {}) => {
+    const wanted = { purchaseId, quantity: kg(150), termsVersion: 1, ...more };
+    for (const place of buyers) await village.members[place]!.by.does(verb, { ...wanted, ...officers.firm(place) });
+  };
+  await allSend('registerDemand');
+  await coordinator.does('closeDemand', { purchaseId });
+  const supplierId = await chooseSupplier(officers, purchaseId);
+  await allSend('makeCommitment', { maximumLandedUnitPrice: birr(90) });
+  await coordinator.does('confirmPurchase', { purchaseId });
+  const { deliveryId } = await coordinator.does('recordDelivery', { purchaseId, quantity: kg(600) }, 'deliveryId');
+  await officers.do('inspectDelivery', { deliveryId, accepted: kg(600), rejected: kg(0) });
+  const lines = [{ kind: 'GOODS', amount: birr(48_000) }];
+  await officers.do('recordInvoice', { purchaseId, supplierId, number: 'GG-4471', lines, evidence: paper('GG-4471') });
+  return supplierId;
+}
+
+/** The treasurer keeps a press, which the coordinator's firm uses on 6 January. */
+export async function usePress(officers: Officers): Promise<void> {
+  const { village } = officers;
+  const { coordinator, treasurer } = village.by;
+  const { assetId } = await coordinator.does('registerAsset', press(village, await personOf(treasurer)), 'assetId');
+  await officers.do('recordAcquisition', { assetId, price: birr(36_500), salvage: birr(0), lifeYears: 10 }, coordinator);
+  await officers.do('commissionAsset', { assetId }, coordinator);
+  await officers.do('setTariff', { assetId, ...hourly }, coordinator);
+  const wanted = { assetId, ...officers.firm(0), ...slot(6, '11:00', '13:00') };
+  const { bookingId } = await coordinator.does('requestBooking', wanted, 'bookingId');
+  await officers.goTo(1, 6);
+  for (const verb of ['recordHandOver', 'recordReturn']) await officers.do(verb, { bookingId, condition: 'GOOD' });
+  const cost = { assetId, category: 'ENERGY', variable: true, amount: birr(25), evidence: paper('Diesel') };
+  await officers.do('recordAssetCost', cost);
+}

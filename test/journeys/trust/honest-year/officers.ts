@@ -1,0 +1,80 @@
+// An association whose coordinator and treasurer are both members, and how they keep its books.
+import { hash } from 'node:crypto';
+import { caughtUp } from '../../../harness/caught-up';
+import { moveClock, verdict, type Client, type Payload } from '../../../harness/client';
+import type { SpawnedServer } from '../../../harness/spawned-server';
+import { birr, found, type Village } from '../../../scenes/village';
+import { personOf } from '../../../scenes/workshop';
+
+/** The same name gives the same file. */
+export const paper = (name: string) => ({ uri: `file:${hash('md5', name)}.pdf`, sha256: hash('sha256', name) });
+
+/** A day of 2026. The thirteenth month is January 2027. */
+export const day = (month: number, date: number): string => new Date(Date.UTC(2026, month - 1, date, 8)).toISOString();
+
+export class Officers {
+  private constructor(
+    readonly server: SpawnedServer,
+    readonly village: Village,
+    private readonly people: ReadonlyMap<string, Client>,
+  ) {}
+
+  /** The coordinator acts for the first of five members, and the treasurer for the second. */
+  static async on(server: SpawnedServer): Promise<Officers> {
+    const village = await found(server, 'village', 5, ['coordinator', 'treasurer']);
+    const { coordinator, treasurer } = village.by;
+    const people = new Map<string, Client>();
+    for (const one of [coordinator, treasurer, ...village.members.map(({ by }) => by)])
+      people.set(await personOf(one), one);
+    const officers = new Officers(server, village, people);
+    for (const [place, personId] of [...people.keys()].slice(0, 2).entries()) {
+      const mandate = { ...officers.firm(place), personId, scopes: ['COMMIT', 'BOOK'], evidence: paper(personId) };
+      await officers.do('appointDelegate', mandate, coordinator);
+    }
+    return officers;
+  }
+
+  firm(place: number) {
+    return { enterpriseId: this.village.members[place]!.enterpriseId };
+  }
+
+  party(place: number) {
+    return { kind: 'MEMBER', id: this.firm(place).enterpriseId };
+  }
+
+  async goTo(month: number, date: number): Promise<void> {
+    await moveClock(this.server, day(month, date));
+    await caughtUp(this.server);
+  }
+
+  /** Sends a mutation. If it needs approval, the first person whom it waits for approves it. */
+  async do(verb: string, input: object, by = this.village.by.treasurer, selection = ''): Promise<Payload> {
+    const payload = await by.does(verb, input, `${selection} proposals { id noApprover waitsFor { id } }`);
+    for (const proposal of payload['proposals']) {
+      const second = this.people.get(proposal.waitsFor[0]?.id);
+      if (!second) throw new Error(`Nobody can approve ${verb}: ${proposal.noApprover}`);
+      await second.does('decide', verdict({ proposals: [proposal] }));
+    }
+    await caughtUp(this.server);
+    return payload;
+  }
+
+  /** The open items of a party, with the amounts as numbers. */
+  async openItems(partyId: string): Promise<{ id: string; open: number }[]> {
+    const query = `{ accountItems(first: 50, partyId: "${partyId}", open: true) { nodes { id open { amount } } } }`;
+    const { nodes } = (await this.village.by.treasurer.ask(query)).accountItems;
+    return nodes.map(({ id, open }: { id: string; open: { amount: string } }) => ({ id, open: Number(open.amount) }));
+  }
+
+  /** The coordinator enters the payments of the treasurer's firm. A negative amount is paid out. */
+  pay(party: { kind: string; id: string }, amount: number, paidAt: string, more: object): Promise<Payload> {
+    const { coordinator, treasurer } = this.village.by;
+    const payment = { party, direction: amount > 0 ? 'IN' : 'OUT', amount: birr(Math.abs(amount).toFixed(2)), paidAt };
+    const by = party.id === this.firm(1).enterpriseId ? coordinator : treasurer;
+    return this.do('enterPayments', { payments: [{ ...payment, reference: 'Transfer', ...more }] }, by);
+  }
+
+  spend(category: string, amount: number, paidAt: string, reason: string, paperName: string): Promise<Payload> {
+    return this.do('enterExpense', { category, amount: birr(amount), paidAt, reason, evidence: paper(paperName) });
+  }
+}
