@@ -7,7 +7,7 @@ import { platform, type AssociationId, type Instant } from '@jointly/kernel';
 import { emptyFrontier, rootOf, withLeaf } from '@jointly/merkle';
 import { signCheckpoint, type Checkpoint } from './proofs/checkpoint';
 import { damageMessage, entryOf, hideEntry, type Entry } from './entry';
-import { digestOf, formulaOf, type ShownFigure } from './figures/figures';
+import { digestOf, toHashedForm, formulaOf, type ShownFigure } from './figures/figures';
 import type { OpenedName } from './opened-name';
 import { limitToScope, type VisibleScope } from './exports/scope';
 import type { AuditInput } from './verify';
@@ -102,7 +102,7 @@ interface Shown {
 /** The hashes of the figures that a server shows, for an export. */
 export async function shownFigures({ association, indicators, results, accounts }: Shown): Promise<ShownFigure[]> {
   const shown = (figure: string, value: unknown, sequence: number): ShownFigure => {
-    return { is: 'shown', association, sequence, figure, formula: formulaOf(figure)!, digest: digestOf(value) };
+    return { is: 'shown', association, sequence, figure, formula: formulaOf(figure)!, digest: digestOf(toHashedForm(figure, value)) };
   };
   const { figure: all, sequence, asOf } = await indicators.all();
   const books = await accounts.books();

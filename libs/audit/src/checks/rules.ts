@@ -14,7 +14,7 @@ import {
   type StreamId,
   ifSet,
 } from '@jointly/kernel';
-import { digestOf, Figures, formulaOf } from '../figures/figures';
+import { digestOf, toHashedForm, Figures, formulaOf } from '../figures/figures';
 import { History } from '../history';
 import { fault, harmless, type Check, type Remark } from './check';
 import { wasAllowedFormerly } from './former-rules';
@@ -81,7 +81,7 @@ export function rules(hasServerFigures: boolean): Check {
     if (history.isHidden(stream)) return [];
     const { rules } = history.at(stream).state as Partial<ActiveAssociation>;
     const figuresFromLog = rules && figures.get(association)?.all(rules);
-    return digest === digestOf((figuresFromLog as Record<string, unknown> | undefined)?.[figure] ?? null)
+    return digest === digestOf(toHashedForm(figure, (figuresFromLog as Record<string, unknown> | undefined)?.[figure] ?? null))
       ? []
       : [fault(`the server showed ${figure} that do not follow from the log`)];
   };

@@ -11,6 +11,7 @@ import {
   resultLines,
   resultsFormulaVersion,
   savings,
+  type Reliability,
 } from '@jointly/indicators';
 import type { AccountEvent, AssociationRules } from '@jointly/domain';
 import {
@@ -48,6 +49,12 @@ export const formulaOf = (figure: string): number | undefined =>
     ['closedYears', 1],
     ['results', resultsFormulaVersion],
   ]).get(figure);
+
+/** Released exports hash one count for overdue and written-off debts. They still have to verify, so that form stays. */
+export const toHashedForm = (name: string, figure: unknown): unknown =>
+  name === 'reliability' && Array.isArray(figure)
+    ? figure.map(({ writtenOff, ...one }: Reliability) => ({ ...one, overdue: one.overdue + writtenOff }))
+    : figure;
 
 /** The hash of a figure. A field that is null and one that is absent give different hashes. */
 export const digestOf = (figure: unknown): string => hash('sha256', canonicalJson(figure), 'base64url');

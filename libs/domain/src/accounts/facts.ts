@@ -89,9 +89,11 @@ export function factsAboutItem(account: OpenAccount, posted: Item, association: 
   const action = item.action ?? { kind: 'enterprise', id: party.id };
   const about = { obligation, enterprise: party.id as EnterpriseId, action };
   const value = money(left === 0 ? minor : left, account.currency);
-  const unpaid = Math.max(0, unpaidAmount(account, item) - (observed?.unsigned ?? 0));
+  const lost = writtenOffAmount(account, item);
+  const unpaid = Math.max(0, item.open + lost - (observed?.unsigned ?? 0));
+  const writtenOff = lost > 0 && unpaid > 0 && { writtenOff: Math.min(lost, unpaid) };
   // Only debts that count for a member's reliability have `observed`.
-  if (!observed) return [{ fact: 'otherDebt', ...about, dueAt, value, unpaid }];
+  if (!observed) return [{ fact: 'otherDebt', ...about, dueAt, value, unpaid, ...writtenOff }];
   const { graceDays } = observed;
   const due = { of: 'PAYMENT', counterparty: association, dueAt, graceDays, value } as const;
   return [
@@ -100,6 +102,7 @@ export function factsAboutItem(account: OpenAccount, posted: Item, association: 
       ...about,
       ...due,
       ...(unpaid > 0 && { unpaid }),
+      ...writtenOff,
       ...((isUnbilled(account, item) || isOwnUse(account, item)) && { unbilled: true }),
     },
     ...withoutUnsigned(observedParts(account, item, due), item, dueAt).map(
@@ -111,9 +114,8 @@ export function factsAboutItem(account: OpenAccount, posted: Item, association: 
   ];
 }
 
-/** What is open or was written off. */
-const unpaidAmount = (account: OpenAccount, item: Item): number =>
-  item.open + sumBy(settlingCredits(account, item), ({ credit, minor }) => (credit.kind === 'WRITE_OFF' ? minor : 0));
+const writtenOffAmount = (account: OpenAccount, item: Item): number =>
+  sumBy(settlingCredits(account, item), ({ credit, minor }) => (credit.kind === 'WRITE_OFF' ? minor : 0));
 
 interface Due {
   readonly dueAt: Instant;

@@ -200,4 +200,19 @@ describe('The record for a lender', () => {
     story.confirm(story.does(WriteOff, writeOff, treasurer));
     expect(lenderFigures(story)).toMatchObject({ owed: '0.00', writtenOff: '700.00', paidByOthers: '200.00' });
   });
+
+  it('is overdue only with what is not written off, and still rules out a good record', () => {
+    const { story } = overdue();
+    const writeOff = { party: { kind: 'MEMBER', id: member }, itemId: 'bill', reason: 'It has closed.' } as const;
+    const recordNow = () => recordOf(stateOf(story)[member]!, story.world.now, rules);
+    story.confirm(story.does(WriteOff, { ...writeOff, amount: etb(600) }, treasurer));
+    expect(figureOf(story)).toMatchObject({ overdue: 1, writtenOff: 0 });
+    expect(recordNow().outlook.overdueAmount).toEqual(etb(300));
+    const itemId = idIn(story.confirm(story.does(WriteOff, writeOff, treasurer)), 'itemId');
+    expect(figureOf(story)).toMatchObject({ overdue: 0, writtenOff: 1, goodRecord: false });
+    expect(recordNow().notKept).toMatchObject([{ result: 'UNPAID', daysLate: null }]);
+    expect(recordNow().outlook).toMatchObject({ overdueAmount: null, ifPaidNow: null, monthsToGoodRecord: null });
+    story.reverse(member, itemId);
+    expect(figureOf(story)).toMatchObject({ overdue: 1, writtenOff: 0 });
+  });
 });

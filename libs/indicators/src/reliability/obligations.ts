@@ -1,5 +1,5 @@
 // What the reliability figure knows about obligations.
-import { mapValues, pick, sumBy } from 'es-toolkit';
+import { mapValues, omit, pick, sumBy } from 'es-toolkit';
 import {
   ifSet,
   neutral,
@@ -41,6 +41,8 @@ export interface Obligation extends Marks {
   readonly value: Money | null;
   /** The minor units that are open or were written off. */
   readonly unpaid: number;
+  /** The part of them that was written off. */
+  readonly writtenOff?: number;
   readonly unbilled?: boolean;
   readonly discharges: readonly Discharge[];
 }
@@ -75,11 +77,13 @@ export function noteObligation(obligations: Obligations, fact: ObligationFact): 
     return known
       ? { ...obligations, [fact.obligation]: { ...known, discharges: addDischarge(known.discharges, fact) } }
       : obligations;
-  const { enterprise, action, dueAt, value, unpaid = 0 } = fact;
+  const { enterprise, action, dueAt, value, unpaid = 0, writtenOff } = fact;
+  const kept = known && omit(known, ['writtenOff']);
+  const owed = { value, unpaid, ...ifSet({ writtenOff }) };
   const { of = 'OTHER_DEBT', graceDays = 0, unbilled = false }: Partial<Obligation> = fact;
   return {
     ...obligations,
-    [fact.obligation]: { ...known, of, enterprise, action, dueAt, graceDays, value, unpaid, unbilled, discharges: [] },
+    [fact.obligation]: { ...kept, of, enterprise, action, dueAt, graceDays, ...owed, unbilled, discharges: [] },
   };
 }
 
@@ -98,8 +102,12 @@ export const observedParts = ({ discharges, aside }: Obligation, asOf: Instant):
     ({ outcome, observedAt }) => outcome !== neutral && observedAt <= asOf && (!aside || outcome === '1'),
   );
 
-/** Whether something of it is unpaid after its due date. Neither a dispute nor an excuse changes this. */
-export const isOverdue = ({ unpaid, dueAt }: Obligation, asOf: Instant): boolean => unpaid > 0 && dueAt < asOf;
+/** Whether something of it is unpaid after its due date. No dispute, excuse or write-off changes this. */
+export const isUnpaid = ({ unpaid, dueAt }: Obligation, asOf: Instant): boolean => unpaid > 0 && dueAt < asOf;
+
+/** The minor units that the enterprise still has to pay after the due date. */
+export const overdueOf = ({ unpaid, writtenOff = 0, dueAt }: Obligation, asOf: Instant): number =>
+  dueAt < asOf ? unpaid - writtenOff : 0;
 
 /** Whether it can enter the figure. What is worth nothing proves nothing. */
 export const hasWeight = ({ of, value }: Obligation): boolean => of !== 'OTHER_DEBT' && (value?.minor ?? 0) > 0;

@@ -3,7 +3,7 @@ import { Type, type Static } from '@sinclair/typebox';
 import { sumBy } from 'es-toolkit';
 import { Decimal, money, moneySchema, named, nullable, paymentOutcome, type Instant } from '@jointly/kernel';
 import { count, decimal } from '../figure';
-import { isOverdue, type Obligation } from './obligations';
+import { isUnpaid, overdueOf, type Obligation } from './obligations';
 import { isHighEnough, publishedFigure, type ReliabilityRules } from './reliability';
 import { monthNumber, observe, startOfMonth, usualAmount, type Observed } from './reliability-months';
 
@@ -13,7 +13,7 @@ export const outlookShape = named(
   'ReliabilityOutlook',
   'What would raise a member’s reliability, by the formula that computes it.',
   Type.Object({
-    overdueAmount: nullable(moneySchema, 'All that is unpaid after its due date. Null if nothing is.'),
+    overdueAmount: nullable(moneySchema, 'All that is still owed after its due date, without what was written off. Null if nothing is.'),
     ifPaidNow: nullable(
       decimal,
       'The figure if that were paid now. It can be below the present one, which leaves out bills within their grace period. Null if nothing is overdue, or the figure would not be published.',
@@ -24,7 +24,7 @@ export const outlookShape = named(
     ),
     monthsToGoodRecord: nullable(
       count,
-      `How many such months the member needs for a good record: 0 if it has one, or has only to pay what is overdue. Null if it needs more than ${monthsAhead}.`,
+      `How many such months the member needs for a good record: 0 if it has one, or has only to pay what is overdue. Null if it needs more than ${monthsAhead}, or if a write-off rules it out.`,
     ),
   }),
 );
@@ -56,15 +56,16 @@ function figuresAhead(known: Observed, asOf: Instant, rules: ReliabilityRules): 
 }
 
 export function outlookOf(obligations: readonly Obligation[], asOf: Instant, rules: ReliabilityRules): Outlook {
-  const overdue = obligations.filter((one) => isOverdue(one, asOf));
-  const settled = obligations.map((one) => (isOverdue(one, asOf) ? asIfPaid(asOf, one) : one));
+  const overdue = obligations.filter((one) => overdueOf(one, asOf) > 0);
+  const settled = obligations.map((one) => (overdueOf(one, asOf) > 0 ? asIfPaid(asOf, one) : one));
   const figures = figuresAhead(observe(settled, asOf), asOf, rules);
   const needed = figures.findIndex(isHighEnough);
-  const minor = sumBy(overdue, ({ unpaid }) => unpaid);
+  const minor = sumBy(overdue, (one) => overdueOf(one, asOf));
+  const hasWriteOff = obligations.some((one) => one.writtenOff && isUnpaid(one, asOf));
   return {
     overdueAmount: overdue[0] ? money(minor, overdue[0].value!.currency) : null,
     ifPaidNow: overdue[0] ? figures[0]! : null,
     afterNextMonth: figures[1]!,
-    monthsToGoodRecord: needed < 0 ? null : needed,
+    monthsToGoodRecord: needed < 0 || hasWriteOff ? null : needed,
   };
 }

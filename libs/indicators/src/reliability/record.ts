@@ -15,7 +15,7 @@ import {
   type Instant,
 } from '@jointly/kernel';
 import { count, id, ratioShape } from '../figure';
-import { hasWeight, isOverdue, type Obligation, type Obligations } from './obligations';
+import { hasWeight, isUnpaid, overdueOf, type Obligation, type Obligations } from './obligations';
 import { outlookOf, outlookShape } from './outlook';
 import type { ReliabilityRules } from './reliability';
 import { type Counted, countedResults, keptOf, resultOf, resultSchema, type Result } from './results';
@@ -27,7 +27,7 @@ const kindSchema = enumSchema('CommitmentKind', 'What a member had to do.', {
   RETURN: 'Return equipment at the end of a booking.',
   QUANTITY: 'Deliver what it had promised to a sale.',
   CONTRIBUTION: 'Come to a joint run.',
-  OTHER_DEBT: 'Pay dues or another debt that is in no figure. It is listed only while it is overdue.',
+  OTHER_DEBT: 'Pay dues or another debt that is in no figure. It is listed only if it is overdue or was written off.',
 });
 
 const entryShape = named(
@@ -82,10 +82,10 @@ export const recordShape = named(
 );
 export type MemberRecord = Static<typeof recordShape>;
 
-/** The days from the due date to the last payment, or to `asOf` if it is unpaid. A day that has begun counts. */
+/** The days from the due date to the last payment, or to `asOf` if it is overdue. A day that has begun counts. */
 function daysLate(obligation: Obligation, asOf: Instant): number | null {
   const payments = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
-  const until = isOverdue(obligation, asOf) ? asOf : payments.sort().at(-1);
+  const until = overdueOf(obligation, asOf) > 0 ? asOf : payments.sort().at(-1);
   const late = until ? millisecondsBetween(obligation.dueAt, until) : 0;
   return late > 0 ? Math.ceil(late / days(1)) : null;
 }
@@ -99,7 +99,7 @@ function entryOf(lineId: string, obligation: Obligation, result: Result, asOf: I
     dueAt,
     result,
     value,
-    unpaid: isOverdue(obligation, asOf) ? money(unpaid, value!.currency) : null,
+    unpaid: isUnpaid(obligation, asOf) ? money(unpaid, value!.currency) : null,
     daysLate: daysLate(obligation, asOf),
     isDisputed: disputed,
     isInFigure: hasWeight(obligation),

@@ -31,6 +31,7 @@ describe('A member’s reliability figure', () => {
       months: 3,
       commitments: { k: 3, n: 3, value: '1.000000' },
       overdue: 0,
+      writtenOff: 0,
       disputed: 0,
       goodRecord: true,
       evidence: '2.531331',

@@ -3,7 +3,7 @@ import { named, nullable, described, enumSchema, type EnterpriseId, type Fact, t
 import { betaQuantile } from './beta';
 import { computed, count, decimal, enterpriseId, ratioShape, sixDigits, type FigureOf } from '../figure';
 import type { Indicator } from '../indicator';
-import { isOverdue, noteObligation, type Obligations } from './obligations';
+import { isUnpaid, noteObligation, overdueOf, type Obligations } from './obligations';
 import { evidenceOf, expectationOf, observe, prior, type Observed } from './reliability-months';
 import { countedResults, keptOf } from './results';
 import { withoutUnearned } from './unearned';
@@ -57,13 +57,14 @@ export const reliabilityShape = named(
     ),
     overdue: described(
       count,
-      'The debts of which something is unpaid after the due date, including dues, and debts that are disputed or written off.',
+      'The debts of which something is still owed after the due date, including dues and disputed debts. What was written off is not owed.',
     ),
+    writtenOff: described(count, 'The debts past their due date of which all that was unpaid was written off.'),
     disputed: described(
       count,
       'The obligations that the member disputes at present. They count until they are excused.',
     ),
-    goodRecord: described(Type.Boolean(), 'Whether `expected` is at least 0.9 and nothing is overdue.'),
+    goodRecord: described(Type.Boolean(), 'Whether `expected` is at least 0.9 and nothing is overdue or written off.'),
     evidence: described(decimal, 'What the observed months weigh now, after decay: r + s.'),
     rulesVersion: described(count, 'The version of the association’s rules that it was computed by.'),
     ...computed,
@@ -109,7 +110,8 @@ export function reliabilityOf(
   const { kept, broken } = evidenceOf(months, Date.parse(asOf), rules.halfLifeDays);
   const expected = publishedFigure({ months, n }, Date.parse(asOf), rules);
   const quantile = (p: number) => expected && sixDigits(betaQuantile(p, kept + prior.kept, broken + prior.broken));
-  const overdue = obligations.filter((one) => isOverdue(one, asOf)).length;
+  const unpaid = obligations.filter((one) => isUnpaid(one, asOf));
+  const overdue = unpaid.filter((one) => overdueOf(one, asOf) > 0).length;
   return {
     enterpriseId: enterprise,
     status: expected ? 'PUBLISHED' : 'INSUFFICIENT_EVIDENCE',
@@ -120,8 +122,9 @@ export function reliabilityOf(
     months: months.length,
     commitments: keptOf(countedResults(withoutUnearned(obligations, asOf), asOf)),
     overdue,
+    writtenOff: unpaid.length - overdue,
     disputed: obligations.filter(({ disputed }) => disputed).length,
-    goodRecord: overdue === 0 && isHighEnough(expected),
+    goodRecord: unpaid.length === 0 && isHighEnough(expected),
     evidence: sixDigits(kept + broken),
     kept: sixDigits(kept),
     broken: sixDigits(broken),

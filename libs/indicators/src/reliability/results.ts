@@ -2,7 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { enumSchema, type Instant } from '@jointly/kernel';
 import { ratio, type Ratio } from '../figure';
-import { isOverdue, observedParts, type Obligation } from './obligations';
+import { isUnpaid, observedParts, type Obligation } from './obligations';
 
 export const resultSchema = enumSchema('CommitmentResult', 'What came of a commitment.', {
   KEPT: 'It was met in full and on time.',
@@ -20,10 +20,10 @@ export function resultOf(obligation: Obligation, asOf: Instant): Result | undefi
   // The excuse is ignored here, since only an obligation with a broken part is shown as EXCUSED.
   const parts = observedParts({ ...obligation, aside: false }, asOf);
   const broken = parts.filter(({ outcome }) => outcome !== '1');
-  const isUnpaid = isOverdue(obligation, asOf);
-  if (!isUnpaid && broken.length === 0) return parts.length > 0 && unpaid === 0 ? 'KEPT' : undefined;
+  const isLeftUnpaid = isUnpaid(obligation, asOf);
+  if (!isLeftUnpaid && broken.length === 0) return parts.length > 0 && unpaid === 0 ? 'KEPT' : undefined;
   if (aside) return 'EXCUSED';
-  if (isUnpaid) return 'UNPAID';
+  if (isLeftUnpaid) return 'UNPAID';
   if (of === 'RETURN' || broken.every(({ paidAt }) => paidAt)) return 'LATE';
   return of === 'QUANTITY' && broken.some(({ outcome }) => Number(outcome) > 0) ? 'SHORT' : 'MISSED';
 }

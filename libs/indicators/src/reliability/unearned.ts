@@ -1,6 +1,6 @@
 // Trust is earned by paying for what one gets. Booking a machine or paying ahead earns none by itself.
 import { days, later, neutral, type Instant } from '@jointly/kernel';
-import { isOverdue, observedParts, type Discharge, type Obligation } from './obligations';
+import { isUnpaid, observedParts, type Discharge, type Obligation } from './obligations';
 
 /** A payment that comes this late at most is late, but not missed. */
 const lateButPaid = days(90);
@@ -29,9 +29,9 @@ function withEarnedShare(part: Discharge, earned: number): Discharge[] {
  * while their bill is overdue or missed. A prepayment earns nothing until its purchase is billed.
  */
 export function withoutUnearned(obligations: readonly Obligation[], asOf: Instant): Obligation[] {
-  const isUnpaid = (one: Obligation) =>
-    isOverdue(one, asOf) || observedParts(one, asOf).some((part) => isMissedPayment(one, part));
-  const unpaidBills = new Set(obligations.filter((one) => one.action.part && isUnpaid(one)).map(billKey));
+  const isNotPaid = (one: Obligation) =>
+    isUnpaid(one, asOf) || observedParts(one, asOf).some((part) => isMissedPayment(one, part));
+  const unpaidBills = new Set(obligations.filter((one) => one.action.part && isNotPaid(one)).map(billKey));
   return obligations.map((one) => {
     if (one.unbilled && !one.billed) return { ...one, discharges: one.discharges.filter(({ paidAt }) => !paidAt) };
     const earned = unpaidBills.has(billKey(one)) ? 0 : billedShare(one);

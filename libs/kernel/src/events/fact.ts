@@ -62,6 +62,8 @@ export type FactBody =
       readonly value: Money | null;
       /** For a payment: the minor units that are open or were written off. Absent if there are none. */
       readonly unpaid?: number;
+      /** The part of them that was written off. Absent if there is none. */
+      readonly writtenOff?: number;
       /** Present if the enterprise could get the money back: a prepayment that is not billed yet, or use of its own asset. */
       readonly unbilled?: true;
     }
@@ -84,6 +86,8 @@ export type FactBody =
       readonly value: Money;
       /** The minor units that are open or were written off. */
       readonly unpaid: number;
+      /** The part of them that was written off. Absent if there is none. */
+      readonly writtenOff?: number;
     }
   | {
       readonly fact: 'obligationDischarged';

@@ -15,7 +15,7 @@ const unpaidBillsShape = defineDocument('UnpaidBills', 'How many bills a member 
 
 export const unpaidBills = defineField(enterpriseShape, 'unpaidBills', {
   description:
-    'Its overdue and its written-off bills. `Reliability.overdue` counts both together, and disputed ones too. Null for a viewer who may not see this enterprise’s figures.',
+    'Its overdue and its written-off bills. `Reliability.overdue` counts disputed ones too. Null for a viewer who may not see this enterprise’s figures.',
   type: unpaidBillsShape,
   nullable: true,
   cost: 5,

@@ -142,9 +142,8 @@ const isWrittenOff = (entry: Unpaid): boolean => Boolean(entry.writtenOff) && !s
 /** Advice on what would raise the member's reliability. */
 function adviceFor(visit: Visit, { outlook, reliability, kept, notKept }: MemberRecord): string[] {
   const { t, format } = visit;
-  const { overdueAmount, afterNextMonth, monthsToGoodRecord: count } = outlook;
+  const { overdueAmount: toPay, afterNextMonth, monthsToGoodRecord: count } = outlook;
   const writtenOff = sum(notKept.flatMap((entry) => entry.writtenOff ?? []));
-  const toPay = stillOwed({ unpaid: overdueAmount, writtenOff });
   // Reliability is shown in whole percent, rounded down. A smaller rise is not mentioned.
   const rises =
     afterNextMonth &&
@@ -154,7 +153,7 @@ function adviceFor(visit: Visit, { outlook, reliability, kept, notKept }: Member
     toPay && t('memberRecord.advice.pay', { amount: format.money(toPay) }),
     writtenOff && t('memberRecord.advice.writtenOff', { amount: format.money(writtenOff) }),
     rises &&
-      t(overdueAmount ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', {
+      t(toPay ? 'memberRecord.advice.thenNextMonth' : 'memberRecord.advice.nextMonth', {
         figure: reliabilityInWords(visit, afterNextMonth),
       }),
     Boolean(count && kept.n) && t('memberRecord.advice.months', { count: count! }),
