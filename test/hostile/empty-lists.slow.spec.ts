@@ -16,7 +16,6 @@ async function findFaults(requests: ReturnType<typeof requestsAbout>, people: re
   for (const client of people)
     for (const { name, query } of requests) {
       const { body } = await client.inTurn(query.replace('KEY', `empty-${keys++}`));
-      require('node:fs').appendFileSync('/tmp/w/quiet-empty.log', `${name}\t${JSON.stringify(body.errors?.map((e: any) => e.extensions.code + ' ' + e.message) ?? (Object.values(body.data)[0] as any)?.userErrors ?? 'ok').slice(0, 200)}\n`); // COUNT
       if (/"(INTERNAL|GRAPHQL_\w+)"/.test(JSON.stringify(body))) faults.add(name);
     }
   return [...faults];

@@ -49,9 +49,10 @@ function listEmptied(name: string, whole: GraphQLInputType, named: Named): Empti
   if (!isInputObjectType(type)) return [];
   const others = { ...(sample(name, type, named) as Values), ...alsoGiven(type.name, named) };
   return Object.values(type.getFields()).flatMap((field) =>
-    listEmptied(field.name, field.type, named).map(
-      ([path, value]): Emptied => [`${name}.${path}`, { ...others, [field.name]: value }],
-    ),
+    listEmptied(field.name, field.type, named).map(([path, value]): Emptied => [
+      `${name}.${path}`,
+      { ...others, [field.name]: value },
+    ]),
   );
 }
 
@@ -63,7 +64,9 @@ function selectAll({ type }: Field, depth = 1): string {
   const whole = getNamedType(type);
   if (!isCompositeType(whole)) return '';
   const fields = depth > 0 && isObjectType(whole) ? Object.values(whole.getFields()) : [];
-  const selected = fields.filter(({ args }) => !args.some(isGiven)).map((one) => `${one.name} ${selectAll(one, depth - 1)}`);
+  const selected = fields
+    .filter(({ args }) => !args.some(isGiven))
+    .map((one) => `${one.name} ${selectAll(one, depth - 1)}`);
   return `{ __typename ${selected.join(' ')} }`;
 }
 

@@ -102,7 +102,14 @@ interface Shown {
 /** The hashes of the figures that a server shows, for an export. */
 export async function shownFigures({ association, indicators, results, accounts }: Shown): Promise<ShownFigure[]> {
   const shown = (figure: string, value: unknown, sequence: number): ShownFigure => {
-    return { is: 'shown', association, sequence, figure, formula: formulaOf(figure)!, digest: digestOf(toHashedForm(figure, value)) };
+    return {
+      is: 'shown',
+      association,
+      sequence,
+      figure,
+      formula: formulaOf(figure)!,
+      digest: digestOf(toHashedForm(figure, value)),
+    };
   };
   const { figure: all, sequence, asOf } = await indicators.all();
   const books = await accounts.books();

@@ -14,7 +14,7 @@ it('Marks and findings say what they saw on the pages, in the report and in the 
   const { coordinator, treasurer } = village.by;
   await agreed(village);
   await moveClock(server, '2026-04-01T08:00:00.000Z');
-  await agreed(village, millPrices.replace('100.00', '160.00'));
+  await agreed(village, millPrices.replace('100.00', '160.00').replace('120.00', '190.00'));
   const evidence = { uri: 'file:ink.pdf', sha256: 'b'.repeat(64) };
   const ink = { category: 'OFFICE', amount: birr(150), reason: 'Ink', evidence };
   for (const paidAt of ['2026-01-16T08:00:00Z', '2026-03-30T08:00:00Z'])

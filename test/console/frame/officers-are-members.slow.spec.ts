@@ -88,7 +88,8 @@ test('Two officers who are members', async () => {
   await step('leave a log that verifies, in which an auditor finds these decisions', async () => {
     const { findings } = await treasurer.ask('{ findings { groups { rule findings { variant } } } }');
     const found = findings.groups.find(({ rule }: { rule: string }) => rule === 'WITHOUT_THIRD_OFFICER').findings;
-    expect(found).toEqual(expect.arrayContaining([{ variant: 'INTERESTED_OFFICER' }, { variant: 'DELEGATE' }]));
+    // The dues with a receipt are routine.
+    expect(found).toEqual([{ variant: 'DELEGATE' }]);
     expect((await jointly(server.directory, ['audit', 'verify', server.directory])).out).toContain(
       'No fault was found',
     );

@@ -81,7 +81,8 @@ export function rules(hasServerFigures: boolean): Check {
     if (history.isHidden(stream)) return [];
     const { rules } = history.at(stream).state as Partial<ActiveAssociation>;
     const figuresFromLog = rules && figures.get(association)?.all(rules);
-    return digest === digestOf(toHashedForm(figure, (figuresFromLog as Record<string, unknown> | undefined)?.[figure] ?? null))
+    return digest ===
+      digestOf(toHashedForm(figure, (figuresFromLog as Record<string, unknown> | undefined)?.[figure] ?? null))
       ? []
       : [fault(`the server showed ${figure} that do not follow from the log`)];
   };

@@ -13,7 +13,10 @@ export const outlookShape = named(
   'ReliabilityOutlook',
   'What would raise a member’s reliability, by the formula that computes it.',
   Type.Object({
-    overdueAmount: nullable(moneySchema, 'All that is still owed after its due date, without what was written off. Null if nothing is.'),
+    overdueAmount: nullable(
+      moneySchema,
+      'All that is still owed after its due date, without what was written off. Null if nothing is.',
+    ),
     ifPaidNow: nullable(
       decimal,
       'The figure if that were paid now. It can be below the present one, which leaves out bills within their grace period. Null if nothing is overdue, or the figure would not be published.',

@@ -19,7 +19,8 @@ const isCompared = (entry: Entry): boolean => !entry.isWaiting && (entry.compare
 /** Most payments are like no earlier one and have no mark, so no review has to read them. */
 const mayBeListed = (entry: Entry): boolean =>
   isCompared(entry) ||
-  (!entry.isWaiting && Boolean(entry.kind !== 'OTHER' || (entry.amount && entry.marks[0]) || entry.earlierId || entry.routine));
+  (!entry.isWaiting &&
+    Boolean(entry.kind !== 'OTHER' || (entry.amount && entry.marks[0]) || entry.earlierId || entry.routine));
 
 export const tables = {
   /** Queries read the rows that have a `kind`. Most papers have one use, so they have none. */

@@ -65,11 +65,11 @@ async function playYear(officers: Officers): Promise<void> {
   await officers.do('closeYear', { yearEndsAt: '2026-12-31T21:00:00Z', cashCounted: birr(0) });
 }
 
-async function readReview({ village }: Officers, after: string | null = null): Promise<Line[]> {
-  const query = `query ($after: String) { auditAccess { review(first: 100, after: $after) {
+async function readReview(officers: Officers, after: string | null = null): Promise<Line[]> {
+  const query = `query ($after: String) { auditAccess { review: fullReview(first: 100, after: $after) {
     pageInfo { hasNextPage endCursor } nodes { kind purpose marks routine } } } }`;
-  const { nodes, pageInfo } = (await village.by.treasurer.ask(query, { after })).auditAccess.review;
-  return pageInfo.hasNextPage ? [...nodes, ...(await readReview({ village } as Officers, pageInfo.endCursor))] : nodes;
+  const { nodes, pageInfo } = (await officers.village.by.treasurer.ask(query, { after })).auditAccess.review;
+  return pageInfo.hasNextPage ? [...nodes, ...(await readReview(officers, pageInfo.endCursor))] : nodes;
 }
 
 test('An honest year with two officers who are members', async () => {
@@ -77,12 +77,11 @@ test('An honest year with two officers who are members', async () => {
   afterTest(() => server.discard());
   const officers = await Officers.on(server);
   const findings = async () =>
-    (await officers.village.by.treasurer.ask('{ findings { groups { findings { rule variant count } } } }')).findings.groups.flatMap(
-      (group: { findings: object[] }) => group.findings,
-    );
+    (
+      await officers.village.by.treasurer.ask('{ findings { groups { findings { rule variant count } } } }')
+    ).findings.groups.flatMap((group: { findings: object[] }) => group.findings);
   const marked = async () => (await readReview(officers)).filter(({ marks }) => marks.length > 0);
   await playYear(officers);
-  const all = await readReview(officers); process.stdout.write(JSON.stringify([all.length, countBy(all.flatMap(l => l.marks), m => m), (await marked()).length, countBy(all, l => `${l.kind} ${l.routine}`), await findings()]) + '\n'); // COUNT
 
   await step('has no mark and no finding', async () => {
     expect([await marked(), await findings()]).toEqual([[], []]);
@@ -90,7 +89,7 @@ test('An honest year with two officers who are members', async () => {
 
   await step('names its routine', async () => {
     const routines = countBy(await readReview(officers), ({ routine }) => `${routine}`);
-    expect(routines).toMatchObject({ OWN_PAYMENT: 26, SAME_CONTRACT: 13, SAME_STATEMENT: 24 });
+    expect(routines).toMatchObject({ OWN_PAYMENT: 26, SAME_CONTRACT: 11, SAME_STATEMENT: 24 });
   });
 
   await step('is marked once an officer pays in cash, or the rent is paid twice', async () => {

@@ -23,7 +23,12 @@ async function agreeOnPrices(officers: Officers, month: number): Promise<string>
 /** Resolves to the total of the supplier's invoice. */
 export async function playRound(officers: Officers, month: number): Promise<number> {
   const { by, members, clusterId } = officers.village;
-  const round = { agreementId: await agreeOnPrices(officers, month), number: month, clusterId, closesAt: day(month, 9) };
+  const round = {
+    agreementId: await agreeOnPrices(officers, month),
+    number: month,
+    clusterId,
+    closesAt: day(month, 9),
+  };
   const { roundId } = await by.coordinator.does('openOrderRound', round, 'roundId');
   const lines = ['F1', 'S1'].map((article) => ({ article, quantity: '4' }));
   for (const place of buyers) await members[place]!.by.does('setBasket', { roundId, ...officers.firm(place), lines });
@@ -83,7 +88,11 @@ export async function usePress(officers: Officers): Promise<void> {
   const { village } = officers;
   const { coordinator, treasurer } = village.by;
   const { assetId } = await coordinator.does('registerAsset', press(village, await personOf(treasurer)), 'assetId');
-  await officers.do('recordAcquisition', { assetId, price: birr(36_500), salvage: birr(0), lifeYears: 10 }, coordinator);
+  await officers.do(
+    'recordAcquisition',
+    { assetId, price: birr(36_500), salvage: birr(0), lifeYears: 10 },
+    coordinator,
+  );
   await officers.do('commissionAsset', { assetId }, coordinator);
   await officers.do('setTariff', { assetId, ...hourly }, coordinator);
   const wanted = { assetId, ...officers.firm(0), ...slot(6, '11:00', '13:00') };

@@ -23,7 +23,11 @@ export async function loadReview(viewer: Viewer, asked: Asked, models: ReadModel
   const entries = await models.findings.review(period, (text) => unseal(text, models));
   const { outflows, books, isComplete } = await models.accounts.outflows(period);
   const misdirected = await models.accounts.misdirectedPayments(period, (all) => findMisdirected(all, models));
-  return { lines: completeReview({ entries, outflows, misdirected }), books, isComplete };
+  return {
+    lines: completeReview({ entries, outflows, misdirected, unseal: (text) => unseal(text, models) }),
+    books,
+    isComplete,
+  };
 }
 
 /** A process can react to what another process did, so a posting can be several events away from a person's command. */

@@ -71,7 +71,8 @@ function detailInWords({ t, format }: AuditVisit, detail: Detail): string {
 export const describeMarks = (visit: AuditVisit, { markDetails }: Marking): string =>
   markDetails.map((detail) => detailInWords(visit, detail)).join(' ');
 
-function Saw({ visit, detail }: { readonly visit: AuditVisit; readonly detail: Detail }) {
+/** It links to the entry that it names. */
+function showDetail(visit: AuditVisit, detail: Detail) {
   const words = detailInWords(visit, detail);
   return (
     <div>
@@ -90,7 +91,7 @@ export function markColumn(visit: AuditVisit): TableColumns<Marking>[string] {
       marks.map((mark) => (
         <div>
           <Badge tone="bad">{t(`review.marks.${mark}`)}</Badge>
-          {markDetails.map((detail) => detail.mark === mark && <Saw visit={visit} detail={detail} />)}
+          {markDetails.map((detail) => detail.mark === mark && showDetail(visit, detail))}
         </div>
       )),
     place: 'full',

@@ -2,18 +2,20 @@
 import { compact, sumBy, union, uniq } from 'es-toolkit';
 import { groupBy, indexBy } from '@jointly/kernel';
 import { reviewGroupSchema, type CountedOutflow, type ItemDocument, type ReviewGroup } from '../../accounts';
-import { isKindOfEntry, type EntryLine, type ReviewLine } from './documents';
+import { isKindOfEntry, type EntryLine, type ReviewLine, type Unseal } from './documents';
 import { noMarking, type ReviewMark } from './mark-documents';
+import { explainAll } from './marks';
 
 interface Sources {
   readonly entries: readonly EntryLine[];
   readonly outflows: readonly CountedOutflow[];
   /** The payments whose text names another member than the one on whose account they are. */
   readonly misdirected?: readonly ItemDocument[];
+  readonly unseal?: Unseal;
 }
 
 /** The sources know an entry by the number of the event that entered it. So each entry is one line. */
-export function completeReview({ entries, outflows, misdirected = [] }: Sources): ReviewLine[] {
+export function completeReview({ entries, outflows, misdirected = [], unseal }: Sources): ReviewLine[] {
   const entryAt = indexBy(entries, 'since');
   const outflowAt = indexBy(outflows, 'since');
   const misdirectedAt = indexBy(misdirected, 'since');
@@ -24,7 +26,9 @@ export function completeReview({ entries, outflows, misdirected = [] }: Sources)
     const marks = union(entry.marks, compact([misdirectedAt.has(entry.since) && ('NAMES_OTHER_MEMBER' as const)]));
     const line = { ...entry, marks, group: entry.kind, book: null, moneyOut: 0, givenUp: 0 };
     const whole = outflow ? withOutflow(line, outflow) : line;
-    return { ...whole, routine: whole.marks.length > 0 ? null : whole.routine };
+    const row = misdirectedAt.get(entry.since);
+    const markDetails = explainAll(whole, row && unseal?.(row.correctedFrom ?? row.reference ?? undefined));
+    return { ...whole, markDetails, routine: whole.marks.length > 0 ? null : whole.routine };
   });
 }
 

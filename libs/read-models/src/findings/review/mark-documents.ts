@@ -43,12 +43,15 @@ const ownMatterSchema = enumSchema('OwnMatter', 'Why a decision in which an offi
 
 const markDetailShape = defineDocument('MarkDetail', 'What a mark saw. Fields that do not concern the mark are null.', {
   mark: described(markSchema, 'The mark that these figures explain.'),
-  subject: optional(Type.String(), 'The article or the goods, the reference, or what the earlier entry was for.'),
+  subject: optional(
+    Type.String(),
+    'The article or the goods, the reference or the bank’s text, or what the earlier entry was for.',
+  ),
   earlier: optional(Type.Integer(), 'The number of the event that it repeats, is compared with, or follows.'),
   comparedAt: optional(instantSchema, 'The date of that event, or the due date of a bill that was written off early.'),
   amount: optional(
     moneySchema,
-    'The amount of that event, what a member reported beyond what was entered, or the total of split purchases.',
+    'The amount of that event, what a member reported beyond what was entered, the total of split purchases, or else the line’s own.',
   ),
   limit: optional(moneySchema, 'The limit that split purchases pass together.'),
   count: optional(Type.Integer(), 'The number of split purchases, or of those that one supplier won.'),
@@ -65,13 +68,16 @@ export type MarkDetail = DocumentOf<typeof markDetailShape>;
 
 export const markingFields = {
   marks: described(Type.Array(markSchema), 'Why it deserves a look. Empty for most lines, and if it is reversed.'),
-  markDetails: described(Type.Array(markDetailShape), 'What the marks saw. A price mark has one for each article, 10 at most.'),
+  markDetails: described(
+    Type.Array(markDetailShape),
+    'What the marks saw. A price mark has one for each article, 10 at most.',
+  ),
   repeats: nullable(Type.Integer(), 'The number of the earlier event with the same paper or reference.'),
   routine: nullable(routineSchema, 'Which routine it is. Null for other lines, and for all that have a mark.'),
 };
 export type Marking = DocumentOf<TObject<typeof markingFields>>;
 
-export const noMarking: Marking = { marks: [], repeats: null, routine: null };
+export const noMarking: Marking = { marks: [], markDetails: [], repeats: null, routine: null };
 
 /** A mark that follows from comparing the entry of this event with others. */
 export type Marked = MarkDetail & { readonly sequence: number };

@@ -28,7 +28,10 @@ export function replacePrices(priceListId: string, supplierId: string, { article
 }
 
 /** Follows what is said about the payment of each bill, and marks the write-off of a bill whose payment is in doubt. */
-export function followBills({ type, data, stream, sequence, recordedAt }: Recorded<AccountEvent>, tables: Tables): void {
+export function followBills(
+  { type, data, stream, sequence, recordedAt }: Recorded<AccountEvent>,
+  tables: Tables,
+): void {
   const { bills, entries } = tables;
   const note = (id: string, change: object) => bills.put(id, { ...bills.get(id), ...change });
   const unenteredOf = ({ itemId }: { readonly itemId: string }) => bills.get(itemId)?.unentered ?? 0;
@@ -40,7 +43,8 @@ export function followBills({ type, data, stream, sequence, recordedAt }: Record
     // The payment may also go to other bills than the one that the member named.
     const reported = sumBy(standing, unenteredOf);
     for (const { itemId: id, open } of standing)
-      if (undoes && open > 0) note(id, { reversal: { earlier: sequence, comparedAt: recordedAt, amount: absoluteAmount(amount) } });
+      if (undoes && open > 0)
+        note(id, { reversal: { earlier: sequence, comparedAt: recordedAt, amount: absoluteAmount(amount) } });
       else if (reported > 0) note(id, { unentered: open && Math.max(0, reported + amount.minor) });
     // What these bills can't explain was meant for others on the account.
     if (reported > 0)

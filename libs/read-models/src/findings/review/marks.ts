@@ -5,8 +5,8 @@ import type { Reader } from '../../reader';
 import type { Observed } from '../observed';
 import type { findings } from '../projection';
 import { daysBetween } from '../rules/rule';
-import type { Entry, Unseal } from './documents';
-import type { MarkDetail, Marked, Marking, ReviewMark } from './mark-documents';
+import type { Entry, EntryLine, Unseal } from './documents';
+import { noMarking, type MarkDetail, type Marked, type Marking, type ReviewMark } from './mark-documents';
 import { markPurchases } from './prices';
 import { findRepeats, type Repeat } from './repeats';
 
@@ -25,7 +25,7 @@ export async function markEntries(
     ({ sequence }) => `${sequence}`,
   );
   return (entry) => {
-    if (!stands(entry)) return { marks: [], markDetails: [], repeats: null, routine: null };
+    if (!stands(entry)) return noMarking;
     const [excused, marked] = partition(found.get(`${entry.sequence}`) ?? [], ({ routine }) => routine !== undefined);
     const all = [...entry.marks.map((mark) => explain(mark, entry, unseal)), ...marked];
     const markDetails = uniqBy(all, (one) => [one.mark, one.priceAfter && one.subject, one.isPriceAlone].join());
@@ -36,6 +36,19 @@ export async function markEntries(
       routine: all.length > 0 ? null : (entry.routine ?? excused[0]?.routine ?? null),
     };
   };
+}
+
+/**
+ * Adds what the marks saw that follow from the books: the amount of their line.
+ * @param rowText the text of a payment that names another member
+ */
+export function explainAll(
+  { marks, markDetails, amount }: EntryLine,
+  rowText: string | null | undefined,
+): MarkDetail[] {
+  const unexplained = marks.filter((mark) => !markDetails.some((detail) => detail.mark === mark));
+  const subjectOf = (mark: ReviewMark) => (mark === 'NAMES_OTHER_MEMBER' ? rowText : undefined);
+  return [...markDetails, ...unexplained.map((mark) => ({ mark, ...ifSet({ amount, subject: subjectOf(mark) }) }))];
 }
 
 /** What a mark saw that the fold gave. */

@@ -28,7 +28,14 @@ describe('Prices', () => {
     const [line] = await review(story.agreed(list(160, 192, 110)));
     const [priceBefore, priceAfter] = [price('100'), price('160')];
     expect(line!.markDetails).toMatchObject([
-      { mark: 'PRICE_JUMP', subject: article('SOAP', '1').name, priceBefore, priceAfter, percent: 60, isPriceAlone: false },
+      {
+        mark: 'PRICE_JUMP',
+        subject: article('SOAP', '1').name,
+        priceBefore,
+        priceAfter,
+        percent: 60,
+        isPriceAlone: false,
+      },
       { priceBefore: price('120'), priceAfter: price('192'), isPriceAlone: true },
     ]);
   });
@@ -37,7 +44,9 @@ describe('Prices', () => {
     const story = new Story();
     for (const unitPrice of [100, 108, 116]) buy(story, 'Maize', unitPrice);
     const saw = { mark: 'SOLE_SUPPLIER', subject: 'Maize', count: 3, priceBefore: price('100'), percent: 16 };
-    expect((await review(story)).flatMap(({ markDetails }) => markDetails)).toContainEqual(expect.objectContaining(saw));
+    expect((await review(story)).flatMap(({ markDetails }) => markDetails)).toContainEqual(
+      expect.objectContaining(saw),
+    );
   });
 
   it('that rise as much as those of other goods are not marked', async () => {
@@ -78,6 +87,8 @@ describe('Prices', () => {
     wait(story, 3);
     buy(story, 'Corn', 50);
     expect(await linesOf(story)).toEqual(['PURCHASE 60000 SPLIT', 'PURCHASE 50000 SPLIT']);
-    expect((await review(story))[0]!.markDetails).toEqual([expect.objectContaining({ count: 2, amount: etb(110_000), limit: etb(100_000) })]);
+    expect((await review(story))[0]!.markDetails).toEqual([
+      expect.objectContaining({ count: 2, amount: etb(110_000), limit: etb(100_000) }),
+    ]);
   });
 });

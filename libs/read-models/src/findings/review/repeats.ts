@@ -70,7 +70,11 @@ export type Repeat = Marked & { readonly routine: Routine | undefined };
 function toRepeat({ mark, entry }: Use, earlier: Entry, excuse: Excuse, unseal: Unseal): Repeat {
   const subject = unseal(mark === 'PAPER_REUSED' ? (earlier.purpose ?? earlier.reference) : entry.reference);
   const amount = earlier.billed ?? (earlier.amount && absoluteAmount(earlier.amount));
-  const saw = { earlier: earlier.sequence, comparedAt: earlier.datedAt, ...ifSet({ amount, subject: subject || undefined }) };
+  const saw = {
+    earlier: earlier.sequence,
+    comparedAt: earlier.datedAt,
+    ...ifSet({ amount, subject: subject || undefined }),
+  };
   return { sequence: entry.sequence, mark, ...saw, routine: excuse(entry, earlier) };
 }
 
@@ -83,7 +87,10 @@ export function findRepeats(entries: readonly Entry[], unseal: Unseal): Repeat[]
   const groups = [...groupBy(uses, ({ key }) => key).values()].filter(({ length }) => length > 1);
   return groups.flatMap((alike) => {
     const bills = billsByCitation.get(alike[0]?.cited ?? '') ?? [];
-    const excuse = routines.among(alike.map(({ entry }) => entry), bills.map(({ entry }) => entry));
+    const excuse = routines.among(
+      alike.map(({ entry }) => entry),
+      bills.map(({ entry }) => entry),
+    );
     return alike.flatMap((use, place) => {
       const earlier = use.mayRepeat && alike.slice(0, place).findLast((one) => repeats(use, one));
       return earlier ? toRepeat(use, earlier.entry, excuse, unseal) : [];

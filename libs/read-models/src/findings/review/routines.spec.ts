@@ -143,7 +143,9 @@ describe('A payment of an officer’s own firm', () => {
   ])('is marked as %s with %j', async (ownMatter, more) => {
     const story = new Story();
     paysOwn(story, more);
-    expect(await review(story)).toMatchObject([{ routine: null, markDetails: [{ mark: 'INTERESTED_OFFICER', ownMatter }] }]);
+    expect(await review(story)).toMatchObject([
+      { routine: null, markDetails: [{ mark: 'INTERESTED_OFFICER', ownMatter }] },
+    ]);
     expect(await foundBy('WITHOUT_THIRD_OFFICER', story)).toMatchObject([{ count: 1 }]);
   });
 

@@ -1,7 +1,7 @@
 // Tells which uses of one paper or reference are routine.
 import { groupBy, latest, sumMinor, type Instant } from '@jointly/kernel';
 import { memoize } from 'es-toolkit';
-import { daysBetween } from '../rules/rule';
+import { daysBetween, inOrder } from '../rules/rule';
 import type { Entry, Unseal } from './documents';
 import type { Routine } from './mark-documents';
 import { findSeries, lowerMedian } from './series';
@@ -35,7 +35,7 @@ function listRegular(alike: readonly Entry[], latestAt: Instant): Set<Entry> {
   const byAmount = groupBy(expenses, (entry) => [entry.partyId, entry.account, minorOf(entry)].join());
   return new Set(
     [...byAmount.values()].flatMap((same) => {
-      const series = findSeries(same, latestAt).toSorted((one, other) => one.sequence - other.sequence);
+      const series = inOrder(findSeries(same, latestAt));
       return series.slice(same.every((entry) => isIn(ofContracts, entry)) ? 1 : 2);
     }),
   );
@@ -43,7 +43,8 @@ function listRegular(alike: readonly Entry[], latestAt: Instant): Set<Entry> {
 
 /** Payments of one bill that cite it, and together stay within it. */
 function isInstalment(entry: Entry, earlier: Entry, bills: readonly Entry[], alike: readonly Entry[]): boolean {
-  if (bills.length === 0 || entry.comparedAs !== 'PAYMENT' || daysApart(entry, earlier) < instalmentGapDays) return false;
+  if (bills.length === 0 || entry.comparedAs !== 'PAYMENT' || daysApart(entry, earlier) < instalmentGapDays)
+    return false;
   const paid = alike.filter((one) => one.comparedAs === 'PAYMENT' && one.sequence <= entry.sequence);
   const total = sumMinor(paid.flatMap(({ amount }) => amount ?? []));
   return bills.some(({ partyId, billed }) => partyId === entry.partyId && total > 0 && total <= (billed?.minor ?? 0));
@@ -53,7 +54,8 @@ function isInstalment(entry: Entry, earlier: Entry, bills: readonly Entry[], ali
 function isSameRow(entry: Entry, other: Entry, unseal: Unseal): boolean {
   if (minorOf(entry) !== minorOf(other)) return false;
   if (![entry, other].every((one) => isIn(ofBank, one) || isIn(ofMoney, one))) return true;
-  const areTwoRows = isFromList(entry, unseal) && entry.paper?.sha256 === other.paper?.sha256 && daysBetween(other.at, entry.at) === 0;
+  const areTwoRows =
+    isFromList(entry, unseal) && entry.paper?.sha256 === other.paper?.sha256 && daysBetween(other.at, entry.at) === 0;
   return !areTwoRows && daysApart(entry, other) === 0 && unseal(entry.purpose) === unseal(other.purpose);
 }
 
@@ -86,7 +88,8 @@ export class Routines {
 
   private fitsStatement(entry: Entry, alike: readonly Entry[]): boolean {
     const [first = entry] = alike;
-    if (daysBetween(first.at, entry.datedAt) > statementDays || !entry.isOnStatement || !this.isUsual(entry)) return false;
+    if (daysBetween(first.at, entry.datedAt) > statementDays || !entry.isOnStatement || !this.isUsual(entry))
+      return false;
     const before = alike.filter(({ sequence }) => sequence < entry.sequence);
     return before.every((other) => other.isOnStatement && !isSameRow(entry, other, this.unseal));
   }

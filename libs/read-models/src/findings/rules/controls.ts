@@ -12,7 +12,13 @@ export const rulePutBack: Rule = ({ rule: changes = [] }) =>
       const next = ofRule[index + 1];
       if (!loosened.isLooser || !next || next.isLooser) return [];
       const hours = hoursBetween(loosened.at, next.at);
-      const found = { key: `${loosened.sequence} ${subject}`, steps: [loosened, next], subject, hours, ...loosened.values };
+      const found = {
+        key: `${loosened.sequence} ${subject}`,
+        steps: [loosened, next],
+        subject,
+        hours,
+        ...loosened.values,
+      };
       return hours <= soonHours ? [found] : [];
     }),
   );
