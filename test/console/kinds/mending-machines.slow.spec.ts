@@ -56,6 +56,13 @@ test('Mistakes about a machine are mended from their rows', async () => {
     }
   });
 
+  await step('the number of shares is edited', async () => {
+    await coordinator.goto(`${address}/settings`);
+    await coordinator.locator('section', { hasText: 'Details' }).getByRole('link', { name: 'Edit' }).click();
+    expect(await submit(coordinator, { 'Number of shares': '120' })).toBe('');
+    await shows(coordinator, `${address}/settings`, /Meter\s+kg[^]*120/);
+  });
+
   await step('the price begins with the plan, and another one is asked about once', async () => {
     await by.coordinator.does('closeFunding', { actionId: assetId });
     await shows(coordinator, address, 'Purchase price');
@@ -166,6 +173,8 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await member.goto(`${address}/runs`);
     await openInRow(member, 'Niger seed', 'Join');
     expect(await submit(member, { Quantity: '40' })).toBe('');
+    await openInRow(coordinator, 'Niger seed', 'Correct');
+    expect(await correct(coordinator, { Capacity: '150' })).toContain('50 kg more');
     await openInRow(member, 'Niger seed', 'Correct');
     expect(await correct(member, { Quantity: '45' })).toContain('5 kg more');
     await openInRow(coordinator, 'Niger seed', 'Move date');

@@ -2,7 +2,15 @@
 import { by, calledOff, final, sentAgain, type Area } from '../ways';
 
 export const machines: Area = {
-  RegisterAsset: by('CorrectEntry', 'ChangeAccessRules', 'NameCustodians', 'CallOffAsset', 'RetireAsset'),
+  CorrectAssetDetails: sentAgain(),
+  RegisterAsset: by(
+    'CorrectEntry',
+    'CorrectAssetDetails',
+    'ChangeAccessRules',
+    'NameCustodians',
+    'CallOffAsset',
+    'RetireAsset',
+  ),
   ChangeAccessRules: sentAgain(),
   NameCustodians: sentAgain(),
   RecordAcquisition: sentAgain('RetireAsset'),
@@ -42,7 +50,8 @@ export const machines: Area = {
   CompleteMaintenance: by('WithdrawMaintenanceRecord'),
   WithdrawMaintenanceRecord: by('CompleteMaintenance'),
 
-  ScheduleRun: by('MoveRun', 'CancelRun'),
+  CorrectRunTerms: sentAgain(),
+  ScheduleRun: by('MoveRun', 'CorrectRunTerms', 'CancelRun'),
   MoveRun: sentAgain(),
   JoinRun: sentAgain('LeaveRun'),
   LeaveRun: by('JoinRun'),

@@ -13,12 +13,12 @@ function schedule(play: Play, assetId: string) {
   const run = { assetId, runId: created(play.officer(domain.ScheduleRun, { assetId, ...plan, sharing }), 'runId') };
   const joiners = play.dice.most(members);
   for (const enterpriseId of joiners) play.member(domain.JoinRun, { ...run, enterpriseId, quantity: kg(30) });
-  return { run, joiners };
+  return { run, joiners, sharing };
 }
 
 export const runDetours: Detours = {
   'a joint run is called off': (play, assetId) => {
-    const { run, joiners } = schedule(play, assetId);
+    const { run, joiners, sharing } = schedule(play, assetId);
     const slot = nextSlot(play);
     play.officer(domain.MoveRun, {
       ...run,
@@ -26,6 +26,7 @@ export const runDetours: Detours = {
       end: later(slot.end, days(2)),
       joiningEndsAt: later(slot.start, days(2)),
     });
+    play.officer(domain.CorrectRunTerms, { ...run, capacity: kg(400), sharing, estimatedCost: etb(90) });
     play.member(domain.LeaveRun, { ...run, enterpriseId: play.dice.pick(joiners) });
     play.officer(domain.CancelRun, run);
   },

@@ -1,6 +1,14 @@
 // Buying, owning and keeping up a shared machine.
 import * as domain from '@jointly/domain';
-import { custodian, easyRules, etb, hourlyTariff, memberId, oilCluster } from '@jointly/domain/testing';
+import {
+  custodian,
+  easyRules,
+  etb,
+  hourlyTariff,
+  memberId,
+  oilCluster,
+  testAssociation,
+} from '@jointly/domain/testing';
 import { paper, price, supplierId } from '@jointly/domain/testing';
 import { members } from '../founding';
 import { created, type Play } from '../play';
@@ -56,6 +64,13 @@ const ownershipDetours: Detours = {
   'the tariff changes': (play, assetId) => {
     const basis = play.dice.pick(['HOUR', 'METER', 'BOOKING']);
     play.officer(domain.SetTariff, { assetId, ...hourlyTariff, basis, member: price('133.33') });
+  },
+  'its kind is corrected': (play, assetId) => {
+    const { owner, shareCapital } = play.world.state<Partial<domain.Asset>>(
+      domain.sharedAssetStream(testAssociation, assetId),
+    );
+    const details = { assetId, kind: 'FACILITY', meterUnit: 'h', ...(shareCapital && { shareCapital }) } as const;
+    if (owner) play.officer(domain.CorrectAssetDetails, { ...details, owner });
   },
   'the hire rate changes': declareHireRate,
   'the hire rate is corrected': (play, assetId) => {

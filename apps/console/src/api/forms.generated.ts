@@ -140,15 +140,21 @@ const TermsInput: Fields = [
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
 ];
-const HandOutEntryInput: Fields = [
-  { name: 'article', type: 'String', isRequired: true },
-  { name: 'enterpriseId', type: 'ID', isRequired: true },
-  { name: 'isEmpties', type: 'Boolean' },
-  { name: 'quantity', type: 'Decimal', isRequired: true },
+const AssetKind = ['EQUIPMENT', 'FACILITY', 'SPECIALIST'];
+const OwnerKind = ['ASSOCIATION', 'CONSORTIUM', 'ENTERPRISE', 'INSTITUTION', 'SHAREHOLDERS'];
+const OwnerInput: Fields = [
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'kind', type: 'OwnerKind', isRequired: true, codes: OwnerKind },
+  { name: 'name', type: 'String' },
+];
+const ShareCapitalInput: Fields = [
+  { name: 'capPercent', type: 'Int', isRequired: true },
+  { name: 'shares', type: 'Int', isRequired: true },
 ];
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
 const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
+const RunSharing = ['EQUAL', 'PROPORTIONAL'];
 const UnitPriceInput: Fields = [
   { name: 'amount', type: 'Decimal', isRequired: true },
   { name: 'currency', type: 'String', isRequired: true },
@@ -435,17 +441,6 @@ const RestatedLineInput: Fields = [
 ];
 const SaleCostBearer = ['ALL', 'SHORT'];
 const TwinningResultKind = ['CLUB', 'JOINT_VENTURE', 'PARTNERSHIP', 'VISIT'];
-const AssetKind = ['EQUIPMENT', 'FACILITY', 'SPECIALIST'];
-const OwnerKind = ['ASSOCIATION', 'CONSORTIUM', 'ENTERPRISE', 'INSTITUTION', 'SHAREHOLDERS'];
-const OwnerInput: Fields = [
-  { name: 'enterpriseId', type: 'ID' },
-  { name: 'kind', type: 'OwnerKind', isRequired: true, codes: OwnerKind },
-  { name: 'name', type: 'String' },
-];
-const ShareCapitalInput: Fields = [
-  { name: 'capPercent', type: 'Int', isRequired: true },
-  { name: 'shares', type: 'Int', isRequired: true },
-];
 const ListedMemberInput: Fields = [
   { name: 'email', type: 'String' },
   { name: 'id', type: 'ID' },
@@ -462,7 +457,6 @@ const DowntimeCause = ['BREAKDOWN', 'INSPECTION', 'MAINTENANCE', 'OTHER'];
 const FirmPractice = ['EQUAL_PAY', 'NO_CHILD_LABOUR', 'RECYCLING', 'SAFETY', 'SAFE_CHEMICALS', 'SAVING_ENERGY', 'SAVING_WATER', 'SOCIAL_INSURANCE', 'WRITTEN_CONTRACTS'];
 const PaymentMethod = ['BANK', 'CASH', 'MOBILE'];
 const OnConflict = ['REFUSE', 'SKIP'];
-const RunSharing = ['EQUAL', 'PROPORTIONAL'];
 const ClusterSeatInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
   { name: 'stakeholder', type: 'Stakeholder', isRequired: true, codes: Stakeholder },
@@ -771,15 +765,12 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reference', type: 'String' },
   ] as Fields,
-  confirmRoundHandOuts: [
-    { name: 'entries', type: 'HandOutEntryInput', isRequired: true, isList: true, fields: HandOutEntryInput },
-    { name: 'roundId', type: 'ID', isRequired: true },
-  ] as Fields,
-  correctCommitment: [
-    { name: 'enterpriseId', type: 'ID', isRequired: true },
-    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
-    { name: 'purchaseId', type: 'ID', isRequired: true },
-    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+  correctAssetDetails: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'kind', type: 'AssetKind', isRequired: true, codes: AssetKind },
+    { name: 'meterUnit', type: 'String' },
+    { name: 'owner', type: 'OwnerInput', isRequired: true, fields: OwnerInput },
+    { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
   ] as Fields,
   correctEntry: [
     { name: 'collection', type: 'String' },
@@ -836,6 +827,13 @@ export const forms = {
   correctRunCost: [
     { name: 'cost', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'runId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctRunTerms: [
+    { name: 'capacity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'estimatedCost', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'minimum', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'runId', type: 'ID', isRequired: true },
+    { name: 'sharing', type: 'RunSharing', isRequired: true, codes: RunSharing },
   ] as Fields,
   correctSalePromise: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },

@@ -13,7 +13,7 @@ import {
   verifier,
   type AssetStory,
 } from '@jointly/domain/testing';
-import { daysAfter } from '@jointly/kernel';
+import { daysAfter, ifSet } from '@jointly/kernel';
 
 /** Wrong entries are corrected or withdrawn, and planned times are moved. No figure of January changes by it. */
 export function mended(story: AssetStory): void {
@@ -41,6 +41,9 @@ export function mended(story: AssetStory): void {
   const terms = { title: 'Pressing day', capacity: kg(500), sharing: 'EQUAL', estimatedCost: etb(300) } as const;
   const runId = idIn(story.does(commands.ScheduleRun, { ...terms, ...runTimes(4) }), 'runId');
   story.does(commands.MoveRun, { runId, ...runTimes(5) });
+  story.does(commands.CorrectRunTerms, { runId, capacity: kg(400), sharing: 'EQUAL', estimatedCost: etb(300) });
+  const { kind, owner, meterUnit, shareCapital } = story.asset;
+  story.does(commands.CorrectAssetDetails, { kind, owner, ...ifSet({ meterUnit, shareCapital }) });
 }
 
 /** A hire price, a price and the cost of a run are rejected while they wait for a second person. */

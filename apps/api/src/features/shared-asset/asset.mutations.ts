@@ -7,6 +7,7 @@ import {
   ConfirmBooking,
   CorrectMeterReading,
   CorrectRunCost,
+  CorrectRunTerms,
   CorrectUse,
   DeclareHireBaseline,
   ExcuseBooking,
@@ -130,6 +131,7 @@ export const assetMutations = [
 
   mutation(ScheduleRun, { returns, creates: ['runId', newRunId] }),
   mutation(MoveRun, { returns, part: runPart }),
+  mutation(CorrectRunTerms, { returns, part: runPart }),
   mutation(JoinRun, { returns, part: runPart }),
   mutation(LeaveRun, { returns, part: runPart }),
   mutation(CancelRun, { returns, part: runPart }),

@@ -1,8 +1,9 @@
 import { graphql } from '../../api/graphql';
 import { CheckboxList, Form, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
-import { isViewer, useVisit, type MemberVisit } from '../../visit';
+import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
+import { KindFields, OwnerFields } from './details';
 import { otherRules, RulesFields, usualRules } from './rules';
 import { formPage } from '../../parts/page-content';
 
@@ -41,8 +42,7 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
       cancel={linkTo('equipment')}
     >
       <Input name="title" label={t('common.name')} />
-      <Input name="kind" options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])} />
-      <Input name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} />
+      <KindFields />
       <Cluster of={await loadClusters(visit)} />
       <CheckboxList
         name="custodians"
@@ -62,33 +62,5 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
         </Stack>
       </details>
     </Form>,
-  );
-}
-
-function OwnerFields() {
-  const { t } = useVisit();
-  return (
-    <Stack>
-      <Input
-        name="owner.kind"
-        type="radio"
-        label={t('equipment.owner')}
-        value="ASSOCIATION"
-        options={t.labels('equipment.owners', ['ASSOCIATION', 'SHAREHOLDERS', 'INSTITUTION'])}
-      />
-      <Input
-        name="shareCapital.shares"
-        label={t('equipment.shareCount')}
-        hint={t('equipment.onlyForShares')}
-        inputMode="numeric"
-      />
-      <Input
-        name="shareCapital.capPercent"
-        label={t('equipment.shareCap')}
-        hint={t('equipment.onlyForShares')}
-        inputMode="numeric"
-      />
-      <Input name="owner.name" label={t('equipment.institution')} />
-    </Stack>
   );
 }

@@ -3,10 +3,12 @@ import { graphql, type ResultField } from '../../api/graphql';
 export const ownershipDocument = graphql(`
   query Ownership($id: ID!) {
     sharedAsset(id: $id) {
+      kind
       owner {
         kind
         name
         enterprise {
+          id
           name
         }
       }
@@ -32,6 +34,7 @@ export const ownershipDocument = graphql(`
       }
       shareCapital {
         shares
+        capPercent
         issued
       }
       shares {

@@ -28,25 +28,42 @@ export const scheduleForm = ({ t }: MemberVisit, asset: Asset): RowForm | false 
         <Input name="title" label={t('equipment.upkeep.work')} />
         <SlotFields asset={asset} />
         <Input name="joiningEndsAt" />
-        <Row>
-          <Input name="capacity" unitFrom="capacity.unit" />
-          <Input name="capacity.unit" size={8} />
-        </Row>
-        <Input name="minimum" hint={t('equipment.runs.minimumHelp')} unitFrom="capacity.unit" />
-        <Input
-          name="estimatedCost"
-          label={`${t('equipment.runs.estimate')} (${asset.currency})`}
-          currency={asset.currency}
-        />
-        <Input
-          name="sharing"
-          type="radio"
-          options={{ PROPORTIONAL: t('choice.PROPORTIONAL'), EQUAL: t('equipment.runs.equally') }}
-          required
-        />
+        <TermsFields asset={asset} />
       </>
     ),
   };
+
+function TermsFields({ asset: { currency }, wrong }: AssetProps & { readonly wrong?: Run }) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Row>
+        <CorrectedInput name="capacity" unitFrom="capacity.unit" value={wrong?.capacity} />
+        <Input name="capacity.unit" size={8} value={wrong?.capacity.unit} />
+      </Row>
+      <CorrectedInput
+        name="minimum"
+        hint={t('equipment.runs.minimumHelp')}
+        unitFrom="capacity.unit"
+        value={wrong?.minimum ?? undefined}
+        required={false}
+      />
+      <CorrectedInput
+        name="estimatedCost"
+        label={`${t('equipment.runs.estimate')} (${currency})`}
+        currency={currency}
+        value={wrong?.estimatedCost}
+      />
+      <Input
+        name="sharing"
+        type="radio"
+        options={{ PROPORTIONAL: t('choice.PROPORTIONAL'), EQUAL: t('equipment.runs.equally') }}
+        value={wrong?.sharing}
+        required
+      />
+    </>
+  );
+}
 
 export function memberForms(visit: MemberVisit, asset: Asset, run: Run): Some<RowForm> {
   const { t, firm } = visit;
@@ -108,6 +125,13 @@ export function officerForms(
         mutation: 'completeRun',
         values,
         fields: <CompletionFields asset={asset} run={run} suppliers={suppliers} />,
+      },
+    status === 'JOINING' &&
+      !asset.retiredAt && {
+        ...mendingWords(visit, 'correct', title),
+        mutation: 'correctRunTerms',
+        values,
+        fields: <TermsFields asset={asset} wrong={run} />,
       },
     !asset.retiredAt && {
       ...mendingWords(visit, 'moveDate', title),

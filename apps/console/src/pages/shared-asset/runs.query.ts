@@ -23,6 +23,11 @@ export const runsDocument = graphql(`
             value
             unit
           }
+          sharing
+          minimum {
+            value
+            unit
+          }
           joined {
             value
             unit

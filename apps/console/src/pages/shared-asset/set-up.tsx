@@ -10,6 +10,7 @@ import { FundingSteps, isFunded, membersToPledgeFor } from '../../parts/funding/
 import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { AssetSteps, isToBeBought, priceWaits, stepsBeforeService } from './steps';
+import { detailsCard } from './details';
 import { Prices } from './prices';
 import type { Asset } from './asset.query';
 import { Waiting } from '../../parts/tasks/due';
@@ -121,6 +122,7 @@ export async function settingsTab(visit: MemberVisit, asset: Asset) {
       </Stack>
       <Stack>
         <Prices asset={asset} />
+        {await detailsCard(visit, asset)}
       </Stack>
     </Columns>
   );

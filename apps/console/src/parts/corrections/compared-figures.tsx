@@ -27,10 +27,11 @@ export function CorrectedInput({ follows, unit, ...input }: CorrectedProps) {
   // A meter's reading is a plain number, and has its unit only in the question.
   const isQuantity = typeof value === 'object' && value !== null && 'value' in value;
   const path = currency ? `${name}.amount` : isQuantity ? `${name}.value` : name;
+  const shownUnit = isQuantity && 'unit' in value ? String(value.unit) : unit;
   return (
     <>
-      <Input hint={follows} required {...input} {...(isQuantity && { unit })} expected={null} />
-      <RecordedFigure of={value} {...{ path, currency, unit, follows }} />
+      <Input hint={follows} required {...input} {...(isQuantity && unit && { unit })} expected={null} />
+      <RecordedFigure of={value} unit={shownUnit} {...{ path, currency, follows }} />
     </>
   );
 }

@@ -73,6 +73,8 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetCostVoided: noFacts,
   RunScheduled: noFacts,
   RunMoved: noFacts,
+  RunTermsCorrected: noFacts,
+  AssetDetailsCorrected: noFacts,
   RunJoined: runJoined,
   RunLeft: runLeft,
   RunPlaceLapsed: runLeft,

@@ -124,6 +124,9 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     },
   },
   changesOfPapers: {
+    CorrectAssetDetails: {
+      before: (_, { kind, meterUnit, owner, shareCapital }) => ({ kind, meterUnit, owner, shareCapital }),
+    },
     SetTariff: { before: (_, asset, now) => ({ ...tariffAt(asset, now), tariffId: undefined, startsAt: undefined }) },
     VoidAssetCost: {
       effects: ({ costId }, { costs }) => {

@@ -10,6 +10,22 @@ export const assetRefusals = {
     'This asset is retired. Only open debts and runs that have begun can still be completed. Choose another asset.',
   ASSET_NOT_AVAILABLE: ['This asset can’t be booked yet. Wait until it is commissioned.', 'assetId', 'WAIT'],
   ACCESS_RULES_CONTRADICT: 'The access rules contradict each other. {how}',
+  OWNER_HAS_PAID: [
+    'The purchase is recorded for the present owner. Keep this owner, or retire the asset and add it again.',
+    'owner.kind',
+  ],
+  METER_IS_FIXED: [
+    'A meter can’t be added or removed once the asset is in service or has a price by it. You can still rename its unit.',
+    'meterUnit',
+  ],
+  SHARES_ARE_ISSUED: [
+    'More shares are issued than these figures allow. Enter higher ones, or withdraw shares first.',
+    'shareCapital.shares',
+  ],
+  RUN_WAS_JOINED: [
+    'Members have joined on these terms, so the sharing stays and the estimate can’t rise. Enter the real cost when the run is done.',
+    'estimatedCost',
+  ],
   SHARE_CAPITAL_NEEDED: ['This asset is owned by shareholders. Enter the number of shares.', 'shareCapital'],
   SHARE_CAP_TOO_LOW: [
     '{capPercent} % of {shares} shares is less than one share, so nobody could hold any. Raise the maximum or the number of shares.',

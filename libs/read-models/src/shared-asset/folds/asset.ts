@@ -11,6 +11,7 @@ export const assetFolds = {
   TextEdited: ({ data: { subjectId, partId = '', text: title }, recordedAt: changedAt }, { blocks }) =>
     blocks.update([subjectId, partId], (block) => ({ ...block, title, changedAt })),
   CustodiansNamed: documentsUnchanged,
+  AssetDetailsCorrected: documentsUnchanged,
   AcquisitionRecorded: documentsUnchanged,
   AssetPriceRejected: documentsUnchanged,
   AssetAcquired: documentsUnchanged,

@@ -34,6 +34,11 @@ export const runFolds = {
       ...firstRecorded(event),
     });
   },
+  RunTermsCorrected: ({ data: { assetId, runId, ...terms } }, { blocks }) =>
+    blocks.update([assetId, runId], (block) => {
+      const { minimum: _, ...run } = block as RunDocument;
+      return { ...run, ...terms, ...withParts(terms, run.parts) };
+    }),
   RunLeft: leaveRun,
   RunPlaceLapsed: leaveRun,
   RunCostStated: (event, tables) => (event.data.awaitsApproval ? undefined : updateCost(event, tables)),

@@ -22,6 +22,8 @@ export * from './use/return';
 export * from './ownership/rules';
 export * from './booking/run';
 export * from './booking/move-run';
+export * from './booking/run-terms';
+export * from './ownership/details';
 export * from './upkeep/maintenance-corrections';
 export * from './ownership/share';
 export * from './ownership/tariff';

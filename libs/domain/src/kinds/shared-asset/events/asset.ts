@@ -67,6 +67,20 @@ export const AssetRegistered = defineEvent(
   },
 );
 
+/** What was entered at the registration, and has no command of its own to change it. */
+export const detailFields = {
+  kind: proposedFields.kind,
+  meterUnit: proposedFields.meterUnit,
+  owner: ownershipFields.owner,
+  shareCapital: ownershipFields.shareCapital,
+};
+
+export const AssetDetailsCorrected = defineEvent(
+  'AssetDetailsCorrected',
+  'The kind of an asset, the unit of its meter, its owner or its ownership shares were corrected. These replace all four.',
+  { assetId: idSchema, ...detailFields },
+);
+
 export const AccessRulesChanged = defineEvent(
   'AccessRulesChanged',
   'The access rules were replaced. Existing bookings keep the rules under which they were made.',

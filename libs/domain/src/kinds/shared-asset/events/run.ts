@@ -54,6 +54,15 @@ export const RunMoved = defineEvent(
   { ...ofRun, ...runTimes },
 );
 
+const { capacity, minimum, sharing, estimatedCost } = runTerms;
+export const runFigures = { capacity, minimum, sharing, estimatedCost };
+
+export const RunTermsCorrected = defineEvent(
+  'RunTermsCorrected',
+  'A coordinator corrected the capacity, the minimum, the estimate or the sharing of a run that members can still join.',
+  { ...ofRun, ...runFigures },
+);
+
 export const RunJoined = defineEvent(
   'RunJoined',
   'A member joined a run with a quantity. Joining again replaces the quantity.',

@@ -45,6 +45,13 @@ export const runIsUnderway = onRun((run) => (isUnderway(run) ? undefined : refus
 
 export const joiningIsOpen = onRun(({ joiningClosed }) => (joiningClosed ? refusal('JOINING_CLOSED') : undefined));
 
+export function capacityRefusal({ capacity, minimum }: Pick<Run, 'capacity' | 'minimum'>): Refusal | undefined {
+  if (quantityToDecimal(capacity).isZero()) return refusal('QUANTITY_NOT_POSITIVE', { field: 'capacity' });
+  if (minimum && minimum.unit !== capacity.unit)
+    return refusal('WRONG_UNIT', { unit: capacity.unit, field: 'minimum' });
+  return minimum && quantityToDecimal(minimum).gt(capacity.value) ? refusal('MINIMUM_ABOVE_CAPACITY') : undefined;
+}
+
 /** Joining must end in the future, and at the run's start at the latest. */
 export function joiningEndRefusal(
   { joiningEndsAt, start }: Pick<Run, 'joiningEndsAt' | 'start'>,

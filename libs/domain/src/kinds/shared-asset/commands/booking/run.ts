@@ -1,16 +1,7 @@
 // Joint runs: several members use an asset together and share the cost.
 import { omit } from 'es-toolkit';
 import { Type } from '@sinclair/typebox';
-import {
-  accept,
-  newIdOf,
-  optional,
-  quantitySchema,
-  quantityToDecimal,
-  described,
-  recordAs,
-  type EnterpriseId,
-} from '@jointly/kernel';
+import { accept, newIdOf, optional, quantitySchema, described, recordAs, type EnterpriseId } from '@jointly/kernel';
 import { requiresRole, getRules, coordinatorsAndTreasurers, type AssociationLookups } from '../../../../authority';
 import { secondPersonRefusal } from '../../../../framework/approval';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -25,6 +16,7 @@ import { mayBook } from '../../rules/booking-terms';
 import { costRefusal } from '../../rules/costs';
 import { withPromotions } from '../../rules/freeing';
 import {
+  capacityRefusal,
   costSharedEvents,
   costStated,
   joiningIsOpen,
@@ -46,14 +38,8 @@ export const runIdField = { runId: described(idSchema, 'The joint run, by the id
 /** The id of the run that this command schedules. */
 export const newRunId = newIdOf('run');
 
-const termsMakeSense: AssetRule<FieldValues<typeof runTerms>> = (_asset, { data, now }) => {
-  const { capacity, minimum } = data;
-  if (quantityToDecimal(capacity).isZero()) return refusal('QUANTITY_NOT_POSITIVE', { field: 'capacity' });
-  if (minimum && minimum.unit !== capacity.unit)
-    return refusal('WRONG_UNIT', { unit: capacity.unit, field: 'minimum' });
-  if (minimum && quantityToDecimal(minimum).gt(capacity.value)) return refusal('MINIMUM_ABOVE_CAPACITY');
-  return joiningEndRefusal(data, now);
-};
+const termsMakeSense: AssetRule<FieldValues<typeof runTerms>> = (_asset, { data, now }) =>
+  capacityRefusal(data) ?? joiningEndRefusal(data, now);
 
 export const ScheduleRun = assetCommand({
   type: 'ScheduleRun',

@@ -19,6 +19,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
     rulesVersion,
     rulesRevision: revision,
   }),
+  AssetDetailsCorrected: (asset, { data }) => ({ ...omit(asset, ['meterUnit', 'shareCapital']), ...data }),
   CustodiansNamed: (asset, { data }) => ({ ...asset, custodians: Set(data.custodians) }),
   // `recorded` waits for another person's approval, which leads to `AssetAcquired`.
   AcquisitionRecorded: (asset, { data: { evidence: _, ...acquired }, metadata: { actor: by } }) => ({

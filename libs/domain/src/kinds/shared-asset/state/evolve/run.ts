@@ -20,6 +20,10 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     ...withRun(asset, moved, { ...moved, joiningClosed: false }),
     calendar: withBlock(calendarWithoutRun(asset, moved.runId), blockOf(moved)),
   }),
+  RunTermsCorrected: (asset, { data: { assetId: _, ...terms } }) => {
+    const run = omit(getOrThrow(asset.runs, terms.runId), ['minimum']);
+    return { ...asset, runs: asset.runs.set(terms.runId, { ...run, ...terms }) };
+  },
   RunJoined: (asset, { data, eventId: joinedBy, occurredAt: joinedAt }) => {
     const { enterpriseId, quantity } = data;
     const { participants } = getOrThrow(asset.runs, data.runId);

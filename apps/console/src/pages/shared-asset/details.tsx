@@ -1,0 +1,90 @@
+// What is entered when an asset is added: its kind, its meter, its owner and its shares.
+import { maySend } from '../../api/mutations';
+import { Card, Facts, Hidden, Input, Stack, type Some } from '../../components';
+import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+import { useVisit, type MemberVisit } from '../../visit';
+import type { Asset } from './asset.query';
+import { ownershipDocument, type Ownership } from './ownership.query';
+
+/** The form is for the same people who may change the rules. */
+export async function detailsCard(visit: MemberVisit, asset: Asset) {
+  const { t } = visit;
+  if (visit.firm || !maySend(asset, 'changeAccessRules')) return null;
+  const details = (await visit.query(ownershipDocument, { id: asset.id })).sharedAsset;
+  if (!details) return null;
+  const { kind, owner, shareCapital } = details;
+  const forms: Some<RowForm> = [
+    {
+      ...mendingWords(visit, 'edit', asset.title),
+      mutation: 'correctAssetDetails',
+      values: { assetId: asset.id },
+      fields: [<KindFields kind={kind} meterUnit={asset.meterUnit} />, <OwnerFields present={details} />],
+      submit: t('common.save'),
+    },
+  ];
+  return (
+    <>
+      <Card title={t('common.details')} action={<FormLinks row={asset} forms={forms} />}>
+        <Facts
+          of={[
+            [t('common.type'), t(`equipment.kinds.${kind}`)],
+            [t('equipment.meter'), asset.meterUnit],
+            [
+              t('equipment.owner'),
+              owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`),
+            ],
+            shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],
+          ]}
+        />
+      </Card>
+      <OpenedForm rows={[asset]} formsOf={() => forms} />
+    </>
+  );
+}
+
+export function KindFields({
+  kind,
+  meterUnit,
+}: {
+  readonly kind?: Ownership['kind'];
+  readonly meterUnit?: string | null;
+}) {
+  const { t } = useVisit();
+  return (
+    <>
+      <Input name="kind" options={t.labels('equipment.kinds', ['EQUIPMENT', 'FACILITY', 'SPECIALIST'])} value={kind} />
+      <Input name="meterUnit" label={t('equipment.meterUnit')} hint={t('equipment.meterUnitHelp')} value={meterUnit} />
+    </>
+  );
+}
+
+/** An enterprise or a consortium stays the owner. */
+export function OwnerFields({ present }: { readonly present?: Ownership }) {
+  const { t } = useVisit();
+  const { kind = 'ASSOCIATION', name, enterprise } = present?.owner ?? {};
+  const staysOwner = kind === 'ENTERPRISE' || kind === 'CONSORTIUM';
+  const owners = t.labels('equipment.owners', ['ASSOCIATION', 'SHAREHOLDERS', 'INSTITUTION']);
+  const count = { hint: t('equipment.onlyForShares'), inputMode: 'numeric' } as const;
+  return (
+    <Stack>
+      {staysOwner ? (
+        <Hidden values={{ 'owner.kind': kind, 'owner.enterpriseId': enterprise?.id }} />
+      ) : (
+        <Input name="owner.kind" type="radio" label={t('equipment.owner')} value={kind} options={owners} />
+      )}
+      <Input
+        name="shareCapital.shares"
+        label={t('equipment.shareCount')}
+        value={present?.shareCapital?.shares}
+        {...count}
+      />
+      <Input
+        name="shareCapital.capPercent"
+        label={t('equipment.shareCap')}
+        value={present?.shareCapital?.capPercent}
+        {...count}
+      />
+      {!staysOwner && <Input name="owner.name" label={t('equipment.institution')} value={name} />}
+    </Stack>
+  );
+}

@@ -1,0 +1,61 @@
+// Corrects what was entered when an asset was registered.
+import { inputRefusal, recordAs } from '@jointly/kernel';
+import { needsSecondPerson, requiresRole } from '../../../../authority';
+import type { FieldValues } from '../../../../framework/schemas';
+import { detailFields } from '../../events';
+import type { Owner } from '../../events/schemas';
+import { refusal } from '../../refusals';
+import type { AssetRule } from '../../rules/asset';
+import { shareCap, sharesIssued } from '../../rules/shares';
+import { assetCommand } from '../asset-command';
+
+type Rule = AssetRule<FieldValues<typeof detailFields>>;
+
+/** An enterprise earns the charges, and a consortium has a book of its own. So neither becomes the owner, or stops being it. */
+const keepsSeparateOwner: Rule = ({ owner: was }, { data: { owner } }) => {
+  const isSeparate = [was, owner].some(({ kind }) => kind === 'ENTERPRISE' || kind === 'CONSORTIUM');
+  if (owner.enterpriseId !== was.enterpriseId || (isSeparate && owner.kind !== was.kind))
+    return inputRefusal('owner.kind', 'can’t change to or from an enterprise or a consortium');
+  return (owner.kind === 'INSTITUTION') === (owner.name !== undefined)
+    ? undefined
+    : inputRefusal('owner.name', 'must be given for an institution, and for no other owner');
+};
+
+const isInstitution = ({ kind }: Owner): boolean => kind === 'INSTITUTION';
+
+/** The price of an institution's asset is not in the books. */
+const keepsPriceInItsBook: Rule = ({ owner, acquisition, recorded }, { data }) =>
+  isInstitution(owner) !== isInstitution(data.owner) && (recorded ?? acquisition)
+    ? refusal('OWNER_HAS_PAID')
+    : undefined;
+
+/** The unit can always get another name. Readings, and prices by the meter, need a meter from the start. */
+const keepsNeededMeter: Rule = ({ meterUnit, commissionedAt, tariffs, baselines, plan }, { data }) => {
+  if ((meterUnit === undefined) === (data.meterUnit === undefined)) return undefined;
+  const isPricedByIt = tariffs.some(({ basis }) => basis === 'METER') || baselines.some(({ per }) => per === 'METER');
+  return commissionedAt !== undefined || isPricedByIt || plan?.everyUnits !== undefined
+    ? refusal('METER_IS_FIXED')
+    : undefined;
+};
+
+const holdsIssuedShares: Rule = (asset, { data: { owner, shareCapital } }) => {
+  const issued = sharesIssued(asset);
+  if (!shareCapital) return owner.kind === 'SHAREHOLDERS' || issued > 0 ? refusal('SHARE_CAPITAL_NEEDED') : undefined;
+  if (owner.kind === 'CONSORTIUM') return refusal('DECIDED_BY_CONSORTIUM', { field: 'shareCapital' });
+  if (shareCap(shareCapital) < 1) return refusal('SHARE_CAP_TOO_LOW', { ...shareCapital });
+  const fits = issued <= shareCapital.shares && asset.shares.every((held) => held <= shareCap(shareCapital));
+  return fits ? undefined : refusal('SHARES_ARE_ISSUED');
+};
+
+export const CorrectAssetDetails = needsSecondPerson(
+  assetCommand({
+    type: 'CorrectAssetDetails',
+    description:
+      'A coordinator corrects the kind of an asset, the unit of its meter, its owner and its ownership shares. What is left out is removed. It takes two people once the asset is acquired or shares are issued.',
+    fields: detailFields,
+    allowed: [requiresRole('COORDINATOR')],
+    rules: [keepsSeparateOwner, keepsPriceInItsBook, keepsNeededMeter, holdsIssuedShares],
+    decide: recordAs('AssetDetailsCorrected'),
+  }),
+  (asset) => asset.status !== 'ABSENT' && (asset.acquisition !== undefined || sharesIssued(asset) > 0),
+);
