@@ -60,7 +60,7 @@ test('A purchase with a wrong shop price, offer, order and quality', async () =>
     expect(await textAt(treasurer, url)).toMatch(/120,000\.00[^]*12,000\.00/);
     await send(treasurer, 'Approve');
     await shows(coordinator, url, /Ordered\s+600 kg[^]*36,000\.00/);
-    await shows(member, url, /200 kg[^]*12,000\.00/);
+    await shows(member, url, /200 kg[^]*12,000 ETB/);
   });
 
   await step('keeps its required quality until a second person approves another', async () => {
