@@ -1,6 +1,7 @@
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { VisitContext } from '../../visit';
+import { ChangesInBrief } from './changes';
 import { getAction, ProposalsToDecide, proposalsAbout } from './decisions';
 import { shown, visitBy } from '../../shown-pages.fixture';
 
@@ -170,4 +171,22 @@ describe('The approver of a proposal', () => {
   it('is told if the changes are withheld', () => {
     expect(page(waiting('RULES', null))).toContain('You can’t see the details.');
   });
+});
+
+it('A waiting invoice reads in brief with its reasons in words, and with what was agreed only where a line differs', () => {
+  const line = (name: string, price: string) => [value('TEXT', { text: name }, 'article'), birr(price, 'unitPrice')];
+  const tax = value('SHARE', { text: '0.15' }, 'taxRate');
+  const changes = [
+    change('lines', [...line('Rice', '10.00'), tax], line('Rice', '10.00')),
+    change('lines', [...line('Oil', '9.00'), tax], line('Oil', '7.00')),
+    change('agreed', [birr('17.00')]),
+    change('grounds', [value('CODE', { text: 'ABOVE_AGREED' })]),
+  ];
+  const children = h(ChangesInBrief, { of: { changes } as never });
+  const [rice, oil, , reason] = textOf(
+    renderToString(h(VisitContext.Provider, { value: visitBy([]), children })),
+  ).split('|');
+  expect(rice).toMatch(/^Rice[^(]*$/);
+  expect(oil).toMatch(/9\.00.*\(agreed: [^,]*7\.00[^,]*\)$/);
+  expect(reason).toBe('The invoice is above the agreed prices.');
 });
