@@ -31,6 +31,8 @@ export class RefusalFinder {
   }
 
   private read(code: object): unknown[] {
+    // The rule about an officer's own firm tries what follows from a command, and passes on none of its refusals.
+    if ((code as { readonly name: string }).name === 'tryOut') return [];
     const outside = this.closures.around(code);
     return [...(outside ? valuesUsedBy(code, outside) : []), ...partsOf({ ...code })];
   }

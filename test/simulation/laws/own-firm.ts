@@ -1,7 +1,7 @@
 // Law 6. Nothing that an officer does alone lowers what her firm owes, raises what it is owed, or takes a missed
 // commitment off its record. It reads the postings and facts that really followed, and knows nothing of the rule.
 //
-// Exception: what she does as her firm's delegate, any member may do.
+// Exception: what she does as her firm's delegate, such as confirming its weighing slip, any member may do.
 // Exception: the owner of a machine earns its part of a first bill at once, since the next user can't wait for an
 // approval, and the user who is billed can dispute it.
 import { groupBy, range, sumBy } from 'es-toolkit';
@@ -56,7 +56,7 @@ function listClearing(world: World, firm: EnterpriseId): Set<RecordedEvent> {
 }
 
 const isAsDelegate = ([first]: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
-  first?.metadata.onBehalfOf === firm && !steps.has(first.metadata.command ?? '');
+  first?.metadata.onBehalfOf === firm;
 
 const othersGain = (deed: readonly RecordedEvent[], firm: EnterpriseId): boolean =>
   postingsIn(deed).some(({ party }) => party.id !== firm && addedDebt(deed, party.id) < 0);

@@ -1,7 +1,7 @@
 // Nothing waits for nobody: every kind of proposal is put before two or three officers who are all members.
 import fc from 'fast-check';
 import { memoize, uniq } from 'es-toolkit';
-import { firstRefusal, type DomainEvent, type EnterpriseId, type PersonId, type StreamId } from '@jointly/kernel';
+import type { DomainEvent, EnterpriseId, PersonId, StreamId } from '@jointly/kernel';
 import { lookUp } from '../framework/proposals';
 import { associationStream, enterpriseStream } from '../framework/streams';
 import type { Role } from '../parties/association/roles';
@@ -20,6 +20,7 @@ import {
   testAssociation,
   custodian,
 } from '../testing';
+import { decideOn } from '../testing/deciding';
 import { allProposals } from './catalogue';
 import { stories } from './changes.fixture';
 
@@ -81,14 +82,8 @@ function findDeciders({ world, proposal, log, proposer, now }: Case, { roles, fi
       ...proposal,
       data: { ...proposal.data, ...member },
     });
-    const command = { ...world.command(definition, input, actor), now };
-    const state = stateOf(definition.stream(command));
-    const streams: Record<string, StreamId> = {
-      ...definition.lookups?.(command),
-      ...definition.lookupsOf?.(state, testAssociation, input),
-    };
-    const known = Object.entries(streams).map(([name, stream]) => [name, { state: stateOf(stream) }]);
-    return !firstRefusal(definition.policies, command, state, Object.fromEntries(known));
+    const command = { ...world.command(definition, input, actor), now, occurredAt: now };
+    return !decideOn(definition, command, (stream) => ({ stream, revision: 0, state: stateOf(stream) })).refusal;
   };
   return {
     officers: [...people, custodian].filter((person) => mayApprove(person)),

@@ -76,7 +76,8 @@ const placeholdersFor = (data: Proposed['data']): JsonObject =>
 const toWaiting = ({ data, metadata: { actor, commandId }, recordedAt }: Proposed) => ({
   command: data.command,
   said: data.said,
-  ...ifSet({ withheld: data.ownFirmId && placeholdersFor(data), happenedAt: data.happenedAt }),
+  ...ifSet({ withheld: data.ownFirmId && placeholdersFor(data) }),
+  ...pick(data, ['ownFirmId', 'ownFirmGain', 'happenedAt']),
   by: actor,
   at: recordedAt,
   id: commandId!,

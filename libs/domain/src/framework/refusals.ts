@@ -22,6 +22,10 @@ export const commonRefusals = {
     'A member withdrew on a signed paper, and nobody has decided on that yet. Another person has to confirm or reject it first.',
     'ASK_SOMEBODY',
   ],
+  OWN_GAIN_GREW: [
+    'The sender’s firm would now gain more than the request says. Reject it, so that it can be sent again.',
+    'ASK_SOMEBODY',
+  ],
   FAVOURS_OWN_FIRM: [
     'This would favour an enterprise that you act, or once acted, for. Another officer decides on it or, if none can, the delegate of another member.',
     'ASK_SOMEBODY',

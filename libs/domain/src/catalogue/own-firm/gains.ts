@@ -1,5 +1,14 @@
 // Who would gain by a decision that was tried: on their account, on their record, or by what is billed later.
-import { lookUpFurther, money, type AssociationId, type EnterpriseId, type Money } from '@jointly/kernel';
+import { difference } from 'es-toolkit';
+import {
+  lookUpFurther,
+  money,
+  parseStreamId,
+  type AssociationId,
+  type EnterpriseId,
+  type Money,
+} from '@jointly/kernel';
+import type { AnyCommandDefinition, Command, Decision } from '@jointly/kernel';
 import { amountToCancel } from '../../accounts/rules/corrections';
 import type { Obligation } from '../../accounts/rules/obligation';
 import type { AccountState } from '../../accounts/state/account';
@@ -8,12 +17,12 @@ import { bookOfCommand } from '../../framework/lookups';
 import { accountStream } from '../../framework/streams';
 import { afterHandOut, membersChangedBy } from '../../kinds/bulk-purchase/hand-out/rules';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
-import { findShortMembers, participants } from '../../kinds/joint-sale/rules';
+import { findShortMembers, isReleased, participants } from '../../kinds/joint-sale/rules';
 import type { Sale } from '../../kinds/joint-sale/state';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import { factsOf } from '../facts';
-import type { Known, Trial, TriedEvent } from './trial';
+import { Trial, type Known, type TriedEvent } from './trial';
 
 /** What a decision means for one of the members that it concerns. */
 export interface Effect {
@@ -26,8 +35,16 @@ export interface Effect {
 export type Effects = ReadonlyMap<EnterpriseId, Effect>;
 type Entry = readonly [EnterpriseId, Effect];
 
-/** @throws LookupsMissing */
-export function findEffects({ events, obligations }: Trial, association: AssociationId, known: Known): Effects {
+/** The effects of a command's decision, and of all that would follow from it. @throws LookupsMissing */
+export function tryOut(
+  definition: AnyCommandDefinition,
+  command: Command,
+  state: unknown,
+  known: Known,
+  decision: Decision,
+): Effects {
+  const { association } = command;
+  const { events, obligations } = new Trial(known).add(command, definition.stream(command), state, decision.events);
   const effects = new Map([
     ...events.flatMap(effectsOnLaterBills),
     ...effectsOnAccounts(obligations, association, known),
@@ -66,10 +83,18 @@ function effectsOnAccounts(all: readonly Obligation[], association: AssociationI
   return [...gains].map(([id, amount]) => [id, amount.minor > 0 ? { isGain: true, amount } : { isGain: false }]);
 }
 
-/** The members for which a result that counted against them is replaced, or whose missed deadline is moved. */
+/** A sale states each member's result again whenever it changes, so its facts don't say what they replace. */
+const findMissingDeliverers = (sale: Partial<Sale>): EnterpriseId[] =>
+  sale.ended && sale.contract && sale.status !== 'CANCELLED'
+    ? findShortMembers(sale as Sale).filter((id) => !isReleased(sale as Sale, id))
+    : [];
+
+/** The members for which a result that counted against them would be replaced. */
 function findClearedRecords({ event, before, after }: TriedEvent): EnterpriseId[] {
-  if (event.type === 'SaleDateMoved') return (before as Sale).ended ? findShortMembers(before as Sale) : [];
-  return factsOf(before, event, after).flatMap((fact) =>
+  const facts = factsOf(before, event, after);
+  if (parseStreamId(event.stream).category === 'jointSale' && facts.some(({ fact }) => fact === 'obligationDue'))
+    return difference(findMissingDeliverers(before as Sale), findMissingDeliverers(after as Sale));
+  return facts.flatMap((fact) =>
     fact.fact === 'obligationDischarged' && fact.supersedes !== undefined && fact.outcome !== '0'
       ? fact.enterprise
       : [],

@@ -3,7 +3,7 @@ import { personalInput } from '../../framework/proposed-changes';
 import { lookUp } from '../../framework/proposals';
 import { associationStream, enterpriseStream } from '../../framework/streams';
 import { RecordHandOut, RecordInvoice } from '../../kinds/bulk-purchase';
-import { MoveSaleDate } from '../../kinds/joint-sale/commands';
+import { CancelJointSale, MoveSaleDate } from '../../kinds/joint-sale/commands';
 import { IssueShare, WithdrawShare } from '../../kinds/shared-asset';
 import * as cast from '../../testing';
 import { committee, coordinator, delegateOf, memberId, secondTreasurer, treasurer, type Answer } from '../../testing';
@@ -69,6 +69,18 @@ describe('A credit note that lowers the bill of the treasurer’s firm', () => {
     expect(credits(story).events).toMatchObject([{ type: 'ChangeProposed', data: { memberCount: 2 } }]);
   });
 
+  it('can’t be approved once her firm would gain more than it says', () => {
+    const story = purchaseOf(2).charge();
+    const waiting = credits(story);
+    const members = [
+      { enterpriseId: first, quantity: cast.kg(900) },
+      { enterpriseId: second, quantity: cast.kg(100) },
+    ];
+    decides(story, story.does(RecordHandOut, { members }), secondTreasurer);
+    expect(decides(story, waiting, coordinator)).toBe('OWN_GAIN_GREW');
+    expect(decides(story, waiting, coordinator, undefined, false)).toBeUndefined();
+  });
+
   it('can be taken back by her', () => {
     const story = purchaseOf(1).charge();
     const waiting = credits(story);
@@ -122,6 +134,13 @@ describe('An officer can’t be the second person for', () => {
     expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
     expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
   });
+});
+
+it('Calling off a sale waits once the coordinator’s firm has missed its delivery', () => {
+  const story = new cast.SaleStory().contracts(100, 100).ends();
+  appoint(story, coordinator, first);
+  const { events } = story.does(CancelJointSale, { reason: 'Nobody delivered.' });
+  expect(events).toMatchObject([{ type: 'ChangeProposed', data: { ownFirmId: first, clearsRecord: true } }]);
 });
 
 it('An officer approves a later deadline that all sellers get before it has passed', () => {

@@ -1,26 +1,24 @@
 // What favours an officer's own firm takes somebody else. No command declares this: each decision is tried, and its
 // effect on the members decides. A command that favours the sender's firm waits for another person. A step of a second
 // person is refused if it favours their firm, unless the members share the gain.
-import { sumBy } from 'es-toolkit';
+import { maxBy } from 'es-toolkit';
 import {
   firstRefusal,
   ifSet,
   lookUpFurther,
-  money,
   systemActor,
   type AnyCommandDefinition,
   type Command,
   type CommandId,
-  type Decision,
   type EnterpriseId,
   type PersonId,
 } from '@jointly/kernel';
 import { listOfficers, type AssociationLookups } from '../../authority';
 import { refusal } from '../../framework/refusals';
 import { enterpriseStream } from '../../framework/streams';
-import { everMandated, type EnterpriseState } from '../../parties/enterprise/state';
-import { findEffects, isShared, type Effect, type Effects } from './gains';
-import { billingCommands, lookUpFor, Trial, type Known } from './trial';
+import { actsFor, everMandated, type EnterpriseState } from '../../parties/enterprise/state';
+import { isShared, tryOut, type Effect, type Effects } from './gains';
+import { billingCommands, lookUpFor, type Known } from './trial';
 import { ApproveOwnFirmChange, proposeOwnFirmChange, RejectOwnFirmChange } from './waiting';
 
 type People = { has(person: PersonId): boolean };
@@ -34,11 +32,6 @@ function isOfficer({ actor, now }: Command, state: State, known: Known): boolean
   return listOfficers(governance as AssociationLookups, now).includes(actor);
 }
 
-function tryOut(definition: AnyCommandDefinition, command: Command, state: State, known: Known, { events }: Decision) {
-  const trial = new Trial(known).add(command, definition.stream(command), state, events);
-  return findEffects(trial, command.association, known);
-}
-
 /** The gains of the firms that the actor ever acted for. In its own affairs, a consortium is not its officers' firm. */
 function findOwnGains(effects: Effects, { actor, association }: Command, state: State, known: Known) {
   const consortiumId = state.enterpriseId ?? (known['owner']?.state as State | undefined)?.enterpriseId;
@@ -48,14 +41,12 @@ function findOwnGains(effects: Effects, { actor, association }: Command, state: 
   return gains.filter(([id]) => everMandated(firms[id]?.state ?? { status: 'ABSENT' }, actor));
 }
 
-/** What the approver is told about the gains. */
-function describeGains(gains: readonly Effect[], effects: Effects) {
-  const amounts = gains.flatMap(({ amount }) => amount ?? []);
-  const [first] = amounts;
-  const total = sumBy(amounts, ({ minor }) => minor);
-  const clearsRecord = gains.find((gain) => gain.clearsRecord)?.clearsRecord;
-  return { ...ifSet({ ownFirmGain: first && money(total, first.currency), clearsRecord }), memberCount: effects.size };
-}
+/** What the approver is told about the gain. */
+const describeGain = (ownFirmId: EnterpriseId, { amount: ownFirmGain, clearsRecord }: Effect, { size }: Effects) => ({
+  ownFirmId,
+  ...ifSet({ ownFirmGain, clearsRecord }),
+  memberCount: size,
+});
 
 const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefinition => ({
   ...definition,
@@ -65,10 +56,9 @@ const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefiniti
     const effects = tryOut(definition, command, state, known, decision);
     // What officers do as their firm's delegates, any member may do.
     const gains = findOwnGains(effects, command, state, known).filter(([id]) => id !== command.onBehalfOf);
-    const [first] = gains;
-    if (!first) return decision;
-    const described = describeGains([...new Map(gains).values()], effects);
-    return proposeOwnFirmChange(definition, command, state as object, { ownFirmId: first[0], ...described });
+    const largest = maxBy(gains, ([, { amount }]) => amount?.minor ?? 0);
+    if (!largest) return decision;
+    return proposeOwnFirmChange(definition, command, state as object, describeGain(...largest, effects));
   },
 });
 
@@ -80,6 +70,9 @@ const isImpartial = (approve: AnyCommandDefinition) => (asked: Command, state: S
   // A form that is not filled in has no effect that could be tried.
   const isComplete = (approve.input.required ?? []).every((field) => field in asked.data);
   if (!isComplete || !isOfficer(asked, state, given)) return undefined;
+  // Any member's delegate may confirm what was recorded for it, such as the weight of a delivery.
+  const member = approve.onBehalfOf && (given['enterprise']?.state as EnterpriseState | undefined);
+  if (member && actsFor(member, asked.actor, asked.now)) return undefined;
   const command = {
     ...asked,
     type: approve.type,

@@ -17,6 +17,7 @@ import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
 import { changeFields, commandNameSchema, personalInput, type HasChanges } from '../../framework/proposed-changes';
 import { noSuch, refusal } from '../../framework/refusals';
+import { tryOut } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
 
 /** A change replaces one with the same input that its proposer entered before. */
@@ -66,6 +67,14 @@ function asSent(approval: Command<Deciding>, state: HasChanges, known: Known) {
   return { definition, command, change, lookups: lookUpFor(definition, command, state, known) };
 }
 
+/** The approver was told a gain. The sender could raise it afterwards, by changing what a bill is made from. */
+function gainIsAsStated(approving: Command<Deciding>, state: HasChanges, known: Known) {
+  const { definition, command, change, lookups } = asSent(approving, state, known);
+  const effects = tryOut(definition, command, state, known, definition.decide(command, state, lookups));
+  const gain = change.ownFirmId && effects.get(change.ownFirmId)?.amount;
+  return gain && change.ownFirmGain && gain.minor > change.ownFirmGain.minor ? refusal('OWN_GAIN_GREW') : undefined;
+}
+
 const withSaid = (command: Command<Deciding>): Command => ({ ...command, data: command.data.said });
 
 const { approval } = commandsIn<HasChanges, DomainEvent, AssociationLookups, Deciding>({
@@ -95,6 +104,7 @@ export const [ApproveOwnFirmChange, RejectOwnFirmChange]: readonly [AnyCommandDe
           const asProposed = { ...command, now: change.at, occurredAt: change.happenedAt ?? change.at };
           return firstRefusal(definition.policies, asProposed, state, lookups);
         },
+        gainIsAsStated,
       ],
       decide(approving, state, known) {
         const { definition, command, change, lookups } = asSent(approving, state, known);
