@@ -119,6 +119,14 @@ describe('An officer can’t be the second person for', () => {
     expect(decides(story, waiting, delegateOf(third), third, isFor)).toBeUndefined();
   });
 
+  it('calling off a sale in which her firm has missed its delivery', () => {
+    const story = new cast.SaleStory().contracts(100, 100).ends();
+    appoint(story, treasurer, first);
+    const waiting = story.does(CancelJointSale, { reason: 'Nobody delivered.' });
+    expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
+    expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
+  });
+
   it('a smaller hand-out to her firm, also before it is billed', () => {
     const story = purchaseOf(2).order().deliver('1000');
     const waiting = story.does(RecordHandOut, { members: [{ enterpriseId: first, quantity: cast.kg(100) }] });
@@ -134,13 +142,6 @@ describe('An officer can’t be the second person for', () => {
     expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
     expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
   });
-});
-
-it('Calling off a sale waits once the coordinator’s firm has missed its delivery', () => {
-  const story = new cast.SaleStory().contracts(100, 100).ends();
-  appoint(story, coordinator, first);
-  const { events } = story.does(CancelJointSale, { reason: 'Nobody delivered.' });
-  expect(events).toMatchObject([{ type: 'ChangeProposed', data: { ownFirmId: first, clearsRecord: true } }]);
 });
 
 it('An officer approves a later deadline that all sellers get before it has passed', () => {
