@@ -4,7 +4,8 @@ import { platform } from '@jointly/kernel';
 import { beginningOf, linesOf, sha256Of } from './files';
 import { keptIn, Unusable } from './kept';
 import { reportOnRecord } from './record';
-import { reportOf, type Report, type Result, type Translate } from './report';
+import { reportOf, type Report, type Result } from './report';
+import type { Translate } from './translate';
 
 /** What the auditor chose and typed. */
 export interface Chosen {

@@ -22,7 +22,9 @@ const policy =
 
 const ownTexts = (language: string) =>
   Object.fromEntries(
-    Object.entries(textsOf(language)).filter(([key, text]) => /^(verifier|record)\./.test(key) && text),
+    Object.entries(textsOf(language)).filter(
+      ([key, text]) => /^(verifier|record|recompute|year\.groups|code\.(income|expense)Category)\./.test(key) && text,
+    ),
   );
 
 /** In English, until the page's script puts in the reader's language. */

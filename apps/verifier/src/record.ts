@@ -4,7 +4,8 @@ import { checkEvent, formatNoteKey, parseNoteKey, type NoteKey } from '@jointly/
 import type { IssuedRecord } from '@jointly/domain';
 import { canonicalJson } from '@jointly/kernel';
 import { Unusable } from './kept';
-import type { Report, Translate } from './report';
+import type { Report } from './report';
+import type { Translate } from './translate';
 
 type Figures = IssuedRecord['data']['figures'];
 

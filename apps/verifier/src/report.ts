@@ -1,7 +1,8 @@
 // Puts the result of a check into words: what is wrong, what was checked, and what was not.
 import type { Finding, Kept, Verdict } from '@jointly/audit';
 import { platform } from '@jointly/kernel';
-import type { Key, Values } from '@jointly/languages';
+import { periodSection } from './period';
+import type { Translate } from './translate';
 
 export interface Result {
   readonly verdict: Verdict;
@@ -10,8 +11,6 @@ export interface Result {
   /** The number of papers that events name, and of these, of those that were chosen. */
   readonly papers: { readonly named: number; readonly found: number; readonly unknown: readonly string[] };
 }
-
-export type Translate = (key: Key, values?: Values) => string;
 
 export interface Report {
   /** `weak`: no fault was found, but the key or a checkpoint is missing. */
@@ -32,6 +31,7 @@ export function reportOf(result: Result, t: Translate): Report {
   const sections = [
     { title: t('verifier.wrong'), lines: wrong },
     { title: t('verifier.contents'), lines: [...otherIdsIn(result, t), ...contentsOf(result, t)] },
+    ...(result.verdict.period ? [periodSection(result.verdict.period, t)] : []),
     { title: t('verifier.checked'), lines: wrong.length > 0 ? [] : checkedIn(result, t) },
     { title: t('verifier.remarks'), lines: result.verdict.remarks.map((remark) => sentenceOf(remark, t)) },
     { title: t('verifier.notChecked'), lines: notCheckedIn(result, t) },
@@ -87,6 +87,7 @@ function notCheckedIn(result: Result, t: Translate): string[] {
       hidden > 0 && t('verifier.not.hidden', { count: hidden }),
     ]),
     verdict.figures === 0 && t('verifier.not.figures'),
+    verdict.period !== undefined && verdict.period.start !== null && t('verifier.not.opening'),
     papers.found < papers.named && t('verifier.not.papers', { count: papers.named - papers.found }),
     t('verifier.not.truth'),
   );

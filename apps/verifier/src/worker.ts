@@ -3,7 +3,8 @@ import { IntlMessageFormat } from 'intl-messageformat';
 import type { Texts } from '@jointly/languages';
 import { check, type Chosen } from './check';
 import { Unusable } from './kept';
-import type { Report, Translate } from './report';
+import type { Report } from './report';
+import type { Translate } from './translate';
 
 interface Request extends Chosen {
   readonly language: string;

@@ -33,6 +33,7 @@ export class History {
   private readonly registry = new EventRegistry(allEvents);
   private readonly known = new Map<StreamId, StreamState>();
   private readonly hidden = new Set<StreamId>();
+  private readonly given = new Map<StreamId, StreamState>();
 
   /** A stored event in its current schema version. @throws UnknownEvent */
   upcast(event: StoredEvent): RecordedEvent {
@@ -50,6 +51,11 @@ export class History {
     this.known.delete(stream);
   }
 
+  /** Takes the states of streams after their hidden events as given, so that their next events can be added. */
+  carryOver(states: readonly StreamState[]): void {
+    for (const one of states) this.given.set(one.stream, one);
+  }
+
   isHidden(stream: StreamId): boolean {
     return this.hidden.has(stream);
   }
@@ -57,6 +63,11 @@ export class History {
   /** Whether an entry can be added. If it is hidden, or an earlier one is missing, its stream is hidden from then on. */
   admit(entry: Entry): entry is Required<Entry> {
     const { stream, revision } = entry.place;
+    const given = this.given.get(stream);
+    if (entry.event && given?.revision === revision - 1) {
+      this.hidden.delete(stream);
+      this.known.set(stream, given);
+    }
     if (!entry.event || (this.known.get(stream)?.revision ?? -1) + 1 !== revision) this.hide(stream);
     return !this.isHidden(stream);
   }

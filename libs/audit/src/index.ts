@@ -11,6 +11,7 @@ export * from './names';
 export * from './proofs/note';
 export * from './opened-name';
 export * from './papers';
+export * from './period';
 export * from './proofs/proof';
 export * from './exports/scope';
 export * from './stored-log';

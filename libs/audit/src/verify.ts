@@ -1,10 +1,12 @@
 // Verifies a whole log or export, event by event.
+import { pick } from 'es-toolkit';
 import type { AssociationId, Instant } from '@jointly/kernel';
 import type { Check, Finding, Remark } from './checks/check';
 import { hasOtherId, readCheckpoint, type Checkpoint, type Kept } from './proofs/checkpoint';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures/figures';
 import type { OpenedName } from './opened-name';
+import { PeriodCheck, periodFigure, type RecomputedPeriod } from './period';
 import { UntrustedNote, type NoteKey } from './proofs/note';
 import { Roots } from './proofs/roots';
 
@@ -55,6 +57,8 @@ export interface Verdict {
    * when it is moved. Absent if there are none.
    */
   readonly otherLogIds?: readonly string[];
+  /** The figures of the period of a permit, beside those of the server. Only an export under such a permit has them. */
+  readonly period?: RecomputedPeriod;
 }
 
 /** The most faults, remarks and other ids that a verdict lists. All faults are counted. */
@@ -71,6 +75,7 @@ export class Verification {
   /** The sequence number of each association's first changed event. */
   private readonly changed = new Map<AssociationId, number>();
   private readonly otherLogIds = new Set<string>();
+  private readonly period = new PeriodCheck();
   private faultsInAll = 0;
   private figures = 0;
 
@@ -84,11 +89,12 @@ export class Verification {
   }
 
   async take(input: AuditInput): Promise<void> {
+    this.period.take(input);
     if (input.is === 'checkpoint') return this.compareCheckpoint(input);
     if (input.is === 'unreadable') return this.addFault(input);
     // The key of a name was checked when the name was read.
     if (input.is === 'opened') return;
-    if (input.is === 'shown') return this.compareFigure(input);
+    if (input.is === 'shown') return input.figure === periodFigure ? undefined : this.compareFigure(input);
     const { entry, fault } = input;
     this.roots.add(entry);
     this.count(entry);
@@ -108,7 +114,10 @@ export class Verification {
     for (const { association, sequence } of this.roots.unsigned())
       this.addFault({ association, sequence, says: 'no checkpoint covers it: the end of this export is missing' });
     for (const finding of this.checks.flatMap((check) => check.atEnd?.() ?? [])) this.addFault(finding);
-    const { faults, faultsInAll, remarks, figures } = this;
+    const { period, remarks: periodRemarks } = this.period.result();
+    for (const remark of periodRemarks) this.addRemark(remark, remark);
+    const { faults, faultsInAll, remarks } = this;
+    const figures = this.figures + (period?.figures.length ?? 0);
     const associations = [...this.seen].map(([association, seen]) => ({
       association,
       ...seen,
@@ -116,7 +125,16 @@ export class Verification {
       confirmed: this.confirmed(association),
     }));
     const moved = this.otherLogIds.size > 0 && { otherLogIds: [...this.otherLogIds] };
-    return { associations, faults, faultsInAll, remarks, unmet: this.roots.unmet(), figures, ...moved };
+    return {
+      associations,
+      faults,
+      faultsInAll,
+      remarks,
+      unmet: this.roots.unmet(),
+      figures,
+      ...moved,
+      ...(period && { period }),
+    };
   }
 
   /** The number of events that the kept checkpoint confirms. It confirms none if one of them was changed. */
@@ -161,7 +179,7 @@ export class Verification {
 
   /** Adds a remark of a check, as a fault unless it is harmless. */
   private addRemark(at: Omit<Finding, 'says'>, { says, harmless }: Remark): void {
-    const finding = { ...at, says };
+    const finding = { ...pick(at, ['association', 'sequence', 'stream']), says };
     if (!harmless) this.addFault(finding);
     else if (this.remarks.length < maxListed) this.remarks.push(finding);
   }

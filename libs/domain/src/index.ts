@@ -95,6 +95,7 @@ export * from './framework/process-manager';
 export * from './kinds/bulk-purchase/settlement';
 export * from './kinds/shared-asset';
 export * from './sharing-out';
+export { plainSnapshot } from './framework/snapshot';
 export * from './framework/streams';
 export { systemOnly } from './framework/system-only';
 export * from './parties/supplier/commands';

@@ -30,3 +30,4 @@ export type { ResultLine } from './results/line';
 export * from './results/lines';
 export * from './results/row-shape';
 export * from './results/rows';
+export { standingKey } from './results/standing-facts';

@@ -50,9 +50,11 @@ export const folds: { readonly [Name in FoldName]: Fold<IndicatorStates[Name]> }
  * that it changes. They are merged in the order in which a server stores them.
  */
 export class FoldInParts<State> {
-  private readonly parts = new Map<string, State>();
-
-  constructor(private readonly fold: Fold<State>) {}
+  /** @param parts the states to start from, by `idOfPart` */
+  constructor(
+    private readonly fold: Fold<State>,
+    readonly parts = new Map<string, State>(),
+  ) {}
 
   take(fact: Fact): void {
     if (!('enterprise' in fact)) return;

@@ -183,7 +183,7 @@ test('An auditor', async () => {
       replayAction(actionId: $id, sequence: 9999) { next lastEntry { type } }
       savingTrace(actionId: $id) { totals { basis } }
     }`;
-    expect(await early.ask('{ replayBooks { asOf } }')).toEqual({ replayBooks: null });
+    expect(await early.ask('{ replayBooks { state { field } } }')).toEqual({ replayBooks: { state: [] } });
     const closed = { logEntries: null, replayAction: null, savingTrace: null };
     expect(await village.members[0]!.by.ask(query, { id: purchaseId })).toEqual(closed);
     expect(await early.ask(query, { id: purchaseId })).toEqual({

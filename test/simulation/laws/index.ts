@@ -7,6 +7,7 @@ import { mendedMistake } from './mended-mistake';
 import { noDeadEnd } from './no-dead-end';
 import { ownFirm } from './own-firm';
 import { partsAddUp } from './parts-add-up';
+import { periodReplay } from './period-replay';
 import { pocket } from './pocket';
 
 /** A backup has no checkpoints of processes, so a restored server handles the whole log again. */
@@ -33,5 +34,6 @@ export const laws: readonly Law[] = [
   allIsListed,
   startingOver,
   everyReader,
+  periodReplay,
 ];
 export const quickLaws = laws.filter(({ isSlow }) => !isSlow);

@@ -1,8 +1,9 @@
-import { Explained, type AskedFigure, type ExplainedSaving, type Step } from '@jointly/audit';
+import { Explained, type AskedFigure, type ExplainedSaving, type RecomputedPeriod, type Step } from '@jointly/audit';
 import { savings, savingOf } from '@jointly/indicators';
 import { gatePrice, formatFigure, type Money } from '@jointly/kernel';
 import { describeEvent } from '@jointly/read-models';
 import { Failure } from '@jointly/terminal';
+import { figuresInWords, periodHeading } from './period';
 import { readUntil } from './source-of';
 
 interface Options {
@@ -20,22 +21,58 @@ export async function explain(path: string, enterprise: string, { figure, to, js
   const { namesakes } = explained;
   if (namesakes.length > 1)
     throw new Failure(`Several enterprises are called ${enterprise}. Give the id of one: ${namesakes.join(', ')}.`);
-  if (figure !== 'savings') return printFigure(figure, enterprise, explained, json);
-  if (explained.savings.length === 0)
+  const period = explained.ofPeriod;
+  if (figure !== 'savings')
+    return period && explained.hidden > 0
+      ? printFigureOfPeriod(figure, enterprise, period, explained.stepsInPeriod(figure), json)
+      : printFigure(figure, enterprise, explained, json);
+  const saved = period && limitToFigure('savings', period);
+  if (explained.savings.length === 0 && !saved?.figures.length)
     throw new Failure(`There are no savings of ${enterprise} up to that time. Check its id, and the time.`);
   if (json) {
     const { figures, savings: lines } = explained;
-    console.log(JSON.stringify({ formulaVersion: savings.formulaVersion, figures, savings: lines }));
-  } else
-    for (const saving of latestStages(explained.savings))
-      for (const line of sentencesFor(saving, explained)) console.log(line);
+    console.log(JSON.stringify({ formulaVersion: savings.formulaVersion, figures, savings: lines, period: saved }));
+    return;
+  }
+  for (const saving of latestStages(explained.savings))
+    for (const line of sentencesFor(saving, explained)) console.log(line);
+  if (saved) console.log([periodHeading(saved), ...figuresInWords(saved)].join('\n'));
+}
+
+const figuresOfPeriod = {
+  savings: ['saved'],
+  participation: ['actions'],
+  reliability: ['kept', 'due'],
+  balance: ['balance'],
+};
+
+const limitToFigure = (asked: Options['figure'], period: RecomputedPeriod): RecomputedPeriod => ({
+  ...period,
+  figures: period.figures.filter(({ figure }) => figuresOfPeriod[asked].includes(figure)),
+});
+
+function printFigureOfPeriod(
+  figure: AskedFigure,
+  enterprise: string,
+  ofEnterprise: RecomputedPeriod,
+  steps: readonly Step[],
+  json?: true,
+): void {
+  const period = limitToFigure(figure, ofEnterprise);
+  if (period.figures.length === 0 && steps.length === 0)
+    throw new Failure(
+      `There is no ${figure} of ${enterprise} in the period of the permit. Check its id, and the time.`,
+    );
+  if (json) return console.log(JSON.stringify({ figure, period, steps }));
+  const figures = period.figures.length > 0 ? figuresInWords(period) : [`  The ${figure} of ${enterprise} is zero.`];
+  console.log([periodHeading(period), ...figures, ...steps.flatMap(stepLines)].join('\n'));
 }
 
 function printFigure(figure: AskedFigure, enterprise: string, explained: Explained, json?: true): void {
   const { hidden } = explained;
   if (hidden > 0)
     throw new Failure(
-      `${hidden} events are hidden here, so the ${figure} can’t be calculated. Export without --permit.`,
+      `${hidden} events are hidden here, so the ${figure} can’t be calculated. Export without --permit, or again with a permit that names no joint actions.`,
     );
   const found = explained.figure(figure);
   if (!found) throw new Failure(`There is no ${figure} of ${enterprise} up to that time. Check its id, and the time.`);

@@ -36,15 +36,15 @@ export async function exportLog(association: string, { dataDir, to, names, permi
   const operator = operatorAccess(dataDir);
   const progress = terminalProgress();
   try {
-    const trees = exportedTrees(rows.trees(), association);
-    if (!trees.some((tree) => tree.association === association))
+    if (!rows.trees().some((tree) => tree.association === association))
       throw new Failure(`There are no events of ${association}. Check its id.`);
     const scope = permit === undefined ? undefined : permittedScope(rows, association as AssociationId, permit);
     if (scope && to && existsSync(to)) throw new Failure(`${to} may show more than this permit does. Name a new file.`);
     const written = to && existsSync(to) ? await cutToLastCheckpoint(to, association, rows) : new Map<string, number>();
+    // The figures are read before the trees, so that the export has all events that they follow from.
+    const shownFigures = await serverFigures(dataDir, association as AssociationId, rows, scope);
+    const trees = exportedTrees(rows.trees(), association);
     progress.begin('Exporting', eventsIn(trees));
-    // Figures are computed from all events, so they can't be checked with a part of the log.
-    const shownFigures = scope ? [] : await serverFigures(dataDir, association as AssociationId);
     const lines = function* (): Generator<string> {
       for (const tree of trees) {
         let lastEntry: Entry | undefined;

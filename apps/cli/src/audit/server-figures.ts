@@ -1,6 +1,6 @@
 // Reads the figures that the server shows, so that an export contains their hashes.
 import { join } from 'node:path';
-import { shownFigures, type ShownFigure } from '@jointly/audit';
+import { shownFigures, shownPeriod, type ShownFigure, type StoredLog, type VisibleScope } from '@jointly/audit';
 import { platform, type AssociationId } from '@jointly/kernel';
 import { openReadModel, fileStatusOf } from '@jointly/projections';
 import { AccountQueries, accounts, facts, IndicatorQueries, Reader, ResultQueries } from '@jointly/read-models';
@@ -8,20 +8,30 @@ import { AccountQueries, accounts, facts, IndicatorQueries, Reader, ResultQuerie
 /**
  * The figures of an association as the server shows them. Empty if its read models contain nothing yet, and for the
  * installation's own log, which has no figures.
+ * @param scope that of a permit. The figures of its period come with opening values.
  */
-export async function serverFigures(dataDir: string, association: AssociationId): Promise<ShownFigure[]> {
+export async function serverFigures(
+  dataDir: string,
+  association: AssociationId,
+  log: StoredLog,
+  scope?: VisibleScope,
+): Promise<ShownFigure[]> {
   if (association === platform) return [];
   const directory = join(dataDir, 'read');
   const positions = [facts, accounts].map((readModel) => fileStatusOf(directory, readModel).position);
   if (positions.includes(0n)) return [];
   const [indicators, ledger] = [openReadModel(directory, facts), openReadModel(directory, accounts)];
   try {
-    return await shownFigures({
+    const shown = {
       association,
+      log,
       indicators: new IndicatorQueries(new Reader(facts, indicators, association)),
       results: new ResultQueries(new Reader(facts, indicators, association)),
       accounts: new AccountQueries(new Reader(accounts, ledger, association)),
-    });
+    };
+    return await (scope && (scope.actions ?? scope.start ?? scope.end)
+      ? shownPeriod(shown, scope)
+      : shownFigures(shown));
   } finally {
     await Promise.all([indicators.destroy(), ledger.destroy()]);
   }

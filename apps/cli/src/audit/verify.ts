@@ -21,6 +21,7 @@ import {
 import { ifSet, platform } from '@jointly/kernel';
 import { Failure } from '@jointly/terminal';
 import { Papers } from './papers';
+import { periodInWords } from './period';
 import { openSource } from './source';
 import { textOf, readArgument } from './read-argument';
 
@@ -130,6 +131,7 @@ function* verdictInWords(verdict: Verdict, isExport: boolean, key?: NoteKey): Ge
   const { associations, faults, faultsInAll, remarks, unmet, figures, otherLogIds = [] } = verdict;
   for (const one of associations) yield* associationInWords(one);
   if (key) for (const logId of otherLogIds) yield* otherIdInWords(logId, key);
+  if (verdict.period) yield* periodInWords(verdict.period);
   for (const remark of remarks) yield `Note: ${sentenceOf(remark)}`;
   for (const fault of faults) yield `Wrong: ${sentenceOf(fault)}`;
   if (faultsInAll > faults.length) yield `… and ${faultsInAll - faults.length} more.`;

@@ -1,5 +1,5 @@
 // Writes and reads exports of a log.
-import { platform, type StoredEvent } from '@jointly/kernel';
+import { ifSet, platform, type StoredEvent } from '@jointly/kernel';
 import { InvalidCheckpoint, originName, readCheckpoint, type Checkpoint } from '../proofs/checkpoint';
 import { damageMessage, entryOf, type Entry } from '../entry';
 import { ExportedIds, otherAttributes } from './exported-ids';
@@ -41,9 +41,17 @@ export function exportLine(log: Log, evidence: Exported): string {
   return JSON.stringify({ ...source, type: checkpointType, id: `checkpoint/${checkpoint.size}`, data });
 }
 
-function shownLine(log: Log, { association, sequence, figure, formula, digest: data }: ShownFigure): string {
+function shownLine(log: Log, { association, sequence, figure, formula, value, digest: data }: ShownFigure): string {
   const source = originName({ ...log, association });
-  return JSON.stringify({ specversion: '1.0', source, type: figureType, id: `${figure}/${sequence}`, formula, data });
+  return JSON.stringify({
+    specversion: '1.0',
+    source,
+    type: figureType,
+    id: `${figure}/${sequence}`,
+    formula,
+    value,
+    data,
+  });
 }
 
 /** The versions of the formulas in older exports, which do not name them. */
@@ -75,6 +83,7 @@ interface Parsed {
   readonly type: string;
   readonly leaf: string;
   readonly formula?: number;
+  readonly value?: string;
   readonly data: never;
 }
 
@@ -126,7 +135,8 @@ function readParsed(line: string, parsed: Parsed, log: Log, place: Place, ids: E
     const [figure, lastSequence] = id.split('/');
     const { association } = place;
     const { formula = unnamedFormulas[figure!] ?? 0 } = parsed;
-    return { is: 'shown', association, sequence: Number(lastSequence), figure: figure!, formula, digest: data };
+    const shown = { figure: figure!, formula, digest: data, ...ifSet({ value: parsed.value }) };
+    return { is: 'shown', association, sequence: Number(lastSequence), ...shown };
   }
   // The body is cut out of the line as text, since exactly this text was hashed. 7 is the length of `"data":`.
   const entry = entryOf(Number(sequence), line.slice(line.indexOf('"data":') + 7, -1), data);

@@ -3,7 +3,6 @@ import { factsOfFigure, savings, type SavingLine, type SavingsFigure, type Savin
 import {
   associationStream,
   factsIn,
-  type AccountEvent,
   type ActiveAssociation,
   type AllocatedLine,
   type RoundData,
@@ -27,6 +26,7 @@ import type { Entry } from '../entry';
 import { Figures } from './figures';
 import { History } from '../history';
 import { Names } from '../names';
+import { PeriodCheck, periodFigure, postedLines, type Counted, type RecomputedPeriod } from '../period';
 import type { AuditInput } from '../verify';
 
 /** One event that a figure follows from. */
@@ -74,6 +74,9 @@ export class Explained {
   private readonly figuresOfAll = new Figures();
   /** The events from which each figure follows. */
   private readonly eventsByFigure = new Map<AskedFigure, NumberedEvent[]>();
+  /** Under a permit for a period, the figures are those of that period. */
+  private readonly period = new PeriodCheck();
+  private readonly eventsInPeriod = new Map<AskedFigure, NumberedEvent[]>();
 
   /** @param enterprise its id or, if names are opened, its name */
   constructor(
@@ -88,7 +91,32 @@ export class Explained {
       const id = (enterpriseId ?? supplierId) as string | undefined;
       if (id !== undefined) this.namesakes.push(id);
     }
-    if (evidence.is === 'event') this.takeEvent(evidence.entry);
+    const counted = this.period.take(evidence);
+    if (evidence.is === 'shown' && evidence.figure === periodFigure) this.history.carryOver(this.period.openingStates);
+    if (evidence.is !== 'event') return;
+    this.takeEvent(evidence.entry);
+    if (!counted) return;
+    const step = { sequence: evidence.entry.sequence, event: counted.event };
+    for (const name of this.figuresChangedBy(counted)) getOrAdd(this.eventsInPeriod, name, () => []).push(step);
+  }
+
+  /** The figures of the enterprise in the period of a permit; undefined if the export has no opening values. */
+  get ofPeriod(): RecomputedPeriod | undefined {
+    const { period } = this.period.result();
+    return period && { ...period, figures: period.figures.filter(({ of }) => of !== null && this.isAsked(of)) };
+  }
+
+  /** The events of that period which a figure follows from. */
+  stepsInPeriod(name: AskedFigure): Step[] {
+    return (this.eventsInPeriod.get(name) ?? []).map((step) => this.describeStep(step));
+  }
+
+  private *figuresChangedBy({ event, facts, results }: Counted): Generator<AskedFigure> {
+    const own = results.filter(({ enterprise }) => enterprise !== undefined && this.isAsked(enterprise));
+    if (own.some((one) => (one.fact === 'item' ? one.isContribution : ['tookPart', 'compared'].includes(one.fact))))
+      yield 'participation';
+    if (facts.some((fact) => 'obligation' in fact && this.isAsked(fact.enterprise))) yield 'reliability';
+    if (postedLines(event).some(({ account }) => this.isAskedAccount(account))) yield 'balance';
   }
 
   get figures(): readonly SavingsFigure[] {
@@ -136,13 +164,7 @@ export class Explained {
     this.figuresOfAll.take(happened, facts);
     for (const name of ['participation', 'reliability'] as const)
       if (facts.some(({ fact }) => factsOf[name].includes(fact))) this.addToFigure(name, { sequence, event: happened });
-    const { type, data } = happened as RecordedEvent<AccountEvent>;
-    // Items in the books of consortia name their `book`. They are not part of the balance.
-    if (
-      type === 'ItemPosted' &&
-      data.book === undefined &&
-      data.lines.some(({ account }) => this.isAskedAccount(account))
-    )
+    if (postedLines(happened).some(({ account }) => this.isAskedAccount(account)))
       this.addToFigure('balance', { sequence, event: happened });
     for (const fact of facts) {
       if (fact.fact !== 'saving') continue;

@@ -37,6 +37,8 @@ export interface ShownFigure {
   /** The version of the formula that it was computed by. */
   readonly formula: number;
   readonly digest: string;
+  /** The figure itself as JSON, if the reader needs more than its hash. `digest` is then the hash of this text. */
+  readonly value?: string;
 }
 
 /** The version number of a figure's formula in this build; undefined for an unknown figure. */

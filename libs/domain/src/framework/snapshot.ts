@@ -1,4 +1,4 @@
-import { isList, isMap, isSet, List, Map, Set } from 'immutable';
+import { isList, isMap, isOrdered, isSet, List, Map, OrderedMap, Set } from 'immutable';
 import type { JsonValue, SnapshotForm } from '@jointly/kernel';
 
 /**
@@ -13,7 +13,10 @@ export const plainSnapshot = <State>(version: number): SnapshotForm<State> => ({
 
 function plain(value: unknown): JsonValue {
   if (typeof value !== 'object' || value === null) return value as JsonValue;
-  if (isMap(value)) return { $map: [...value].map(([key, item]) => [plain(key), plain(item)]) };
+  if (isMap(value)) {
+    const $map = [...value].map(([key, item]) => [plain(key), plain(item)]);
+    return isOrdered(value) ? { $map, $ordered: true } : { $map };
+  }
   if (isList(value)) return { $list: [...value].map(plain) };
   if (isSet(value)) return { $set: [...value].map(plain) };
   return mapFields(value, plain) as JsonValue;
@@ -21,8 +24,14 @@ function plain(value: unknown): JsonValue {
 
 function restored(json: unknown): unknown {
   if (typeof json !== 'object' || json === null) return json;
-  const { $map, $list, $set } = json as { readonly [mark: string]: readonly unknown[] | undefined };
-  if ($map) return Map(($map as [unknown, unknown][]).map(([key, item]) => [restored(key), restored(item)]));
+  const { $map, $ordered, $list, $set } = json as { readonly [mark: string]: readonly unknown[] | undefined };
+  if ($map) {
+    const entries = ($map as [unknown, unknown][]).map(([key, item]): [unknown, unknown] => [
+      restored(key),
+      restored(item),
+    ]);
+    return $ordered ? OrderedMap(entries) : Map(entries);
+  }
   if ($list) return List($list.map(restored));
   if ($set) return Set($set.map(restored));
   return mapFields(json, restored);

@@ -39,6 +39,12 @@ export function noteMembership(state: MembershipState, fact: Fact): MembershipSt
   return { ...state, [fact.enterprise]: next };
 }
 
+/** The enterprises that were members just before a moment. */
+export const membersBefore = (state: MembershipState, end: Instant): EnterpriseId[] =>
+  Object.entries(state).flatMap(([enterprise, spans]) =>
+    spans.some(({ from, until }) => from < end && (until === null || until >= end)) ? (enterprise as EnterpriseId) : [],
+  );
+
 /** The enterprises that were members for at least `minimumShare` (a decimal, 0 to 1) of a period. */
 export const eligibleIn = (state: MembershipState, period: Period, minimumShare: string): EnterpriseId[] =>
   (Object.keys(state) as EnterpriseId[]).filter((enterprise) => {

@@ -14,6 +14,9 @@ export const placeKey = ({ enterprise = '', action }: Place): string => `${enter
 
 const slotKey = (fact: ResultFact): string => `${fact.fact}/${placeKey(fact)}`;
 
+/** A fact replaces the earlier one of its joint action that has the same key. */
+export const standingKey = (fact: ResultFact): string => `${slotKey(fact)}/${'id' in fact ? fact.id : ''}`;
+
 /** The facts about one joint action that no later fact has replaced. */
 export class StandingFacts {
   private readonly facts: readonly ResultFact[];
@@ -21,7 +24,7 @@ export class StandingFacts {
 
   /** @param recorded in the order of their recording */
   constructor(recorded: readonly ResultFact[]) {
-    const latestFacts = new Map(recorded.map((fact) => [`${slotKey(fact)}/${'id' in fact ? fact.id : ''}`, fact]));
+    const latestFacts = new Map(recorded.map((fact) => [standingKey(fact), fact]));
     this.facts = [...latestFacts.values()];
     this.bySlot = groupBy(this.facts, slotKey);
   }

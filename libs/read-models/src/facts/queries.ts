@@ -1,5 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
+  foldFacts,
   folds,
   participantsIn,
   participation,
@@ -83,6 +84,16 @@ export class IndicatorQueries {
       ? Object.fromEntries(among.flatMap((one) => (memberships[one] ? [[one, memberships[one]]] : [])))
       : memberships;
     return dated(time, participationRate(participants, members, period, time.rules.participation));
+  }
+
+  /** Who was a member and when, by the events up to this number. */
+  async memberships(upTo: number): Promise<IndicatorStates['memberships']> {
+    const recorded = this.selectFacts({}).where('fact', '=', 'membership').where('sequence', '<=', upTo);
+    const found = await recorded.select('body').orderBy('sequence').execute();
+    return foldFacts(
+      folds.memberships,
+      found.map(({ body }) => JSON.parse(body) as Fact),
+    );
   }
 
   /** The joint actions in which one of these enterprises had an obligation, or has a commitment that still binds. */

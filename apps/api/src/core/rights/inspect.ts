@@ -48,6 +48,12 @@ export async function inspectAll(viewer: Viewer, look: Look, models: ReadModels)
   return inspectOnce(viewer, look, models);
 }
 
+/** Like `inspectOnce`, for what follows from all joint actions in the period of a permit. @throws Fault FORBIDDEN */
+export async function inspectPeriod(viewer: Viewer, look: Look, models: ReadModels): Promise<VisibleScope> {
+  if (findVisibleScope(viewer)?.actions) throw forbidden('This needs an audit permit for all joint actions.');
+  return inspectOnce(viewer, look, models);
+}
+
 async function recordLook(viewer: Viewer, look: Look, idempotencyKey: string, models: ReadModels) {
   if (viewer.isCoordinatorOrTreasurer) return {};
   const { refusal } = await sendLook(viewer, look, idempotencyKey, models);

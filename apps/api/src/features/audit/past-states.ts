@@ -31,7 +31,7 @@ export interface Replayed {
   /** Its states before and after one of these events. `asOf` is the time by which obligations are overdue. */
   around(sequence: number, asOf: Instant): Promise<readonly [before: object, after: object]>;
   /** The part of its state that other events change too, after the event of this number. */
-  totals?(upTo: number): Promise<object>;
+  totals?(upTo: number, asOf: Instant): Promise<object>;
 }
 
 /**
@@ -102,7 +102,7 @@ function accountRow({ account, balance }: LedgerDocument) {
   return [account, { account: owner ?? group, group: owner && group, balance }] as const;
 }
 
-const factKinds = Object.values(factsOfFigure).flat();
+export const factKinds = Object.values(factsOfFigure).flat();
 
 /** Participation, savings and reliability of all members, or of one. */
 export function indicators(log: VisibleLog, enterpriseId?: string | null): Replayed {

@@ -13,13 +13,14 @@ import { defineQuery, type ReadModel } from '../../core/queries/query';
 import { mostFolded } from '../../core/queries/past-models';
 import { requireAssociation } from '../../core/queries/states';
 import type { Viewer } from '../../core/rights/viewer';
-import { inspectAll, inspectOnce } from '../../core/rights/inspect';
+import { inspectPeriod, inspectOnce, isFull } from '../../core/rights/inspect';
 import { eventNumbered, logEntriesAt, type VisibleLog } from './log-entries';
 import { logEntryShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { withAmounts } from './minor-units';
 import { loadNames } from './names';
 import { books, indicators, jointAction, type Replayed } from './past-states';
+import { booksOfPeriod, indicatorsOfPeriod } from './period-states';
 import { recordedFieldShape, shownFields } from './recorded-fields';
 import { compareStates, listState, mostRows } from './state-rows';
 import { requireAction } from './trace.fields';
@@ -80,7 +81,7 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const [sequence, previous] = (await subject.events({ first: 2, after: last + 1, backward: true })).entries;
   const [next] = (await subject.events({ first: 1, after: last })).entries;
   const [before, after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
-  const totals = sequence ? await subject.totals?.(last) : {};
+  const totals = sequence ? await subject.totals?.(last, asOf) : {};
   const { fields, cut } = listState({ ...after, ...totals });
   const changes = compareStates(before, after);
   const names = await loadNames([fields, changes], log.scope, log.models);
@@ -112,32 +113,38 @@ export const replayAction = defineField('Query', 'replayAction', {
   },
 });
 
-/** The query for something that follows from the whole log, and so needs a full permit. */
+type SubjectOf = (log: VisibleLog, enterpriseId?: string | null) => Replayed;
+
+/** The query for something that follows from all joint actions. A permit for a period gets that period's. */
 const replayOfAll = (
   at: 'RECORDS' | 'FIGURES',
-  subjectOf: (log: VisibleLog, enterpriseId?: string | null) => Replayed,
+  [ofAllTimes, ofPeriod]: readonly [SubjectOf, SubjectOf],
   readModel: ReadModel,
 ) =>
   defineQuery({
     waitsFor: [...waitsFor, readModel],
     async answer(viewer: Viewer, args: IndicatorArgs, models: ReadModels) {
-      const log = { scope: await inspectAll(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models), models };
+      const log = {
+        scope: await inspectPeriod(viewer, { at, view: 'REPLAY', about: args.enterpriseId }, models),
+        models,
+      };
+      const subjectOf = isFull(log.scope) ? ofAllTimes : ofPeriod;
       return replay(subjectOf(log, args.enterpriseId), args, log);
     },
   });
 
 export const replayBooks = defineField('Query', 'replayBooks', {
-  description: `The association’s balance sheet and accounts as they were. It needs a full permit. ${underPermit}`,
+  description: `The association’s balance sheet and accounts as they were. Under a permit for a period, only members and suppliers have accounts of their own, and earlier income and expenses are one sum. ${underPermit}`,
   type: replayShape,
   args: MomentArgs,
   cost: 5_000,
-  ...replayOfAll('RECORDS', books, accounts),
+  ...replayOfAll('RECORDS', [books, booksOfPeriod], accounts),
 });
 
 export const replayIndicators = defineField('Query', 'replayIndicators', {
-  description: `Participation, savings and reliability as they were, from ${mostFolded} facts at most. It needs a full permit. ${underPermit}`,
+  description: `Participation, savings and reliability as they were, from ${mostFolded} facts at most. Under a permit for a period, they are the results of that period so far, without this limit. ${underPermit}`,
   type: replayShape,
   args: IndicatorArgs,
   cost: 18_000,
-  ...replayOfAll('FIGURES', indicators, facts),
+  ...replayOfAll('FIGURES', [indicators, indicatorsOfPeriod], facts),
 });

@@ -1,10 +1,9 @@
 // The annual statement of a book, and the figures by which a second person judges a closing.
-import type { AccountClass } from '@jointly/domain';
+import { balancesOfYear, type AccountClass, type Balances } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { money, subtractMoney } from '@jointly/kernel';
 import {
   annualStatementShape,
-  balancesOfYear,
   cutsBefore,
   cutsOfClosing,
   cutsOfYear,
@@ -13,7 +12,6 @@ import {
   buildSection,
   withDebtsApart,
   type AnnualStatement,
-  type Balances,
   type CashCount,
   type Closing,
   type ProposedClosing,

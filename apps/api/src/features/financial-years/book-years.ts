@@ -1,5 +1,6 @@
 // A book with its financial years, for people who keep it.
 import {
+  classInStatement,
   associationBook,
   defaultAccountNumbers,
   findFinancialYear,
@@ -12,7 +13,6 @@ import type { ReadModels } from '@jointly/installation';
 import { daysAfter, daysBefore, earliest, type Instant, type Money } from '@jointly/kernel';
 import {
   accounts,
-  classInStatement,
   directory,
   proposalOn,
   proposals,

@@ -1,5 +1,6 @@
 // The years of a book, its journal, its account numbers and its categories.
 import {
+  balancesOfYear,
   accountGroups,
   associationBook,
   categoryFields,
@@ -12,7 +13,6 @@ import { earliest, money, type Instant } from '@jointly/kernel';
 import {
   accountAmountShape,
   accountNumberShape,
-  balancesOfYear,
   defineDocument,
   financialYearShape,
   journalEntryShape,

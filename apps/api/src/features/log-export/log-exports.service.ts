@@ -9,6 +9,7 @@ import {
   exportedTrees,
   exportLine,
   shownFigures,
+  shownPeriod,
   type ShownFigure,
   type VisibleScope,
 } from '@jointly/audit';
@@ -35,20 +36,22 @@ interface Contents {
   readonly figures: readonly ShownFigure[];
 }
 
-/** Records the look, and fixes what the export has. @throws Fault FORBIDDEN */
+/** Records the look. The contents are read once their cost is paid. @throws Fault FORBIDDEN */
 const contentsOfExport = defineQuery({
   waitsFor: [facts, accounts],
-  async answer(viewer, _args: object, models): Promise<Contents> {
+  async answer(viewer, _args: object, models) {
     const { association } = viewer;
     if (viewer.isCoordinatorOrTreasurer)
       throw forbidden(
         'An export shows how each member voted, so coordinators and treasurers don’t get it. Invite an auditor.',
       );
     const scope = await inspect(viewer, { at: 'HISTORY', view: 'EXPORT' }, models);
-    // Figures are computed from all events, so they can't be checked with a part of the log. They are read before the
-    // trees, so that the export has all events that they follow from.
-    const figures = isFull(scope) ? await shownFigures(models) : [];
-    return { scope, figures, trees: exportedTrees(models.log.trees(), association) };
+    // The figures are read before the trees, so that the export has all events that they follow from.
+    const readContents = async (): Promise<Contents> => {
+      const figures = await (isFull(scope) ? shownFigures(models) : shownPeriod(models, scope, nextTurn));
+      return { scope, figures, trees: exportedTrees(models.log.trees(), association) };
+    };
+    return { events: eventsIn(exportedTrees(models.log.trees(), association)), readContents };
   },
 });
 
@@ -69,9 +72,9 @@ export class LogExports {
   /** The header `jointly-events` has the number of events, for a progress bar. @throws Fault FORBIDDEN, RATE_LIMITED */
   async send(context: RequestContext, reply: FastifyReply): Promise<FastifyReply> {
     this.budget.spend(context.holder, exportCost(0));
-    const contents = await this.queries.ask(context, contentsOfExport, {}).catch(withStatus);
-    const events = eventsIn(contents.trees);
+    const { events, readContents } = await this.queries.ask(context, contentsOfExport, {}).catch(withStatus);
     this.budget.spend(context.holder, exportCost(events));
+    const contents = await readContents();
     const { association, size } = contents.trees.at(-1)!;
     return reply
       .headers({
@@ -80,7 +83,7 @@ export class LogExports {
         'content-disposition': `attachment; filename="${association}-${size}.ndjson"`,
         'cache-control': 'private, no-store',
         'x-content-type-options': 'nosniff',
-        'jointly-events': String(events),
+        'jointly-events': String(eventsIn(contents.trees)),
       })
       .send(Readable.from(inSteps(linesOf(contents, this.models)), { objectMode: false }));
   }

@@ -41,11 +41,16 @@ const tabs: readonly Tab[] = [
   'findings',
   'savings',
   'history',
+  'recompute',
   'replay',
   'export',
   'report',
   'auditors',
 ];
+
+/** A permit that names joint actions opens no books. */
+export const isOpenTo = ({ actionCount }: Access, tab: Tab): boolean =>
+  !actionCount || (tab !== 'review' && tab !== 'recompute');
 
 interface Header {
   readonly tab: Tab;
@@ -65,7 +70,7 @@ export function inAuditFrame(
     ? t('audit.readOnly', { day: format.lastDay(access.expiresAt) })
     : t('audit.forOfficers');
   const shown = tabs
-    .filter((one) => (one === 'auditors' ? keepsBooks(visit) : one !== 'review' || !access.actionCount))
+    .filter((one) => (one === 'auditors' ? keepsBooks(visit) : isOpenTo(access, one)))
     .map((one) => ({
       href: one === 'overview' ? linkTo('audit') : linkTo('audit', one),
       label: t(`audit.tabs.${one}`),

@@ -7,6 +7,7 @@ import { findings } from './findings';
 import { accessDocument, type AuditPage } from './frame';
 import { history } from './history';
 import { overview } from './overview';
+import { recompute } from './recompute';
 import { replay } from './replay';
 import { report } from './report';
 import { review } from './review';
@@ -17,6 +18,7 @@ const parts: Readonly<Record<string, AuditPage>> = {
   '': overview,
   history,
   entries: entryPage,
+  recompute,
   replay,
   savings,
   findings,

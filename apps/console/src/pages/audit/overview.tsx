@@ -2,10 +2,10 @@
 import { Card, Facts, Task, TaskCard } from '../../components';
 import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit } from '../../visit';
-import { inAuditFrame, type Access, type AuditPage } from './frame';
+import { inAuditFrame, isOpenTo, type Access, type AuditPage } from './frame';
 import { getUsualDays } from './review';
 
-const steps = ['review', 'findings', 'savings', 'history', 'replay', 'export', 'report'] as const;
+const steps = ['review', 'findings', 'savings', 'history', 'recompute', 'replay', 'export', 'report'] as const;
 
 export const overview: AuditPage = (visit) => {
   const { t, linkTo, access } = visit;
@@ -24,9 +24,11 @@ export const overview: AuditPage = (visit) => {
             href={`${linkTo('money')}?${new URLSearchParams(getUsualDays(visit))}`}
           />
         )}
-        {steps.slice(access.actionCount ? 1 : 0).map((step) => (
-          <Task title={t(`audit.steps.${step}`)} note={t(`audit.about.${step}`)} href={linkTo('audit', step)} />
-        ))}
+        {steps
+          .filter((step) => isOpenTo(access, step))
+          .map((step) => (
+            <Task title={t(`audit.steps.${step}`)} note={t(`audit.about.${step}`)} href={linkTo('audit', step)} />
+          ))}
       </TaskCard>
     </>,
   );

@@ -9,6 +9,7 @@ import { entryFields, formatMoment, Papers, describeDecisions, describeWithLink 
 import { Differences, Fields, recordedFields } from './fields';
 import { inAuditFrame, linkWith, type AuditPage, type AuditVisit, type Access } from './frame';
 import { ActionChanges, ActionSummary, loadPastAction, type PastAction } from './past-action';
+import { OpeningNotice } from './recompute';
 import { readDay, readId, NameSearch, loadSubjects, type Subjects } from './subjects';
 
 const replayFields = graphql(
@@ -71,15 +72,15 @@ const ofIndicators = graphql(
 
 type Replay = ResultOf<typeof replayFields> & { readonly action?: PastAction | undefined };
 
-/** The books and the indicators follow from all joint actions, so they need a full permit. */
+/** The books and the indicators follow from all joint actions, so a permit that names some does not open them. */
 const buildChoices = (
   visit: MemberVisit,
-  { isFull }: Access,
+  { actionCount }: Access,
   { actions, members }: Subjects,
 ): Record<string, string> => ({
-  ...(isFull && visit.t.labels('audit.replay.of', ['books', 'indicators'])),
+  ...(!actionCount && visit.t.labels('audit.replay.of', ['books', 'indicators'])),
   ...visit.format.namesById(actions),
-  ...(isFull && visit.format.namesById(members)),
+  ...(!actionCount && visit.format.namesById(members)),
 });
 
 export const replay: AuditPage = async (visit) => {
@@ -98,6 +99,7 @@ export const replay: AuditPage = async (visit) => {
       <Card>
         <ReplayForm access={visit.access} subjects={subjects} of={of} day={shownDay} />
       </Card>
+      <OpeningNotice access={visit.access} of={of} />
       {typeof found === 'string' ? (
         <Notice tone="wait">{found}</Notice>
       ) : (

@@ -1,3 +1,4 @@
+export * from './balances';
 export * from './calendar';
 export { SetCategory } from './categories';
 export * from './commands';

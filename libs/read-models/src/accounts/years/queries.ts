@@ -1,4 +1,4 @@
-import { associationBook, localTime } from '@jointly/domain';
+import { associationBook, localTime, type Balances } from '@jointly/domain';
 import { groupBy, ifSet, instant, money, type Instant, type Money } from '@jointly/kernel';
 import { sql, type Expression, type SqlBool } from 'kysely';
 import { orderBy, sortBy, sum, sumBy } from 'es-toolkit';
@@ -13,7 +13,7 @@ import type { BookYears } from './documents';
 import type { Cut, YearCuts } from './cuts';
 import { sumMediated } from './mediated';
 import type { UnfinishedWork } from './shapes';
-import { feeLines, type Balances } from './statement';
+import { feeLines } from './statement';
 
 /** One double entry. `since` is the number of the event that posted it. */
 export interface Posting extends Pick<EntryRow, 'itemId' | 'at' | 'datedAt' | 'belongsAt'> {

@@ -2,26 +2,16 @@
 import {
   accountGroups,
   categoryOfAccount,
-  classOfAccount,
-  earlierResultsAccount,
+  classInStatement,
   feesAccount,
   groupOfAccount,
   type AccountClass,
   type AccountGroup,
+  type Balances,
 } from '@jointly/domain';
 import { money, addTo, type Currency } from '@jointly/kernel';
 import { sum, sortBy, uniq } from 'es-toolkit';
 import type { StatementSection } from './shapes';
-
-/** Balances in minor units by account, debits positive. Accounts without a balance are left out. */
-export type Balances = ReadonlyMap<string, number>;
-
-export function classInStatement(account: string, balance = 0): AccountClass {
-  if (account === earlierResultsAccount) return 'EQUITY';
-  return account === feesAccount || groupOfAccount(account) === 'ACTION_INCOME'
-    ? 'INCOME'
-    : classOfAccount(account, balance);
-}
 
 /**
  * Joint actions post their fees straight to the reserve. Statements and the journal add these two lines, which show
@@ -35,24 +25,6 @@ export const feeLines = (toReserve: number): [account: string, minor: number][] 
         ['surplus', -toReserve],
         [feesAccount, toReserve],
       ];
-
-const isIncomeOrExpense = (account: string): boolean => ['INCOME', 'EXPENSE'].includes(classInStatement(account));
-
-/**
- * The balances at the end of a year. Income and expenses begin each year at zero, and those of earlier years are in one
- * account.
- * @param opening the sums of all postings before the year
- * @param closing the sums of all postings until its end
- */
-export function balancesOfYear(opening: Balances, closing: Balances): Balances {
-  const balances = new Map(closing);
-  for (const [account, minor] of opening) {
-    if (!isIncomeOrExpense(account)) continue;
-    addTo(balances, account, -minor);
-    addTo(balances, earlierResultsAccount, minor);
-  }
-  return new Map([...balances].filter(([, minor]) => minor !== 0));
-}
 
 /**
  * Gives each party's debts an account of their own, so that its credit is no longer set off against them. The book's own

@@ -1,4 +1,5 @@
 import {
+  balancesOfYear,
   CloseYear,
   ConfirmYearChange,
   EnterTransfer,
@@ -14,7 +15,7 @@ import { lookAt } from '../../testing/look-at';
 import type { AccountQueries } from '../queries';
 import { standingClosings } from './closings';
 import { cutsOfClosing, cutsOfYear } from './cuts';
-import { balancesOfYear, buildSection } from './statement';
+import { buildSection } from './statement';
 
 const member = memberId(1);
 /** The first moment of a year in Addis Ababa. */

@@ -1,0 +1,76 @@
+// The books and the indicators as a permit for a period shows them: earlier events appear only in sums.
+import { groupBalances, isOfParty } from '@jointly/audit';
+import { balancesOfYear, groupOfAccount } from '@jointly/domain';
+import { addUpResults } from '@jointly/indicators';
+import { groupBy, ifSet, instant, later, money, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { requireAssociation } from '../../core/queries/states';
+import type { VisibleLog } from './log-entries';
+import { books, factKinds, type Replayed } from './past-states';
+
+/** The number of the last event that was recorded before a moment; 0 if there is none. */
+export async function findLastBefore(
+  end: Instant | undefined,
+  { models }: Pick<VisibleLog, 'models'>,
+): Promise<number> {
+  const [last = 0] = (await models.history.events.find(ifSet({ end }), { first: 1, backward: true })).entries;
+  return last;
+}
+
+export function booksOfPeriod(log: VisibleLog): Replayed {
+  const { scope, models } = log;
+  return {
+    events: (page) => models.history.events.find({ type: ['ItemPosted'], ...ifSet({ start: scope.start }) }, page),
+    async around(sequence, asOf) {
+      const [before, after] = await books(log).around(sequence, asOf);
+      return [
+        { ...before, accounts: await listAccounts(sequence - 1, log) },
+        { ...after, accounts: await listAccounts(sequence, log) },
+      ];
+    },
+  };
+}
+
+async function listAccounts(upTo: number, log: VisibleLog) {
+  const { scope, models } = log;
+  const { currency } = await requireAssociation(models);
+  const balancesAt = async (last: number) =>
+    new Map((await models.accounts.balances({ upTo: last })).map(({ account, balance }) => [account, balance.minor]));
+  const opening = await balancesAt(scope.start ? await findLastBefore(scope.start, log) : 0);
+  const balances = Object.entries(groupBalances(balancesOfYear(opening, await balancesAt(upTo))));
+  // Members and suppliers are listed one by one, so their sums are left out.
+  const listed = balances.filter(([account]) => account !== 'MEMBERS' && account !== 'SUPPLIERS');
+  return new Map(
+    listed.map(([account, minor]) => {
+      const group = isOfParty({ of: account }) ? groupOfAccount(`party:${account}`) : undefined;
+      return [`account ${account}`, { account, group, balance: money(minor, currency) }];
+    }),
+  );
+}
+
+/** The results of the period so far, of all members or of one. */
+export function indicatorsOfPeriod({ scope, models }: VisibleLog, enterpriseId?: string | null): Replayed {
+  const only = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
+  async function resultsAt(upTo: number, asOf: Instant) {
+    const { currency } = await requireAssociation(models);
+    const period = { from: scope.start ?? instant(0), until: scope.end ?? later(asOf, 1) };
+    const lines = await models.results.lines(only, { period, upTo, asOf });
+    const { saved, borneByAssociation, participants, actions } = addUpResults(lines, currency);
+    const commitments = lines.filter(({ amounts }) => amounts.due);
+    const byMember = [...groupBy(commitments, ({ enterprise }) => enterprise ?? '')].map(([member, ofMember]) => {
+      const { k: kept, n: observed } = addUpResults(ofMember, currency).kept;
+      return [member, { kept, observed }] as const;
+    });
+    return {
+      saved,
+      borneByAssociation,
+      participants: participants.k,
+      jointActions: actions,
+      reliability: new Map(byMember),
+    };
+  }
+  return {
+    events: (page) => models.indicators.sources(factKinds, { ...only, ...ifSet({ start: scope.start }) }, page),
+    around: async (sequence, asOf) => [await resultsAt(sequence - 1, asOf), await resultsAt(sequence, asOf)],
+    totals: resultsAt,
+  };
+}

@@ -1,0 +1,44 @@
+// Prints the figures of a permit's period beside those of the server.
+import { formatCompared, isOfParty, type ComparedFigure, type RecomputedPeriod } from '@jointly/audit';
+
+const labels: Readonly<Record<ComparedFigure['figure'], string>> = {
+  saved: 'Saved',
+  membersSaved: 'Saved before the association’s costs',
+  participants: 'Members that took part',
+  members: 'Members',
+  actions: 'Joint actions with a part taken',
+  kept: 'Commitments kept on time',
+  due: 'Commitments with a result',
+  balance: 'Balance',
+};
+
+export function periodHeading({ start, asOf, given }: RecomputedPeriod): string {
+  const heading = `Recomputed from what was recorded from ${start ?? 'the founding'} to ${asOf}`;
+  if (start === null) return `${heading}:`;
+  const opening = `balances: ${given.balances}, joint actions: ${given.actions}, commitments: ${given.commitments}`;
+  return `${heading}. The server’s opening values were taken as given (${opening}):`;
+}
+
+export const figuresInWords = ({ figures, currency }: RecomputedPeriod): string[] =>
+  figures.map((one) => {
+    const { figure, of, opening, recomputed, shown } = one;
+    const format = (value: number) => formatCompared(one, value, currency);
+    const own = `  ${labels[figure]}${of ? `, ${of}` : ''}: ${format(recomputed)}${opening ? ` (opening ${format(opening)})` : ''}.`;
+    if (shown === null) return own;
+    if (shown === recomputed) return `${own} The server agrees.`;
+    return `${own} The server shows ${format(shown)}, which differs by ${format(shown - recomputed)}.`;
+  });
+
+/** The figures of single parties are listed only if they differ. */
+export function periodInWords(period: RecomputedPeriod): string[] {
+  const isListed = ({ of, shown, recomputed }: ComparedFigure) => !isOfParty({ of }) || shown !== recomputed;
+  const figures = period.figures.filter(isListed);
+  const unlisted = period.figures.length - figures.length;
+  return [
+    periodHeading(period),
+    ...figuresInWords({ ...period, figures }),
+    ...(unlisted > 0
+      ? [`  The server agrees on ${unlisted} figures of single members and suppliers. --json lists them.`]
+      : []),
+  ];
+}

@@ -1,0 +1,3 @@
+import type { Key, Values } from '@jointly/languages';
+
+export type Translate = (key: Key, values?: Values) => string;

@@ -1,0 +1,101 @@
+// Finds the opening values of a period in the whole log. They hold only what the period's figures need.
+import { carriedAccount, isWithin, type AccountState } from '@jointly/domain';
+import { FoldInParts, folds, idOfPart, kindOfAction, resultLines, standingKey } from '@jointly/indicators';
+import type { Obligation, ReliabilityState } from '@jointly/indicators';
+import { addTo, getOrAdd, ifSet, parseStreamId } from '@jointly/kernel';
+import type { ActionRef, ResultFact, StreamId } from '@jointly/kernel';
+import type { Entry } from '../entry';
+import { History } from '../history';
+import { countEvent, type Counted } from './facts';
+import { isInPeriod } from './figures';
+import { carriedCategories, postedLines, stateForm, type Opening } from './opening';
+
+type Times = Pick<Opening, 'start' | 'end' | 'asOf'>;
+
+/** A stream before its first event in the period, and the ids that its events in the period name. */
+interface Carried {
+  readonly revision: number;
+  readonly state: unknown;
+  readonly named: Set<string>;
+}
+
+/** What is carried over as a whole: a joint action, or else a single debt, such as a part of a loan. */
+const subjectOf = (action: ActionRef, obligation: string): string => (kindOfAction(action) ? action.id : obligation);
+
+export class CarryOver {
+  /** The balances before the period, by the full names of their accounts. */
+  readonly balances = new Map<string, number>();
+  private readonly history = new History();
+  private readonly earlierFacts = new Map<string, ResultFact>();
+  private readonly earlierObligations = new FoldInParts(folds.reliability);
+  private readonly streams = new Map<StreamId, Carried>();
+  /** The joint actions whose results the period's events say something about. */
+  private readonly changedResults = new Set<string>();
+  /** The subjects and the parts whose commitments they say something about. */
+  private readonly changed = new Set<string>();
+
+  constructor(private readonly start: Opening['start']) {}
+
+  /** Takes the events from the first one to the last one of the period. */
+  take(entry: Required<Entry>): void {
+    const counted = countEvent(entry, this.history);
+    if (isWithin(ifSet({ start: this.start }), entry.place.recordedAt)) this.takeOfPeriod(counted);
+    else this.takeEarlier(counted);
+  }
+
+  values(times: Times): Pick<Opening, 'streams' | 'facts' | 'obligations' | 'lines'> {
+    const facts = [...this.earlierFacts.values()];
+    const hasChanged = ({ action }: ResultFact) => this.changedResults.has(action.id);
+    const unchanged = folds.reliability.merge(Object.values(this.obligationsThat(false)));
+    const lines = resultLines(
+      facts.filter((fact) => !hasChanged(fact)),
+      unchanged,
+      times.asOf,
+    )
+      .filter((line) => isInPeriod(line, times))
+      .map(({ action, enterprise, at, amounts }) => ({ action, enterprise, at, amounts }));
+    const streams = [...this.streams].filter(([, { revision }]) => revision >= 0).map(openingOfStream);
+    return { streams, facts: facts.filter(hasChanged), obligations: this.obligationsThat(true), lines };
+  }
+
+  private takeEarlier({ event, facts, results }: Counted): void {
+    for (const { account, minor } of postedLines(event)) addTo(this.balances, account, minor);
+    for (const fact of results) this.earlierFacts.set(`${fact.action.id}/${standingKey(fact)}`, fact);
+    for (const fact of facts) if (fact.fact !== 'membership') this.earlierObligations.take(fact);
+  }
+
+  private takeOfPeriod({ event, before, facts, results }: Counted): void {
+    const obligations = facts.filter((fact) => 'obligation' in fact);
+    for (const { action } of results) this.changedResults.add(action.id);
+    for (const fact of obligations) this.changed.add(subjectOf(fact.action, fact.obligation)).add(idOfPart(fact));
+    if (!carriedCategories.has(parseStreamId(event.stream).category)) return;
+    const first = (): Carried => ({ revision: event.revision - 1, state: before, named: new Set() });
+    const { named } = getOrAdd(this.streams, event.stream, first);
+    if (!event.stream.startsWith('account-')) return;
+    for (const id of JSON.stringify(event.data).match(/[\w-]+/g) ?? []) named.add(id);
+    for (const { obligation } of obligations) named.add(obligation);
+  }
+
+  /** The earlier commitments, by their parts. Those of a part that was over before the period are never carried over. */
+  private obligationsThat(areCarried: boolean): Record<string, ReliabilityState> {
+    const parts = [...this.earlierObligations.parts].flatMap(([part, state]) =>
+      Object.entries(state).map(([enterprise, obligations]) => {
+        const all = Object.entries(obligations);
+        const goesOn = this.changed.has(part) || all.some(([, { dueAt }]) => dueAt >= (this.start ?? ''));
+        const isCarried = ([id, { action }]: [string, Obligation]) => goesOn && this.changed.has(subjectOf(action, id));
+        return { part, enterprise, wanted: all.filter((one) => isCarried(one) === areCarried) };
+      }),
+    );
+    return Object.fromEntries(
+      parts
+        .filter(({ wanted }) => wanted.length > 0)
+        .map(({ part, enterprise, wanted }) => [part, { [enterprise]: Object.fromEntries(wanted) }]),
+    );
+  }
+}
+
+function openingOfStream([stream, { revision, state, named }]: [StreamId, Carried]): Opening['streams'][number] {
+  const account = stream.startsWith('account-') ? (state as AccountState) : undefined;
+  const carried = account?.status === 'OPEN' ? carriedAccount(account, named) : state;
+  return { stream, revision, state: stateForm.toJson(carried) };
+}

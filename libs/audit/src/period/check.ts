@@ -1,0 +1,143 @@
+// Compares the server's figures for a period with those that follow from its opening values and its events.
+import { sum } from 'es-toolkit';
+import { isWithin } from '@jointly/domain';
+import { formatFigure, ifSet, money, type AssociationId, type Currency, type StreamState } from '@jointly/kernel';
+import { fault, harmless, type Finding, type Remark } from '../checks/check';
+import type { Entry } from '../entry';
+import { isOfParties } from '../exports/scope';
+import type { ShownFigure } from '../figures/figures';
+import type { AuditInput } from '../verify';
+import { isShown, type Counted } from './facts';
+import { compareFigures, type ComparedFigure } from './figures';
+import { isUnchanged, periodFigure, readPeriod, type ShownPeriod } from './line';
+import { openedStates, type Opening } from './opening';
+import { PeriodReplay } from './replay';
+
+export interface RecomputedPeriod extends Pick<Opening, 'start' | 'end' | 'asOf' | 'sequence' | 'currency'> {
+  readonly figures: readonly ComparedFigure[];
+  /** The numbers of the opening values that were taken as given. */
+  readonly given: { readonly balances: number; readonly actions: number; readonly commitments: number };
+}
+
+/** A figure as the command line prints it. */
+export const formatCompared = ({ figure }: ComparedFigure, value: number, currency: Currency): string =>
+  ['balance', 'saved', 'membersSaved'].includes(figure) ? formatFigure(money(value, currency)) : String(value);
+
+interface Begun extends ShownPeriod {
+  readonly association: AssociationId;
+  readonly replay: PeriodReplay;
+}
+
+/** It does nothing until it meets the line with the opening values. */
+export class PeriodCheck {
+  private begun: Begun | undefined;
+  private readonly remarks: (Finding & Remark)[] = [];
+  private lastSequence = 0;
+  /** The number of the period's events that came after the server had read its figures. */
+  private leftOut = 0;
+
+  /** The states of the joint actions and accounts at the start of the period. */
+  get openingStates(): readonly StreamState[] {
+    return this.begun ? openedStates(this.begun.opening) : [];
+  }
+
+  /** @returns what the input adds to the figures, if it is an event that counts */
+  take(input: AuditInput): Counted | undefined {
+    if (input.is === 'shown' && input.figure === periodFigure) this.begin(input);
+    if (input.is !== 'event' || input.entry.place.association !== this.begun?.association) return undefined;
+    return this.takeEntry(input.entry, this.begun);
+  }
+
+  /** `period` is absent without opening values. If the events end early, it has the figures of that moment. */
+  result(): { readonly period?: RecomputedPeriod; readonly remarks: readonly (Finding & Remark)[] } {
+    if (!this.begun) return { remarks: this.remarks };
+    const at = { association: this.begun.association, sequence: this.lastSequence };
+    try {
+      const period = this.compare(this.begun);
+      const remarks = [...this.remarksOnOpening(this.begun), ...differencesIn(period)];
+      return { period, remarks: [...this.remarks, ...remarks.map((remark) => ({ ...at, ...remark }))] };
+    } catch (error) {
+      return { remarks: [...this.remarks, { ...at, ...unreadable(error) }] };
+    }
+  }
+
+  private begin(line: ShownFigure): void {
+    const { association, sequence, formula } = line;
+    const add = (remark: Remark) => this.remarks.push({ association, sequence, ...remark });
+    if (!isUnchanged(line))
+      add(fault('the opening values or the server’s figures were changed: they have another hash'));
+    if (this.begun) return void add(fault('the export has opening values twice'));
+    try {
+      const shown = readPeriod(line);
+      if (shown) this.begun = { ...shown, association, replay: new PeriodReplay(shown.opening) };
+      else add(harmless(`version ${formula} of the formula of a period was used, which this build can’t compare`));
+      this.lastSequence = sequence;
+    } catch (error) {
+      add(unreadable(error));
+    }
+  }
+
+  private takeEntry(entry: Entry, { association, opening, replay }: Begun): Counted | undefined {
+    const { sequence, place } = entry;
+    const add = (says: string) => void this.remarks.push({ association, sequence, stream: place.stream, says });
+    const isOfPeriod = isWithin(ifSet({ start: opening.start, end: opening.end }), place.recordedAt);
+    const isLimited = !isOfParties(place.stream);
+    if (isLimited && isOfPeriod !== isShown(entry))
+      return add('the opening values are for another period than the export');
+    if (sequence > opening.sequence) this.leftOut += isLimited && isOfPeriod ? 1 : 0;
+    else this.lastSequence = sequence;
+    try {
+      return sequence <= opening.sequence && isShown(entry) ? replay.take(entry) : undefined;
+    } catch (error) {
+      return add(`it contradicts the opening values: ${(error as Error).message}`);
+    }
+  }
+
+  private compare({ opening, figures: shown, replay }: Begun): RecomputedPeriod {
+    const { start, end, currency } = opening;
+    const isComplete = this.lastSequence === opening.sequence;
+    const asOf = isComplete ? opening.asOf : replay.now;
+    const figures = compareFigures(replay.figures(asOf), isComplete ? shown : null, opening);
+    return { start, end, asOf, sequence: this.lastSequence, currency, figures, given: countGiven(opening) };
+  }
+
+  private *remarksOnOpening({ opening: { balances, asOf, end, sequence }, replay }: Begun): Generator<Remark> {
+    if (!addUp(balances)) yield fault('the opening balances don’t add up');
+    if (asOf < replay.now || (end !== null && asOf >= end) || sequence > this.lastSequence)
+      yield fault('the server’s figures are for a moment that does not fit the events');
+    if (this.leftOut > 0) yield harmless(`the figures of the period leave out its ${this.leftOut} later events`);
+  }
+}
+
+/** The groups add up to zero, and the parties to their groups. */
+function addUp(balances: Opening['balances']): boolean {
+  const sumOf = (keys: RegExp) => sum(Object.entries(balances).map(([key, minor]) => (keys.test(key) ? minor : 0)));
+  return (
+    sumOf(/^[A-Z]/) === 0 &&
+    sumOf(/^enterprise_/) === sumOf(/^MEMBERS$/) &&
+    sumOf(/^supplier_/) === sumOf(/^SUPPLIERS$/)
+  );
+}
+
+const unreadable = (error: unknown): Remark => fault(`the opening values can’t be read: ${(error as Error).message}`);
+
+function differencesIn({ figures, currency }: RecomputedPeriod): Remark[] {
+  return figures.flatMap((one) => {
+    if (one.shown === null || one.shown === one.recomputed) return [];
+    const [shown, recomputed] = [one.shown, one.recomputed].map((value) => formatCompared(one, value, currency));
+    const name = one.of === null ? one.figure : `${one.figure} of ${one.of}`;
+    return fault(`the server showed ${shown} for the period’s figure “${name}”, but the events give ${recomputed}`);
+  });
+}
+
+function countGiven({ balances, facts, streams, obligations, lines }: Opening): RecomputedPeriod['given'] {
+  const running = streams
+    .filter(({ stream }) => !stream.startsWith('account-'))
+    .map(({ stream }) => stream.split('.')[1]);
+  const carried = Object.values(obligations).flatMap((part) => Object.values(part).flatMap(Object.keys));
+  return {
+    balances: Object.keys(balances).length,
+    actions: new Set([...running, ...facts.map(({ action }) => action.id)]).size,
+    commitments: carried.length + sum(lines.map(({ amounts }) => amounts.due ?? 0)),
+  };
+}

@@ -1,0 +1,42 @@
+// Folds the streams that the results of a period follow from, and gives the facts of each event.
+import { duesKind, factsIn, resultFactsIn } from '@jointly/domain';
+import { parseStreamId, type Fact, type RecordedEvent, type ResultFact } from '@jointly/kernel';
+import type { Entry } from '../entry';
+import type { History } from '../history';
+import { carriedCategories } from './opening';
+
+export type FactOfMember = Extract<Fact, { readonly enterprise: string }>;
+
+/** An event, with what it says about savings, participation and kept commitments. */
+export interface Counted {
+  readonly event: RecordedEvent;
+  /** The states of its stream. Undefined if its facts need none. */
+  readonly before?: unknown;
+  readonly after?: unknown;
+  /** Memberships, and commitments that count. */
+  readonly facts: readonly FactOfMember[];
+  readonly results: readonly ResultFact[];
+}
+
+/** Dues enter none of the three figures. */
+const isCounted = (fact: Fact): fact is FactOfMember =>
+  fact.fact === 'membership' || ('obligation' in fact && fact.fact !== 'otherDebt');
+
+/**
+ * Adds a shown event to the history. Disputes and votes are counted from the event alone, so that no opening value
+ * holds a statement or a ballot.
+ * @throws if the state of its stream is unknown, or the event is impossible in it
+ */
+export function countEvent(entry: Required<Entry>, history: History): Counted {
+  const event = history.upcast(entry.event);
+  const { category } = parseStreamId(event.stream);
+  if (category === 'dispute') return { event, facts: factsIn({}, event, {}).filter(isCounted), results: [] };
+  if (category === 'consortium') return { event, facts: [], results: resultFactsIn({}, event, {}) };
+  if (category !== 'enterprise' && !carriedCategories.has(category)) return { event, facts: [], results: [] };
+  history.admit(entry);
+  const { before, after } = history.add(event);
+  const results = resultFactsIn(before, event, after).filter(({ action }) => action.kind !== duesKind);
+  return { event, before, after, facts: factsIn(before, event, after).filter(isCounted), results };
+}
+
+export const isShown = (entry: Entry): entry is Required<Entry> => entry.event !== undefined;

@@ -1,0 +1,41 @@
+// What a period starts from. The server gives these values, and the reader of an export has to take them as given.
+import { plainSnapshot, type AccountEvent, type EntryLine } from '@jointly/domain';
+import type { ReliabilityState, ResultLine } from '@jointly/indicators';
+import type { Currency, Instant, JsonValue, RecordedEvent, ResultFact, StreamId, StreamState } from '@jointly/kernel';
+
+export interface Opening {
+  /** Events that were recorded from `start` until before `end` are the period's. Null for no limit. */
+  readonly start: Instant | null;
+  readonly end: Instant | null;
+  /** The number of the last event that counts. */
+  readonly sequence: number;
+  /** The time at which commitments are judged. */
+  readonly asOf: Instant;
+  readonly currency: Currency;
+  /** Minor units by `balanceKeys`. The income and expenses of earlier times are one sum. */
+  readonly balances: Readonly<Record<string, number>>;
+  /** The joint actions and accounts that have events before and in the period, as they were before its first one. */
+  readonly streams: readonly { readonly stream: StreamId; readonly revision: number; readonly state: JsonValue }[];
+  /** What was known of the results of the joint actions that go on in the period. */
+  readonly facts: readonly ResultFact[];
+  /** Their commitments that come due or change in the period, by `idOfPart`. */
+  readonly obligations: Readonly<Record<string, ReliabilityState>>;
+  /** What counts in the period without any event in it, such as a bill that was paid before it and is due in it. */
+  readonly lines: readonly ResultLine[];
+}
+
+export const stateForm = plainSnapshot<unknown>(1);
+
+export const openedStates = ({ streams }: Opening): StreamState[] =>
+  streams.map((one) => ({ ...one, state: stateForm.fromJson(one.state) }));
+
+/** The categories of streams whose state the results follow from. */
+export const carriedCategories: ReadonlySet<string> = new Set(
+  'account bulkPurchase campaign funding jointSale orderRound sharedAsset'.split(' '),
+);
+
+/** What an event posts to the association's own book. Items in the books of consortia name their `book`. */
+export function postedLines(event: RecordedEvent): readonly EntryLine[] {
+  const { type, data } = event as RecordedEvent<AccountEvent>;
+  return type === 'ItemPosted' && data.book === undefined ? data.lines : [];
+}

@@ -1,0 +1,57 @@
+// Computes the figures of a period from its opening values and its events, by the formulas of the server.
+import { entersResults, type AccountEvent, type OpenAccount } from '@jointly/domain';
+import { FoldInParts, folds, resultLines } from '@jointly/indicators';
+import { addTo, instant, latest, type Instant, type RecordedEvent, type ResultFact } from '@jointly/kernel';
+import type { Entry } from '../entry';
+import { History } from '../history';
+import { countEvent, type Counted } from './facts';
+import { balanceKeys, periodFigures, type PeriodFigures } from './figures';
+import { openedStates, postedLines, type Opening } from './opening';
+
+export class PeriodReplay {
+  private readonly history = new History();
+  private readonly balances: Map<string, number>;
+  private readonly results: ResultFact[];
+  private readonly obligations;
+  private readonly memberships = new FoldInParts(folds.memberships);
+  /** The latest time at which an event was recorded so far. */
+  now = instant(0);
+
+  constructor(readonly opening: Opening) {
+    this.history.carryOver(openedStates(opening));
+    this.balances = new Map(Object.entries(opening.balances));
+    this.results = [...opening.facts];
+    this.obligations = new FoldInParts(folds.reliability, new Map(Object.entries(opening.obligations)));
+  }
+
+  /** @throws if the event contradicts the opening values */
+  take(entry: Required<Entry>): Counted {
+    this.now = latest(this.now, entry.place.recordedAt);
+    for (const { account, minor } of postedLines(this.history.upcast(entry.event)))
+      for (const key of balanceKeys(account)) addTo(this.balances, key, minor);
+    const counted = countEvent(entry, this.history);
+    this.results.push(...counted.results);
+    for (const fact of counted.facts) (fact.fact === 'membership' ? this.memberships : this.obligations).take(fact);
+    requireRecordedBills(counted);
+    return counted;
+  }
+
+  /** @param asOf the time at which commitments are judged */
+  figures(asOf: Instant): PeriodFigures {
+    const given = this.opening.lines.filter(({ at }) => asOf === this.opening.asOf || at <= asOf);
+    const lines = [...given, ...resultLines(this.results, this.obligations.state, asOf)];
+    const sources = { balances: Object.fromEntries(this.balances), lines, memberships: this.memberships.state };
+    return periodFigures(sources, { ...this.opening, asOf });
+  }
+}
+
+/** A posting records what is open of each bill after it. So a wrong opening amount shows once the bill is paid. */
+function requireRecordedBills({ event, after }: Counted): void {
+  const { type, data } = event as RecordedEvent<AccountEvent>;
+  if (type !== 'ItemPosted') return;
+  for (const { itemId, action, open } of data.standing) {
+    const item = (after as OpenAccount).items.get(itemId);
+    if (item && entersResults({ ...item, ...(action && { action }) }) && item.open !== open)
+      throw new RangeError(`it leaves ${open} minor units of ${itemId} open, and they leave ${item.open}`);
+  }
+}

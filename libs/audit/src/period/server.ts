@@ -1,0 +1,93 @@
+// The server's side of a period: opening values from its log, and figures from the read models that its pages show.
+import { balancesOfYear } from '@jointly/domain';
+import type { MembershipState, ResultLine } from '@jointly/indicators';
+import { instant, later, latest } from '@jointly/kernel';
+import type { AssociationId, Currency, Instant, Money, RecordedEvent } from '@jointly/kernel';
+import { entryOf, type Entry } from '../entry';
+import { limitToScope, type VisibleScope } from '../exports/scope';
+import type { ShownFigure } from '../figures/figures';
+import { CarryOver } from './carry-over';
+import { PeriodCheck } from './check';
+import { isShown } from './facts';
+import { groupBalances, periodFigures } from './figures';
+import { periodLine } from './line';
+import { postedLines } from './opening';
+
+type Dated<Answer> = Answer & { readonly sequence: number };
+
+export interface PeriodSource {
+  readonly association: AssociationId;
+  readonly log: {
+    rows(association: AssociationId, from: number, to: number): Iterable<Pick<Entry, 'sequence' | 'body'>>;
+  };
+  readonly indicators: { time(): Promise<Dated<object>>; memberships(upTo: number): Promise<MembershipState> };
+  readonly results: { lines(scope: object, known: { asOf: Instant; upTo: number }): Promise<ResultLine[]> };
+  readonly accounts: {
+    books(known?: {
+      upTo: number;
+    }): Promise<Dated<{ readonly balances: readonly { account: string; balance: Money }[] }>>;
+  };
+}
+
+type Period = Pick<VisibleScope, 'start' | 'end'>;
+
+/** Lets a server answer other requests. */
+type Pause = () => Promise<unknown>;
+
+const eventsAtOnce = 200;
+
+async function* entriesUpTo(last: number, { association, log }: PeriodSource, pause?: Pause): AsyncGenerator<Entry> {
+  for (const { sequence, body } of log.rows(association, 1, last)) {
+    yield entryOf(sequence, body);
+    if (sequence % eventsAtOnce === 0) await pause?.();
+  }
+}
+
+/** Reads the log to the end of the period, or as far as both read models have come. */
+async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pause) {
+  const [known, books] = [await source.indicators.time(), await source.accounts.books()];
+  const carryOver = new CarryOver(start ?? null);
+  const reached = { sequence: 0, asOf: instant(0), currency: '' as Currency };
+  for await (const entry of entriesUpTo(known.sequence, source, pause)) {
+    const { sequence, place } = entry;
+    if (end && place.recordedAt >= end) return { carryOver, ...reached, asOf: later(end, -1) };
+    if (!isShown(entry) || (sequence > books.sequence && postedLines(entry.event as RecordedEvent).length > 0)) break;
+    if (entry.event.type === 'AssociationFounded') reached.currency = entry.event.data['currency'] as Currency;
+    carryOver.take(entry);
+    Object.assign(reached, { sequence, asOf: latest(reached.asOf, place.recordedAt) });
+  }
+  return { carryOver, ...reached };
+}
+
+async function readPeriodLine(source: PeriodSource, period: Period, pause?: Pause) {
+  const { carryOver, sequence, asOf, currency } = await readLog(source, period, pause);
+  const times = { start: period.start ?? null, end: period.end ?? null, sequence, asOf, currency };
+  const { balances: earlier } = carryOver;
+  const opening = { ...times, balances: groupBalances(balancesOfYear(earlier, earlier)), ...carryOver.values(times) };
+  const books = await source.accounts.books({ upTo: sequence });
+  const closing = new Map(books.balances.map(({ account, balance }) => [account, balance.minor]));
+  const shown = {
+    balances: groupBalances(balancesOfYear(earlier, closing)),
+    lines: await source.results.lines({}, { asOf, upTo: sequence }),
+    memberships: await source.indicators.memberships(sequence),
+  };
+  return { sequence, line: periodLine(source.association, { opening, figures: periodFigures(shown, times) }) };
+}
+
+/** The line for an export under a permit. There is none if it names joint actions, or ends before the founding. */
+export async function shownPeriod(source: PeriodSource, scope: VisibleScope, pause?: Pause): Promise<ShownFigure[]> {
+  if (scope.actions) return [];
+  const { sequence, line } = await readPeriodLine(source, scope, pause);
+  return sequence > 0 ? [line] : [];
+}
+
+/** Does on the server what `verify` does with the export of a period. Undefined if it ends before the founding. */
+export async function recomputePeriod(source: PeriodSource, period: Period, pause?: Pause) {
+  const { sequence, line } = await readPeriodLine(source, period, pause);
+  if (sequence === 0) return undefined;
+  const check = new PeriodCheck();
+  check.take(line);
+  for await (const entry of entriesUpTo(sequence, source, pause))
+    check.take({ is: 'event', entry: limitToScope(entry, period) });
+  return check.result();
+}

@@ -1,0 +1,189 @@
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { translatorFor } from '@jointly/languages';
+import { check } from '../../../apps/verifier/src/check';
+import { caughtUp } from '../../harness/caught-up';
+import type { Client } from '../../harness/client';
+import { jointly } from '../../harness/command-line';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { hashOfPaper, middleYear, villageOfThreeYears } from '../../scenes/three-years';
+import { giveRole, type Village } from '../../scenes/village';
+import { personOf } from '../../scenes/workshop';
+import { signIn, type Page } from '../driver';
+
+let server: SpawnedServer;
+let village: Village;
+let auditor: Client;
+let page: Page;
+let exported: string;
+let lateMember: string;
+
+const text = async () => (await page.getByRole('main').innerText()).replace(/\s+/g, ' ');
+/** What a replay shows below its form. */
+const replayed = async () => (await text()).replace(/^.*Only your period/, '');
+const follow = (name: string) => page.getByRole('main').getByRole('link', { name }).first().click();
+
+/** Runs `jointly audit` on an export. */
+function audit(command: string, contents: string, ...args: string[]) {
+  const file = join(server.directory, 'year.ndjson');
+  writeFileSync(file, contents);
+  return jointly(server.directory, ['audit', command, file, ...args]);
+}
+
+/** The parts of the export's line that the tests change. */
+interface Shown {
+  figures: Record<'saved' | 'participants' | 'kept' | 'balance BANK', number> & { 'balance EXPENSE_RENT'?: number };
+  opening: {
+    start: string;
+    balances: { BANK: number };
+    streams: { state: { items?: { $map: [string, { open: number }][] } } }[];
+  };
+}
+
+const periodLine = () => exported.split('\n').find((line) => line.includes('"id":"period/1"')) ?? '';
+
+/** The export of a server that lies about its opening values or its figures, with a hash that fits. */
+function tampered(change: (value: Shown) => unknown): string {
+  const line = JSON.parse(periodLine());
+  const parsed = JSON.parse(line.value);
+  change(parsed);
+  const value = JSON.stringify(parsed);
+  const data = createHash('sha256').update(value).digest('base64url');
+  return exported.replace(periodLine(), () => JSON.stringify({ ...line, value, data }));
+}
+
+const inBrowserVerifier = (contents: string) =>
+  check({ log: new File([contents], 'year.ndjson'), kept: [], typed: '', papers: [] }, translatorFor('en'), () => {});
+
+beforeAll(async () => {
+  server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
+  village = await villageOfThreeYears(server);
+  lateMember = village.members[1]?.enterpriseId ?? '';
+  const permit = { role: 'AUDITOR', scope: { purpose: '2027', ...middleYear }, end: '2028-03-01T00:00:00Z' };
+  auditor = await giveRole(server, village, 'selam@donor', permit);
+  await caughtUp(server);
+  const headers = { authorization: `Bearer ${await server.token('selam@donor')}`, 'jointly-association': 'village' };
+  exported = await (await fetch(`${server.url}/log-export`, { headers })).text();
+  [page] = await signIn(server, village, [auditor]);
+});
+afterAll(() => server?.discard());
+
+describe('An auditor with a permit for the middle one of three years', () => {
+  it('finds the recomputed year from the first page, beside the server’s figures', async () => {
+    await page.goto(`${server.url}/village/audit`);
+    await follow('Recompute the year');
+    const shown = await text();
+    expect(shown).toMatch(/All figures agree.*opening values were taken as given/);
+    expect(shown).toMatch(/Realised saving 40\.00( ETB)? 40\.00( ETB)? Agrees/);
+    expect(shown).toMatch(/took part 2 2 Agrees.*kept on time 4 4 Agrees.*with a result 6 6 Agrees/);
+    expect(shown).toMatch(
+      /Bank [-−]685\.18 [-−]525\.18 [-−]525\.18 Agrees.*Rent and utilities 0\.00 40\.00 40\.00 Agrees/,
+    );
+    expect(shown).toMatch(/With what was recorded later.*Realised saving 60\.00/);
+  });
+
+  it.each([
+    ['books', /525\.18.*Rent and utilities.*40\.00/],
+    ['indicators', /40\.00/],
+  ])('steps through the %s of that year, and not beyond it', async (of, figures) => {
+    await page.goto(`${server.url}/village/audit/replay?of=${of}&day=2028-01-31`);
+    expect(await text()).toMatch(/before 1 January 2027 is taken as given.*as of 31 December 2027/);
+    expect(await text()).toMatch(figures);
+    expect(await replayed()).not.toMatch(/Early salt|Late tea|777\.77|555\.55|Next event/);
+    await page.goto(`${server.url}/village/audit/replay?of=${of}&day=2026-06-01`);
+    expect(await replayed()).toMatch(/figures Nothing was recorded until/);
+  });
+
+  it('gets no other period by asking for it', async () => {
+    const query = '{ replayPeriod(start: "2020-01-01T00:00:00Z", end: "2030-01-01T00:00:00Z") { startsAt asOf } }';
+    const replayPeriod = { startsAt: middleYear.start, asOf: '2027-12-31T20:59:59.999Z' };
+    expect(await auditor.ask(query)).toEqual({ replayPeriod });
+    expect(await village.members[0]?.by.ask(query)).toEqual({ replayPeriod: null });
+  });
+
+  it('gets the same from `verify`, of a download and of the operator’s export', async () => {
+    const file = join(server.directory, 'operator.ndjson');
+    await jointly(server.directory, ['audit', 'export', 'village', '--permit', await personOf(auditor), '--to', file]);
+    for (const contents of [exported, readFileSync(file, 'utf8')]) {
+      const { code, out } = await audit('verify', contents);
+      expect(out).toContain('The server’s opening values were taken as given');
+      expect(out).toContain('Saved: 40.00 ETB. The server agrees.');
+      expect(out).toContain('Commitments kept on time: 4. The server agrees.');
+      expect(out).toContain('Balance, BANK: -525.18 ETB (opening -685.18 ETB). The server agrees.');
+      expect(code).toBe(0);
+    }
+  });
+
+  it('gets the same from the browser’s verifier', async () => {
+    const report = JSON.stringify(await inBrowserVerifier(exported));
+    expect(report).toMatch(/taken as given.*Realised saving: 40.00 ETB. The server agrees.*Rent and utilities: 40.00/);
+    const wrong = await inBrowserVerifier(tampered(({ figures }) => (figures.kept += 1)));
+    expect(wrong.outcome).toBe('bad');
+    expect(JSON.stringify(wrong)).toContain('kept on time: 4. The server shows 5, which differs by 1.');
+  });
+
+  it.each([
+    ['savings', /saved 10\.00 ETB with[^]*Saved, \S+: 20\.00 ETB\. The server agrees/],
+    ['participation', /part taken, \S+: 3\. The server agrees/],
+    ['reliability', /with a result, \S+: 3\. The server agrees/],
+    ['balance', /60\.00 ETB \(opening 30\.00 ETB\)\. The server agrees[^]*2027-01-20/],
+  ])('has a member’s %s explained', async (figure, expected) => {
+    const { code, out, err } = await audit('explain', exported, lateMember, '--figure', figure);
+    expect({ code, out, err }).toEqual({ code: 0, out: expect.stringMatching(expected), err: '' });
+    expect(out).toContain('taken as given');
+  });
+
+  it('learns no entry, title or paper of the other years', () => {
+    const { value } = JSON.parse(periodLine());
+    const titles = ['Early salt', 'Late tea'];
+    const papers = [...titles, 'Early salt invoice', 'Oil invoice', 'Rice invoice', 'Rent 777.77', 'Rent 555.55'];
+    for (const secret of [...titles, ...papers.map(hashOfPaper)]) expect(exported).not.toContain(secret);
+    // The salt's bills and their payments, the rents, and the tea's bills.
+    expect(value).not.toMatch(/[:-](6685|13370|77777|11111|55555|8595|17190)\b|13\.37|2026-03|2028-/);
+    expect(JSON.parse(value).opening.balances).not.toHaveProperty('EXPENSE_RENT');
+    expect(value).toContain('Flour');
+  });
+});
+
+describe('`verify` of that year', () => {
+  const billsIn = ({ streams }: Shown['opening']) =>
+    streams.flatMap(({ state }) => state.items?.$map ?? []).map(([, item]) => item);
+  const moveToBank = ({ balances }: Shown['opening']) =>
+    Object.assign(balances, { BANK: balances.BANK + 100, CASH: -100 });
+
+  it.each<[string, (value: Shown) => unknown, string]>([
+    ['a higher saving', ({ figures }) => (figures.saved += 100), 'showed 41.00 ETB for the period’s figure “saved”'],
+    ['a participant less', ({ figures }) => (figures.participants -= 1), '“participants”, but the events give 2'],
+    ['a balance that is left out', ({ figures }) => delete figures['balance EXPENSE_RENT'], 'the events give 40.00'],
+    ['another opening balance', ({ opening }) => moveToBank(opening), '“balance of BANK”'],
+    [
+      'opening and closing balances that are both raised',
+      ({ opening, figures }) => [(opening.balances.BANK += 100), (figures['balance BANK'] += 100)],
+      'the opening balances don’t add up',
+    ],
+    [
+      'an open bill that the year’s payment contradicts',
+      ({ opening }) => billsIn(opening).forEach((bill) => (bill.open += bill.open === 3000 ? 1000 : 0)),
+      'it contradicts the opening values',
+    ],
+    ['opening values that lack the running purchase', ({ opening }) => (opening.streams = []), 'it contradicts'],
+    [
+      'opening values of another period',
+      ({ opening }) => (opening.start = '2027-06-01T00:00:00.000Z'),
+      'another period',
+    ],
+  ])('finds %s', async (_what, change, says) => {
+    expect(await audit('verify', tampered(change))).toMatchObject({ code: 2, out: expect.stringContaining(says) });
+  });
+
+  it('finds a value that was edited by hand', async () => {
+    const edited = exported.replace('\\"saved\\":4000', '\\"saved\\":4100');
+    expect(await audit('verify', edited)).toMatchObject({ code: 2, out: expect.stringContaining('another hash') });
+  });
+
+  it('accepts an export without opening values, as earlier releases wrote it', async () => {
+    const { code, out } = await audit('verify', exported.replace(`${periodLine()}\n`, ''));
+    expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('No figures of the server were compared.') });
+  });
+});

@@ -1,0 +1,44 @@
+// Law 8. An auditor who sees only the events of a period, and its opening values, gets the server's figures.
+import { entryOf, recomputePeriod, type PeriodSource } from '@jointly/audit';
+import { testAssociation, type World } from '@jointly/domain/testing';
+import { registry } from '@jointly/installation';
+import { later, leafBody, type Instant } from '@jointly/kernel';
+import { AccountQueries, accounts, facts } from '@jointly/read-models';
+import { range, uniq } from 'es-toolkit';
+import { figuresIn, withReadModels } from '../figures';
+import { requireThat, type Law } from './law';
+
+/** The log is cut at so many of its times, and each period between two cuts is replayed. */
+const cutCount = 5;
+
+function logOf({ log }: World): PeriodSource['log'] {
+  const rows = log
+    .filter(({ association }) => association === testAssociation)
+    .map((event, index) =>
+      entryOf(index + 1, leafBody({ ...event, schemaVersion: registry.definition(event.type).version })),
+    );
+  return { rows: (_association, from, to) => rows.slice(from - 1, to) };
+}
+
+function chooseCuts({ log }: World, seed: number): Instant[] {
+  const times = uniq(log.map(({ recordedAt }) => recordedAt));
+  const step = Math.ceil(times.length / cutCount);
+  return range(seed % step, times.length, step).flatMap((place) => times.slice(place, place + 1));
+}
+
+export const periodReplay: Law = {
+  title: 'Law 8, an auditor of a period gets the same',
+  isSlow: true,
+  check: ({ play: { world }, history }) =>
+    withReadModels(world, [facts, accounts], async (open) => {
+      const models = { ...figuresIn(open(facts)), accounts: new AccountQueries(open(accounts)) };
+      const source = { association: testAssociation, log: logOf(world), ...models };
+      const cuts = chooseCuts(world, history.seed);
+      for (const [place, start] of cuts.entries()) {
+        const end = cuts[place + 2] ?? later(world.now, 1);
+        const { period, remarks = [] } = (await recomputePeriod(source, { start, end })) ?? {};
+        const faults = remarks.map(({ sequence, says }) => `\n  event ${sequence}: ${says}`);
+        requireThat(period !== undefined && faults.length === 0, `From ${start} until ${end}:${faults.join('')}`);
+      }
+    }),
+};
