@@ -140,6 +140,12 @@ const TermsInput: Fields = [
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
 ];
+const HandOutEntryInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'isEmpties', type: 'Boolean' },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
+];
 const AssetKind = ['EQUIPMENT', 'FACILITY', 'SPECIALIST'];
 const OwnerKind = ['ASSOCIATION', 'CONSORTIUM', 'ENTERPRISE', 'INSTITUTION', 'SHAREHOLDERS'];
 const OwnerInput: Fields = [
@@ -765,12 +771,22 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reference', type: 'String' },
   ] as Fields,
+  confirmRoundHandOuts: [
+    { name: 'entries', type: 'HandOutEntryInput', isRequired: true, isList: true, fields: HandOutEntryInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
   correctAssetDetails: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'kind', type: 'AssetKind', isRequired: true, codes: AssetKind },
     { name: 'meterUnit', type: 'String' },
     { name: 'owner', type: 'OwnerInput', isRequired: true, fields: OwnerInput },
     { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
+  ] as Fields,
+  correctCommitment: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
   ] as Fields,
   correctEntry: [
     { name: 'collection', type: 'String' },
