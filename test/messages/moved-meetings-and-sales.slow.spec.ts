@@ -66,5 +66,23 @@ test('A seller and shareholder is told once', async () => {
     await moveClock(server, '2026-01-07T11:00:00.000Z');
     await receivers.told(phone, 'is now 24 January');
     expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('has changed'))).toHaveLength(1);
+
+    const weighed = { saleId, grade: 'export', quantity: kg(40), weighedAt: local(6, '09:00'), evidence };
+    const weigh = async (more: object) =>
+      approver.does('decide', verdict(await coordinator.does('recordSaleDelivery', { ...weighed, ...more }, proposals)));
+    await weigh({ enterpriseId: member?.enterpriseId });
+    const deliveries = 'query ($id: ID!) { jointSale(id: $id) { part { deliveries { id } } } }';
+    const { jointSale } = (await member?.by.ask(deliveries, { id: saleId })) ?? {};
+    await weigh({ enterpriseId: village.members[1]?.enterpriseId, corrects: jointSale.part.deliveries[0].id });
+    await moveClock(server, '2026-01-08T11:00:00.000Z');
+    await receivers.told(phone, 'no longer counts as yours');
+  });
+
+  await step('that the title of a meeting, which names its place, was edited', async () => {
+    const { consortia } = await coordinator.ask('{ consortia { nodes { id meetings { nodes { id } } } } }');
+    const [{ id, meetings }] = consortia.nodes;
+    await coordinator.does('correctEntry', { id, partId: meetings.nodes[0].id, name: 'Assembly in the hall' });
+    await moveClock(server, '2026-01-09T11:00:00.000Z');
+    await receivers.told(phone, 'Assembly in the hall');
   });
 });

@@ -35,7 +35,7 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
 
   await step('a signature is corrected, the deadline moves, and the proposal is called off', async () => {
     await send(await at(first), 'Sign the statutes for Presser 0', { Shares: '20' });
-    await send(first, 'Save correction', { Shares: '2' });
+    expect(await mend(first, rowOf(first, 'Sign the statutes', 'Presser 0'), 'Correct', { Shares: '2' })).toEqual([]);
     expect(await text(first)).toMatch(/Presser 0\s+2 shares/);
     await send(await at(coordinator), 'Move the deadline', { 'Last day': '2027-03-31' });
     expect(await text(coordinator)).toContain('To be registered by 31 Mar');
@@ -51,11 +51,12 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
     await foundCompany(village, consortiumId);
     await paysShares(village, birr(20_000));
     await registerCompany(village, consortiumId);
-    await send(await at(coordinator), 'Save correction', { 'Registration number': 'MT-71' });
+    const card = (await at(coordinator)).locator('section', { has: coordinator.getByLabel('Registration number') }).last();
+    expect(await mend(coordinator, card, 'Correct', { 'Registration number': 'MT-71' })).toEqual([]);
     expect(await text(coordinator)).toContain('Number MT-71');
     const row = rowOf(coordinator, 'Shareholders', /^\s*Presser 0/);
     expect(await mend(coordinator, row, 'Record a relation', { 'Related to': { label: 'Presser 1' } })).toEqual([]);
-    expect(await mend(coordinator, row, 'Correct', { 'Kind of outside': { label: 'Investor' } })).toEqual([]);
+    expect(await mend(coordinator, row, 'Correct relation', { 'Kind of outside': { label: 'Investor' } })).toEqual([]);
     expect(await row.innerText()).toContain('Related to Presser 1, Investor');
   });
 

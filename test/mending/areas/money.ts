@@ -14,8 +14,10 @@ export const money: Area = {
   WithdrawPaymentNotice: by('ReportPayment'),
   DismissPaymentNotice: by('ReportPayment', 'EnterPayment'),
 
-  ProposeDues: by('ReverseBatch'),
-  ProposeCharges: by('ReverseBatch'),
+  ProposeDues: by('EditBatchTitle', 'CorrectBatch', 'ReverseBatch'),
+  ProposeCharges: by('EditBatchTitle', 'CorrectBatch', 'ReverseBatch'),
+  EditBatchTitle: sentAgain(),
+  CorrectBatch: sentAgain(),
   ProposeOpeningList: by('ReverseBatch'),
   ReverseBatch: by('ProposeDues', 'ProposeCharges', 'ProposeOpeningList'),
 

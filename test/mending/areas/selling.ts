@@ -2,7 +2,8 @@
 import { by, calledOff, final, sentAgain, type Area } from '../ways';
 
 export const selling: Area = {
-  OpenJointSale: by('CorrectEntry', 'CancelJointSale'),
+  OpenJointSale: by('CorrectEntry', 'CorrectSaleTerms', 'CancelJointSale'),
+  CorrectSaleTerms: sentAgain(),
   PromiseToSell: sentAgain('CorrectSalePromise'),
   CorrectSalePromise: sentAgain(),
   MoveSaleDate: sentAgain(),
@@ -24,7 +25,8 @@ export const selling: Area = {
   CallOffConsortium: calledOff,
   DraftStatutes: sentAgain(),
   WriteRulePack: by('DraftStatutes'),
-  SignStatutes: by('SignStatutes.corrects', 'LeaveConsortium'),
+  SignStatutes: by('SignStatutes.corrects', 'CorrectShares', 'LeaveConsortium'),
+  CorrectShares: sentAgain(),
   FoundConsortium: final('It carries out what the founders signed. Only their meeting can dissolve the consortium.'),
   RegisterConsortium: by('CorrectRegistration'),
   CorrectRegistration: sentAgain(),

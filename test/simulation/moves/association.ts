@@ -42,6 +42,14 @@ export const associationMoves: Moves = {
     const line = { batchId: created(run, 'batchId'), itemId, ...(party && { partyId: party.id }) };
     play.officer(domain.ReverseBatch, { ...line, amount: etb(play.dice.pick([7, 700])), reason });
   },
+  'dues are charged, and their title, amount and due date are corrected': (play) => {
+    const run = chargeDues(play);
+    const batchId = created(run, 'batchId');
+    const lines = (run.events[0]?.data['lines'] ?? []) as domain.BatchLine[];
+    const amounts = lines.slice(0, 1).map(({ kind, amount: wrong }) => ({ kind, wrong, right: etb(play.dice.pick([7, 700])) }));
+    play.officer(domain.EditBatchTitle, { batchId, title: 'Dues of the members' });
+    play.officer(domain.CorrectBatch, { batchId, amounts, ...play.dice.maybe({ dueAt: play.inDays(45) }), reason });
+  },
   'dues are charged': chargeDues,
   'a training is charged': (play) => {
     const charge = { title: 'Training', account: 'revenue:services', amount: etb(40), ...period(play) };

@@ -63,6 +63,16 @@ const beforeFounding: Detours = {
   },
 };
 
+const afterFounding: Detours = {
+  'a founder’s shares are corrected': (play, consortiumId) => {
+    const correction = { consortiumId, enterpriseId: play.dice.pick(founders.toReversed()), evidence: paper };
+    for (const shares of [play.dice.pick([4, 1]), 3]) {
+      play.officer(domain.CorrectShares, { ...correction, shares });
+      if (play.dice.oneIn(2)) settleAction(play, consortiumId);
+    }
+  },
+};
+
 const businessDetours: Detours = {
   'it earns money and pays a dividend': (play, book) => {
     settleAction(play, book);
@@ -152,8 +162,9 @@ export const consortium: Course = {
     [
       (play, consortiumId) =>
         play.officer(domain.FoundConsortium, { consortiumId, ...play.dice.maybe({ isPaidDirectly: true }) }),
+      afterFounding,
     ],
-    [register],
+    [register, afterFounding],
     [elect, { ...meetingDetours, ...businessDetours, ...membershipDetours }],
   ],
 };

@@ -1,7 +1,7 @@
 // Checks runs of dues and opening lists against what was approved.
 import { isEqual } from 'es-toolkit';
 import { canonicalJson, type DataOfType, type RecordedEvent } from '@jointly/kernel';
-import { asDebit, isJointAction, type AccountEvent, type BatchEvent, type BatchLine } from '@jointly/domain';
+import { asDebit, isJointAction, replacementsByItem, type AccountEvent, type BatchEvent, type BatchLine } from '@jointly/domain';
 import type { Invariant } from './check';
 
 type DataOf<Type extends (BatchEvent | AccountEvent)['type']> = DataOfType<BatchEvent | AccountEvent, Type>;
@@ -24,7 +24,7 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
   const proposed = new Map<string, DataOf<'DuesProposed' | 'ChargesProposed' | 'OpeningListProposed'>>();
   const approved = new Map<string, BatchLine>();
   const reversed = new Set<string>();
-  const replacements = new Map<string, BatchLine | undefined>();
+  const replacements = new Map<string, ReadonlyMap<string, BatchLine>>();
   const charges = new Map<string, readonly Charge[]>();
   const chargeKey = ({ stream }: RecordedEvent, { kind, party }: BatchLine): string => `${stream} ${kind} ${party?.id}`;
 
@@ -37,14 +37,15 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
   }
 
   function reversalFaults(event: RecordedEvent, data: DataOf<'BatchReversed'>): string[] {
-    const { batchId, reversalId, lines, replacement } = data;
+    const { batchId, reversalId, lines } = data;
     for (const { itemId } of lines) reversed.add(itemId);
-    if (!replacement) return [];
-    approved.set(replacement.itemId, replacement);
-    if (replacements.has(reversalId) && !isEqual(replacements.get(reversalId), replacement))
+    const right = replacementsByItem(data);
+    if (right.size === 0) return [];
+    for (const line of right.values()) approved.set(line.itemId, line);
+    if (replacements.has(reversalId) && !isEqual(replacements.get(reversalId), right))
       return ['it approves another correction than was proposed'];
     const batch = proposed.get(batchId);
-    return batch && 'rates' in batch ? chargeFaults(event, replacement, batch) : [];
+    return batch && 'rates' in batch ? [...right.values()].flatMap((line) => chargeFaults(event, line, batch)) : [];
   }
 
   function chargeFaults(event: RecordedEvent, line: BatchLine, run: DataOf<'DuesProposed'>): string[] {
@@ -72,7 +73,7 @@ export function postedAsApproved(): Invariant<BatchEvent | AccountEvent> {
     const { type, data } = event;
     if (type === 'DuesProposed' || type === 'ChargesProposed' || type === 'OpeningListProposed')
       proposed.set(data.batchId, data);
-    if (type === 'BatchReversalProposed') replacements.set(data.reversalId, data.replacement);
+    if (type === 'BatchReversalProposed') replacements.set(data.reversalId, replacementsByItem(data));
     if (type === 'BatchReversed') return reversalFaults(event, data);
     if (type === 'BatchApproved') return approvalFaults(event, data);
     return type === 'ItemPosted' ? postingFaults(data) : [];

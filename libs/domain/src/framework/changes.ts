@@ -128,5 +128,5 @@ function inferType(value: unknown, schema: TSchema | undefined): ValueType {
   if (/^[a-z][A-Za-z]*_[\w-]+$/.test(value)) return 'REFERENCE';
   // Only what people type has a rule in words. Such a code, like MILL or ETB, stays as it is written.
   if (schema?.must) return 'TEXT';
-  return (schema ? /^[A-Z]\w+$/ : /^[A-Z_]+$/).test(value) ? 'CODE' : 'TEXT';
+  return (schema ? /^[A-Z]\w+$/ : /^[A-Z]+(_[A-Z\d]+)*$/).test(value) ? 'CODE' : 'TEXT';
 }

@@ -10,6 +10,7 @@ import {
 } from '@jointly/kernel';
 import type { PaperEvent } from '../authority/unconfirmed-commands';
 import { toTerms, type ProposalsOf } from '../framework/proposals';
+import { actionOfEdit } from './entry/binding-texts';
 import { partyChanges } from './changes';
 import type { ClusterEvent } from '../programme/state';
 import { contactIn, type Contact } from './contact/state';
@@ -164,9 +165,9 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         'roundId',
         'saleId',
       ]) as object),
-      ...(command === 'CorrectEntry' && { purchaseId: said['id'] as string }),
       ...ifSet({ subjectId: (said['actionId'] ?? said['roundId']) as string | undefined }),
       ...ifSet({ enterpriseId: (said['party'] as { readonly id: EnterpriseId } | undefined)?.id }),
+      ...actionOfEdit(said),
       terms: toTerms({ command }),
       ...(ownFirmId
         ? { approve: 'ApproveOwnFirmChange', reject: 'RejectOwnFirmChange', data: { changeId, command, said } }

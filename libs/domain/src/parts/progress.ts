@@ -91,6 +91,12 @@ export function stepOf(pool: Decimal, target: Decimal, secret: EventId): number 
   return steps.find((step) => pool.gte(target.times(step / 100).times(shift))) ?? 0;
 }
 
+/** The step for a corrected target. It follows from the published step alone, so it reveals nothing more. */
+export function withRescaledStep(progress: Progress, former: Quantity, target: Quantity): Progress {
+  const reached = quantityToDecimal(former).times(progress.told).div(target.value);
+  return { ...progress, told: steps.find((step) => reached.gte(step)) ?? 0 };
+}
+
 export const progressDeadline = 'progress';
 
 /** The deadline at which the next step is published. */

@@ -195,6 +195,7 @@ export const itemShape = defineDocument(
       'For one payment of several items: those that it names after `settles`.',
     ),
     payerId: optional(idSchema, 'The enterprise or supplier that paid for the party, such as its guarantor.'),
+    payingBook: optional(Type.String(), 'The id that was given for a payer of the kind BOOK. Null for other payers.'),
     paidAt: nullable(instantSchema, 'When the payment was made.'),
     countedAt: optional(
       instantSchema,

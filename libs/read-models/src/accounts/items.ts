@@ -28,6 +28,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     // The other parts of joint actions, such as joint runs, are not shown.
     ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
     ...ifSet({ payerId: event.data.payer?.id }),
+    ...(event.data.payer?.kind === 'BOOK' && { payingBook: event.data.payer.id }),
     disputeId: null,
     undoesId: undoes ?? null,
     settlesId: null,

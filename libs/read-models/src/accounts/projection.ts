@@ -1,5 +1,5 @@
 // Computes the read model of accounts from their events.
-import type { AccountEvent, AssociationEvent, YearEvent } from '@jointly/domain';
+import type { AccountEvent, AssociationEvent, BatchEvent, YearEvent } from '@jointly/domain';
 import { defineProjection, type Recorded } from '@jointly/projections';
 import { applyFold, documentsUnchanged, type FoldsInto } from '../documents';
 import { enterItem, freeAdvances, postItem, rejectItem, updateOpenAmounts } from './items';
@@ -44,15 +44,22 @@ const folds: FoldsInto<AccountTables, AccountEvent> = {
   ObligationLapsed: (event, tables) => tables.items.update(event.data.itemId, { lapsedAt: event.occurredAt }),
 };
 
+/** An item that is not posted yet keeps the title with which it was approved. */
+function retitleItems({ type, data }: Recorded<BatchEvent>, { items }: AccountTables): void {
+  if (type !== 'BatchTitleEdited') return;
+  for (const itemId of data.itemIds) if (items.get(itemId)) items.update(itemId, { purpose: data.title });
+}
+
 /** The read model of accounts: every item with its history, and every entry in the books. */
 export const accounts = defineProjection({
   name: 'accounts',
-  foldVersion: 28,
-  categories: ['account', 'association', 'financialYears'],
+  foldVersion: 29,
+  categories: ['account', 'association', 'financialYears', 'batch'],
   tables,
-  fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent>, tables) {
+  fold(event: Recorded<AccountEvent | AssociationEvent | YearEvent | BatchEvent>, tables) {
     if (event.stream.startsWith('association-')) noteTimeZone(event as Recorded<AssociationEvent>, tables);
     else if (event.stream.startsWith('financialYears-')) applyFold(yearFolds, event as Recorded<YearEvent>, tables);
+    else if (event.stream.startsWith('batch-')) retitleItems(event as Recorded<BatchEvent>, tables);
     else applyFold(folds, event as Recorded<AccountEvent>, tables);
   },
 });

@@ -1,6 +1,6 @@
 // Computes the read model of dues and opening lists from their events.
-import { asDebit, batchCategory, totalOfLines, type BatchEvent, type BatchLine } from '@jointly/domain';
-import { money, sealedAt } from '@jointly/kernel';
+import { asDebit, batchCategory, replacementsByItem, totalOfLines, type BatchEvent, type BatchLine } from '@jointly/domain';
+import { ifSet, money, sealedAt, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import {
   defineProjection,
   documents,
@@ -49,10 +49,19 @@ const update = (event: Recorded<BatchEvent>, { batches }: Tables, change: Change
   batches.update(event.data.batchId, change);
 
 /** The line as taken back, followed by the one that corrects it. */
-function takeBack(line: BatchLineDocument, replacement: BatchLine | undefined): BatchLineDocument[] {
+function takeBack(line: BatchLineDocument, replacement: BatchLine | undefined, dueAt?: Instant): BatchLineDocument[] {
   const reversed = { ...line, isReversed: true };
   if (!replacement) return [reversed];
-  return [reversed, { ...line, itemId: replacement.itemId, amount: replacement.amount }];
+  return [reversed, { ...line, itemId: replacement.itemId, amount: replacement.amount, ...ifSet({ dueAt }) }];
+}
+
+/** The terms of a run after its due date or its amounts were corrected. The next run begins with these amounts. */
+function correctTerms(dues: NonNullable<BatchDocument['dues']>, reversed: DataOfType<BatchEvent, 'BatchReversed'>) {
+  const { lines, replacements = [], dueAt = dues.dueAt } = reversed;
+  const corrected = (kind: BatchLine['kind'], amount: Money) =>
+    replacements[lines.findIndex((line) => line.kind === kind && line.amount.minor === amount.minor)]?.amount ?? amount;
+  const rates = dues.rates.map((rate) => ({ ...rate, amount: corrected('DUES', rate.amount) }));
+  return { ...dues, dueAt, rates, ...(dues.joiningFee && { joiningFee: corrected('JOINING_FEE', dues.joiningFee) }) };
 }
 
 /** No proposal to reverse the batch waits any longer. */
@@ -86,14 +95,18 @@ const folds: FoldsInto<Tables, BatchEvent> = {
       proposalId: proposalOn(event.data.reversalId),
       reasonToReverse: sealedAt(event.data.reason, event),
     }),
+  BatchTitleEdited: (event, tables) =>
+    update(event, tables, ({ dues }) => ({ dues: dues && { ...dues, title: event.data.title } })),
   BatchReversed: (event, tables) => {
     const reversed = new Set(event.data.lines.map(({ itemId }) => itemId));
     const before = tables.lines.getOrThrow(event.data.batchId).lines;
-    const { replacement } = event.data;
-    const lines = before.flatMap((line) => (reversed.has(line.itemId) ? takeBack(line, replacement) : line));
+    const right = replacementsByItem(event.data);
+    const { dueAt } = event.data;
+    const lines = before.flatMap((line) => (reversed.has(line.itemId) ? takeBack(line, right.get(line.itemId), dueAt) : line));
     tables.lines.put(event.data.batchId, { lines });
-    update(event, tables, ({ total, reasonToReverse }) => ({
+    update(event, tables, ({ total, dues, reasonToReverse }) => ({
       ...noReversal,
+      dues: dues && correctTerms(dues, event.data),
       status: lines.every(({ isReversed }) => isReversed) ? 'REVERSED' : 'APPROVED',
       total: money(
         sumBy(lines, (line) => (line.isReversed ? 0 : asDebit(line))),

@@ -40,6 +40,10 @@ const signature = defineDocument(
     shares: described(count, 'The number of shares that it signed for.'),
     sellerId: optional(enterpriseIdSchema, 'The member that sells the shares.'),
     isAgreed: described(Type.Boolean(), 'Whether that member has agreed to the transfer.'),
+    isOutdated: described(
+      Type.Boolean(),
+      'Whether the statutes have changed to a founder’s disadvantage since. It then has to sign again before the founding.',
+    ),
   },
 );
 
@@ -117,12 +121,17 @@ export const consortiumShape = defineDocument('Consortium', 'A consortium, which
     'The enterprises that count together for the statutes’ limit per member, and outsiders.',
   ),
   signatures: perEnterprise(Type.Array(signature), 'Enterprises that signed and have no shares for it yet.'),
+  correctableShares: perEnterprise(Type.Array(holdingShape), 'The holdings whose number of shares can still be corrected.'),
 });
 export interface ConsortiumDocument extends ListedDocumentOf<typeof consortiumShape> {
   /** When a coordinator called it off. */
   readonly calledOffAt?: Instant;
   /** When the deadline for its registration was last moved. */
   readonly movedAt?: Instant;
+  /** When its statutes were last edited before the founding, after members had signed. */
+  readonly draftedAt?: Instant;
+  /** When the shares of each member were last corrected. */
+  readonly sharesCorrectedAt?: Readonly<Record<string, Instant>>;
 }
 
 const { electorate, present, quorum, majority } = resultFields;

@@ -51,7 +51,7 @@ const tables = {
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 9,
+  foldVersion: 10,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,
@@ -70,7 +70,9 @@ export const consortia = defineProjection({
     });
     for (const [enterprise, shares] of changedHoldings(before, consortium))
       tables.holdings.append({ consortium: consortiumId, at: event.occurredAt, enterprise, shares });
-    if (event.type === 'TextEdited') return tables.meetings.update(event.data.partId ?? '', { title: event.data.text });
+    // The title of a meeting names its place too, so an edit is told like a move.
+    if (event.type === 'TextEdited')
+      return tables.meetings.update(event.data.partId ?? '', { title: event.data.text, movedAt: event.occurredAt });
     if (!('meetingId' in data)) return;
     const known = tables.meetings.get(data.meetingId);
     // A cancelled meeting is no longer in the consortium's state.
@@ -96,7 +98,18 @@ const timesOfNews = (event: Recorded<ConsortiumEvent>, stored: ConsortiumDocumen
   ifSet({
     calledOffAt: event.type === 'ConsortiumAbandoned' && event.data.reason ? event.occurredAt : stored?.calledOffAt,
     movedAt: event.type === 'RegistrationDateMoved' ? event.occurredAt : stored?.movedAt,
+    draftedAt: event.type === 'StatutesChanged' && stored?.phase === 'SIGNING' ? event.occurredAt : stored?.draftedAt,
+    sharesCorrectedAt:
+      event.type === 'SharesCorrected'
+        ? { ...stored?.sharesCorrectedAt, [event.data.enterpriseId]: event.occurredAt }
+        : stored?.sharesCorrectedAt,
   });
+
+function toCorrectableShares({ status, charges, shares }: Consortium) {
+  const correctable = charges.valueSeq().filter(({ isCorrectable }) => isCorrectable && status === 'FOUNDED');
+  const memberIds = uniq([...correctable].map(({ enterpriseId }) => enterpriseId));
+  return memberIds.map((enterpriseId) => ({ enterpriseId, shares: shares.get(enterpriseId, 0) }));
+}
 
 const toDecisions = (consortium: Consortium) =>
   [...withdrawableDecisions(consortium)]
@@ -147,12 +160,14 @@ function toDocument(consortium: Consortium, since: number): ConsortiumDocument {
     relations: [...relations].flatMap(([memberId, relation]) =>
       Object.keys(relation).length > 0 ? [{ enterpriseId: memberId, ...relation }] : [],
     ),
-    signatures: [...signatures].map(([memberId, { shares: signedShares, sellerId, agreed }]) => ({
+    signatures: [...signatures].map(([memberId, { shares: signedShares, sellerId, agreed, version: signed }]) => ({
       enterpriseId: memberId,
       shares: signedShares,
       ...ifSet({ sellerId }),
       isAgreed: agreed === true,
+      isOutdated: consortium.status === 'PROPOSED' && signed < (consortium.signedFrom ?? 1),
     })),
+    correctableShares: toCorrectableShares(consortium),
   };
 }
 

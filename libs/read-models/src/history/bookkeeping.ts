@@ -34,6 +34,7 @@ const consequences = new Set([
   'SupplyTermsLapsed',
   'SurplusShared',
   'TakingsCounted',
+  'VotesOfMemberCorrected',
 ]);
 
 /** An entry that replaces another one reverses it first. No other event says so, and its item has the number 0. */

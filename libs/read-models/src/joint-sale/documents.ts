@@ -55,6 +55,10 @@ export interface JointSaleDocument extends ListedDocumentOf<typeof jointSaleShap
   readonly movedAt?: Instant;
   /** When the required quality was last edited, after members had promised goods. */
   readonly qualityEditedAt?: Instant;
+  /** When terms that members rely on were last corrected, after members had promised goods. */
+  readonly termsCorrectedAt?: Instant;
+  /** When a delivery was last corrected or removed. */
+  readonly deliveryCorrectedAt?: Instant;
 }
 
 const offer = defineDocument('SaleOffer', 'A buyer’s price list.', {
@@ -146,4 +150,6 @@ export const salePartShape = defineDocument('SalePart', 'One member’s part in 
 /** One member's part in a sale. Other members don't see it. */
 export interface SalePartDocument extends ListedDocumentOf<typeof salePartShape> {
   readonly saleId: string;
+  /** The latest correction of one of its deliveries. One that moved to another member is removed. */
+  readonly correctedDelivery?: { readonly at: Instant; readonly weighedAt: Instant; readonly isRemoved: boolean };
 }

@@ -1,5 +1,6 @@
 // Computes the read model of joint sales from their events.
 import {
+  changesWhatMembersRelyOn,
   creditedTo,
   isAboutChange,
   isAboutConfirmation,
@@ -23,6 +24,8 @@ interface Extras {
   readonly phaseSince: Instant;
   readonly movedAt?: Instant;
   readonly qualityEditedAt?: Instant;
+  readonly termsCorrectedAt?: Instant;
+  readonly deliveryCorrectedAt?: Instant;
   /** The documents of offers by the buyer's id, of gate prices by their date, and of results by the lot's id. */
   readonly papers: Readonly<Record<string, SaleDetails['offers'][number]['evidence']>>;
 }
@@ -38,7 +41,7 @@ const tables = {
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -50,24 +53,36 @@ export const jointSales = defineProjection({
     const known = tables.beside.get(sale.saleId) ?? { since: sequence, phaseSince: event.occurredAt, papers: {} };
     const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before as Sale) === salePhase(sale);
     const phaseSince = isSamePhase ? known.phaseSince : event.occurredAt;
-    const moved = event.type === 'SaleDateMoved' && { movedAt: event.occurredAt };
-    const isQualityEdited = event.type === 'TextEdited' && event.data.edited === 'SPECIFICATION';
-    const edited = isQualityEdited && !sale.promises.isEmpty() && { qualityEditedAt: event.occurredAt };
-    const extras = { ...known, ...moved, ...edited, phaseSince, papers: withPaper(known, event) };
+    const extras = { ...known, ...timesOfNews(event, before as Sale, sale), phaseSince, papers: withPaper(known, event) };
     tables.beside.put(sale.saleId, extras);
     tables.sales.putLazily(sale.saleId, () => toDocument(sale, extras));
     tables.details.putLazily(sale.saleId, () => toDetails(sale, extras));
-    for (const enterpriseId of listAffected(event)) {
+    for (const enterpriseId of listAffected(event, sale)) {
       const partKey = [sale.saleId, enterpriseId];
-      const since = tables.parts.get(partKey)?.since ?? sequence;
-      tables.parts.putLazily(partKey, () => ({ ...toPart(sale, enterpriseId), since }));
+      const { since = sequence, correctedDelivery: earlier } = tables.parts.get(partKey) ?? {};
+      const correctedDelivery = findCorrectedDelivery(event) ?? earlier;
+      tables.parts.putLazily(partKey, () => ({ ...toPart(sale, enterpriseId), since, ...ifSet({ correctedDelivery }) }));
     }
   },
 });
 
+function timesOfNews({ type, data, occurredAt }: Recorded<JointSaleEvent>, before: Sale, sale: Sale) {
+  if ('askedIds' in data) return { movedAt: occurredAt };
+  if (type === 'SaleDelivered' && data.corrects !== undefined) return { deliveryCorrectedAt: occurredAt };
+  if (sale.promises.isEmpty()) return {};
+  if (type === 'TextEdited' && data.edited === 'SPECIFICATION') return { qualityEditedAt: occurredAt };
+  return type === 'SaleTermsCorrected' && changesWhatMembersRelyOn(before, sale) ? { termsCorrectedAt: occurredAt } : {};
+}
+
+function findCorrectedDelivery({ type, data, occurredAt: at }: Recorded<JointSaleEvent>) {
+  if (type !== 'SaleDelivered' || data.corrects === undefined) return undefined;
+  return { at, weighedAt: data.weighedAt, isRemoved: data.quantity.value === '0' };
+}
+
 /** The members whose part an event changes. */
-function listAffected(event: Recorded<JointSaleEvent>): readonly EnterpriseId[] {
-  if (event.type === 'SaleDateMoved') return event.data.askedIds;
+function listAffected(event: Recorded<JointSaleEvent>, { promises, credits }: Sale): Iterable<EnterpriseId> {
+  if (event.type === 'SaleTermsCorrected') return new Set([...promises.keys(), ...credits.keys()]);
+  if ('askedIds' in event.data) return event.data.askedIds ?? [];
   return 'enterpriseId' in event.data ? [event.data.enterpriseId] : [];
 }
 
@@ -87,7 +102,7 @@ function withPaper({ papers }: Extras, event: Recorded<JointSaleEvent>): Extras[
 const totalQuantity = ({ item }: Sale, all: readonly { readonly quantity: Quantity }[]): Quantity =>
   quantityOf(totalOf(all), item.unit);
 
-function toDocument(sale: Sale, { since, phaseSince, movedAt, qualityEditedAt }: Extras): JointSaleDocument {
+function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocument {
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
   return {
     id,
@@ -97,9 +112,7 @@ function toDocument(sale: Sale, { since, phaseSince, movedAt, qualityEditedAt }:
     terms,
     currency,
     openedAt,
-    since,
-    phaseSince,
-    ...ifSet({ movedAt, qualityEditedAt }),
+    ...times,
     phase: salePhase(sale),
     // All participants see the same coarse step, so that it reveals no member's quantity.
     progress: progress.told,

@@ -84,8 +84,9 @@ export const findConsortiumTasks: FindTasks = async (search) => {
     entries,
     async ({ id, phase, signatures, registrationDueAt: dueAt }): Promise<FoundTask[]> => {
       const task = { subjectId: id, dueAt };
+      const counting = signatures.filter(({ isOutdated }) => !isOutdated);
       if (isSigning(phase))
-        return askToAnswer(own, signatures, { ...task, definition: SignStatutes, input: { consortiumId: id } });
+        return askToAnswer(own, counting, { ...task, definition: SignStatutes, input: { consortiumId: id } });
       // The command can't be checked in advance, since it names an enterprise that does not exist yet.
       return phase === 'FOUNDED' && (await viewer.within(id)).holds('COORDINATOR')
         ? [{ ...task, command: 'registerConsortium' }]

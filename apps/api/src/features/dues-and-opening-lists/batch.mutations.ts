@@ -1,6 +1,8 @@
 import {
   associationBook,
   bookOf,
+  CorrectBatch,
+  EditBatchTitle,
   newBatchId,
   ProposeCharges,
   ProposeDues,
@@ -10,7 +12,7 @@ import {
 } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { directory } from '@jointly/read-models';
-import { isRepeat, unknownId, type CreatedId } from '../../core/commands/handler';
+import { isRepeat, unknownId, type CreatedId, type MutationHandler } from '../../core/commands/handler';
 import { mutation } from '../../core/commands/mutation';
 import { defineQuery } from '../../core/queries/query';
 import { keepsBook } from '../accounts/book-rights';
@@ -48,7 +50,16 @@ const lineOfUnknownParty = defineQuery({
   },
 });
 
-/** Another person decides on each of these, with the mutation `decide`. */
+/** The book follows from the id of the batch. */
+function inBookOfBatch(command: { readonly type: string }) {
+  const handle: MutationHandler = ({ send }, data) => {
+    const book = bookOf(data['batchId'] as string);
+    return send(command, { ...data, ...(book !== associationBook && { book }) });
+  };
+  return { omit: ['book'] as const, handle };
+}
+
+/** Another person decides on each of these but a title, with the mutation `decide`. */
 export const batchMutations = [
   mutation(ProposeDues, {
     creates,
@@ -76,12 +87,7 @@ export const batchMutations = [
       return work.send(ProposeOpeningList, data);
     },
   }),
-  mutation(ReverseBatch, {
-    // The book follows from the id of the batch.
-    omit: ['book'],
-    handle: ({ send }, data) => {
-      const book = bookOf(data['batchId'] as string);
-      return send(ReverseBatch, { ...data, ...(book !== associationBook && { book }) });
-    },
-  }),
+  mutation(ReverseBatch, inBookOfBatch(ReverseBatch)),
+  mutation(CorrectBatch, inBookOfBatch(CorrectBatch)),
+  mutation(EditBatchTitle, inBookOfBatch(EditBatchTitle)),
 ];

@@ -17,6 +17,8 @@ const laterActions = new Set([
   'correctRegistration',
   'correctRunTerms',
   'correctSalePromise',
+  'correctSaleTerms',
+  'correctShares',
   'moveBidDeadline',
   'moveFundingDeadline',
   'moveMaintenance',

@@ -19,8 +19,8 @@ import { newsOfFundings, newsOfFundingDeadlines, newsOfFundingTargets } from './
 import { newsOfMovedDates, newsOfPurchases } from './news/purchases';
 import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRoundDeadlines, newsOfRounds } from './news/rounds';
 import { newsOfMeetings, newsOfMovedMeetings } from './news/meetings';
-import { newsOfConsortia } from './news/consortia';
-import { newsOfSaleDates, newsOfSales } from './news/sales';
+import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia';
+import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms } from './news/sales';
 import { newsOfBookings, newsOfRuns } from './news/bookings';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
@@ -55,6 +55,8 @@ const newsFinders = [
   newsOfRoundDeadlines,
   newsOfSales,
   newsOfSaleDates,
+  newsOfSaleTerms,
+  newsOfSaleDeliveries,
   newsOfFundings,
   newsOfFundingDeadlines,
   newsOfFundingTargets,
@@ -64,6 +66,8 @@ const newsFinders = [
   newsOfMeetings,
   newsOfMovedMeetings,
   newsOfConsortia,
+  newsOfStatutes,
+  newsOfShares,
   newsOfBookings,
   newsOfRuns,
   newsOfRounds,

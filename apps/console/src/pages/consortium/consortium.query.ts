@@ -56,6 +56,11 @@ export const consortiumDocument = graphql(
             currency
           }
         }
+        correctableShares {
+          enterprise {
+            id
+          }
+        }
         capTable {
           shares
           enterprise {

@@ -12,6 +12,7 @@ export const consortiumForms = [
   defineForm('castBallot'),
   defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
   defineForm('correctRegistration'),
+  defineForm('correctShares', { questions: [showCorrection] }),
   defineForm('draftStatutes'),
   defineForm('foundConsortium'),
   defineForm('giveProxy'),
@@ -25,7 +26,7 @@ export const consortiumForms = [
   defineForm('recordRelation', { replacesRecord: true }),
   defineForm('registerConsortium'),
   defineForm('reportVotes'),
-  defineForm('signStatutes'),
+  defineForm('signStatutes', { questions: [showCorrection] }),
   defineForm('withdrawGuaranteeClaim'),
   defineForm('withdrawOfficerDecision'),
 ];

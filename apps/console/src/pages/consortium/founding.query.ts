@@ -20,6 +20,7 @@ export const foundingFields = graphql(
       signatures {
         shares
         isAgreed
+        isOutdated
         seller {
           id
         }
@@ -30,6 +31,7 @@ export const foundingFields = graphql(
       }
       rules {
         rule
+        subject
         value
         clause
       }

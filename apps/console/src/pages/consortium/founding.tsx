@@ -4,16 +4,16 @@ import type { Named } from '../../parts/pickers/parties';
 import { ownSteps, Waiting } from '../../parts/tasks/due';
 import { NextStepCard, NextSteps } from '../../parts/tasks/next-steps';
 import { useVisit, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
-import { membersByName } from '../../parts/pickers/members-by-name';
+import { membersOnPaper } from '../../parts/pickers/members-on-paper';
 import type { Founding } from './founding.query';
 import { Sign } from './sign';
 
 /**
- * The members whose signature a coordinator can record from a paper, while statutes are signed. Empty if the viewer
- * acts for an enterprise, which is `visit.firm`.
+ * The members whose signature a coordinator can record from a paper, while statutes are signed. A coordinator's own
+ * enterprises sign for themselves.
  */
 export const signersFor = async (visit: MemberVisit, { phase }: Founding): Promise<Named[]> =>
-  isSigning(phase) && !visit.firm && isCoordinator(visit) ? membersByName(visit) : [];
+  isSigning(phase) ? membersOnPaper(visit) : [];
 
 const isSigning = (phase: Founding['phase']): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
 

@@ -5,6 +5,7 @@ import { useVisit, withParameter, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { Exchange } from '../../parts/money/exchange';
 import { withHeader } from '../../parts/page-content';
+import { RuleField } from './edit-statutes';
 
 const document = graphql(`
   query Laws {
@@ -110,24 +111,8 @@ interface StatutesProps {
 function StatutesFields({ law, currency }: StatutesProps) {
   const { t, refused } = useVisit();
   const fields = (Object.keys(usualRules) as (keyof typeof usualRules)[]).map((rule, index) => {
-    const label = t(`consortium.statutes.rules.${rule}`);
     const value = law?.rules.find((one) => one.rule === rule)?.value ?? usualRules[rule];
-    const field = { name: `rules.${index}.value`, value, required: true };
-    return (
-      <>
-        <Hidden values={{ [`rules.${index}.rule`]: rule, [`rules.${index}.clause`]: `art. ${index + 1}` }} />
-        {rule === 'VOTES_BY_SHARES' ? (
-          <Input
-            {...field}
-            type="radio"
-            label={label}
-            options={{ 0: t('consortium.votes.byMember'), 1: t('consortium.votes.byShare') }}
-          />
-        ) : (
-          <Input {...field} label={rule === 'SHARE_PRICE' ? `${label} (${currency})` : label} />
-        )}
-      </>
-    );
+    return <RuleField rule={{ rule, value, clause: `art. ${index + 1}` }} place={index} currency={currency} />;
   });
   return (
     <>

@@ -1,9 +1,11 @@
 // The shareholders, how they are related, and sales of shares.
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Form, Input, Table } from '../../components';
+import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
+import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import { joinWithCommas } from '../../texts/join';
-import { useMemberVisit, useVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
 import type { Consortium } from './consortium.query';
 
 interface SharesProps {
@@ -16,8 +18,12 @@ const findRelation = ({ relations }: Consortium, id: string | undefined) =>
   relations.find(({ enterprise }) => enterprise?.id === id);
 
 export function Shares({ of }: SharesProps) {
-  const visit = useVisit();
-  const { t, format } = visit;
+  const visit = useMemberVisit();
+  const { t, format, who } = visit;
+  const mayCorrect = (id: string) =>
+    isCoordinator(visit) &&
+    !who.me?.enterprises.some((own) => own.id === id) &&
+    of.correctableShares.some(({ enterprise }) => enterprise?.id === id);
   const describeRelation = (id: string | undefined) => {
     const { related, outsiders: kind } = findRelation(of, id) ?? {};
     return joinWithCommas(
@@ -28,6 +34,7 @@ export function Shares({ of }: SharesProps) {
   return (
     <Table
       title={t('consortium.shares.title')}
+      note={t(of.correctableShares.length > 0 ? 'consortium.shares.correctable' : 'consortium.shares.final')}
       rows={of.capTable}
       pageSize={10}
       hasSearch={of.capTable.length > 10}
@@ -39,11 +46,33 @@ export function Shares({ of }: SharesProps) {
         // Those who call meetings also record relations.
         relation: maySend(of, 'callMeeting') && {
           label: t('consortium.relation.title'),
-          cell: ({ enterprise }) => enterprise && <Relation of={of} enterpriseId={enterprise.id} />,
+          cell: ({ enterprise, shares }) =>
+            enterprise && (
+              <FormsInCell>
+                {mayCorrect(enterprise.id) && <CorrectShares of={of} enterpriseId={enterprise.id} shares={shares} />}
+                <Relation of={of} enterpriseId={enterprise.id} />
+              </FormsInCell>
+            ),
           place: 'end',
         },
       }}
     />
+  );
+}
+
+function CorrectShares({ of, enterpriseId, shares }: SharesProps & { readonly enterpriseId: string; readonly shares: number }) {
+  const { t } = useVisit();
+  return (
+    <FoldedForm
+      title={t('consortium.shares.correct')}
+      mutation="correctShares"
+      values={{ consortiumId: of.id, enterpriseId }}
+      submit={t('mend.saveCorrection')}
+      look="plain"
+    >
+      <CorrectedInput name="shares" inputMode="numeric" value={`${shares}`} follows={t('consortium.shares.follows')} />
+      <SignedPaperInput />
+    </FoldedForm>
   );
 }
 
@@ -55,7 +84,7 @@ function Relation({ of, enterpriseId }: SharesProps & { readonly enterpriseId: s
   );
   return (
     <FoldedForm
-      title={t(relation ? 'mend.correct' : 'consortium.relation.title')}
+      title={t(relation ? 'consortium.relation.correct' : 'consortium.relation.title')}
       mutation="recordRelation"
       values={{ consortiumId: of.id, enterpriseId }}
       submit={t('consortium.relation.submit')}

@@ -1,6 +1,7 @@
 // The signatures under the statutes, with the forms that give, correct and withdraw one.
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
+import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import type { Named } from '../../parts/pickers/parties';
@@ -18,31 +19,35 @@ export function Sign({ of, members, isSigning }: SignProps) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
   const { id: consortiumId, statutesVersion, signatures } = of;
-  const signerIds = new Set(signatures.map(({ enterprise }) => enterprise?.id));
+  const signerIds = new Set(signatures.flatMap(({ enterprise, isOutdated }) => (isOutdated ? [] : enterprise?.id)));
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
-  const maySign = firm ? maySend(of, 'signStatutes') : otherMembers.length > 0;
-  const hasSigned = firm && signerIds.has(firm.id);
   const amount = of.rules.find(({ rule }) => rule === 'SHARE_PRICE')?.value ?? '0';
   const price = format.money({ amount, currency: (of.exchange ?? of).currency });
   // Members see only their own signature, so its number would be wrong for them.
   const title = keepsBooks(visit)
-    ? t('consortium.sign.signedCount', { count: signatures.length })
+    ? t('consortium.sign.signedCount', { count: signatures.filter(({ isOutdated }) => !isOutdated).length })
     : t('step.signStatutes.title');
+  const form = { mutation: 'signStatutes', look: maySend(of, 'foundConsortium') ? 'plain' : 'primary' } as const;
+  const values = { consortiumId, statutesVersion, corrects: '' };
+  const sharesField = (shares = 1) => (
+    <Input name="shares" hint={isSigning && t('consortium.sign.help', { price })} inputMode="numeric" value={`${shares}`} expected={null} />
+  );
+  const onPaper = {
+    ...form,
+    values: { ...values, form: 'paper' },
+    submit: t('consortium.sign.record'),
+    children: [<Input name="enterpriseId" options={otherMembers} />, sharesField(), <SignedPaperInput />],
+  };
   return (
     <Card title={title}>
       <Signatures of={of} members={members} />
-      {maySign && (
-        <Form
-          mutation="signStatutes"
-          values={{ consortiumId, statutesVersion, enterpriseId: firm?.id, corrects: '' }}
-          submit={firm ? t('consortium.sign.submit', { firm: firm.name }) : t('consortium.sign.record')}
-          look={hasSigned || maySend(of, 'foundConsortium') ? 'plain' : 'primary'}
-        >
-          {!firm && <Input name="enterpriseId" options={otherMembers} />}
-          <Input name="shares" hint={isSigning && t('consortium.sign.help', { price })} inputMode="numeric" value="1" />
-          {!firm && <SignedPaperInput />}
+      {firm && !signerIds.has(firm.id) && maySend(of, 'signStatutes') && (
+        <Form {...form} values={{ ...values, enterpriseId: firm.id }} submit={t('consortium.sign.submit', { firm: firm.name })}>
+          {sharesField(signatures.find(({ enterprise }) => enterprise?.id === firm.id)?.shares)}
         </Form>
       )}
+      {otherMembers.length > 0 &&
+        (firm ? <FoldedForm {...onPaper} title={t('consortium.sign.onPaper')} look="plain" /> : <Form {...onPaper} />)}
     </Card>
   );
 }
@@ -51,7 +56,7 @@ function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
   const visit = useMemberVisit();
   const { t, firm } = visit;
   const mayMend = (id: string | undefined) =>
-    firm ? id === firm.id && maySend(of, 'leaveConsortium') : members.some((member) => member.id === id);
+    firm && id === firm.id ? maySend(of, 'leaveConsortium') : members.some((member) => member.id === id);
   return (
     <Table
       id="signatures"
@@ -59,7 +64,7 @@ function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
       rows={of.signatures}
       empty={false}
       columns={{
-        member: nameColumn(visit),
+        member: { ...nameColumn(visit), note: ({ isOutdated }) => isOutdated && t('consortium.sign.outdated') },
         shares: {
           label: t('common.shares'),
           value: ({ shares }) => t('consortium.shares.count', { shares }),
@@ -88,6 +93,7 @@ function MendSignature({
   readonly signature: Founding['signatures'][number];
 }) {
   const { t, firm } = useMemberVisit();
+  const paper = signature.enterprise?.id !== firm?.id && <SignedPaperInput />;
   const values = { consortiumId: of.id, enterpriseId: signature.enterprise?.id };
   const correction = {
     ...values,
@@ -104,8 +110,8 @@ function MendSignature({
         submit={t('mend.saveCorrection')}
         look="plain"
       >
-        <Input name="shares" inputMode="numeric" value={signature.shares} />
-        {!firm && <SignedPaperInput />}
+        <CorrectedInput name="shares" inputMode="numeric" value={`${signature.shares}`} />
+        {paper}
       </FoldedForm>
       <FoldedForm
         title={t('mend.withdraw')}
@@ -115,7 +121,7 @@ function MendSignature({
         done={t('consortium.sign.withdrawn')}
         look="danger"
       >
-        {!firm && <SignedPaperInput />}
+        {paper}
       </FoldedForm>
     </>
   );

@@ -2,6 +2,7 @@ import { maySend } from '../../api/mutations';
 import { Card, Facts, FoldedForm } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Rate, describeRate } from '../../parts/money/exchange';
+import { EditStatutes } from './edit-statutes';
 import type { Founding } from './founding.query';
 
 type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;
@@ -38,6 +39,8 @@ export function Statutes({ of }: { readonly of: Founding }) {
       note={exchange && describeRate(visit, exchange, { of: currency, named: exchange.currency })}
     >
       <Facts of={facts} />
+      {maySend(of, 'draftStatutes') && <EditStatutes of={of} />}
+      {['FOUNDED', 'REGISTERED', 'ACTIVE'].includes(of.phase) && <small>{t('consortium.statutes.byMeeting')}</small>}
       {exchange && maySend(of, 'draftStatutes') && (
         <FoldedForm
           title={t('purchase.exchange.correct')}

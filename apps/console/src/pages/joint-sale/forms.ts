@@ -10,6 +10,7 @@ export const jointSaleForms = [
   defineForm('cancelJointSale'),
   defineForm('closeSaleDeliveries'),
   defineForm('correctSalePromise', { questions: [askAboutPromise], replacesRecord: true }),
+  defineForm('correctSaleTerms', { questions: [showCorrection], replacesRecord: true }),
   defineForm('excuseSalePromise'),
   defineForm('moveSaleDate'),
   defineForm('noteGatePrices', { checks: [citeEarlierPaper], questions: [askAboutGatePrices], replacesRecord: true }),

@@ -10,6 +10,7 @@ import { Waiting } from '../../parts/tasks/due';
 import { MovedDate, MyPromise } from './promise';
 import { saleDocument, type Sale } from './query';
 import { SaleStages } from './stage';
+import { TermFacts } from './terms';
 import { withHeader } from '../../parts/page-content';
 import { isAboveZero } from '../../parts/money/amounts';
 import { inGrade } from './grades';
@@ -53,6 +54,9 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       )}
       <Grades sale={sale} />
       <Deliveries sale={sale} />
+      <Card title={t('sale.terms.title')}>
+<TermFacts terms={terms} />
+</Card>
     </>,
   );
 }
@@ -85,6 +89,7 @@ function Deliveries({ sale: { part } }: Parts) {
     part && (
       <Table
         title={t('sale.myDeliveries')}
+        note={t('sale.wrongDelivery')}
         rows={part.deliveries}
         empty={false}
         columns={{
@@ -122,7 +127,10 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
   return (
     <Table
       title={t('sale.pricePerUnit', { unit: item.unit })}
-      note={gatePrices.at(-1)?.isCorrectedAfterOffer && t('sale.gateCorrected')}
+      note={[
+        gatePrices.at(-1)?.isCorrectedAfterOffer && t('sale.gateCorrected'),
+        contract && part?.promised.length && t('sale.wrongPromise'),
+      ].filter(Boolean).join(' ')}
       rows={terms.grades}
       pageSize={Infinity}
       columns={{

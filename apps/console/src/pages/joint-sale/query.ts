@@ -24,6 +24,8 @@ export const saleDocument = graphql(
         }
         terms {
           grades
+          advance
+          priceAlone
           target {
             value
             unit

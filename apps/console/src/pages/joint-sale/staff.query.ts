@@ -37,9 +37,12 @@ const staffDocument = graphql(
         item {
           name
           unit
+          unitDecimals
         }
         terms {
           grades
+          advance
+          priceAlone
           target {
             value
             unit

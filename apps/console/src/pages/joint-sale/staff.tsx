@@ -16,6 +16,7 @@ import { Offers } from './offers';
 import { loadStaffData, type OfSale } from './staff.query';
 import { SaleStages } from './stage';
 import { Steps } from './steps';
+import { SaleTerms } from './terms';
 import { withHeader } from '../../parts/page-content';
 
 /** A sale for officers: where it stands, the next step, the buyers' offers, and who still has to deliver. */
@@ -45,6 +46,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <Costs {...data} />
       <Members sale={sale} />
       {sale.contract && <Offers {...data} />}
+      <SaleTerms sale={sale} />
     </>,
   );
 }

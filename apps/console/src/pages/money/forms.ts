@@ -1,4 +1,5 @@
 import { defineForm } from '../../forms/define-form';
+import { showCorrection } from '../../parts/corrections/compared-figures';
 import { requireShown } from '../../parts/lists/load-list';
 import { resolveTypedParties } from './bank/payments';
 import { fitPaymentToParty, keepRecordedMoment, keepRecordedPaper } from './correct/checks';
@@ -35,6 +36,8 @@ export const moneyForms = [
   defineForm('replaceMemberInvoice'),
   defineForm('reportPayment', { checks: [keepRecordedPaper] }),
   defineForm('reverseBatch'),
+  defineForm('correctBatch', { questions: [showCorrection] }),
+  defineForm('editBatchTitle'),
   defineForm('reverseItem', { checks: [dateMistakeLikeItsEntry] }),
   defineForm('setAccountNumbers', { replacesRecord: true }),
   defineForm('setBuyerDetails', { replacesRecord: true }),

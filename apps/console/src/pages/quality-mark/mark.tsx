@@ -3,10 +3,12 @@ import { Badge, EmptyState, LinkButton, Notice, Row, Table, type Column } from '
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { isCoordinator, useVisit, type MemberVisit, type Visit } from '../../visit';
+import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
-import { membersByName } from '../../parts/pickers/members-by-name';
-import { Apply } from './apply';
+import { membersOnPaper } from '../../parts/pickers/members-on-paper';
+import type { Named } from '../../parts/pickers/parties';
+import { FormsInCell } from '../../parts/corrections/row-forms';
+import { Apply, ApplyOnPaper, EditOnPaper } from './apply';
 import { Audit, Audits } from './audit';
 import { CallOff, Criteria, WithdrawOnPaper } from './mending';
 import { markDocument, type Holder, type Mark } from './query';
@@ -23,7 +25,7 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
   const found = { ...qualityMark, holders };
   const { requirements, evidence } = found.criteria.at(-1)!;
   // Coordinators can apply for any member that signed a paper.
-  const members = !firm && isCoordinator(visit) && !found.calledOffAt ? await membersByName(visit) : [];
+  const members = found.calledOffAt ? [] : await membersOnPaper(visit);
   const actions = evidence.path && (
     <LinkButton href={evidence.path} icon="paper">
       {t('qualityMark.create.paper')}
@@ -35,8 +37,9 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
       {found.calledOffAt && <Notice title={t('qualityMark.calledOff')} />}
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Audit mark={found} />
-      <Apply mark={found} members={members} />
-      <Holders mark={found} actsOnPaper={members.length > 0} />
+      <Apply mark={found} />
+<ApplyOnPaper mark={found} members={members} />
+      <Holders mark={found} members={members} />
       <Audits mark={found} />
       <Criteria mark={found} />
       <CallOff mark={found} />
@@ -86,7 +89,7 @@ export function holderColumns(visit: Visit): Record<string, Column<ListedHolder>
 }
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
-function Holders({ mark, actsOnPaper }: { readonly mark: Mark; readonly actsOnPaper: boolean }) {
+function Holders({ mark, members }: { readonly mark: Mark; readonly members: readonly Named[] }) {
   const { title, holders } = mark;
   const visit = useVisit();
   const { t } = visit;
@@ -100,10 +103,14 @@ function Holders({ mark, actsOnPaper }: { readonly mark: Mark; readonly actsOnPa
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
       columns={{
         ...holderColumns(visit),
-        mend: actsOnPaper && {
+        mend: members.length > 0 && {
           label: t('mend.withdraw'),
           cell: ({ application, enterprise }) =>
-            application && enterprise && <WithdrawOnPaper mark={mark} enterpriseId={enterprise.id} />,
+            application && enterprise && members.some(({ id }) => id === enterprise.id) && (
+<FormsInCell>
+<EditOnPaper mark={mark} enterpriseId={enterprise.id} products={application.products} />
+<WithdrawOnPaper mark={mark} enterpriseId={enterprise.id} />
+</FormsInCell>),
           place: 'end',
         },
       }}

@@ -59,6 +59,7 @@ export function WithdrawOnPaper({ mark, enterpriseId }: OfMark & { readonly ente
       mutation="applyForMark"
       values={values}
       submit={t('qualityMark.apply.withdraw')}
+      done={t('qualityMark.apply.withdrawn')}
       look="plain"
     >
       <SignedPaperInput />

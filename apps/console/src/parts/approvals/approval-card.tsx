@@ -12,7 +12,7 @@ import { getAction, getNewValue, givesCredit, getQuestion, type Proposal } from 
 /** The texts `approval.ask.<name>` of a question, with the fields that each one states. The first that fits is used. */
 const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<string, readonly string[]>>>> = {
   AWARD: { offer: ['supplierId'], buyer: ['buyerId'] },
-  BATCH_REVERSAL: { lineCorrection: ['changedBy'] },
+  BATCH_REVERSAL: { lineCorrection: ['changedBy'], runCorrection: ['correctedRun'], withdrawal: [] },
   BOOKING: { booking: ['enterpriseId'] },
   BUDGET: { budget: ['total'] },
   CHANGE: { change: ['command'] },

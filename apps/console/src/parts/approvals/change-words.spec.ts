@@ -13,5 +13,5 @@ it.each([
 });
 
 it('valueInWords writes the payment terms of an offer in words', () => {
-  expect(valueInWords(visitBy([]), { field: 'payment', type: 'TEXT', text: 'IN_30_DAYS' } as Value)).toBe('in 30 days');
+  expect(valueInWords(visitBy([]), { field: 'payment', type: 'CODE', text: 'IN_30_DAYS' } as Value)).toBe('in 30 days');
 });

@@ -79,8 +79,7 @@ export function valueInWords(visit: Visit, value: Value): string | undefined {
   if (amount) return format.money(amount);
   if (quantity) return format.quantity(quantity);
   if (text === null) return type === 'TEXT' || namesParty.test(field) ? t('common.erasedName') : undefined;
-  // The payment terms of an offer arrive as text if their code has digits, such as IN_30_DAYS.
-  if (type === 'CODE' || type === 'FLAG' || field === 'payment') return codeInWords(visit, field, text);
+  if (type === 'CODE' || type === 'FLAG') return codeInWords(visit, field, text);
   if (type === 'SHARE') return format.number(text, { style: 'percent' });
   if (field === 'expected') return format.wholePercent(text, 'floor');
   return type === 'NUMBER' && !isName.test(field) ? format.number(text) : text;

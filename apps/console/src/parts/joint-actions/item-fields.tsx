@@ -4,7 +4,7 @@ import { useVisit } from '../../visit';
 import { Cluster, type Clusters } from '../pickers/clusters';
 
 /** The smallest step of a quantity, by the number of its decimals: 1, 0.1 or 0.001. */
-const quantitySteps = (format: Formatter): Record<string, string> =>
+export const quantitySteps = (format: Formatter): Record<string, string> =>
   Object.fromEntries([0, 1, 3].map((decimals) => [decimals, format.number(`${10 ** -decimals}`)]));
 
 /** The title of a purchase or a sale, and its goods. */

@@ -46,8 +46,9 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
     decide: ({ data }, state) => {
       const { postings, reversal } = getBatch(state, data);
       if (!reversal) return accept({ type: 'BatchApproved', data: postings });
-      const { reversalId, lines, replacement } = reversal;
-      return accept({ type: 'BatchReversed', data: { ...postings, reversalId, lines, ...ifSet({ replacement }) } });
+      const { reversalId, lines, replacement, corrected } = reversal;
+      const reversed = { ...postings, reversalId, lines, ...ifSet({ replacement }), ...corrected };
+      return accept({ type: 'BatchReversed', data: reversed });
     },
   },
   reject: {

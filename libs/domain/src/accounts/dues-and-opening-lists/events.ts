@@ -124,6 +124,11 @@ const postings = {
 
 const replacement = optional(lineSchema, 'For a correction: the line that takes the place of the only one in `lines`.');
 
+const replacements = optional(
+  listSchema(lineSchema, mostBatchLines),
+  'For a correction of a run: the lines that take the places of `lines`, in their order. They are due at `dueAt`.',
+);
+
 const ownerId = described(idSchema, 'The owner of the book, as the subject of the encrypted fields.');
 
 export const DuesProposed = defineEvent(
@@ -168,6 +173,7 @@ export const BatchReversalProposed = defineEvent(
     ...postings,
     reversalId: idSchema,
     replacement,
+    replacements,
     partyId: described(idSchema, 'The only party whose lines are taken back, or else the owner of the book.'),
     reason: personal(reasonSchema, 'partyId'),
   },
@@ -176,7 +182,13 @@ export const BatchReversalProposed = defineEvent(
 export const BatchReversed = defineEvent(
   'BatchReversed',
   'A second person approved that these lines of a batch are taken back. What was paid for them becomes credit.',
-  { ...postings, reversalId: idSchema, replacement },
+  { ...postings, reversalId: idSchema, replacement, replacements },
+);
+
+export const BatchTitleEdited = defineEvent(
+  'BatchTitleEdited',
+  'The title of a run of dues, charges or credits was edited. Its items on the accounts show the new one.',
+  { ...ofBatch, title: nameSchema, formerTitle: nameSchema, itemIds: listSchema(idSchema, mostBatchLines) },
 );
 
 export type BatchEvent = EventOf<typeof import('./events')>;

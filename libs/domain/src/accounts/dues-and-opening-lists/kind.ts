@@ -4,6 +4,7 @@ import { noFacts } from '../../framework/fact-table';
 import type { Kind } from '../../framework/kind';
 import { collectEvents } from '../../framework/collect';
 import { ProposeCharges } from './charges';
+import { CorrectBatch, EditBatchTitle } from './correcting';
 import { ApproveBatch, RejectBatch } from './deciding';
 import { ProposeDues } from './dues';
 import * as batchEvents from './events';
@@ -19,7 +20,7 @@ const batches: Aggregate<Batches, BatchEvent> = {
   category: batchCategory,
   initial: noBatches,
   evolve: evolveBatches,
-  commands: [ProposeDues, ProposeCharges, ProposeOpeningList, ReverseBatch, ApproveBatch, RejectBatch],
+  commands: [ProposeDues, ProposeCharges, ProposeOpeningList, ReverseBatch, CorrectBatch, EditBatchTitle, ApproveBatch, RejectBatch],
 };
 
 export const batchKind: Kind = {

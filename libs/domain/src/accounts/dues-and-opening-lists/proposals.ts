@@ -37,6 +37,11 @@ function describeCorrection({ lines: [wrong] }: Listed, { party, kind, amount, d
   return { party, kind, document, amount, changedBy, ...ifSet({ dueAt }) };
 }
 
+function describeCorrectedRun(wrong: Listed, lines: BatchLine[]) {
+  const difference = subtractMoney(totalOfLines(lines), totalOfLines(wrong.lines));
+  return { title: undefined, correctedRun: wrong.title, difference, ...totalAndLines({ ...wrong, lines }) };
+}
+
 type Run = Listed & Pick<BatchPostings, 'datedAt'> & Omit<DuesTerms, 'rates'>;
 
 const changesOfRun = {
@@ -59,9 +64,9 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
       return batchProposal(isCredit ? 'CREDITS' : 'CHARGES', run, another ? several : { partyId: party!.id });
     },
     OpeningListProposed: (list) => batchProposal('OPENING_LIST', list),
-    BatchReversalProposed: ({ reversalId, partyId, replacement, ...batch }) => {
+    BatchReversalProposed: ({ reversalId, partyId, replacement, replacements, ...batch }) => {
       const whose = partyId !== (batch.book ?? associationBook) && { partyId };
-      const listed = replacement ? { ...batch, lines: [replacement] } : batch;
+      const listed = { ...batch, lines: replacement ? [replacement] : (replacements ?? batch.lines) };
       return { ...batchProposal('BATCH_REVERSAL', listed, { reversalId, ...whose }), id: reversalId };
     },
   },
@@ -77,10 +82,15 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
       adds: (list) => ({ editedRows: editedRowsShown(list.editedRows), ...totalAndLines(list) }),
     },
     BatchReversalProposed: {
-      leftOut: ['lines', 'partyId', 'account', 'replacement'],
-      adds: ({ replacement, ...batch }) =>
-        replacement ? describeCorrection(batch, replacement) : totalAndLines(batch),
-      before: ({ replacement, lines }) => (replacement ? { amount: lines[0]?.amount } : {}),
+      leftOut: ['lines', 'partyId', 'account', 'replacement', 'replacements'],
+      adds: ({ replacement, replacements, ...batch }) => {
+        if (replacements) return describeCorrectedRun(batch, replacements);
+        return replacement ? describeCorrection(batch, replacement) : totalAndLines(batch);
+      },
+      before: ({ replacement, replacements, ...batch }, { batches }) => {
+        if (replacements) return { dueAt: batches.get(batch.batchId)?.postings.dueAt, ...totalAndLines(batch) };
+        return replacement ? { amount: batch.lines[0]?.amount } : {};
+      },
     },
   },
   approved: { BatchApproved: 'batchId', BatchReversed: 'reversalId' },

@@ -18,6 +18,10 @@ export const batchRefusals = {
     'A correction or withdrawal is proposed already. Another person has to approve or reject it first.',
     'ASK_SOMEBODY',
   ],
+  NO_APPROVED_RUN: 'Only the title of an approved run can be edited. Withdraw a run that waits, and enter it again.',
+  CORRECTED_BY_LINE:
+    'Credits, opening balances and an amount that only one member pays are corrected one by one. Use Correct on the line.',
+  RUN_UNCHANGED: 'The run has this due date and these amounts already. Enter what is right.',
   NOTHING_TO_TAKE_BACK: 'There is nothing to take back. It was not approved, or it was taken back already.',
 } as const satisfies RefusalTable;
 

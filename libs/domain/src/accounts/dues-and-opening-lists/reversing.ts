@@ -46,7 +46,7 @@ const linesToReverse = (state: Batches, data: Reversing) =>
       : itemId === data.itemId && party?.id === data.partyId,
   );
 
-const canBeReversed: BatchRule<Reversing> = ({ data }, state) => {
+export const canBeReversed: BatchRule<Reversing> = ({ data }, state) => {
   const { isApproved, reversal } = getBatch(state, data);
   if (reversal) return refusal('REVERSAL_WAITS');
   return isApproved && linesToReverse(state, data).length > 0 ? undefined : refusal('NOTHING_TO_TAKE_BACK');

@@ -1,11 +1,12 @@
 // Posts the lines of an approved batch to the accounts, and reverses those that were taken back.
-import { money, partId, ifSet } from '@jointly/kernel';
+import { money, partId, ifSet, type DataOfType } from '@jointly/kernel';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
 import { duesKind, incomeAccount, openingKind } from '../chart';
 import type { AccountEvent, Action } from '../events';
 import { postCancellation, postDebt, postTransfer } from '../settlement/postings';
 import { cancellationId, isChangeByDispute } from '../state/item-ids';
 import type { BatchEvent, BatchLine, BatchPostings } from './events';
+import { replacementsByItem } from './replacements';
 import { asDebit, totalOfLines } from './totals';
 
 /** For a line on a party's account, the opposite account. For the others, the account that they open. */
@@ -26,8 +27,10 @@ const isOnPartyAccount = ({ kind }: BatchLine): boolean => /^(opening|revenue)/.
 /** Only an opening list has no title. */
 const asAction = ({ batchId: id, title }: BatchPostings): Action => ({ kind: title ? duesKind : openingKind, id });
 
-/** @param replaces the item of the wrong line that this one corrects */
-function postLine(batch: BatchPostings, line: BatchLine, replaces?: string): Reaction[] {
+/** `replaces` is the item of the wrong line that this one corrects. */
+type Replacing = { readonly replaces?: string; readonly isDueAnew?: true };
+
+function postLine(batch: BatchPostings, line: BatchLine, { replaces, isDueAnew }: Replacing = {}): Reaction[] {
   const { itemId, kind, party, amount, dueAt = batch.dueAt, document } = line;
   const item = {
     itemId,
@@ -36,7 +39,7 @@ function postLine(batch: BatchPostings, line: BatchLine, replaces?: string): Rea
     amount: money(asDebit(line), amount.currency),
   };
   if (!isOnPartyAccount(line)) return postTransfer({ ...item, against: 'opening', to: accounts[kind] });
-  const names = ifSet({ purpose: batch.title, document, replaces });
+  const names = ifSet({ purpose: batch.title, document, replaces, isDueAnew });
   const corrects = replaces !== undefined && item.amount.minor > 0 && { corrects: true as const };
   return postDebt(party!, { ...item, ...names, ...corrects, against: batch.account ?? accounts[kind], dueAt });
 }
@@ -63,8 +66,18 @@ function moveRestToReserve(batch: BatchPostings, causeId: string, sign: 1 | -1):
   return postTransfer({ ...item, amount: money(sign * minor, currency), ...intoReserve });
 }
 
+/** Each right line follows its wrong one at once, so that it gets the payments of that one. */
+function replaceLines(batch: DataOfType<BatchEvent, 'BatchReversed'>): Reaction[] {
+  const right = replacementsByItem(batch);
+  return batch.lines.flatMap((wrong) => {
+    const line = right.get(wrong.itemId);
+    const posted = line ? postLine(batch, line, { replaces: wrong.itemId, isDueAnew: true }) : [];
+    return [...reverseLine(batch, wrong), ...posted];
+  });
+}
+
 const postReplacement = (batch: BatchPostings, line: BatchLine): Reaction[] => [
-  ...postLine(batch, line, batch.lines[0]?.itemId),
+  ...postLine(batch, line, ifSet({ replaces: batch.lines[0]?.itemId })),
   ...moveRestToReserve({ ...batch, lines: [line] }, line.itemId, 1),
 ];
 
@@ -74,7 +87,7 @@ export const batchSettlementProcess = defineProcessManager<BatchEvent | AccountE
     ...moveRestToReserve(data, data.batchId, 1),
   ],
   BatchReversed: ({ data }) => [
-    ...data.lines.flatMap((line) => reverseLine(data, line)),
+    ...(data.replacements ? replaceLines(data) : data.lines.flatMap((line) => reverseLine(data, line))),
     ...moveRestToReserve(data, data.reversalId, -1),
     ...(data.replacement ? postReplacement(data, data.replacement) : []),
   ],

@@ -4,6 +4,7 @@ import {
   ifSet,
   streamId,
   type AssociationId,
+  type Instant,
   type PersonId,
   type RecordedEventOfType,
   type StreamId,
@@ -12,6 +13,7 @@ import { evolveByType } from '../../framework/fold-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { associationBook } from '../../framework/streams';
 import type { BatchEvent, BatchLine, BatchPostings, DuesTerms } from './events';
+import { replacementsByItem } from './replacements';
 
 export const batchCategory = 'batch';
 
@@ -37,6 +39,8 @@ interface Reversal {
   readonly partyId: string;
   readonly lines: BatchLine[];
   readonly replacement?: BatchLine | undefined;
+  /** For a correction of the run: its right lines, and their due date. */
+  readonly corrected?: { readonly replacements: BatchLine[]; readonly dueAt?: Instant } | undefined;
 }
 
 export interface Batches {
@@ -78,17 +82,24 @@ export const evolveBatches = evolveByType<Batches, BatchEvent>({
     withChangedBatch(state, batchId, ({ postings }) =>
       reversalId === undefined ? { postings: { ...postings, lines: [] } } : { reversal: undefined },
     ),
-  BatchReversalProposed: (state, { data: { batchId, reversalId, partyId, lines, replacement }, metadata }) =>
-    withChangedBatch(state, batchId, () => ({
-      reversal: { reversalId, proposedBy: metadata.actor, partyId, lines, replacement },
-    })),
+  BatchReversalProposed: (state, { data, metadata }) => {
+    const { batchId, reversalId, partyId, lines, replacement, replacements, dueAt } = data;
+    const corrected = replacements && { replacements, ...ifSet({ dueAt }) };
+    return withChangedBatch(state, batchId, () => ({
+      reversal: { reversalId, proposedBy: metadata.actor, partyId, lines, replacement, corrected },
+    }));
+  },
+  BatchTitleEdited: (state, { data: { batchId, title } }) =>
+    withChangedBatch(state, batchId, ({ postings }) => ({ postings: { ...postings, title } })),
   BatchReversed: (state, { data }) => {
     const reversed = new Set(data.lines.map(({ itemId }) => itemId));
+    const right = replacementsByItem(data);
     return withChangedBatch(state, data.batchId, ({ postings }) => ({
       reversal: undefined,
       postings: {
         ...postings,
-        lines: postings.lines.flatMap((line) => (reversed.has(line.itemId) ? (data.replacement ?? []) : line)),
+        ...ifSet({ dueAt: data.dueAt }),
+        lines: postings.lines.flatMap((line) => (reversed.has(line.itemId) ? (right.get(line.itemId) ?? []) : line)),
       },
     }));
   },

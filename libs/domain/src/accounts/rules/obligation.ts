@@ -41,6 +41,8 @@ export const obligationFields = {
   undoes: optional(idSchema),
   /** A line of a batch that was cancelled just before. The new item keeps its due date, and what had settled it. */
   replaces: optional(idSchema),
+  /** Set if the item that `replaces` a line has its own due date. */
+  isDueAnew: optionalFlag(),
   /** Set if the cancelled item was a mistake. The cancellation then gets the accounting date of that item. */
   isVoid: optionalFlag(),
   /** The part of the cancelled item that is still owed. */

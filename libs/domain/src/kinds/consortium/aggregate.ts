@@ -43,6 +43,7 @@ export const consortium: Aggregate<ConsortiumState, ConsortiumEvent> = {
       commands.LeaveConsortium,
       commands.GiveProxy,
       commands.CastBallot,
+      commands.CorrectShares,
     ]),
   ],
   deadlines: consortiumDeadlines,

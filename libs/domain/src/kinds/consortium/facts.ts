@@ -6,6 +6,9 @@ import type { ConsortiumState } from './state/consortium';
 
 const kind = 'consortium';
 
+const commitmentId = (state: ConsortiumState, chargeId: string): string =>
+  `${requireExisting(state).charges.get(chargeId)?.correctionId ?? chargeId}/committed`;
+
 /**
  * The facts that follow from each event of a consortium: who joined, and who commits to how much. The indicators are
  * computed from facts. Membership, meetings and votes count neither as participation nor as acting together.
@@ -18,7 +21,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
   ConsortiumAbandoned: (before, { data: { consortiumId: id, charges } }) =>
     charges.map(({ enterpriseId: enterprise, chargeId }): NewFact => {
       const value = money(0, requireExisting(before).currency);
-      const ids = { id: `${chargeId}/released`, supersedes: `${chargeId}/committed` };
+      const ids = { id: `${chargeId}/released`, supersedes: commitmentId(before, chargeId) };
       return { fact: 'committed', enterprise, value, binding: false, action: { kind, id }, ...ids };
     }),
   /** If a pledge was called for the shares, there is no amount: the commitment follows from the funding's events. */
@@ -26,7 +29,12 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     value
       ? [{ fact: 'committed', enterprise, value, binding: true, action: { kind, id }, id: `${chargeId}/committed` }]
       : [],
+  SharesCorrected: (before, { data: { consortiumId: id, enterpriseId: enterprise, chargeId, correctionId, amount } }) => {
+    const ids = { id: `${correctionId}/committed`, supersedes: commitmentId(before, chargeId) };
+    return [{ fact: 'committed', enterprise, value: amount, binding: amount.minor > 0, action: { kind, id }, ...ids }];
+  },
   ...withoutFacts(
+    'VotesOfMemberCorrected',
     'ConsortiumProposed',
     'TitleCorrected',
     'TextEdited',

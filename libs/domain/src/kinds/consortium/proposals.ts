@@ -1,7 +1,8 @@
-import { money } from '@jointly/kernel';
+import { money, type EnterpriseId } from '@jointly/kernel';
 import { toTerms, type ProposalsOf } from '../../framework/proposals';
 import type { ConsortiumEvent } from './events';
 import type { Consortium } from './state/consortium';
+import { multiplyMoney, sharePrice } from './state/statutes';
 
 /** What a second person decides on in a consortium. */
 export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
@@ -32,6 +33,13 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
         const supplierId = guarantees.get(guaranteeId as string)?.supplierId;
         return { guaranteeId: undefined, supplierId, amount: claim?.amount, shares: claim?.forfeit?.shares };
       },
+    },
+    CorrectShares: {
+      effects: ({ enterpriseId, shares }, consortium) => {
+        const more = Number(shares) - consortium.shares.get(enterpriseId as EnterpriseId, 0);
+        return { changedBy: multiplyMoney(sharePrice(consortium), more) };
+      },
+      before: ({ enterpriseId }, { shares }) => ({ shares: shares.get(enterpriseId as EnterpriseId) }),
     },
     CorrectGuaranteedDebt: {
       effects: () => ({ guaranteeId: undefined }),

@@ -41,6 +41,9 @@ export const consortiumRefusals = {
     'One member, or several that count as one, would hold more than {most} of all shares ({clause}). Others have to take more shares.',
     'WAIT',
   ],
+  SHARES_STAND:
+    'Accounts, a payout or a transfer rest on these shares, so their number stays. The member can sign for more shares, sell some, or give notice.',
+  SAME_SHARES: ['The member has this number of shares already. Enter the right number.', 'shares'],
   SIGNED_ALREADY: [
     'The enterprise has signed for shares already. Correct or withdraw that signature.',
     'enterpriseId',

@@ -46,6 +46,14 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
       const { consortiumId, held } = event.data;
       return held ? handOver(consortiumId, held, partId('held', event.eventId, consortiumId)) : [];
     },
+    SharesCorrected: ({ data }) => {
+      const { consortiumId, enterpriseId, chargeId: undoes, correctionId: itemId, amount: leaves, isHeld, held } = data;
+      const lowered = { itemId, action: consortiumAction(data), undoes, leaves, ...(isHeld && inAssociationBook) };
+      return [
+        ...postCancellation(memberParty(enterpriseId), { ...lowered, isVoid: true }),
+        ...(held ? handOver(consortiumId, held, `${itemId}_held`) : []),
+      ];
+    },
     SharesRedeemed: ({ data }) => {
       const { enterpriseId, redemptionId: itemId, unpaid, amount, dueAt } = data;
       const owed = { itemId, action: consortiumAction(data), against: 'capital', amount, dueAt };

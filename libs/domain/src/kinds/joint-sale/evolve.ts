@@ -10,6 +10,7 @@ import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { JointSaleEvent, SaleData } from './events';
 import { withCorrectedTitle, withEditedText } from '../../parts/title';
 import { lotsAfterCorrection } from './corrected-lots';
+import { withCorrectedTerms } from './corrected-terms';
 import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type GatePrices, type JointSaleState, type Sale } from './state';
 
 const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
@@ -50,6 +51,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   }),
   TitleCorrected: withCorrectedTitle,
   TextEdited: withEditedText,
+  SaleTermsCorrected: (sale, { data }) => withCorrectedTerms(sale, data),
   PoolProgressTold: withToldProgress,
   SaleOfferRecorded: ({ offers, ...sale }, { data: { evidence: _, ...offer } }) => {
     const { buyerId, prices } = offer;
@@ -62,8 +64,9 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     gatePricesThen: { ...sale.gatePricesThen, proposed: sale.gatePrices.at(-1) },
   }),
   // A contract can replace an earlier one. It has a deadline of its own for handing over.
-  SaleContracted: ({ proposed: _, ...sale }, { data: contract, recordedAt: contractedAt }) => ({
+  SaleContracted: ({ proposed: _, ...sale }, { data: { askedIds, ...contract }, recordedAt: contractedAt }) => ({
     ...sale,
+    ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
     contract,
     contractedAt,
     ended: false,
@@ -140,18 +143,24 @@ function withGatePrices(sale: Sale, data: SaleData<'GatePricesNoted'>): Sale {
   return { ...sale, gatePricesThen, gatePrices: sortBy([...others, noted], ['notedAt']) };
 }
 
-function withMovedDate(sale: Sale, { deliveryDueAt, askedIds }: SaleData<'SaleDateMoved'>): Sale {
-  const { contract, offers, dateStandings: before = Map() } = sale;
-  if (!contract) return sale;
-  const standing = deliveryDueAt < contract.deliveryDueAt ? 'MUST_AGREE' : 'MAY_WITHDRAW';
+function standingsAfterMove(sale: Sale, { deliveryDueAt, askedIds }: SaleData<'SaleDateMoved'>) {
+  const { contract, dateStandings: before = Map() } = sale;
+  const standing = contract && deliveryDueAt < contract.deliveryDueAt ? 'MUST_AGREE' : 'MAY_WITHDRAW';
   // A member that has not agreed to an earlier deadline is not bound by the next one either.
   const asked = Map(askedIds.map((id) => [id, before.get(id) === 'MUST_AGREE' ? 'MUST_AGREE' : standing] as const));
+  return before.merge(asked);
+}
+
+function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
+  const { contract, offers } = sale;
+  if (!contract) return sale;
   const { buyerId } = contract;
+  const { deliveryDueAt } = moved;
   return {
     ...withoutSharedProceeds(sale),
     contract: { ...contract, deliveryDueAt },
     offers: offers.has(buyerId) ? updateOrThrow(offers, buyerId, { deliveryDueAt }) : offers,
-    dateStandings: before.merge(asked),
+    dateStandings: standingsAfterMove(sale, moved),
     ended: false,
   };
 }

@@ -73,6 +73,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleSettlementRecorded: withdrawnOrRestoredGains,
   ...withoutFacts(
     'SaleGainRejected',
+    'SaleTermsCorrected',
     'TitleCorrected',
     'TextEdited',
     'PoolProgressTold',

@@ -6,3 +6,4 @@ export { poolValue, totalOf } from './rules';
 export { listShares } from './sharing';
 export { listSaleSteps } from './steps';
 export { creditedTo, dateStandings, type JointSaleState, type Sale } from './state';
+export { changesWhatMembersRelyOn } from './corrected-terms';

@@ -41,7 +41,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       },
   },
   changes: {
-    SaleContractProposed: { before: (_, { contract }) => ({ buyerId: contract?.buyerId, prices: contract?.prices }) },
+    SaleContractProposed: { before: (_, { contract }) => ({ buyerId: contract?.buyerId, prices: contract?.prices, deliveryDueAt: contract?.deliveryDueAt }) },
     // The proceeds are shared already. What waits is the gain.
     SaleProceedsShared: {
       leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost'],
@@ -61,6 +61,12 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
     },
     CancelJointSale: {
       effects: (_, sale) => ({ buyerId: sale.contract?.buyerId, lostCosts: money(totalCost(sale), sale.currency) }),
+    },
+    CorrectSaleTerms: {
+      effects: ({ grades }) => ({ grades: (grades as { name: string }[]).map(({ name }) => name) }),
+      before: (_, { item: { unitDecimals }, terms: { target, grades, priceAlone, advance } }) => {
+        return { target, unitDecimals, grades, priceAlone, advance };
+      },
     },
     MoveSaleDate: { before: (_, { contract }) => ({ deliveryDueAt: contract?.deliveryDueAt }) },
   },

@@ -38,6 +38,16 @@ export const saleRefusals = {
   ],
   DATE_NOT_MOVED:
     'The last day for deliveries has not moved since this member answered, so there is nothing to answer.',
+  UNIT_IN_USE: [
+    'Promises or prices were given for the present unit, so only a smaller step is possible. Keep the unit.',
+    'target',
+  ],
+  GRADE_PROMISED: ['Members have promised goods of the grade “{grade}”. Keep it, or give it another name.', 'grades'],
+  GRADES_AGREED: ['The buyer’s contract rests on these grades. Keep them all, and change only their names.', 'grades'],
+  PAPERS_WAIT: [
+    'Promises or deliveries with the present grades wait for confirmation. Ask another person to decide on them first.',
+    'ASK_SOMEBODY',
+  ],
   ABOVE_WORTH: ['The deduction exceeds the price of the lot. Enter a smaller amount.', 'deduction'],
   NOTHING_TO_SHARE: [
     'There is nothing to share: members have received everything that the buyer has paid. Wait for the next payment.',

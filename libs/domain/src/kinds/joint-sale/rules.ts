@@ -87,6 +87,10 @@ export const noPrices: PriceList = { prices: [] };
 /** The traders' latest prices. */
 export const gatePricesNow = ({ gatePrices }: Sale): PriceList => gatePrices.at(-1) ?? noPrices;
 
+/** A grade that was added after the traders' prices were noted has none yet. */
+export const hasAllGatePrices = (sale: Sale): boolean =>
+  sale.terms.grades.every((grade) => priceOf(gatePricesNow(sale), grade));
+
 interface Graded {
   readonly grade: string;
   readonly quantity: Quantity;
@@ -125,6 +129,10 @@ export const findShortMembers = (sale: Sale): EnterpriseId[] => {
       totalOf([...(delivered.get(id)?.values() ?? [])]).lt(totalOf(findBindingPromises(sale, sale.contract!, id))),
   );
 };
+
+/** After the deadline, a new one is only a second chance. Nobody is bound for longer by it. */
+export const movesDeadline = ({ contract, ended }: Sale, deliveryDueAt: Instant): boolean =>
+  contract !== undefined && !ended && contract.deliveryDueAt !== deliveryDueAt;
 
 /** The value at these prices of everything that members have promised. */
 export const poolValue = (sale: Sale, prices: PriceList): Money =>

@@ -1,6 +1,6 @@
 // What is due in a sale.
 import type { Instant } from '@jointly/kernel';
-import { findShortMembers, isSent, poolValue } from './rules';
+import { findShortMembers, hasAllGatePrices, isSent, poolValue } from './rules';
 import { hasSomethingToShare } from './sharing';
 import type { Sale } from './state';
 
@@ -12,14 +12,14 @@ export function listSaleSteps(sale: Sale, now: Instant): (string | false)[] {
 }
 
 function stepsBeforeContract(sale: Sale, now: Instant) {
-  const { gatePrices, offers, promises } = sale;
+  const { offers, promises } = sale;
   // An offer is of no use once it has expired, or if it is below the least price of every member.
   const hasOffer = offers.some(
     (offer) =>
       offer.expiresAt > now && offer.deliveryDueAt > now && (promises.isEmpty() || poolValue(sale, offer).minor > 0),
   );
   return [
-    gatePrices.length === 0 && 'noteGatePrices',
+    !hasAllGatePrices(sale) && 'noteGatePrices',
     hasOffer ? 'proposeSaleContract' : 'recordSaleOffer',
     promises.isEmpty() && 'promiseToSell',
   ];

@@ -44,6 +44,7 @@ import { personDetails } from '../person/details';
 import type { PersonState } from '../person/state';
 import type { SupplierState } from '../supplier/state';
 import { contactSchema, type ContactEvent } from '../contact/events';
+import { editsBindingText, withFundingOfCampaign } from './binding-texts';
 import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
 import { proposedContacts, removedContacts } from '../contact/own';
@@ -147,11 +148,12 @@ const correctEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. So does the required quality of a purchase once members are committed.',
+    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. So do the required quality of a purchase or a sale and a campaign’s rule for sales, once members are bound.',
   foundByServer: ['former'],
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data: { book: titledStream({ association, data }) && bookOf(data.id) } }),
+    ...withFundingOfCampaign({ association, data }),
     // A lookup needs an id. No login has the key "none".
     identity: identityStream(association, data.identity ?? 'none'),
   }),
@@ -172,7 +174,10 @@ const correctEntry = defineCommand<
   },
 });
 
-export const CorrectEntry = needsSecondPerson(correctEntry, changesBindingQuality);
+export const CorrectEntry = needsSecondPerson(
+  correctEntry,
+  (state, command, known) => changesBindingQuality(state, command) || editsBindingText(state, command, known),
+);
 
 const erasure = objectSchema({
   id: described(idSchema, 'The id of the person, enterprise or supplier.'),

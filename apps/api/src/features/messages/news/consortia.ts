@@ -1,4 +1,5 @@
-// Tells those who signed the statutes that a proposed consortium was called off, or has a new deadline.
+// Tells those who signed the statutes that a proposed consortium was called off, or has a new deadline or new
+// statutes. Tells a member that its shares were corrected.
 import { wholeList } from '@jointly/read-models';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
@@ -9,5 +10,24 @@ export const newsOfConsortia: FindNews = async (member, models) => {
     if (calledOffAt) return isRecent(calledOffAt, models) ? [{ subjectId, title, became: 'CANCELLED' }] : [];
     const isMoved = movedAt !== undefined && isRecent(movedAt, models);
     return isMoved ? [{ subjectId, title, became: 'REGISTRATION_MOVED', version: movedAt, dueAt }] : [];
+  });
+};
+
+/** A member that has to sign again gets that task too. */
+export const newsOfStatutes: FindNews = async (member, models) => {
+  const { entries } = await models.consortia.newest(wholeList);
+  return entries.flatMap(({ id: subjectId, title, phase, signatures, draftedAt: version }): FoundNews[] => {
+    const signature = signatures.find(({ enterpriseId }) => enterpriseId === member);
+    if (!signature || !version || phase !== 'SIGNING' || !isRecent(version, models)) return [];
+    return [{ subjectId, title, became: signature.isOutdated ? 'SIGN_AGAIN' : 'STATUTES_EDITED', version }];
+  });
+};
+
+/** Further shares come with a bill, which is told like any other. */
+export const newsOfShares: FindNews = async (member, models) => {
+  const { entries } = await models.consortia.newest(wholeList);
+  return entries.flatMap(({ id: subjectId, title, sharesCorrectedAt }): FoundNews[] => {
+    const version = sharesCorrectedAt?.[member];
+    return version && isRecent(version, models) ? [{ subjectId, title, became: 'SHARES_CORRECTED', version }] : [];
   });
 };

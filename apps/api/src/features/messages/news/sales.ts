@@ -1,4 +1,5 @@
-// Tells those who promised goods that a sale has a buyer or a new last day, or was cancelled.
+// Tells those who promised goods that a sale has a buyer, a new last day or corrected terms, or was cancelled.
+// Tells a member that its delivery was corrected.
 import { flatMapAsync } from 'es-toolkit';
 import { wholeList } from '@jointly/read-models';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
@@ -21,5 +22,25 @@ export const newsOfSaleDates: FindNews = async (member, models) => {
     const [part] = await models.jointSales.memberParts(subjectId, [member]);
     const dueAt = contract.deliveryDueAt;
     return part?.promised.length ? [{ subjectId, title, became: 'SALE_MOVED', version: movedAt, dueAt }] : [];
+  });
+};
+
+export const newsOfSaleTerms: FindNews = async (member, models) => {
+  const { entries } = await models.jointSales.sales(wholeList);
+  return flatMapAsync(entries, async ({ id: subjectId, title, phase, termsCorrectedAt: version }): Promise<FoundNews[]> => {
+    if (!version || phase === 'CANCELLED' || !isRecent(version, models)) return [];
+    const [part] = await models.jointSales.memberParts(subjectId, [member]);
+    return part?.promised.length ? [{ subjectId, title, became: 'SALE_TERMS_CORRECTED', version }] : [];
+  });
+};
+
+export const newsOfSaleDeliveries: FindNews = async (member, models) => {
+  const { entries } = await models.jointSales.sales(wholeList);
+  return flatMapAsync(entries, async ({ id: subjectId, title, deliveryCorrectedAt = null }): Promise<FoundNews[]> => {
+    if (!isRecent(deliveryCorrectedAt, models)) return [];
+    const [part] = await models.jointSales.memberParts(subjectId, [member]);
+    if (!part?.correctedDelivery || !isRecent(part.correctedDelivery.at, models)) return [];
+    const { at: version, weighedAt: at, isRemoved } = part.correctedDelivery;
+    return [{ subjectId, title, became: isRemoved ? 'DELIVERY_REMOVED' : 'DELIVERY_CORRECTED', version, at }];
   });
 };

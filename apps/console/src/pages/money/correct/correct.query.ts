@@ -22,6 +22,7 @@ export const correctedDocument = graphql(
             __typename
             id
           }
+          payingBook
           furtherBills {
             id
           }

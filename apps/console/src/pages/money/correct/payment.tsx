@@ -21,11 +21,12 @@ async function loadParties(visit: MemberVisit, { book, item }: CorrectedProps, p
 }
 
 /** The bills that it names, its payer, and the joint action that it is an advance for. A kind begins with a small letter. */
-function listPurposes({ settles, furtherBills, payer, action }: CorrectedProps['item']) {
+function listPurposes({ settles, furtherBills, payer, payingBook, action }: CorrectedProps['item']) {
   return {
     obligationId: settles?.id,
     ...Object.fromEntries(furtherBills.map(({ id }, place) => [`furtherObligationIds.${place}`, id])),
     ...(payer && { 'payer.id': payer.id, 'payer.kind': payer.__typename === 'Supplier' ? 'SUPPLIER' : 'MEMBER' }),
+    ...(payingBook && { 'payer.id': payingBook, 'payer.kind': 'BOOK' }),
     'advanceFor.id': action?.id,
     'advanceFor.kind': action?.__typename.replace(/^./, (letter) => letter.toLowerCase()),
   };

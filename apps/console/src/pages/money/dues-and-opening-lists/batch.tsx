@@ -10,6 +10,7 @@ import { loadBook, withQuery, type Book } from '../book';
 import { CorrectButton, mayChangeAccount } from '../correct/offer';
 import { DueBadge } from '../items/item-words';
 import { BatchBadge, batchFields, describePeriod } from './batch.query';
+import { MendRun } from './mend-run';
 import { withHeader } from '../../../parts/page-content';
 import { subtract, isAboveZero } from '../../../parts/money/amounts';
 
@@ -110,6 +111,7 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
       {leaverId && takeBack}
       {status === 'APPROVED' && (!dues || isAboveZero(batch.total)) && <Totals {...props} />}
       {!(status === 'PROPOSED' && toDecide.length > 0) && <Lines {...props} />}
+      <MendRun {...props} />
       {!leaverId && takeBack}
     </>,
   );

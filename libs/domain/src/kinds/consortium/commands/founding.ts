@@ -1,6 +1,6 @@
 // From the proposal of a consortium to its registration as a legal person.
 import type { Static } from '@sinclair/typebox';
-import { sumBy, pick } from 'es-toolkit';
+import { pick } from 'es-toolkit';
 import {
   accept,
   Decimal,
@@ -24,7 +24,6 @@ import {
   type ClusterLookups,
   type MemberLookups,
 } from '../../../authority';
-import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { requireExisting } from '../../../framework/existing';
 import { withEnterprise, withCluster, type ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
@@ -36,9 +35,9 @@ import { consortiumFields, registeredFields, signedFields, statutesRulesSchema, 
 import { packIn, type PackLookups } from '../packs/packs';
 import { refusal } from '../refusals';
 import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
-import { founders, memberLimitRefusal, holdingRefusal } from '../rules/members';
+import { capitalRefusal, founders, memberLimitRefusal, holdingRefusal } from '../rules/members';
 import type { ConsortiumState } from '../state/consortium';
-import { amendedRules, incompleteRefusal, lawRefusal, neededRule, ruleValue, sharePrice } from '../state/statutes';
+import { amendedRules, incompleteRefusal, isDisadvantage, lawRefusal, neededRule, ruleValue, sharePrice } from '../state/statutes';
 import { memberConsortiumCommand, isNotFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
 
 const proposal = objectSchema({
@@ -102,7 +101,7 @@ const isCurrentVersion: ConsortiumRule<{ readonly statutesVersion: number }> = (
 export const DraftStatutes = consortiumCommand({
   type: 'DraftStatutes',
   description:
-    'A coordinator records the statutes that the founders agreed on. Members that have signed already have to sign again. After the founding, members decide on the statutes. One person is enough: it binds no member that does not agree.',
+    'A coordinator records the statutes that the founders agreed on. Members that have signed already have to sign again, unless the change is no disadvantage to them. After the founding, members decide on the statutes. One person is enough: it binds no member that does not agree.',
   fields: {
     statutesVersion: described(statutesVersion, 'The version that you have read.'),
     rules: described({ ...statutesRulesSchema, minItems: 0 }, 'The rules that change. All others stay.'),
@@ -114,14 +113,12 @@ export const DraftStatutes = consortiumCommand({
     isCurrentVersion,
     (consortium, { data }) => lawRefusal({ ...consortium, ...data, rules: amendedRules(consortium.rules, data.rules) }),
   ],
-  decide: ({ data: { statutesVersion: _, rules, ...changed } }, { version, rules: before }) =>
-    // If nothing changes, the signatures stay valid.
-    rules.length === 0 && !changed.exchange
-      ? accept()
-      : accept({
-          type: 'StatutesChanged',
-          data: { ...changed, version: version + 1, rules: amendedRules(before, rules) },
-        }),
+  decide: ({ data: { statutesVersion: _, rules, ...changed } }, consortium) => {
+    if (rules.length === 0 && !changed.exchange) return accept();
+    const drafted = { ...changed, version: consortium.version + 1, rules: amendedRules(consortium.rules, rules) };
+    const kept = !isDisadvantage(consortium, { ...consortium, ...drafted }) && { keepsSignatures: true as const };
+    return accept({ type: 'StatutesChanged', data: { ...drafted, ...kept } });
+  },
 });
 
 /** Nobody signs statutes that lack a rule which votes need. */
@@ -163,12 +160,8 @@ const hasEnoughMembers: ConsortiumRule = (consortium) => {
 };
 
 const hasEnoughCapital: ConsortiumRule = (consortium) => {
-  const least = ruleOn(consortium, 'LEAST_CAPITAL');
   const holdings = founders(consortium).map(([id, { shares }]) => [id, shares] as const);
-  const capital = sharePrice(consortium).minor * sumBy(holdings, ([, shares]) => shares);
-  if (least && capital < amountIn(least, consortium).minor)
-    return refusal('CAPITAL_TOO_SMALL', { least: amountIn(least, consortium), clause: least.clause });
-  return holdingRefusal(consortium, holdings);
+  return capitalRefusal(consortium, holdings) ?? holdingRefusal(consortium, holdings);
 };
 
 export const FoundConsortium = consortiumCommand({

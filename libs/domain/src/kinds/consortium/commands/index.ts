@@ -1,3 +1,4 @@
+export * from './correct-shares';
 export * from './founding';
 export { CallGuarantee, CorrectGuaranteedDebt, RecordGuaranteedDebt, RecordRecovery } from './guarantee';
 export * from './meeting';

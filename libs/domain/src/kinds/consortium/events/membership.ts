@@ -3,6 +3,7 @@ import { defineEvent, moneySchema, optional, described, enumSchema } from '@join
 import { consentSchema, evidenceAbout } from '../../../parts/evidence';
 import {
   amountSchema,
+  countSchema,
   enterpriseIdSchema,
   idSchema,
   instantSchema,
@@ -69,6 +70,30 @@ export const SharesIssued = defineEvent(
      */
     called: optional(objectSchema({ fundingId: idSchema, rest: amountSchema })),
   },
+);
+
+export const SharesCorrected = defineEvent(
+  'SharesCorrected',
+  'A member had signed for too many shares by mistake. One of its bills for shares is lowered.',
+  {
+    ...ofMember,
+    chargeId: idSchema,
+    correctionId: idSchema,
+    /** The shares that the bill is for from now on, their price, and its unpaid part. */
+    shares: integerBetween(0, 1_000_000),
+    amount: amountSchema,
+    open: amountSchema,
+    /** Set if the bill is in the association's book. */
+    isHeld: optionalFlag(),
+    /** The change of what the association holds for the registered consortium, as in `SharesPaid`. */
+    held: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
+  },
+);
+
+export const VotesOfMemberCorrected = defineEvent(
+  'VotesOfMemberCorrected',
+  'A member’s shares were corrected during a meeting. It has this number of votes there.',
+  { ...ofMember, meetingId: idSchema, votes: countSchema },
 );
 
 export const SharesPaid = defineEvent('SharesPaid', 'A payment for shares was received, or bounced.', {

@@ -15,6 +15,7 @@ import {
   nameSchema,
   nonEmptyListSchema,
   objectSchema,
+  optionalFlag,
   positiveIntegerSchema,
   reasonSchema,
 } from '../../../framework/schemas';
@@ -56,8 +57,15 @@ export const ConsortiumProposed = defineEvent(
 
 export const StatutesChanged = defineEvent(
   'StatutesChanged',
-  'The statutes got a new version. Before the founding, members that signed an earlier one have to sign again.',
-  { consortiumId: idSchema, version, rules: statutesRulesSchema, exchange },
+  'The statutes got a new version. Before the founding, members that signed an earlier one have to sign again, unless it is no disadvantage to them.',
+  {
+    consortiumId: idSchema,
+    version,
+    rules: statutesRulesSchema,
+    exchange,
+    /** Set if nothing changes to a founder's disadvantage. Signatures that counted before still count. */
+    keepsSignatures: optionalFlag(),
+  },
 );
 
 export const signedFields = {

@@ -1,10 +1,10 @@
 // What members hold: their shares and votes, and the limits on both.
 import { sumBy } from 'es-toolkit';
 import { allocate, Decimal, groupBy, type EnterpriseId, type Money, type Refusal } from '@jointly/kernel';
-import { ruleOn } from '../../../book-owner/statutes';
+import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { refusal } from '../refusals';
 import { sharesWithValue, type Consortium, type Signature } from '../state/consortium';
-import { compareWithRule, ruleValue } from '../state/statutes';
+import { compareWithRule, ruleValue, sharePrice } from '../state/statutes';
 
 /** The member’s shares without those of charges that are not paid in full. */
 export const paidShares = ({ shares, charges }: Consortium, enterprise: EnterpriseId): number => {
@@ -21,9 +21,9 @@ export const hasPaid = (consortium: Consortium, enterprise: EnterpriseId): boole
 export const countVotes = (consortium: Consortium, enterprise: EnterpriseId): number =>
   ruleValue(ruleOn(consortium, 'VOTES_BY_SHARES')!) > 0 ? paidShares(consortium, enterprise) : 1;
 
-/** The founders who signed the current version of the statutes. */
-export const founders = ({ signatures, version }: Consortium): readonly (readonly [EnterpriseId, Signature])[] =>
-  [...signatures].filter(([, signature]) => signature.version === version);
+/** The founders who signed the statutes since they last changed to a founder's disadvantage. */
+export const founders = ({ signatures, signedFrom = 1 }: Consortium): readonly (readonly [EnterpriseId, Signature])[] =>
+  [...signatures].filter(([, signature]) => signature.version >= signedFrom);
 
 /**
  * The refusal if the largest number of members would be exceeded. It counts members who hold shares or will get some.
@@ -68,6 +68,15 @@ export function holdingRefusal(
       return refusal('HOLDING_TOO_LARGE', { most: limit.value, clause: limit.clause });
   }
   return undefined;
+}
+
+/** The refusal if all shares together would cost less than the statutes or the law require. */
+export function capitalRefusal(consortium: Consortium, holdings: Iterable<Holding>): Refusal | undefined {
+  const least = ruleOn(consortium, 'LEAST_CAPITAL');
+  const capital = sharePrice(consortium).minor * countShares([...holdings]);
+  return least && capital < amountIn(least, consortium).minor
+    ? refusal('CAPITAL_TOO_SMALL', { least: amountIn(least, consortium), clause: least.clause })
+    : undefined;
 }
 
 /**

@@ -37,8 +37,8 @@ interface Kind {
   readonly alsoUnregistered?: true;
 }
 
-const isSigned: Check = ({ signatures, version }, { enterpriseId }) =>
-  signatures.get(enterpriseId!)?.version === version ? undefined : refusal('NOT_SIGNED');
+const isSigned: Check = ({ signatures, signedFrom = 1 }, { enterpriseId }) =>
+  (signatures.get(enterpriseId!)?.version ?? 0) >= signedFrom ? undefined : refusal('NOT_SIGNED');
 
 const holdsShares: Check = ({ shares }, { enterpriseId }) =>
   shares.has(enterpriseId!) ? undefined : refusal('NOT_A_SHAREHOLDER');

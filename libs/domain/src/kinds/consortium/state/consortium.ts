@@ -58,6 +58,10 @@ interface Charge {
   readonly open: Money;
   /** Set if a founder owes it to the association, which passes on what is paid. */
   readonly isHeld: boolean;
+  /** Set for shares that the member signed for, until accounts, a payout or a transfer rest on their number. */
+  readonly isCorrectable?: boolean;
+  /** Its latest correction. */
+  readonly correctionId?: string;
 }
 
 /** The shares of a member that left since the last accounts. */
@@ -134,6 +138,8 @@ export interface Consortium extends BookOwner {
   readonly registrationDueAt: Instant;
   /** The version of its statutes. */
   readonly version: number;
+  /** The earliest version whose signatures still count for the founding; absent until the statutes change. */
+  readonly signedFrom?: number;
   readonly registrationNumber?: string;
   /** The signatures of enterprises that are no members yet. */
   readonly signatures: OrderedMap<EnterpriseId, Signature>;

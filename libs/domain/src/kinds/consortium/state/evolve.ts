@@ -7,6 +7,7 @@ import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { ConsortiumEvent, Motion } from '../events';
 import { redemptionValue, shareCapital, withApprovedAccounts } from './share-value';
 import { sharesWithValue, type AnnualAccounts, type Consortium, type ConsortiumState, type Loan } from './consortium';
+import { withCorrectedShares, withCorrectedVotes, withFinalShares } from './corrected-shares';
 import { meetingFolds } from './evolve-meetings';
 import { sharePrice, multiplyMoney } from './statutes';
 import { loanItemId, withoutDecision, withoutLastClaim } from './withdrawing';
@@ -37,7 +38,11 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     ...consortium,
     meetings: updateOrThrow(consortium.meetings, meetingId, { title }),
   }),
-  StatutesChanged: (consortium, { data: { consortiumId: _, ...changed } }) => ({ ...consortium, ...changed }),
+  StatutesChanged: (consortium, { data: { consortiumId: _, keepsSignatures, ...changed } }) => ({
+    ...consortium,
+    ...changed,
+    ...(!keepsSignatures && { signedFrom: changed.version }),
+  }),
   StatutesSigned: (consortium, { data: { enterpriseId, shares, statutesVersion: version, sellerId } }) => ({
     ...consortium,
     signatures: consortium.signatures.set(enterpriseId, { shares, version, ...ifSet({ sellerId }) }),
@@ -88,7 +93,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
       held,
       amount = multiplyMoney(sharePrice(consortium), shares),
     } = data;
-    const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount };
+    const charge = { enterpriseId, shares, isHeld: held === true, amount, open: amount, isCorrectable: !called };
     return {
       // Shares for called capital need no signature, so a signature for other shares stays.
       ...(called ? consortium : withoutSignature(consortium, enterpriseId)),
@@ -96,12 +101,14 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
       charges: consortium.charges.set(chargeId, charge),
     };
   },
+  SharesCorrected: (consortium, { data }) => withCorrectedShares(consortium, data),
+  VotesOfMemberCorrected: (consortium, { data }) => withCorrectedVotes(consortium, data),
   SharesPaid: (consortium, { data: { chargeId, open } }) => ({
     ...consortium,
     charges: updateOrThrow(consortium.charges, chargeId, { open }),
   }),
   SharesTransferred: (consortium, { data: { enterpriseId, sellerId, shares } }) => {
-    const withoutBuyerSignature = withoutSignature(consortium, enterpriseId);
+    const withoutBuyerSignature = withoutSignature(withFinalShares(consortium, sellerId), enterpriseId);
     const left = getOrThrow(consortium.shares, sellerId) - shares;
     const sold = left > 0 ? consortium.shares.set(sellerId, left) : consortium.shares.delete(sellerId);
     // A member that has sold all its shares has left already, so nothing is paid back at the end of its notice.
@@ -127,7 +134,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     // The charges stay, since a payment can still bounce.
     charges: unpaid.reduce(
       (all, { chargeId, paid }) => updateOrThrow(all, chargeId, { amount: paid, open: money(0, paid.currency) }),
-      consortium.charges,
+      withFinalShares(consortium, enterpriseId).charges,
     ),
     shares: consortium.shares.delete(enterpriseId),
     leaving: consortium.leaving.delete(enterpriseId),
@@ -140,7 +147,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   }),
   RedemptionCorrected: unchanged,
   AccountsApproved: (consortium, { data: { consortiumId: _, ...approved } }) =>
-    withApprovedAccounts(consortium, approved),
+    withApprovedAccounts(withFinalShares(consortium), approved),
   NetAssetsNoted: (consortium, { data: { netAssets } }) => ({
     ...consortium,
     bookSurplus: netAssets.minor - shareCapital(consortium).minor,
@@ -250,5 +257,5 @@ const withAccounts = (
     perShare,
     shares,
   };
-  return { ...consortium, accounts: { ...accounts, ...change(accounts) } };
+  return { ...withFinalShares(consortium), accounts: { ...accounts, ...change(accounts) } };
 };

@@ -96,6 +96,21 @@ export function lawRefusal(statutes: Priced): Refusal | undefined {
   return undefined;
 }
 
+/** The rules for which a smaller value asks less of a founder, and those for which a larger one gives it more. */
+const betterIfSmaller: readonly RuleName[] = ['SHARE_PRICE', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS', 'OFFICERS_UP_TO'];
+const betterIfLarger: readonly RuleName[] = ['FEWEST_MEMBERS', 'LEAST_CAPITAL', 'NOTICE_DAYS'];
+
+/** Whether a founder can lose by the new statutes. Any change of a rule such as the majority can be a loss to somebody. */
+export const isDisadvantage = (before: Priced, after: Priced): boolean =>
+  after.rules.some((rule) => {
+    const former = ruleOn(before, rule.rule, rule.subject);
+    if (!former) return true;
+    const valueIn = (statutes: Priced, one: Rule) =>
+      rulesWithAmounts.includes(one.rule) ? inMajor(one, statutes) : partOf(1, one);
+    const order = valueIn(after, rule).cmp(valueIn(before, former));
+    return order !== 0 && !(order < 0 ? betterIfSmaller : betterIfLarger).includes(rule.rule);
+  });
+
 /** The rules with some of them replaced. */
 export const amendedRules = (rules: readonly Rule[], changed: readonly Rule[]): Rule[] => [
   ...rules.filter(({ rule, subject }) => !changed.some(isOn(rule, subject))),

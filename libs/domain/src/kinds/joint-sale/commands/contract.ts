@@ -7,7 +7,7 @@ import { idSchema, reasonSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../parts/amounts';
 import type { JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
-import { noContractWaits, poolValue, type SaleRule } from '../rules';
+import { findShortMembers, hasAllGatePrices, movesDeadline, noContractWaits, poolValue, type SaleRule } from '../rules';
 import type { Offer, Sale } from '../state';
 import { saleCommand, saleApproval } from './sale-command';
 
@@ -21,7 +21,7 @@ export const contractProposedEvent = (
   data: { ...offer, reason, contractId: newId('contract', command), estimatedValue: poolValue(sale, offer) },
 });
 
-const hasGatePrice: SaleRule = ({ gatePrices }) => (gatePrices.length > 0 ? undefined : refusal('NO_GATE_PRICE'));
+const hasGatePrice: SaleRule = (sale) => (hasAllGatePrices(sale) ? undefined : refusal('NO_GATE_PRICE'));
 
 /** The buyer's offer must be valid, and members must have promised something at its prices. */
 const hasValue: SaleRule<{ readonly buyerId: string }> = (sale, { data, now }) => {
@@ -58,14 +58,15 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
     proposed?.contractId === contractId ? { by: proposed.proposedBy, delegates } : noSuch('contract', 'contractId'),
   approve: {
     type: 'ApproveSaleContract',
-    description: 'Another person approves the contract. Members are then bound to what they promised at its prices.',
+    description: 'Another person approves the contract. Members are then bound to what they promised at its prices. If it moves the deadline of an earlier contract, they answer as after `moveSaleDate`.',
     rules: [isNotExpired],
-    decide: ({ data }, { proposed }, { association }) => {
-      const { buyerId, prices, exchange, deliveryDueAt } = proposed!;
+    decide: ({ data }, sale, { association }) => {
+      const { buyerId, prices, exchange, deliveryDueAt } = sale.proposed!;
       // The amount from which a payment counts fully in its payer's reliability.
       const { paymentReference: reference } = getRules(association);
-      const contract = { buyerId, prices, ...ifSet({ exchange }), deliveryDueAt };
-      return accept({ type: 'SaleContracted', data: { ...data, ...contract, reference } });
+      const contract = { ...data, buyerId, prices, ...ifSet({ exchange }), deliveryDueAt, reference };
+      const asked = movesDeadline(sale, deliveryDueAt) && { askedIds: findShortMembers({ ...sale, contract }) };
+      return accept({ type: 'SaleContracted', data: { ...contract, ...asked } });
     },
   },
   reject: {

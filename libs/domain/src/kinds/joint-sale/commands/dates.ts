@@ -1,13 +1,13 @@
 // The last day for deliveries moves, and members answer.
 import { accept, described, recordAs, type Instant } from '@jointly/kernel';
-import { coordinatorsOnly, isNotClusterAgent, requiresRole } from '../../../authority';
+import { coordinatorsOnly } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import type { ByEnterprise } from '../../../framework/lookups';
 import { instantSchema } from '../../../framework/schemas';
 import { dateAnswerFields } from '../events';
 import { refusal } from '../refusals';
-import { findShortMembers, isContracted, isNotShared, noContractWaits, type SaleRule } from '../rules';
-import { memberSaleCommand, saleCommand } from './sale-command';
+import { findShortMembers, isContracted, isNotShared, movesDeadline, noContractWaits, type SaleRule } from '../rules';
+import { mayApproveContracts, memberSaleCommand, saleCommand } from './sale-command';
 
 const isInTheFuture: SaleRule<{ readonly deliveryDueAt: Instant }> = (_sale, { data, now }) =>
   data.deliveryDueAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
@@ -20,19 +20,12 @@ const moveSaleDate = saleCommand({
   allowed: coordinatorsOnly,
   rules: [isContracted, noContractWaits, isNotShared, isInTheFuture],
   decide: ({ data }, sale) => {
-    // After the deadline, a new one is only a second chance. Nobody is bound for longer by it.
-    const isSameOrOver = sale.ended || data.deliveryDueAt === sale.contract?.deliveryDueAt;
-    return accept({ type: 'SaleDateMoved', data: { ...data, askedIds: isSameOrOver ? [] : findShortMembers(sale) } });
+    const askedIds = movesDeadline(sale, data.deliveryDueAt) ? findShortMembers(sale) : [];
+    return accept({ type: 'SaleDateMoved', data: { ...data, askedIds } });
   },
 });
 
-const mayApproveContracts = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
-
-export const MoveSaleDate = needsSecondPerson(
-  moveSaleDate,
-  () => true,
-  (...deciding) => mayApproveContracts(...deciding) ?? isNotClusterAgent(...deciding),
-);
+export const MoveSaleDate = needsSecondPerson(moveSaleDate, () => true, mayApproveContracts);
 
 const isAsked: SaleRule<ByEnterprise & { readonly keepsPromise: boolean }> = ({ dateStandings, ended }, { data }) => {
   if (!dateStandings?.has(data.enterpriseId)) return refusal('DATE_NOT_MOVED');

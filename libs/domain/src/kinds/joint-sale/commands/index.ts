@@ -7,3 +7,4 @@ export * from './lots';
 export * from './offers';
 export * from './proceeds';
 export * from './promise';
+export * from './terms';

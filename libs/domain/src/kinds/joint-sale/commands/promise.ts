@@ -57,7 +57,7 @@ export const OpenJointSale = defineCommand<
 >({
   type: 'OpenJointSale',
   description:
-    'A coordinator or the commission opens a joint sale. Its terms never change, because members consent to them with their promise. One person is enough: it binds no member that does not agree.',
+    'A coordinator or the commission opens a joint sale. Members consent to its terms with their promise. One person is enough: it binds no member that does not agree.',
   stream: ({ association, id }) => jointSaleStream(association, newSaleId(id)),
   lookups: withCluster,
   input: opening,

@@ -1,4 +1,6 @@
 // Defines the commands on a joint sale: `saleCommand` for officers and the system, `memberSaleCommand` for members.
+import type { Policy } from '@jointly/kernel';
+import { isNotClusterAgent, requiresRole, type AssociationLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { commandsOn } from '../../../joint-action/commands-on';
 import { jointSaleStream } from '../../../framework/streams';
@@ -18,3 +20,7 @@ export const {
   notFound: noSuch('sale', 'saleId'),
   isUnderway: ({ status }) => (status === 'CANCELLED' ? refusal('SALE_CANCELLED') : undefined),
 });
+
+/** Those who approve a contract also approve a change of what it binds members to. */
+export const mayApproveContracts: Policy<unknown, unknown, AssociationLookups> = (...deciding) =>
+  requiresRole('COORDINATOR', 'AWARD_COMMITTEE')(...deciding) ?? isNotClusterAgent(...deciding);

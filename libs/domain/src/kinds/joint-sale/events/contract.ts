@@ -7,6 +7,7 @@ import { unitPriceSchema } from '../../../framework/price';
 import {
   actionFields,
   currencySchema,
+  enterpriseIdSchema,
   idSchema,
   instantSchema,
   listSchema,
@@ -19,12 +20,12 @@ import { exchange, gradeSchema, saleMemberFields, saleIdField, pricesSchema, sal
 export const saleFields = {
   ...actionFields,
   item: described(itemSchema, 'What is sold.'),
-  terms: described(saleTermsSchema, 'What members consent to when they promise. It never changes.'),
+  terms: described(saleTermsSchema, 'What members consent to when they promise.'),
 };
 
 export const JointSaleOpened = defineEvent(
   'JointSaleOpened',
-  'A coordinator opened a joint sale of one item, under terms that never change.',
+  'A coordinator opened a joint sale of one item, under these terms.',
   { ...saleIdField, ...saleFields, currency: currencySchema },
 );
 
@@ -116,6 +117,8 @@ export const SaleContracted = defineEvent(
     ...contract,
     /** In a member's reliability, a promise of this value or more counts fully, and a smaller one in proportion. */
     reference: moneySchema,
+    /** If it replaces a contract with another deadline: the members that are asked, as after `SaleDateMoved`. */
+    askedIds: optional(listSchema(enterpriseIdSchema, 500)),
   },
 );
 

@@ -3,17 +3,19 @@ import type { TitleEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
 import * as contractEvents from './contract';
+import * as termsEvents from './corrected-terms';
 import * as dateEvents from './dates';
 import * as deliveryEvents from './delivery';
 import * as proceedsEvents from './proceeds';
 
 export * from './contract';
+export * from './corrected-terms';
 export * from './dates';
 export * from './delivery';
 export * from './proceeds';
 export * from './terms';
 
-export const jointSaleEvents = collectEvents(contractEvents, dateEvents, deliveryEvents, proceedsEvents);
+export const jointSaleEvents = collectEvents(contractEvents, dateEvents, deliveryEvents, proceedsEvents, termsEvents);
 
 /** Other kinds of joint action also have the events of the pool's progress and of a corrected title. */
 export type JointSaleEvent = EventOf<typeof jointSaleEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;

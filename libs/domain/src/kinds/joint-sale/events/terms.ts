@@ -64,7 +64,6 @@ const overpaidAdvance = enumSchema('OverpaidAdvance', 'What happens to an advanc
   KEPT: 'The member keeps the difference. The party that paid the advances bears the loss.',
 });
 
-/** The terms never change, since members agree to them with their promises. */
 export const saleTermsSchema = named(
   'SaleTerms',
   'What members consent to when they promise.',

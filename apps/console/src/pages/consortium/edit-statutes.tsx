@@ -1,0 +1,52 @@
+// The form that edits the statutes of a proposed consortium.
+import { FoldedForm, Hidden, Input } from '../../components';
+import { useVisit } from '../../visit';
+import type { Founding } from './founding.query';
+
+interface RuleFieldProps {
+  readonly rule: Pick<Founding['rules'][number], 'rule' | 'value' | 'clause'> & { readonly subject?: string | null };
+  readonly place: number;
+  readonly currency: string;
+}
+
+export function RuleField({ rule: { rule, subject, value, clause }, place, currency }: RuleFieldProps) {
+  const { t } = useVisit();
+  const label = t(`consortium.statutes.rules.${rule}`);
+  const row = `rules.${place}`;
+  const field = { name: `${row}.value`, value, required: true };
+  return (
+    <>
+      <Hidden values={{ [`${row}.rule`]: rule, [`${row}.subject`]: subject ?? undefined, [`${row}.clause`]: clause }} />
+      {rule === 'VOTES_BY_SHARES' ? (
+        <Input
+          {...field}
+          type="radio"
+          label={label}
+          options={{ 0: t('consortium.votes.byMember'), 1: t('consortium.votes.byShare') }}
+        />
+      ) : (
+        <Input {...field} label={rule === 'SHARE_PRICE' ? `${label} (${currency})` : label} hint={subject && clause} />
+      )}
+    </>
+  );
+}
+
+export function EditStatutes({ of }: { readonly of: Founding }) {
+  const { t } = useVisit();
+  const { id: consortiumId, statutesVersion, rules, exchange, currency, signatures } = of;
+  return (
+    <FoldedForm
+      title={t('mend.edit')}
+      mutation="draftStatutes"
+      values={{ consortiumId }}
+      submit={t('consortium.statutes.save')}
+      look="plain"
+    >
+      {signatures.length > 0 && <small>{t('consortium.statutes.editHelp')}</small>}
+      <Hidden values={{ statutesVersion }} />
+      {rules.map((rule, place) => (
+        <RuleField rule={rule} place={place} currency={exchange?.currency ?? currency} />
+      ))}
+    </FoldedForm>
+  );
+}

@@ -1,0 +1,89 @@
+// The terms of a sale, with the form that corrects them.
+import Decimal from 'decimal.js';
+import { maySend } from '../../api/mutations';
+import { Card, Facts, Field, FieldGroup, FoldedForm, Hidden, Input } from '../../components';
+import { quantitySteps } from '../../parts/joint-actions/item-fields';
+import { useVisit } from '../../visit';
+import type { Sale } from './query';
+import type { OfSale } from './staff.query';
+
+type Terms = Sale['terms'];
+
+export function TermFacts({ terms: { target, grades, advance, priceAlone } }: { readonly terms: Terms }) {
+  const { t, format } = useVisit();
+  const share = advance && format.number(advance, { style: 'percent' });
+  return (
+    <Facts
+      of={[
+        [t('sale.open.target'), format.quantity(target)],
+        [t('sale.open.grades'), grades.join(', ')],
+        [t('sale.terms.advance'), share ?? t('sale.terms.noAdvance')],
+        [t('sale.open.priceAlone'), priceAlone],
+      ]}
+    />
+  );
+}
+
+export function SaleTerms({ sale }: OfSale) {
+  const { t } = useVisit();
+  const { id: saleId, terms, contract } = sale;
+  return (
+    <Card title={t('sale.terms.title')}>
+      <TermFacts terms={terms} />
+      {maySend(sale, 'correctSaleTerms') && (
+        <FoldedForm
+          title={t('mend.correct')}
+          mutation="correctSaleTerms"
+          values={{ saleId }}
+          submit={t('mend.saveCorrection')}
+          look="plain"
+        >
+          <small>{t(contract ? 'sale.terms.helpUnderContract' : 'sale.terms.help')}</small>
+          <MeasureFields sale={sale} />
+          <GradeFields grades={terms.grades} mayAdd={!contract} />
+          <Input name="advance" label={t('sale.open.advance')} hint={t('sale.open.advanceHint')} value={terms.advance} expected={null} />
+          <Input name="priceAlone" label={t('sale.open.priceAlone')} value={terms.priceAlone} />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}
+
+/** The unit can change only while no quantity and no price was given for it. */
+function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfSale) {
+  const { t, format } = useVisit();
+  const { unit, unitDecimals } = item;
+  const hasFigures = parts.some(({ promised }) => promised.length > 0) || offers.length + gatePrices.length > 0;
+  const steps: Record<string, string> = { ...quantitySteps(format), [unitDecimals]: format.number(new Decimal(10).pow(-unitDecimals).toFixed(), { maximumFractionDigits: 6 }) };
+  const possibleSteps = Object.entries(steps).filter(([decimals]) => !hasFigures || Number(decimals) >= unitDecimals);
+  const target = { name: 'target', label: t('sale.open.target'), value: terms.target.value, expected: null };
+  return (
+    <>
+      {hasFigures ? (
+        <Input {...target} unit={unit} hint={t('sale.terms.unitStays', { unit })} />
+      ) : (
+        <>
+          <Input {...target} unitFrom="unit" />
+          <Field name="unit" label={t('purchase.open.unit')} value={unit} required />
+        </>
+      )}
+      <Hidden values={{ recordedFigure: JSON.stringify({ path: 'target.value', figure: terms.target.value, unit }) }} />
+      <Input name="unitDecimals" label={t('purchase.open.quantityStep')} options={Object.fromEntries(possibleSteps)} value={`${unitDecimals}`} required />
+    </>
+  );
+}
+
+/** A grade whose name is emptied is removed. */
+function GradeFields({ grades, mayAdd }: { readonly grades: readonly string[]; readonly mayAdd: boolean }) {
+  const { t } = useVisit();
+  return (
+    <FieldGroup label={t('sale.open.grades')}>
+      {[...grades, ...(mayAdd ? [undefined] : [])].map((grade, place) => (
+        <>
+          {grade && <Hidden values={{ [`grades.${place}.formerName`]: grade }} />}
+          <Input name={`grades.${place}.name`} label={`${t('sale.fields.grade')} ${place + 1}`} value={grade} required={!mayAdd} />
+        </>
+      ))}
+    </FieldGroup>
+  );
+}

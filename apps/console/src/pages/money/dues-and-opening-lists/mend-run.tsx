@@ -1,0 +1,77 @@
+// The forms that edit the title of an approved run, and correct its due date and amounts.
+import { groupBy, uniq } from 'es-toolkit';
+import { Card, Facts, FoldedForm, Hidden, Input } from '../../../components';
+import { CorrectedInput } from '../../../parts/corrections/compared-figures';
+import type { Money } from '../../../texts/formatter';
+import { useMemberVisit, useVisit } from '../../../visit';
+import type { Book } from '../book';
+import { mayChangeAccount } from '../correct/offer';
+import type { Batch } from './batch.query';
+
+interface Line {
+  readonly kind: string;
+  readonly amount: Money;
+  readonly party: { readonly id: string } | null;
+  readonly isReversed: boolean;
+}
+
+interface RunProps {
+  readonly book: Book;
+  readonly batch: Batch & { readonly lines: readonly Line[]; readonly proposal: object | null };
+}
+
+export function MendRun({ book, batch: { id: batchId, dues, status, lines: all, proposal } }: RunProps) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  if (!dues || status !== 'APPROVED' || !book.mayRecord) return null;
+  const lines = all.filter(({ isReversed }) => !isReversed);
+  const memberIds = uniq(lines.map(({ party }) => party?.id));
+  const partyId = memberIds.length === 1 ? memberIds[0] : undefined;
+  const areBills = lines.every(({ kind }) => kind !== 'PAYABLE');
+  const mayCorrect = areBills && !proposal && mayChangeAccount(visit, book, partyId ? { id: partyId } : null);
+  return (
+    <Card>
+      {areBills && <Facts of={[[t('dues.dueOn'), format.lastDay(dues.dueAt)]]} />}
+      <FoldedForm title={t('batch.editTitle')} mutation="editBatchTitle" values={{ batchId }} submit={t('common.save')} look="plain">
+        <Input name="title" label={t('common.title')} hint={t('dues.titleHelp')} value={dues.title} />
+      </FoldedForm>
+      {mayCorrect && (
+        <FoldedForm
+          title={t('batch.correctRun')}
+          mutation="correctBatch"
+          values={{ batchId, partyId }}
+          submit={t('mend.saveCorrection')}
+          look="plain"
+        >
+          <small>{t('batch.correctRunHelp')}</small>
+          <Input name="dueAt" day="end" label={t('dues.dueOn')} value={dues.dueAt} />
+          <AmountFields lines={lines} fewest={partyId ? 1 : 2} />
+          <Input name="reason" />
+        </FoldedForm>
+      )}
+      <small>{t('batch.otherMistakes')}</small>
+    </Card>
+  );
+}
+
+/** One field for each amount that at least so many members pay. Any other is corrected on its row. */
+function AmountFields({ lines, fewest }: { readonly lines: readonly Line[]; readonly fewest: number }) {
+  const { t, format } = useVisit();
+  const groups = Object.values(groupBy(lines, ({ kind, amount }) => `${kind} ${amount.amount}`));
+  const shared = groups.flatMap((group) => (group[0] && group.length >= fewest ? { ...group[0], count: group.length } : []));
+  return shared.map(({ kind, amount, count }, place) => {
+    const row = `amounts.${place}`;
+    const wrong = { [`${row}.wrong.amount`]: format.typed(amount.amount), [`${row}.wrong.currency`]: amount.currency };
+    return (
+      <>
+        <Hidden values={{ [`${row}.kind`]: kind, ...wrong }} />
+        <CorrectedInput
+          name={`${row}.right`}
+          label={t('batch.amountOfEach', { kind, count, currency: amount.currency })}
+          currency={amount.currency}
+          value={amount}
+        />
+      </>
+    );
+  });
+}

@@ -1,0 +1,10 @@
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { membersByName } from './members-by-name';
+import type { Named } from './parties';
+
+/** The members whose signed papers the viewer can record: for a coordinator, all but those that it acts for. */
+export async function membersOnPaper(visit: MemberVisit): Promise<Named[]> {
+  if (!isCoordinator(visit)) return [];
+  const ownIds = new Set(visit.who.me?.enterprises.map(({ id }) => id));
+  return (await membersByName(visit)).filter(({ id }) => !ownIds.has(id));
+}

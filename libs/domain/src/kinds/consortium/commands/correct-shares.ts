@@ -1,0 +1,98 @@
+// Corrects the number of shares that a member signed for, after they were issued.
+import { sumBy } from 'es-toolkit';
+import { accept, described, money, newId, partId, type EnterpriseId, type Instant } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import type { ByEnterprise } from '../../../framework/lookups';
+import { notInOwnMatter } from '../../../parts/another-person';
+import { signedFields, type ConsortiumEvent } from '../events';
+import { refusal } from '../refusals';
+import { sharesIssuedEvent } from '../rules/decisions';
+import { leverageRefusal } from '../rules/guarantees';
+import { capitalRefusal, countVotes, holdingRefusal } from '../rules/members';
+import type { Consortium } from '../state/consortium';
+import { correctableCharges, withCorrectedShares } from '../state/corrected-shares';
+import { memberConsortiumCommand, type ConsortiumRule } from './consortium-command';
+
+type Correction = ByEnterprise & { readonly shares: number };
+type SharesCorrected = Extract<ConsortiumEvent, { type: 'SharesCorrected' }>;
+
+/** Takes shares off a bill. What was paid counts for the shares that remain. */
+function loweredEvent(consortium: Consortium, chargeId: string, fewer: number, decisionId: string): SharesCorrected {
+  const { consortiumId, enterpriseId: companyId, currency } = consortium;
+  const { enterpriseId, isHeld, ...charge } = getOrThrow(consortium.charges, chargeId);
+  const shares = charge.shares - fewer;
+  const minor = Math.round((charge.amount.minor * shares) / charge.shares);
+  const open = minor - (charge.amount.minor - charge.open.minor);
+  const ids = { consortiumId, enterpriseId, chargeId, correctionId: partId('correction', decisionId, chargeId) };
+  const bill = { shares, amount: money(minor, currency), open: money(Math.max(0, open), currency) };
+  // The association owes the registered consortium what was paid, but no more than the bill.
+  const overpaid = isHeld && companyId && open < 0 && { held: { enterpriseId: companyId, amount: money(open, currency) } };
+  return { type: 'SharesCorrected', data: { ...ids, ...bill, ...(isHeld && { isHeld }), ...overpaid } };
+}
+
+function loweredEvents(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string) {
+  let rest = consortium.shares.get(enterpriseId, 0) - shares;
+  return [...correctableCharges(consortium, enterpriseId)].flatMap(([chargeId, charge]) => {
+    const fewer = Math.min(rest, charge.shares);
+    rest -= fewer;
+    return fewer > 0 ? loweredEvent(consortium, chargeId, fewer, decisionId) : [];
+  });
+}
+
+const afterEvents = (consortium: Consortium, events: readonly SharesCorrected[]): Consortium =>
+  events.reduce((state, { data }) => withCorrectedShares(state, data), consortium);
+
+/** A meeting in which something was counted keeps its votes. */
+function votesEvents(consortium: Consortium, enterpriseId: EnterpriseId): ConsortiumEvent[] {
+  const { consortiumId, meetings } = consortium;
+  const votes = countVotes(consortium, enterpriseId);
+  return [...meetings].flatMap(([meetingId, { opened, items }]): ConsortiumEvent[] => {
+    const isUncounted = items.every(({ result, report }) => !result && !report);
+    if (!isUncounted || (opened?.electorate.get(enterpriseId) ?? votes) === votes) return [];
+    return [{ type: 'VotesOfMemberCorrected', data: { consortiumId, meetingId, enterpriseId, votes } }];
+  });
+}
+
+/** Further shares get a bill of their own, which is due after the usual time. Unpaid, they add no votes. */
+function raisedEvent(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string, now: Instant) {
+  const isHeld = correctableCharges(consortium, enterpriseId).some((charge) => charge.isHeld);
+  const more = shares - consortium.shares.get(enterpriseId, 0);
+  return sharesIssuedEvent(consortium, enterpriseId, more, { decisionId, now, isHeld });
+}
+
+const isCorrectable: ConsortiumRule<Correction> = (consortium, { data: { enterpriseId, shares } }) => {
+  const charges = [...correctableCharges(consortium, enterpriseId).values()];
+  if (charges.length === 0 || consortium.status !== 'FOUNDED') return refusal('SHARES_STAND');
+  const held = consortium.shares.get(enterpriseId, 0);
+  if (shares === held) return refusal('SAME_SHARES');
+  return held - shares > sumBy(charges, (charge) => charge.shares) ? refusal('SHARES_STAND') : undefined;
+};
+
+const keepsTheLimits: ConsortiumRule<Correction> = (consortium, { id, data }) => {
+  const holdings = consortium.shares.set(data.enterpriseId, data.shares);
+  const lowered = loweredEvents(consortium, data, id);
+  if (lowered.length === 0) return holdingRefusal(consortium, holdings, data.enterpriseId);
+  return (
+    capitalRefusal(consortium, holdings) ??
+    holdingRefusal(consortium, holdings) ??
+    leverageRefusal(afterEvents(consortium, lowered), 0)
+  );
+};
+
+export const CorrectShares = memberConsortiumCommand({
+  type: 'CorrectShares',
+  description:
+    'A coordinator corrects the number of shares that a member signed for, by the member’s signed paper. Its bill follows, and so do its votes in a meeting that has counted nothing yet. This is possible until accounts, a payout or a transfer rest on the number. It counts once another person who does not act for the member has confirmed it.',
+  fields: { shares: described(signedFields.shares, 'The right number of all its shares.') },
+  mandate: 'PLEDGE',
+  binds: true,
+  replacesUnconfirmed: 'SAME_MATTER',
+  witnesses: ['COORDINATOR'],
+  rules: [notInOwnMatter, isCorrectable, keepsTheLimits],
+  decide: ({ id, now, data }, consortium) => {
+    const decisionId = newId('correction', id);
+    const lowered = loweredEvents(consortium, data, decisionId);
+    if (lowered.length === 0) return accept(raisedEvent(consortium, data, decisionId, now));
+    return accept<ConsortiumEvent>(...lowered, ...votesEvents(afterEvents(consortium, lowered), data.enterpriseId));
+  },
+});

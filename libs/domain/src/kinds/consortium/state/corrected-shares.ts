@@ -1,0 +1,41 @@
+// Which shares can still be corrected, and a consortium after such a correction.
+import type { DataOfType, EnterpriseId } from '@jointly/kernel';
+import { getOrThrow, updateOrThrow } from '../../../framework/get-or-throw';
+import type { ConsortiumEvent } from '../events';
+import type { Consortium } from './consortium';
+
+/** The member's charges whose number of shares can be corrected, wholly unpaid ones first. */
+export const correctableCharges = ({ charges }: Consortium, id: EnterpriseId) =>
+  charges
+    .filter(({ enterpriseId, isCorrectable }) => isCorrectable && enterpriseId === id)
+    .sortBy(({ amount, open }, chargeId) => `${open.minor === amount.minor ? 0 : 1} ${chargeId}`);
+
+/** From now on, something else rests on the shares of this member or, without one, of all members. */
+export const withFinalShares = (consortium: Consortium, id?: EnterpriseId): Consortium => ({
+  ...consortium,
+  charges: consortium.charges.map((charge) =>
+    (id ?? charge.enterpriseId) === charge.enterpriseId ? { ...charge, isCorrectable: false } : charge,
+  ),
+});
+
+export function withCorrectedShares(
+  consortium: Consortium,
+  { enterpriseId, chargeId, correctionId, shares, amount, open }: DataOfType<ConsortiumEvent, 'SharesCorrected'>,
+): Consortium {
+  const fewer = getOrThrow(consortium.charges, chargeId).shares - shares;
+  return {
+    ...consortium,
+    shares: consortium.shares.update(enterpriseId, 0, (held) => held - fewer),
+    charges: updateOrThrow(consortium.charges, chargeId, { correctionId, shares, amount, open }),
+  };
+}
+
+export function withCorrectedVotes(
+  consortium: Consortium,
+  { meetingId, enterpriseId, votes }: DataOfType<ConsortiumEvent, 'VotesOfMemberCorrected'>,
+): Consortium {
+  const { opened } = getOrThrow(consortium.meetings, meetingId);
+  if (!opened) return consortium;
+  const corrected = { ...opened, electorate: opened.electorate.set(enterpriseId, votes) };
+  return { ...consortium, meetings: updateOrThrow(consortium.meetings, meetingId, { opened: corrected }) };
+}

@@ -1,0 +1,75 @@
+// Corrects what was typed when the sale was opened.
+import { compact, isEqual, uniq } from 'es-toolkit';
+import { accept, inputRefusal } from '@jointly/kernel';
+import { requiresRole } from '../../../authority';
+import { needsSecondPerson } from '../../../authority/second-person';
+import { requireExisting } from '../../../framework/existing';
+import { quantityRefusal } from '../../../parts/item';
+import { progressPublished } from '../../../parts/progress';
+import { changesWhatMembersRelyOn, withCorrectedTerms, type CorrectedTerms } from '../corrected-terms';
+import { correctedTermsFields, type JointSaleEvent } from '../events';
+import { refusal } from '../refusals';
+import { noContractWaits, totalOf, type SaleRule } from '../rules';
+import type { Sale } from '../state';
+import { mayApproveContracts, saleCommand } from './sale-command';
+
+/** Quantities and prices were given for the present unit. More decimals change none of them. */
+const hasValidMeasure: SaleRule<CorrectedTerms> = (sale, { data: { target, unitDecimals } }) => {
+  const { item, promises, words, offers, gatePrices } = sale;
+  const hasFigures = promises.size + words.size + offers.size + gatePrices.length > 0;
+  if (hasFigures && target.unit !== item.unit) return refusal('UNIT_IN_USE', { field: 'target' });
+  if (hasFigures && unitDecimals < item.unitDecimals) return refusal('UNIT_IN_USE', { field: 'unitDecimals' });
+  return quantityRefusal({ item: { ...item, unit: target.unit, unitDecimals } }, target, 'target');
+};
+
+const hasValidGrades: SaleRule<CorrectedTerms> = ({ terms, promises, contract }, { data: { grades } }) => {
+  const kept = compact(grades.map(({ formerName }) => formerName));
+  const areKnown = uniq(kept).length === kept.length && kept.every((name) => terms.grades.includes(name));
+  if (!areKnown) return inputRefusal('grades', 'must have each present grade at most once as a former name');
+  if (uniq(grades.map(({ name }) => name)).length < grades.length)
+    return inputRefusal('grades', 'must have different names');
+  // Otherwise prices and promises could move from one grade to another while the list of names stays.
+  if (grades.some(({ name, formerName }) => name !== formerName && terms.grades.includes(name)))
+    return inputRefusal('grades', 'must not give a grade the present name of another one');
+  if (contract && (kept.length < grades.length || kept.length < terms.grades.length)) return refusal('GRADES_AGREED');
+  const lost = [...promises.values()].flat().find(({ grade }) => !kept.includes(grade));
+  return lost && refusal('GRADE_PROMISED', { grade: lost.grade });
+};
+
+/** A paper that waits names its grades, and a contract that waits was proposed under the present terms. */
+const nothingWaits: SaleRule<CorrectedTerms> = (sale, command, known) => {
+  const corrected = withCorrectedTerms(sale, command.data);
+  if (!changesWhatMembersRelyOn(sale, corrected)) return undefined;
+  if (!isEqual(corrected.terms.grades, sale.terms.grades) && !sale.words.isEmpty()) return refusal('PAPERS_WAIT');
+  return noContractWaits(sale, command, known);
+};
+
+/** The pool is as it was last published only if no part has changed since. */
+function progressEvents(before: Sale, { promises, terms, progress, openedIn }: Sale): JointSaleEvent[] {
+  if (isEqual(before.terms.target, terms.target) || !progress.changedBy.isEmpty()) return [];
+  const published = progressPublished(totalOf([...promises.values()].flat()), terms.target, openedIn);
+  return published.data.progress === progress.told ? [] : [published];
+}
+
+const correctSaleTerms = saleCommand({
+  type: 'CorrectSaleTerms',
+  description:
+    'A coordinator or the commission corrects the target, the grades, the advance or the source of the price alone. Members that have promised goods are told, unless only the target changes. A new advance applies to deliveries from then on. It takes two people under a contract, unless only the target changes.',
+  fields: correctedTermsFields,
+  allowed: [requiresRole('COORDINATOR', 'COMMISSION')],
+  rules: [hasValidMeasure, hasValidGrades, nothingWaits],
+  decide: ({ data }, sale) => {
+    const corrected = withCorrectedTerms(sale, data);
+    if (isEqual([corrected.terms, corrected.item], [sale.terms, sale.item])) return accept();
+    return accept<JointSaleEvent>({ type: 'SaleTermsCorrected', data }, ...progressEvents(sale, corrected));
+  },
+});
+
+export const CorrectSaleTerms = needsSecondPerson(
+  correctSaleTerms,
+  (state, { data }) => {
+    const sale = requireExisting(state);
+    return sale.contract && changesWhatMembersRelyOn(sale, withCorrectedTerms(sale, data));
+  },
+  mayApproveContracts,
+);

@@ -1,0 +1,34 @@
+// The event by which the terms of a sale are corrected.
+import { Type } from '@sinclair/typebox';
+import { defineEvent, described, named, optional } from '@jointly/kernel';
+import { objectSchema } from '../../../framework/schemas';
+import { itemSchema } from '../../../parts/item';
+import { gradeSchema, saleIdField, saleTermsSchema } from './terms';
+
+const { target, priceAlone, advance } = saleTermsSchema.properties;
+
+const correctedGradeSchema = named(
+  'CorrectedGrade',
+  'A class of quality in the corrected terms of a sale.',
+  objectSchema({
+    name: described(gradeSchema, 'What it is called from now on.'),
+    formerName: optional(gradeSchema, 'What it was called so far. Absent for a new grade.'),
+  }),
+);
+
+export const correctedTermsFields = {
+  target: described(target, 'The target quantity. Its unit becomes that of the goods.'),
+  unitDecimals: itemSchema.properties.unitDecimals,
+  grades: described(
+    Type.Array(correctedGradeSchema, { minItems: 1, maxItems: 20 }),
+    'All grades. One that is left out is removed.',
+  ),
+  priceAlone,
+  advance,
+};
+
+export const SaleTermsCorrected = defineEvent(
+  'SaleTermsCorrected',
+  'The terms of a sale were corrected. A renamed grade keeps its promises, prices and deliveries.',
+  { ...saleIdField, ...correctedTermsFields },
+);

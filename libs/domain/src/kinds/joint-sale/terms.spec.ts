@@ -1,0 +1,84 @@
+import { days, later } from '@jointly/kernel';
+import { allCommands } from '../../catalogue/catalogue';
+import { CorrectEntry } from '../../parties/entry/commands';
+import { committee, coordinator, exporter, idIn, kg, memberId, SaleStory, treasurer, type Answer } from '../../testing';
+import { ApproveSaleContract, CorrectSaleTerms } from './commands';
+
+const same = (name: string) => ({ name, formerName: name });
+
+function corrects(story: SaleStory, changes: object): Answer {
+  const { target, grades, priceAlone } = story.sale.terms;
+  const terms = { target, unitDecimals: 3, grades: grades.map(same), priceAlone, ...changes };
+  return story.world.ask(CorrectSaleTerms, { saleId: story.id, ...terms }, coordinator);
+}
+
+function approves({ world }: SaleStory, { events }: Answer, actor = committee) {
+  const { changeId, said, command } = events.at(-1)?.data ?? {};
+  const approval = allCommands.find(({ type }) => type === `Approve${command as string}`);
+  return approval ? world.ask(approval, { changeId, said }, actor).refusal?.code : 'NOTHING_WAITS';
+}
+
+describe('The terms of a sale', () => {
+  it('get another target from one person, also under a contract', () => {
+    const story = new SaleStory().contracts(100);
+    corrects(story, { target: kg(200) });
+    expect(story.sale.terms.target).toEqual(kg(200));
+    expect(corrects(story, { target: kg(200) }).events).toEqual([]);
+  });
+
+  it('show members the step for the right target', () => {
+    const story = new SaleStory();
+    for (const member of [1, 2, 3]) story.promises(member, 400);
+    corrects(story.wait(1), { target: kg(2_000) });
+    expect(story.sale.progress.told).toBe(50);
+    story.promises(1, 9_000);
+    corrects(story, { target: kg(1_000) });
+    expect(story.sale.progress.told).toBe(100);
+  });
+
+  it('get another unit until a figure was given for it', () => {
+    const story = new SaleStory();
+    corrects(story, { target: { value: '20', unit: 'sack' }, unitDecimals: 0 });
+    expect(story.sale.item).toMatchObject({ unit: 'sack', unitDecimals: 0 });
+    expect(corrects(story.gate(), { target: kg(20) }).refusal?.code).toBe('UNIT_IN_USE');
+  });
+
+  it('keep a grade that was promised, and need a gate price for a new one', () => {
+    const story = new SaleStory().gate();
+    story.promises(1, 100);
+    story.offers();
+    expect(corrects(story, { grades: [same('fermented')] }).refusal?.code).toBe('GRADE_PROMISED');
+    corrects(story, { grades: [same('ordinary'), { name: 'organic' }] });
+    expect(story.proposes().refusal?.code).toBe('NO_GATE_PRICE');
+  });
+
+  it('take two people under a contract, and a renamed grade keeps its promises and deliveries', () => {
+    const story = new SaleStory().contracts(100);
+    const deliveryId = story.delivers(1, 60);
+    expect(corrects(story, { grades: [same('ordinary')] }).refusal?.code).toBe('GRADES_AGREED');
+    const grades = [{ name: 'plain', formerName: 'ordinary' }, same('fermented')];
+    const proposed = corrects(story, { grades, advance: '0.5' });
+    expect([approves(story, proposed, coordinator), story.sale.terms.advance]).toEqual(['SAME_PERSON', undefined]);
+    approves(story, proposed);
+    const secondId = story.delivers(1, 40, { grade: 'plain' });
+    expect(story.owes(memberId(1))).toBe(-52_00);
+    story.judges(story.sends(deliveryId, secondId), 100);
+    expect(story.owes(exporter)).toBe(260_00);
+  });
+
+  it('take two people for the required quality under a contract', () => {
+    const story = new SaleStory().contracts(100);
+    const proposed = story.world.ask(CorrectEntry, { id: story.id, specification: 'Dried' }, coordinator);
+    expect(story.sale.item.specification).toBeUndefined();
+    approves(story, proposed, treasurer);
+    expect(story.sale.item.specification).toBe('Dried');
+  });
+});
+
+test('A corrected offer with an earlier deadline binds only members that agree', () => {
+  const story = new SaleStory().contracts(100);
+  const corrected = story.offers('2.6', '3.2', { corrects: exporter, deliveryDueAt: later(story.world.now, days(12)) });
+  story.does(ApproveSaleContract, { contractId: idIn({ ...corrected, events: corrected.events.slice(-1) }, 'contractId') }, committee);
+  expect(story.sale.dateStandings?.get(memberId(1))).toBe('MUST_AGREE');
+  expect(story.ends().facts('obligationDischarged').at(-1)?.outcome).toBe('NEUTRAL');
+});

@@ -1,0 +1,88 @@
+import { proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { statutes } from '../../scenes/statutes';
+import { birr, found, kg } from '../../scenes/village';
+import { send, signIn, type Page } from '../driver';
+import { mend, rowOf } from './mend';
+
+test('Terms, statutes, shares and dues are mended after others have relied on them', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { by, members, clusterId } = village;
+  const people = [by.coordinator, by.treasurer, ...members.slice(0, 1).map((member) => member.by)];
+  const [coordinator, treasurer, first] = (await signIn(server, village, people)) as [Page, Page, Page];
+  let path = '';
+  const at = async (page: Page) => (await page.goto(`${server.url}/village/${path}`), page);
+  const text = async (page: Page) => (await at(page)).getByRole('main').innerText();
+  const mends = async (page: Page, title: string, fields: Record<string, string>) => {
+    const [label = ''] = Object.keys(fields);
+    const form = (await at(page)).locator('details', { has: page.getByLabel(label), hasText: title }).last();
+    expect(await mend(page, form.locator('..'), title, fields)).toEqual([]);
+  };
+
+  await step('the target, the unit and a grade of a sale', async () => {
+    const terms = { target: kg(1200), grades: ['Standrad', 'Spare'], priceAlone: 'Two traders', advance: '0.06' };
+    const item = { name: 'Beans', unit: 'kg', unitDecimals: 0 };
+    const { saleId } = await by.coordinator.does('openJointSale', { clusterId, title: 'Cocoa', item, terms }, 'saleId');
+    path = `sales/${saleId}`;
+    await mends(coordinator, 'Correct', { 'Target quantity': '120', Unit: 'sack', 'Grade 2': '' });
+    await send(await at(first), 'Promise this for Presser 0', { 'Quantity (sack)': '40' });
+    await mends(coordinator, 'Correct', { 'Grade 1': 'Standard', Advance: '60' });
+    expect(await text(first)).toMatch(/120 sack[^]*Quality grades\s+Standard\s+Advance on delivery\s+60%/);
+    expect(await first.getByLabel('Quantity (sack)').inputValue()).toBe('40');
+  });
+
+  await step('the price of a share, which founders sign again only if it rises', async () => {
+    const proposal = { clusterId, title: 'REOP plc', rules: statutes(), registrationDueAt: '2027-01-01T00:00:00Z' };
+    const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
+    path = `consortia/${consortiumId}`;
+    await send(await at(first), 'Sign the statutes for Presser 0', { Shares: '50' });
+    await mends(coordinator, 'Edit', { 'Price of a share': '20' });
+    expect(await text(first)).not.toContain('A new signature is needed');
+    await mends(coordinator, 'Edit', { 'Price of a share': '200' });
+    expect(await text(first)).toContain('A new signature is needed');
+    await send(first, 'Sign the statutes for Presser 0');
+    for (const { by: member, enterpriseId } of members.slice(1))
+      await member.does('signStatutes', { consortiumId, enterpriseId, shares: 5, statutesVersion: 3 });
+    await by.coordinator.does('foundConsortium', { consortiumId });
+  });
+
+  await step('a founder’s shares', async () => {
+    const row = rowOf(await at(coordinator), 'Shareholders', /^\s*Presser 0/);
+    expect(await mend(coordinator, row, 'Correct shares', { Shares: '5' })).toEqual([]);
+    expect(await text(treasurer)).toMatch(/50[^]*5[^]*9,000\.00/);
+    await send(treasurer, 'Approve');
+    expect(await text(first)).toMatch(/5\s*of 15/);
+  });
+
+  await step('the title, the due date and the amount of dues', async () => {
+    const period = { periodStartsAt: '2026-01-01T00:00:00Z', periodEndsAt: '2027-01-01T00:00:00Z' };
+    const run = { title: 'Deus 2026', ...period, dueAt: '2026-02-01T21:00:00Z', rates: [{ amount: birr(500) }] };
+    const proposed = await by.treasurer.does('proposeDues', run, `batchId ${proposals}`);
+    await by.coordinator.does('decide', verdict(proposed));
+    path = `money/batches/${proposed.batchId}`;
+    await mends(treasurer, 'Edit title', { Title: 'Dues 2026' });
+    await first.goto(`${server.url}/village/money`);
+    expect(await first.getByRole('main').innerText()).not.toContain('Deus');
+    await mends(treasurer, 'Correct due date', { 'Due on': '2026-03-31', 'each of 3 members': '50', Why: 'Mistyped.' });
+    expect(await text(coordinator)).toMatch(/Correct the bills of “Dues 2026”\?[^]*1,350\.00/);
+    await send(coordinator, 'Approve');
+    expect(await text(treasurer)).toMatch(/Charged\s+\D*150\.00[^]*Due on\s+31 Mar/);
+  });
+
+  await step('the rule for sales of a campaign, which takes two people once a member relies on it', async () => {
+    const fair = { clusterId, title: 'Fair', purpose: 'To find buyers', salesRule: 'Ordered there' };
+    const { campaignId } = await by.coordinator.does('openCampaign', fair, 'campaignId');
+    const funded = { actionId: campaignId };
+    await by.coordinator.does('openFunding', { ...funded, target: birr(30), closesAt: '2027-01-01T00:00:00Z' });
+    for (const { by: member, enterpriseId } of members) await member.does('pledge', { ...funded, enterpriseId, amount: birr(10) });
+    await by.coordinator.does('closeFunding', funded);
+    await by.coordinator.does('correctEntry', { id: campaignId, name: 'Fair', salesRule: 'Paid there' });
+    path = `campaigns/${campaignId}`;
+    expect(await text(treasurer)).toMatch(/Edit a text that members are bound by\?[^]*Ordered there[^]*Paid there/);
+    await send(treasurer, 'Approve');
+    expect(await text(first)).toContain('Edited');
+  });
+});
