@@ -1,6 +1,7 @@
 import { proposals, verdict } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
+import { registerCompany } from '../../scenes/company';
 import { statutes } from '../../scenes/statutes';
 import { birr, found, kg } from '../../scenes/village';
 import { send, signIn, type Page } from '../driver';
@@ -55,6 +56,22 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await text(treasurer)).toMatch(/50[^]*5[^]*9,000\.00/);
     await send(treasurer, 'Approve');
     expect(await text(first)).toMatch(/5\s*of 15/);
+  });
+
+  await step('a notice to leave', async () => {
+    await registerCompany(village, path.replace('consortia/', ''));
+    await send(await at(first), 'Give notice for Presser 0');
+    await send(first, 'Withdraw the notice');
+    expect(await text(first)).not.toContain('has given notice');
+  });
+
+  await step('the name of a partner cluster', async () => {
+    await by.coordinator.does('twinCluster', { clusterId, name: 'Olive oil of Jean', territory: 'Spain' });
+    await coordinator.goto(`${server.url}/village/clusters`);
+    await coordinator.getByRole('link', { name: 'Organisation' }).click();
+    const twin = coordinator.getByRole('heading', { name: 'Olive oil' });
+    expect(await mend(coordinator, twin.locator('..'), 'Edit', { Name: 'Olive oil of Jaén' })).toEqual([]);
+    expect(await twin.allInnerTexts()).toEqual(['Olive oil of Jaén · Spain']);
   });
 
   await step('the title, the due date and the amount of dues', async () => {

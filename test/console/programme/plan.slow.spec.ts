@@ -3,6 +3,7 @@ import { afterTest, step } from '../../harness/story';
 import { found, giveRole } from '../../scenes/village';
 import { download, flawsOf, withScript } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
+import { mend } from '../kinds/mend';
 
 test('A cluster’s plan', async () => {
   const server = await SpawnedServer.here();
@@ -56,7 +57,8 @@ test('A cluster’s plan', async () => {
     await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
     await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByText('950 of 1,200').waitFor();
-    await send(agent, 'Save correction', { Figure: '95' });
+    const corrected = agent.locator('div', { has: agent.locator('> details [name=recordedFigure]') });
+    expect(await mend(agent, corrected, 'Correct', { Figure: '95' })).toEqual([]);
     await agent.getByText('95 of 1,200').waitFor();
     await send(agent, 'Withdraw', { Why: 'Counted twice' });
     await agent.getByText('target: 1,200').waitFor();
@@ -191,6 +193,8 @@ test('A cluster’s plan', async () => {
     await duty.getByRole('combobox').selectOption('Missed');
     await duty.getByRole('button', { name: 'Save' }).click();
     await duty.locator('.badge', { hasText: 'Missed' }).waitFor();
+    expect(await mend(agent, duty, 'Edit', { By: '2026-07-31' })).toEqual([]);
+    expect(await duty.innerText()).toMatch(/Pave the road[^]*(31 Jul|Jul 31|July 31)[^]*Missed/);
   });
 
   await step('has activities in which members say that they would take part, and take it back', async () => {

@@ -140,22 +140,11 @@ const TermsInput: Fields = [
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
 ];
-const HandOutEntryInput: Fields = [
-  { name: 'article', type: 'String', isRequired: true },
-  { name: 'enterpriseId', type: 'ID', isRequired: true },
-  { name: 'isEmpties', type: 'Boolean' },
-  { name: 'quantity', type: 'Decimal', isRequired: true },
-];
-const AssetKind = ['EQUIPMENT', 'FACILITY', 'SPECIALIST'];
-const OwnerKind = ['ASSOCIATION', 'CONSORTIUM', 'ENTERPRISE', 'INSTITUTION', 'SHAREHOLDERS'];
-const OwnerInput: Fields = [
-  { name: 'enterpriseId', type: 'ID' },
-  { name: 'kind', type: 'OwnerKind', isRequired: true, codes: OwnerKind },
-  { name: 'name', type: 'String' },
-];
-const ShareCapitalInput: Fields = [
-  { name: 'capPercent', type: 'Int', isRequired: true },
-  { name: 'shares', type: 'Int', isRequired: true },
+const BatchLineKind = ['BANK', 'CAPITAL', 'CASH', 'DUES', 'JOINING_FEE', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
+const CorrectedAmountInput: Fields = [
+  { name: 'kind', type: 'BatchLineKind', isRequired: true, codes: BatchLineKind },
+  { name: 'right', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+  { name: 'wrong', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
 ];
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
@@ -169,6 +158,10 @@ const PromisedGradeInput: Fields = [
   { name: 'grade', type: 'String', isRequired: true },
   { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+];
+const CorrectedGradeInput: Fields = [
+  { name: 'formerName', type: 'String' },
+  { name: 'name', type: 'String', isRequired: true },
 ];
 const TrainingGuestInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
@@ -522,6 +515,7 @@ export const forms = {
   agreeOnDuty: [
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'dueAt', type: 'DateTime', isRequired: true },
+    { name: 'dutyId', type: 'ID' },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'task', type: 'String', isRequired: true },
@@ -771,16 +765,12 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reference', type: 'String' },
   ] as Fields,
-  confirmRoundHandOuts: [
-    { name: 'entries', type: 'HandOutEntryInput', isRequired: true, isList: true, fields: HandOutEntryInput },
-    { name: 'roundId', type: 'ID', isRequired: true },
-  ] as Fields,
-  correctAssetDetails: [
-    { name: 'assetId', type: 'ID', isRequired: true },
-    { name: 'kind', type: 'AssetKind', isRequired: true, codes: AssetKind },
-    { name: 'meterUnit', type: 'String' },
-    { name: 'owner', type: 'OwnerInput', isRequired: true, fields: OwnerInput },
-    { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
+  correctBatch: [
+    { name: 'amounts', type: 'CorrectedAmountInput', isList: true, fields: CorrectedAmountInput },
+    { name: 'batchId', type: 'ID', isRequired: true },
+    { name: 'dueAt', type: 'DateTime' },
+    { name: 'partyId', type: 'ID' },
+    { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   correctCommitment: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
@@ -856,6 +846,20 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'promised', type: 'PromisedGradeInput', isRequired: true, isList: true, fields: PromisedGradeInput },
     { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctSaleTerms: [
+    { name: 'advance', type: 'Decimal', isShare: true },
+    { name: 'grades', type: 'CorrectedGradeInput', isRequired: true, isList: true, fields: CorrectedGradeInput },
+    { name: 'priceAlone', type: 'String', isRequired: true },
+    { name: 'saleId', type: 'ID', isRequired: true },
+    { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'unitDecimals', type: 'Int', isRequired: true },
+  ] as Fields,
+  correctShares: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'shares', type: 'Int', isRequired: true },
   ] as Fields,
   correctTraining: [
     { name: 'activity', type: 'String' },
@@ -937,6 +941,10 @@ export const forms = {
     { name: 'exchange', type: 'ForeignCurrencyInput', fields: ForeignCurrencyInput },
     { name: 'rules', type: 'StatutesRuleInput', isRequired: true, isList: true, fields: StatutesRuleInput },
     { name: 'statutesVersion', type: 'Int', isRequired: true },
+  ] as Fields,
+  editBatchTitle: [
+    { name: 'batchId', type: 'ID', isRequired: true },
+    { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
   electLeader: [
     { name: 'end', type: 'DateTime', isRequired: true },
@@ -1939,6 +1947,7 @@ export const forms = {
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'name', type: 'String', isRequired: true },
     { name: 'territory', type: 'String', isRequired: true },
+    { name: 'twinId', type: 'ID' },
   ] as Fields,
   voidAssetCost: [
     { name: 'costId', type: 'ID', isRequired: true },

@@ -104,8 +104,8 @@ export const clusterFolds: FoldsInto<
       minutes: minutes.filter(({ id }) => id !== data.minutesId),
     }),
     ClusterDutyAgreed: (event, { duties }) => {
-      const { clusterId: _, dutyId: id, ...duty } = dataWithSealPlaces(event);
-      return { duties: [...duties, { id, ...duty, outcome: 'OPEN' }] };
+      const { clusterId: _, dutyId: id, isEdit, ...duty } = dataWithSealPlaces(event);
+      return { duties: isEdit ? withChangesWhere(duties, { id }, duty) : [...duties, { id, ...duty, outcome: 'OPEN' }] };
     },
     ClusterDutySettled: (event, { duties }) => {
       const { clusterId: _, dutyId, ...settled } = dataWithSealPlaces(event);
@@ -118,8 +118,8 @@ export const clusterFolds: FoldsInto<
     }),
     ClusterReadinessWithdrawn: withoutReadiness,
     ClusterReadinessLapsed: withoutReadiness,
-    ClusterTwinned: ({ data: { twinId: id, name, territory } }, { twins }) => ({
-      twins: [...twins, { id, name, territory, results: [] }],
+    ClusterTwinned: ({ data: { twinId: id, name, territory, isEdit } }, { twins }) => ({
+      twins: isEdit ? withChangesWhere(twins, { id }, { name, territory }) : [...twins, { id, name, territory, results: [] }],
     }),
     TwinningResultRecorded: (event, { twins }) => {
       const { clusterId: _, twinId, resultId: id, ...result } = dataWithSealPlaces(event);

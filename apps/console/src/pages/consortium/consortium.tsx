@@ -6,6 +6,7 @@ import {
   EmptyState,
   Facts,
   FoldedForm,
+  Form,
   LinkButton,
   PageHeader,
   Stack,
@@ -186,12 +187,20 @@ function Officers({ of: { officers } }: Parts) {
 function Leave({ of }: Parts) {
   const visit = useMemberVisit();
   const { t, firm } = visit;
-  if (!firm || !ownShares(visit, of) || !maySend(of, 'leaveConsortium')) return null;
+  if (!firm || !ownShares(visit, of)) return null;
+  const values = { consortiumId: of.id, enterpriseId: firm.id };
+  if (of.viewerActions.some(({ command, refusal }) => command === 'leaveConsortium' && refusal?.code === 'LEAVING_ALREADY'))
+    return (
+      <Card title={t('consortium.leave.title')} note={t('consortium.leave.given', { firm: firm.name })}>
+        <Form mutation="leaveConsortium" values={{ ...values, stays: 'true' }} submit={t('consortium.leave.withdraw')} done={t('consortium.leave.withdrawn')} look="plain" />
+      </Card>
+    );
+  if (!maySend(of, 'leaveConsortium')) return null;
   return (
     <FoldedForm
       title={t('consortium.leave.title')}
       mutation="leaveConsortium"
-      values={{ consortiumId: of.id, enterpriseId: firm.id }}
+      values={values}
       submit={t('consortium.leave.submit', { firm: firm.name })}
       look="danger"
     >

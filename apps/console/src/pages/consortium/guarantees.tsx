@@ -86,7 +86,7 @@ interface RowProps {
 
 function WithdrawClaim({ consortiumId, guarantee: { id: guaranteeId, enterprise, isClaimWithdrawable } }: RowProps) {
   const { t, format } = useVisit();
-  if (!isClaimWithdrawable) return null;
+  if (!isClaimWithdrawable) return <small>{t('consortium.guarantees.claimStands')}</small>;
   return (
     <FoldedForm
       title={t('mend.withdraw')}

@@ -1,3 +1,4 @@
+import { maySend } from '../../api/mutations';
 import { Badge, Card, LinkButton, Notice } from '../../components';
 import type { Page } from '../../page';
 import { useMemberVisit } from '../../visit';
@@ -23,6 +24,7 @@ export const meeting: Page = async (visit, id, place) => {
   if (found?.__typename !== 'Meeting' || !found.consortium) return undefined;
   const { title, startsAt, endsAt, items, consortium, isSecondCall, isCancelled, minutes } = found;
   if (place !== undefined) return items[Number(place) - 1] && onWall(visit, found, Number(place));
+  const hasBegun = items.some(({ standing, result }) => standing ?? result);
   // The large screen starts with the first item that is not decided, or with the first of all.
   const current = Math.max(
     0,
@@ -61,6 +63,7 @@ export const meeting: Page = async (visit, id, place) => {
       {items.map((item, index) => (
         <AgendaItem meeting={found} item={item} place={index + 1} proposals={proposals} />
       ))}
+      {maySend(consortium, 'callMeeting') && !isCancelled && <small>{t(hasBegun ? 'meeting.final' : 'meeting.agendaStays')}</small>}
       {firm && <Proxies meeting={found} firm={firm} />}
     </>,
   );

@@ -10,6 +10,7 @@ export function OfficerDecisions({ of }: { readonly of: Consortium }) {
     <Table
       id="decisions"
       title={t('consortium.decisions.title')}
+      note={t('consortium.decisions.help')}
       rows={of.withdrawableDecisions}
       pageSize={10}
       empty={false}

@@ -20,6 +20,7 @@ export function Registration({ of }: RegistrationProps) {
       title={t('consortium.registration.title')}
       note={isAwaited ? t('consortium.registration.due', { day: format.lastDay(registrationDueAt) }) : number}
     >
+      {phase === 'FOUNDED' && <small>{t('consortium.registration.dayStays')}</small>}
       {maySend(of, 'moveRegistrationDate') && (
         <FoldedForm
           {...form}

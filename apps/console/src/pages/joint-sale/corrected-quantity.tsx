@@ -1,4 +1,5 @@
-import { Hidden, Input } from '../../components';
+import { Input } from '../../components';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import type { Quantity } from '../../texts/formatter';
 
 interface CorrectedQuantityProps {
@@ -12,7 +13,7 @@ export function CorrectedQuantity({ name, label, recorded: { value, unit } }: Co
   return (
     <>
       <Input name={name} label={label} unit={unit} value={value} expected={null} required />
-      <Hidden values={{ recordedFigure: JSON.stringify({ path: `${name}.value`, figure: value, unit }) }} />
+      <RecordedFigure of={value} path={`${name}.value`} unit={unit} />
     </>
   );
 }

@@ -4,6 +4,7 @@ import { Checkbox, FoldedForm, Hidden, Input, Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Rate } from '../../parts/money/exchange';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { isViewer, useMemberVisit, useVisit } from '../../visit';
 import { CorrectedQuantity } from './corrected-quantity';
 import { describeDelivery, listDeliveries } from './deliveries';
@@ -119,6 +120,7 @@ export function ResultFields({
         value={wrong?.deduction}
         expected={null}
       />
+      {wrong && <RecordedFigure of={wrong.deduction} path="deduction.amount" currency={currency} />}
       {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} stated={wrong?.exchange} />}
       <EarlierPaper of={wrong?.evidence} />
     </>

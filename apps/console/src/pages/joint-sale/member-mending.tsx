@@ -1,8 +1,10 @@
 // The forms on a member's row: its promise is corrected, or a shortfall is excused.
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, SignedPaperInput } from '../../components';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit } from '../../visit';
 import { actsFor } from './deliveries';
+import { inGrade } from './grades';
 import { PromiseFields } from './promise';
 import type { OfSale, StaffSale } from './staff.query';
 
@@ -33,6 +35,9 @@ function CorrectPromise({ sale, part }: PartProps) {
     >
       <small>{t('sale.correct.promiseHelp')}</small>
       <PromiseFields sale={sale} promised={part.promised} />
+      {sale.terms.grades.map((grade, place) => (
+        <RecordedFigure of={inGrade(part.promised, grade)?.quantity} path={`promised.${place}.quantity.value`} unit={sale.item.unit} />
+      ))}
       <SignedPaperInput />
     </FoldedForm>
   );

@@ -3,6 +3,7 @@ import { sortBy, uniqBy } from 'es-toolkit';
 import { FieldGroup, Hidden, Input } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Exchange } from '../../parts/money/exchange';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
 import { inGrade } from './grades';
 import type { GradePrice, OfSale, StaffData, StaffSale } from './staff.query';
@@ -31,6 +32,7 @@ function Prices({ sale: { terms, item }, currency, present, expected }: PricesPr
             value={inGrade(present, grade)?.unitPrice}
             expected={inGrade(expected, grade)?.unitPrice ?? null}
           />
+          {inGrade(present, grade)?.unitPrice.currency === currency && <RecordedFigure of={inGrade(present, grade)?.unitPrice} path={`prices.${place}.unitPrice.amount`} currency={currency} />}
         </>
       ))}
     </FieldGroup>

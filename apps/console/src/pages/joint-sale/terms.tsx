@@ -3,6 +3,7 @@ import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Field, FieldGroup, FoldedForm, Hidden, Input } from '../../components';
 import { quantitySteps } from '../../parts/joint-actions/item-fields';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
 import type { Sale } from './query';
 import type { OfSale } from './staff.query';
@@ -67,7 +68,7 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
           <Field name="unit" label={t('purchase.open.unit')} value={unit} required />
         </>
       )}
-      <Hidden values={{ recordedFigure: JSON.stringify({ path: 'target.value', figure: terms.target.value, unit }) }} />
+      <RecordedFigure of={terms.target} path="target.value" unit={unit} />
       <Input name="unitDecimals" label={t('purchase.open.quantityStep')} options={Object.fromEntries(possibleSteps)} value={`${unitDecimals}`} required />
     </>
   );

@@ -1,9 +1,26 @@
 import { Badge, FoldedForm, Input, Task, TaskCard } from '../../components';
 import { PaperLink } from './paper-link';
 import type { ClusterProps, Programme } from './query';
+import { EarlierPaper } from '../../parts/corrections/earlier-paper';
+import type { Named } from '../../parts/pickers/parties';
 import { useVisit } from '../../visit';
 
 const tones = { OPEN: 'wait', KEPT: 'good', MISSED: 'bad', WITHDRAWN: undefined } as const;
+
+type Duty = ClusterProps['cluster']['duties'][number];
+
+function DutyFields({ partners, duty }: { readonly partners: readonly Named[]; readonly duty?: Duty }) {
+  const { t } = useVisit();
+  const options = duty?.supplier ? [duty.supplier, ...partners] : partners;
+  return (
+    <>
+      <Input name="supplierId" label={t('programme.plan.responsible')} options={options} value={duty?.supplier?.id} />
+      <Input name="task" label={t('programme.plan.activityName')} size={32} value={duty?.task} />
+      <Input name="dueAt" day="end" label={t('programme.plan.dueOn')} value={duty?.dueAt} />
+      <EarlierPaper of={duty?.evidence} />
+    </>
+  );
+}
 
 /** What partners of a cluster have to do, whether they did it, and the forms for both. */
 export function Duties({
@@ -19,13 +36,15 @@ export function Duties({
     <FoldedForm
       title={t('programme.duties.add')}
       mutation="agreeOnDuty"
-      values={{ clusterId }}
+      values={{ clusterId, dutyId: '' }}
       submit={t('programme.duties.submit')}
     >
-      <Input name="supplierId" label={t('programme.plan.responsible')} options={partners} />
-      <Input name="task" label={t('programme.plan.activityName')} size={32} />
-      <Input name="dueAt" day="end" label={t('programme.plan.dueOn')} />
-      <Input name="evidence" />
+      <DutyFields partners={partners} />
+    </FoldedForm>
+  );
+  const edit = (duty: Duty) => (
+    <FoldedForm title={t('mend.edit')} mutation="agreeOnDuty" values={{ clusterId, dutyId: duty.id }} submit={t('mend.saveCorrection')}>
+      <DutyFields partners={partners} duty={duty} />
     </FoldedForm>
   );
   const settle = (dutyId: string, outcome: string) => (
@@ -46,13 +65,14 @@ export function Duties({
   );
   return (
     <TaskCard title={t('programme.duties.title')} footer={add}>
-      {duties.map(({ id, supplier, task, dueAt, outcome, evidence }) => (
+      {duties.map((duty) => (
         <Task
-          title={<PaperLink evidence={evidence}>{task}</PaperLink>}
-          note={`${format.name(supplier)} · ${t('programme.deadline', { day: format.lastDay(dueAt) })}`}
+          title={<PaperLink evidence={duty.evidence}>{duty.task}</PaperLink>}
+          note={`${format.name(duty.supplier)} · ${t('programme.deadline', { day: format.lastDay(duty.dueAt) })}`}
         >
-          <Badge tone={tones[outcome]}>{t(`programme.duties.outcomes.${outcome}`)}</Badge>
-          {isPlanner && settle(id, outcome)}
+          <Badge tone={tones[duty.outcome]}>{t(`programme.duties.outcomes.${duty.outcome}`)}</Badge>
+          {isPlanner && settle(duty.id, duty.outcome)}
+{isPlanner && edit(duty)}
         </Task>
       ))}
     </TaskCard>

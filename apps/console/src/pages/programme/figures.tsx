@@ -2,6 +2,7 @@ import { Card, FoldedForm, FormWithReason, Input } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { PaperLink } from './paper-link';
 import type { Cluster, Plan } from './query';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit } from '../../visit';
 
 interface FiguresProps {
@@ -72,6 +73,7 @@ function FigureFields({ targets, wrong }: FigureFieldsProps) {
         {...(targets.length > 0 && { options: names })}
       />
       <Input name="value" label={t('programme.figures.value')} value={wrong?.value} expected={null} />
+      {wrong && <RecordedFigure of={wrong.value} path="value" />}
       <Input
         name="countedAt"
         day="start"

@@ -1,6 +1,7 @@
 // Figures by firm: a member's report of a year, the reports so far, and the published totals.
 import { Card, CheckboxList, Columns, Facts, FoldedForm, Form, Input, Notice, Table, Tabs } from '../../components';
 import type { PageContent } from '../../frame';
+import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit, withParameter, isCoordinator, useMemberVisit, type MemberVisit } from '../../visit';
 import { membersByName } from '../../parts/pickers/members-by-name';
 import { firmsDocument, type FirmReport, type FirmTotals } from './firms.query';
@@ -66,6 +67,7 @@ export function Totals({ of }: { readonly of: FirmTotals }) {
       note={t('programme.firms.reported', { count: of.firms })}
     >
       <Facts of={[...figures, ...adopted]} />
+      <small>{t('programme.firms.final')}</small>
     </Card>
   );
 }
@@ -104,6 +106,8 @@ function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { read
         look="plain"
       >
         <ReportFields report={report} />
+        {people.map((name) => report[name] !== null && <RecordedFigure of={`${report[name]}`} path={name} />)}
+        {amounts.map((name) => report[name] && <RecordedFigure of={report[name]} path={`${name}.amount`} currency={report[name].currency} />)}
         <Input name="evidence" required />
       </FoldedForm>
       <FoldedForm
@@ -197,7 +201,7 @@ export async function firms(visit: MemberVisit, cluster: Chosen): Promise<PageCo
           </Card>
         )}
       </Columns>
-      {!firm && <Reports values={values} reports={reports} mayCorrect={members !== undefined} />}
+      {(!firm || members) && <Reports values={values} reports={reports} mayCorrect={members !== undefined} />}
     </>
   );
   return { title: t('programme.firms.title'), body };

@@ -1,10 +1,11 @@
 import { defineForm } from '../../forms/define-form';
+import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const programmeForms = [
   defineForm('adoptClusterPlan', { replacesRecord: true }),
   defineForm('adoptProgrammeStrategy', { replacesRecord: true }),
-  defineForm('agreeOnDuty'),
+  defineForm('agreeOnDuty', { checks: [citeEarlierPaper], replacesRecord: true }),
   defineForm('changeClusterStage'),
   defineForm('correctTraining', { replacesRecord: true }),
   defineForm('markCandidate', { replacesRecord: true }),
@@ -15,14 +16,14 @@ export const programmeForms = [
   defineForm('recordTwinningResult', { checks: [citeEarlierPaper] }),
   defineForm('removeTraining'),
   defineForm('removeTwinningRecord'),
-  defineForm('reportClusterFigure', { checks: [citeEarlierPaper] }),
-  defineForm('reportFirmFigures', { replacesRecord: true }),
+  defineForm('reportClusterFigure', { checks: [citeEarlierPaper], questions: [showCorrection] }),
+  defineForm('reportFirmFigures', { questions: [showCorrection], replacesRecord: true }),
   defineForm('seatClusterBody', { replacesRecord: true }),
   defineForm('selectClusters'),
   defineForm('setSelectionCriteria', { replacesRecord: true }),
   defineForm('settleDuty'),
   defineForm('stateReadiness'),
-  defineForm('twinCluster'),
+  defineForm('twinCluster', { replacesRecord: true }),
   defineForm('voidClusterFigure'),
   defineForm('voidClusterMinutes'),
   defineForm('withdrawFirmReport'),

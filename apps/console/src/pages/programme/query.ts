@@ -130,13 +130,14 @@ export const programmeDocument = graphql(
         duties {
           id
           supplier {
+            id
             name
           }
           task
           dueAt
           outcome
           evidence {
-            path
+            ...EarlierPaperFields
           }
         }
         twins {

@@ -42,17 +42,34 @@ function ResultForm({ clusterId, twinId, wrong }: ResultFormProps) {
   );
 }
 
+function TwinForm({ clusterId, twin }: { readonly clusterId: string; readonly twin?: Cluster['twins'][number] }) {
+  const { t } = useVisit();
+  return (
+    <FoldedForm
+      title={t(twin ? 'mend.edit' : 'programme.twins.add')}
+      mutation="twinCluster"
+      values={{ clusterId, twinId: twin?.id ?? '' }}
+      submit={t(twin ? 'common.save' : 'programme.twins.add')}
+    >
+      <Input name="name" size={32} value={twin?.name} />
+      <Input name="territory" label={t('programme.twins.territory')} value={twin?.territory} />
+    </FoldedForm>
+  );
+}
+
 function Twin({
-  twin: { id, name, territory, results },
+  twin,
   cluster: { id: clusterId },
   isPlanner,
 }: ClusterProps & { readonly twin: Cluster['twins'][number] }) {
   const { t, format } = useVisit();
+  const { id, name, territory, results } = twin;
   const remove = (twinningId: string, title: string) =>
     isPlanner && <FormWithReason title={title} mutation="removeTwinningRecord" values={{ clusterId, twinningId }} />;
   return (
     <div class="stack tight">
       <h3>{joinWithDots(name, territory)}</h3>
+      {isPlanner && <TwinForm clusterId={clusterId} twin={twin} />}
       {results.map((result) => (
         <div>
           <p>
@@ -85,17 +102,7 @@ export function Twins(props: ClusterProps) {
       {twins.map((twin) => (
         <Twin twin={twin} {...props} />
       ))}
-      {isPlanner && (
-        <FoldedForm
-          title={t('programme.twins.add')}
-          mutation="twinCluster"
-          values={{ clusterId }}
-          submit={t('programme.twins.add')}
-        >
-          <Input name="name" size={32} />
-          <Input name="territory" label={t('programme.twins.territory')} />
-        </FoldedForm>
-      )}
+      {isPlanner && <TwinForm clusterId={clusterId} />}
     </Card>
   );
 }

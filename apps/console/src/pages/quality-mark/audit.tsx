@@ -89,6 +89,7 @@ export function Audits({ mark }: OfMark) {
     <Table
       id="audits"
       title={t('qualityMark.audit.listTitle')}
+      note={mayAudit(mark) && t('qualityMark.audit.final')}
       rows={orderBy(audits, ['auditedAt'], ['desc'])}
       pageSize={10}
       empty={false}

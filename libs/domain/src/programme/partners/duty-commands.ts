@@ -1,5 +1,5 @@
 // Records what partners of a cluster have to do, and whether they did.
-import { newIdOf, optional, described, recordAs, recordWithId } from '@jointly/kernel';
+import { accept, newIdOf, optional, described, recordAs } from '@jointly/kernel';
 import { supplierIsActive, type AssociationLookups, type SupplierLookups } from '../../authority';
 import { evidenceSchema } from '../../parts/evidence';
 import { withSupplier } from '../../framework/lookups';
@@ -11,7 +11,7 @@ import { plannersOnly, requiresPlanner } from '../plan/commands';
 /** The id of the duty that this command records. */
 export const newDutyId = newIdOf('duty');
 
-const agreement = { ...dutyFields, evidence: described(evidenceSchema, 'The agreement.') };
+const agreement = { ...dutyFields, evidence: described(evidenceSchema, 'The agreement.'), dutyId: optional(idSchema, 'The duty that is edited. Its outcome stays. Absent for a new one.') };
 
 export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, typeof agreement>({
   type: 'AgreeOnDuty',
@@ -21,7 +21,9 @@ export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, 
   // The partner is entered in the register of suppliers.
   lookups: withSupplier,
   allowed: [requiresPlanner, supplierIsActive],
-  decide: recordWithId('ClusterDutyAgreed', 'dutyId', newDutyId),
+  rules: [(cluster, { data: { dutyId } }) => (dutyId ? isRecorded('duty')(cluster, { data: { dutyId } }) : undefined)],
+  decide: ({ id, data }) =>
+    accept({ type: 'ClusterDutyAgreed', data: { dutyId: newDutyId(id), ...data, ...(data.dutyId && { isEdit: true as const }) } }),
 });
 
 export const SettleDuty = clusterCommand({

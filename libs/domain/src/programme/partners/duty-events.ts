@@ -2,7 +2,7 @@
 import type { TSchema } from '@sinclair/typebox';
 import { defineEvent, optional, personal, described, enumSchema } from '@jointly/kernel';
 import { evidenceAbout } from '../../parts/evidence';
-import { idSchema, instantSchema, reasonSchema, supplierIdSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, optionalFlag, reasonSchema, supplierIdSchema } from '../../framework/schemas';
 
 export const dutyOutcomeSchema = enumSchema('DutyOutcome', 'What became of a partner’s duty.', {
   OPEN: 'It is still to be done.',
@@ -25,6 +25,8 @@ export const ClusterDutyAgreed = defineEvent('ClusterDutyAgreed', 'A partner of 
   ...dutyIds,
   ...dutyWith(personal(reasonSchema, 'clusterId')),
   evidence: evidenceAbout('clusterId'),
+  /** Set if it takes the place of the duty with this id, whose outcome stays. */
+  isEdit: optionalFlag(),
 });
 
 export const ClusterDutySettled = defineEvent(

@@ -1,24 +1,29 @@
 // Records a cluster's partner clusters, and what came of the partnerships.
-import { accept, described, newIdOf, optional, recordAs, recordWithId } from '@jointly/kernel';
+import { accept, described, newIdOf, optional, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema } from '../../framework/schemas';
 import { isPast } from '../../parts/baseline';
 import { evidenceSchema } from '../../parts/evidence';
 import { clusterCommand, correctionReason, correctsField, correctsRecorded } from '../commands';
 import { plannersOnly } from '../plan/commands';
-import type { ClusterEvent } from '../state';
+import type { Cluster, ClusterEvent } from '../state';
 import { twinFields, twinningResultFields } from './twinning-events';
 
 export const newTwinId = newIdOf('twin');
 export const newTwinningResultId = newIdOf('twinResult');
 
+const namesTwin = ({ records }: Cluster, { data: { twinId } }: { readonly data: { readonly twinId?: string } }) =>
+  twinId === undefined || (twinId.startsWith('twin_') && records.has(twinId)) ? undefined : noSuch('partner cluster', 'twinId');
+
 export const TwinCluster = clusterCommand({
   type: 'TwinCluster',
   description:
     'A coordinator, a development agent or the commission names a partner cluster. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
-  fields: twinFields,
+  fields: { ...twinFields, twinId: optional(idSchema, 'The partner cluster that is edited. Its results stay. Absent for a new one.') },
   allowed: plannersOnly,
-  decide: recordWithId('ClusterTwinned', 'twinId', newTwinId),
+  rules: [namesTwin],
+  decide: ({ id, data }) =>
+    accept({ type: 'ClusterTwinned', data: { twinId: newTwinId(id), ...data, ...(data.twinId && { isEdit: true as const }) } }),
 });
 
 export const RecordTwinningResult = clusterCommand({
@@ -32,8 +37,7 @@ export const RecordTwinningResult = clusterCommand({
   },
   allowed: plannersOnly,
   rules: [
-    ({ records }, { data: { twinId } }) =>
-      twinId.startsWith('twin_') && records.has(twinId) ? undefined : noSuch('partner cluster', 'twinId'),
+    namesTwin,
     isPast('happenedAt'),
     correctsRecorded('twinResult'),
   ],

@@ -1,6 +1,6 @@
 // A cluster's partner clusters, and what came of the partnerships, as events store them.
 import { defineEvent, described, enumSchema, optional, personal } from '@jointly/kernel';
-import { idSchema, instantSchema, integerBetween, nameSchema, reasonSchema } from '../../framework/schemas';
+import { idSchema, instantSchema, integerBetween, nameSchema, optionalFlag, reasonSchema } from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 
 export const twinFields = {
@@ -29,6 +29,8 @@ export const twinningEvents = [
     clusterId: idSchema,
     twinId: idSchema,
     ...twinFields,
+    /** Set if it takes the place of the partner cluster with this id, whose results stay. */
+    isEdit: optionalFlag(),
   }),
   defineEvent(
     'TwinningResultRecorded',
