@@ -69,7 +69,10 @@ test('A seller and shareholder is told once', async () => {
 
     const weighed = { saleId, grade: 'export', quantity: kg(40), weighedAt: local(6, '09:00'), evidence };
     const weigh = async (more: object) =>
-      approver.does('decide', verdict(await coordinator.does('recordSaleDelivery', { ...weighed, ...more }, proposals)));
+      approver.does(
+        'decide',
+        verdict(await coordinator.does('recordSaleDelivery', { ...weighed, ...more }, proposals)),
+      );
     await weigh({ enterpriseId: member?.enterpriseId });
     const deliveries = 'query ($id: ID!) { jointSale(id: $id) { part { deliveries { id } } } }';
     const { jointSale } = (await member?.by.ask(deliveries, { id: saleId })) ?? {};
@@ -79,7 +82,9 @@ test('A seller and shareholder is told once', async () => {
   });
 
   await step('that the title of a meeting, which names its place, was edited', async () => {
-    const { consortia } = await coordinator.ask('{ consortia { nodes { id meetings { nodes { id } } } } }');
+    const { consortia } = await coordinator.ask(
+      '{ consortia(first: 1) { nodes { id meetings(first: 1) { nodes { id } } } } }',
+    );
     const [{ id, meetings }] = consortia.nodes;
     await coordinator.does('correctEntry', { id, partId: meetings.nodes[0].id, name: 'Assembly in the hall' });
     await moveClock(server, '2026-01-09T11:00:00.000Z');

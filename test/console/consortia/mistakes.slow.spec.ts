@@ -51,7 +51,9 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
     await foundCompany(village, consortiumId);
     await paysShares(village, birr(20_000));
     await registerCompany(village, consortiumId);
-    const card = (await at(coordinator)).locator('section', { has: coordinator.getByLabel('Registration number') }).last();
+    const card = (await at(coordinator))
+      .locator('section', { has: coordinator.getByLabel('Registration number') })
+      .last();
     expect(await mend(coordinator, card, 'Correct', { 'Registration number': 'MT-71' })).toEqual([]);
     expect(await text(coordinator)).toContain('Number MT-71');
     const row = rowOf(coordinator, 'Shareholders', /^\s*Presser 0/);

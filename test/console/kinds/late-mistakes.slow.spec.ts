@@ -19,8 +19,8 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
   const text = async (page: Page) => (await at(page)).getByRole('main').innerText();
   const mends = async (page: Page, title: string, fields: Record<string, string>) => {
     const [label = ''] = Object.keys(fields);
-    const form = (await at(page)).locator('details', { has: page.getByLabel(label), hasText: title }).last();
-    expect(await mend(page, form.locator('..'), title, fields)).toEqual([]);
+    const card = (await at(page)).locator('section', { has: page.getByLabel(label) }).last();
+    expect(await mend(page, card, title, fields)).toEqual([]);
   };
 
   await step('the target, the unit and a grade of a sale', async () => {
@@ -70,7 +70,11 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     await coordinator.goto(`${server.url}/village/clusters`);
     await coordinator.getByRole('link', { name: 'Organisation' }).click();
     const twin = coordinator.getByRole('heading', { name: 'Olive oil' });
-    expect(await mend(coordinator, twin.locator('..'), 'Edit', { Name: 'Olive oil of Jaén' })).toEqual([]);
+    expect(
+      await mend(coordinator, coordinator.locator('div.tight', { has: twin }).last(), 'Edit', {
+        Name: 'Olive oil of Jaén',
+      }),
+    ).toEqual([]);
     expect(await twin.allInnerTexts()).toEqual(['Olive oil of Jaén · Spain']);
   });
 
@@ -94,7 +98,8 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     const { campaignId } = await by.coordinator.does('openCampaign', fair, 'campaignId');
     const funded = { actionId: campaignId };
     await by.coordinator.does('openFunding', { ...funded, target: birr(30), closesAt: '2027-01-01T00:00:00Z' });
-    for (const { by: member, enterpriseId } of members) await member.does('pledge', { ...funded, enterpriseId, amount: birr(10) });
+    for (const { by: member, enterpriseId } of members)
+      await member.does('pledge', { ...funded, enterpriseId, amount: birr(10) });
     await by.coordinator.does('closeFunding', funded);
     await by.coordinator.does('correctEntry', { id: campaignId, name: 'Fair', salesRule: 'Paid there' });
     path = `campaigns/${campaignId}`;

@@ -46,7 +46,9 @@ export const associationMoves: Moves = {
     const run = chargeDues(play);
     const batchId = created(run, 'batchId');
     const lines = (run.events[0]?.data['lines'] ?? []) as domain.BatchLine[];
-    const amounts = lines.slice(0, 1).map(({ kind, amount: wrong }) => ({ kind, wrong, right: etb(play.dice.pick([7, 700])) }));
+    const amounts = lines
+      .slice(0, 1)
+      .map(({ kind, amount: wrong }) => ({ kind, wrong, right: etb(play.dice.pick([7, 700])) }));
     play.officer(domain.EditBatchTitle, { batchId, title: 'Dues of the members' });
     play.officer(domain.CorrectBatch, { batchId, amounts, ...play.dice.maybe({ dueAt: play.inDays(45) }), reason });
   },

@@ -103,8 +103,17 @@ const afterContract: Detours = {
   'it is called off': ending((play, saleId) => play.officer(domain.CancelJointSale, { saleId, reason })),
   'the gate price moves': noteGatePrice,
   'the target and the advance are corrected': (play, saleId) => {
-    const kept = { unitDecimals: 3, grades: [{ name: grade, formerName: grade }], priceAlone: 'Two traders, on the day.' };
-    play.officer(domain.CorrectSaleTerms, { saleId, ...kept, target: kg(300), advance: play.dice.pick(['0.4', '0.7']) });
+    const kept = {
+      unitDecimals: 3,
+      grades: [{ name: grade, formerName: grade }],
+      priceAlone: 'Two traders, on the day.',
+    };
+    play.officer(domain.CorrectSaleTerms, {
+      saleId,
+      ...kept,
+      target: kg(300),
+      advance: play.dice.pick(['0.4', '0.7']),
+    });
   },
   'a promise is corrected': (play, saleId) => {
     const correction = { promised: [{ grade, quantity: kg(play.dice.pick([60, 130])) }], evidence: paper };

@@ -1,7 +1,14 @@
 // Checks runs of dues and opening lists against what was approved.
 import { isEqual } from 'es-toolkit';
 import { canonicalJson, type DataOfType, type RecordedEvent } from '@jointly/kernel';
-import { asDebit, isJointAction, replacementsByItem, type AccountEvent, type BatchEvent, type BatchLine } from '@jointly/domain';
+import {
+  asDebit,
+  isJointAction,
+  replacementsByItem,
+  type AccountEvent,
+  type BatchEvent,
+  type BatchLine,
+} from '@jointly/domain';
 import type { Invariant } from './check';
 
 type DataOf<Type extends (BatchEvent | AccountEvent)['type']> = DataOfType<BatchEvent | AccountEvent, Type>;

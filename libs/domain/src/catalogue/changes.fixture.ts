@@ -3,6 +3,7 @@ import { days, instant, later } from '@jointly/kernel';
 import {
   CloseYear,
   ConfirmYearChange,
+  CorrectBatch,
   EnterExpense,
   EnterIncome,
   EnterIncomeOrExpense,
@@ -265,6 +266,9 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
       joinedSinceAt: lastYearEnd,
     });
     books.approve(run);
+    books.reject(
+      story.does(CorrectBatch, { batchId: idIn(run, 'batchId'), dueAt: inAYear, reason: 'Too early.' }, treasurer),
+    );
     books.proposeReversal(run, enterpriseId);
     const bill = {
       party: { kind: 'SUPPLIER', id: supplierId },

@@ -1,5 +1,12 @@
 // Computes the read model of dues and opening lists from their events.
-import { asDebit, batchCategory, replacementsByItem, totalOfLines, type BatchEvent, type BatchLine } from '@jointly/domain';
+import {
+  asDebit,
+  batchCategory,
+  replacementsByItem,
+  totalOfLines,
+  type BatchEvent,
+  type BatchLine,
+} from '@jointly/domain';
 import { ifSet, money, sealedAt, type DataOfType, type Instant, type Money } from '@jointly/kernel';
 import {
   defineProjection,
@@ -102,7 +109,9 @@ const folds: FoldsInto<Tables, BatchEvent> = {
     const before = tables.lines.getOrThrow(event.data.batchId).lines;
     const right = replacementsByItem(event.data);
     const { dueAt } = event.data;
-    const lines = before.flatMap((line) => (reversed.has(line.itemId) ? takeBack(line, right.get(line.itemId), dueAt) : line));
+    const lines = before.flatMap((line) =>
+      reversed.has(line.itemId) ? takeBack(line, right.get(line.itemId), dueAt) : line,
+    );
     tables.lines.put(event.data.batchId, { lines });
     update(event, tables, ({ total, dues, reasonToReverse }) => ({
       ...noReversal,

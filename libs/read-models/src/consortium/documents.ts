@@ -121,7 +121,10 @@ export const consortiumShape = defineDocument('Consortium', 'A consortium, which
     'The enterprises that count together for the statutes’ limit per member, and outsiders.',
   ),
   signatures: perEnterprise(Type.Array(signature), 'Enterprises that signed and have no shares for it yet.'),
-  correctableShares: perEnterprise(Type.Array(holdingShape), 'The holdings whose number of shares can still be corrected.'),
+  correctableShares: perEnterprise(
+    Type.Array(holdingShape),
+    'The holdings whose number of shares can still be corrected.',
+  ),
 });
 export interface ConsortiumDocument extends ListedDocumentOf<typeof consortiumShape> {
   /** When a coordinator called it off. */

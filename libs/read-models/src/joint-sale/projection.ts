@@ -53,7 +53,12 @@ export const jointSales = defineProjection({
     const known = tables.beside.get(sale.saleId) ?? { since: sequence, phaseSince: event.occurredAt, papers: {} };
     const isSamePhase = event.type === 'JointSaleOpened' || salePhase(before as Sale) === salePhase(sale);
     const phaseSince = isSamePhase ? known.phaseSince : event.occurredAt;
-    const extras = { ...known, ...timesOfNews(event, before as Sale, sale), phaseSince, papers: withPaper(known, event) };
+    const extras = {
+      ...known,
+      ...timesOfNews(event, before as Sale, sale),
+      phaseSince,
+      papers: withPaper(known, event),
+    };
     tables.beside.put(sale.saleId, extras);
     tables.sales.putLazily(sale.saleId, () => toDocument(sale, extras));
     tables.details.putLazily(sale.saleId, () => toDetails(sale, extras));
@@ -61,7 +66,11 @@ export const jointSales = defineProjection({
       const partKey = [sale.saleId, enterpriseId];
       const { since = sequence, correctedDelivery: earlier } = tables.parts.get(partKey) ?? {};
       const correctedDelivery = findCorrectedDelivery(event) ?? earlier;
-      tables.parts.putLazily(partKey, () => ({ ...toPart(sale, enterpriseId), since, ...ifSet({ correctedDelivery }) }));
+      tables.parts.putLazily(partKey, () => ({
+        ...toPart(sale, enterpriseId),
+        since,
+        ...ifSet({ correctedDelivery }),
+      }));
     }
   },
 });
@@ -71,7 +80,9 @@ function timesOfNews({ type, data, occurredAt }: Recorded<JointSaleEvent>, befor
   if (type === 'SaleDelivered' && data.corrects !== undefined) return { deliveryCorrectedAt: occurredAt };
   if (sale.promises.isEmpty()) return {};
   if (type === 'TextEdited' && data.edited === 'SPECIFICATION') return { qualityEditedAt: occurredAt };
-  return type === 'SaleTermsCorrected' && changesWhatMembersRelyOn(before, sale) ? { termsCorrectedAt: occurredAt } : {};
+  return type === 'SaleTermsCorrected' && changesWhatMembersRelyOn(before, sale)
+    ? { termsCorrectedAt: occurredAt }
+    : {};
 }
 
 function findCorrectedDelivery({ type, data, occurredAt: at }: Recorded<JointSaleEvent>) {

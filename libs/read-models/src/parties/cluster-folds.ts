@@ -105,7 +105,9 @@ export const clusterFolds: FoldsInto<
     }),
     ClusterDutyAgreed: (event, { duties }) => {
       const { clusterId: _, dutyId: id, isEdit, ...duty } = dataWithSealPlaces(event);
-      return { duties: isEdit ? withChangesWhere(duties, { id }, duty) : [...duties, { id, ...duty, outcome: 'OPEN' }] };
+      return {
+        duties: isEdit ? withChangesWhere(duties, { id }, duty) : [...duties, { id, ...duty, outcome: 'OPEN' }],
+      };
     },
     ClusterDutySettled: (event, { duties }) => {
       const { clusterId: _, dutyId, ...settled } = dataWithSealPlaces(event);
@@ -119,7 +121,9 @@ export const clusterFolds: FoldsInto<
     ClusterReadinessWithdrawn: withoutReadiness,
     ClusterReadinessLapsed: withoutReadiness,
     ClusterTwinned: ({ data: { twinId: id, name, territory, isEdit } }, { twins }) => ({
-      twins: isEdit ? withChangesWhere(twins, { id }, { name, territory }) : [...twins, { id, name, territory, results: [] }],
+      twins: isEdit
+        ? withChangesWhere(twins, { id }, { name, territory })
+        : [...twins, { id, name, territory, results: [] }],
     }),
     TwinningResultRecorded: (event, { twins }) => {
       const { clusterId: _, twinId, resultId: id, ...result } = dataWithSealPlaces(event);

@@ -189,10 +189,20 @@ function Leave({ of }: Parts) {
   const { t, firm } = visit;
   if (!firm || !ownShares(visit, of)) return null;
   const values = { consortiumId: of.id, enterpriseId: firm.id };
-  if (of.viewerActions.some(({ command, refusal }) => command === 'leaveConsortium' && refusal?.code === 'LEAVING_ALREADY'))
+  if (
+    of.viewerActions.some(
+      ({ command, refusal }) => command === 'leaveConsortium' && refusal?.code === 'LEAVING_ALREADY',
+    )
+  )
     return (
       <Card title={t('consortium.leave.title')} note={t('consortium.leave.given', { firm: firm.name })}>
-        <Form mutation="leaveConsortium" values={{ ...values, stays: 'true' }} submit={t('consortium.leave.withdraw')} done={t('consortium.leave.withdrawn')} look="plain" />
+        <Form
+          mutation="leaveConsortium"
+          values={{ ...values, stays: 'true' }}
+          submit={t('consortium.leave.withdraw')}
+          done={t('consortium.leave.withdrawn')}
+          look="plain"
+        />
       </Card>
     );
   if (!maySend(of, 'leaveConsortium')) return null;

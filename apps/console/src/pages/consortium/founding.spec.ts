@@ -4,7 +4,7 @@ it('Only officers read "Nobody has signed yet", since a member can’t see the o
   const consortium = {
     ...{ id: 'consortium_1', title: 'REOP plc', phase: 'SIGNING', currency: 'ETB', exchange: null, accounts: null },
     ...{ statutesVersion: 1, signatures: [], rules: [], law: [], officers: [], capTable: [], viewerActions: [] },
-    ...{ meetings: { nodes: [] }, rejectedPapers: [], fundings: [], dueSteps: [] },
+    ...{ meetings: { nodes: [] }, correctableShares: [], rejectedPapers: [], fundings: [], dueSteps: [] },
     ...{ registrationDueAt: '2027-01-01T00:00:00Z', guarantees: [], repaidGuarantees: [], relations: [] },
   };
   const page = (roles: string[], firm?: object) =>

@@ -63,7 +63,9 @@ export const meeting: Page = async (visit, id, place) => {
       {items.map((item, index) => (
         <AgendaItem meeting={found} item={item} place={index + 1} proposals={proposals} />
       ))}
-      {maySend(consortium, 'callMeeting') && !isCancelled && <small>{t(hasBegun ? 'meeting.final' : 'meeting.agendaStays')}</small>}
+      {maySend(consortium, 'callMeeting') && !isCancelled && (
+        <small>{t(hasBegun ? 'meeting.final' : 'meeting.agendaStays')}</small>
+      )}
       {firm && <Proxies meeting={found} firm={firm} />}
     </>,
   );

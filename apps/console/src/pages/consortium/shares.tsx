@@ -60,7 +60,11 @@ export function Shares({ of }: SharesProps) {
   );
 }
 
-function CorrectShares({ of, enterpriseId, shares }: SharesProps & { readonly enterpriseId: string; readonly shares: number }) {
+function CorrectShares({
+  of,
+  enterpriseId,
+  shares,
+}: SharesProps & { readonly enterpriseId: string; readonly shares: number }) {
   const { t } = useVisit();
   return (
     <FoldedForm

@@ -30,7 +30,13 @@ export function Sign({ of, members, isSigning }: SignProps) {
   const form = { mutation: 'signStatutes', look: maySend(of, 'foundConsortium') ? 'plain' : 'primary' } as const;
   const values = { consortiumId, statutesVersion, corrects: '' };
   const sharesField = (shares = 1) => (
-    <Input name="shares" hint={isSigning && t('consortium.sign.help', { price })} inputMode="numeric" value={`${shares}`} expected={null} />
+    <Input
+      name="shares"
+      hint={isSigning && t('consortium.sign.help', { price })}
+      inputMode="numeric"
+      value={`${shares}`}
+      expected={null}
+    />
   );
   const onPaper = {
     ...form,
@@ -42,7 +48,11 @@ export function Sign({ of, members, isSigning }: SignProps) {
     <Card title={title}>
       <Signatures of={of} members={members} />
       {firm && !signerIds.has(firm.id) && maySend(of, 'signStatutes') && (
-        <Form {...form} values={{ ...values, enterpriseId: firm.id }} submit={t('consortium.sign.submit', { firm: firm.name })}>
+        <Form
+          {...form}
+          values={{ ...values, enterpriseId: firm.id }}
+          submit={t('consortium.sign.submit', { firm: firm.name })}
+        >
           {sharesField(signatures.find(({ enterprise }) => enterprise?.id === firm.id)?.shares)}
         </Form>
       )}

@@ -36,7 +36,11 @@ function CorrectPromise({ sale, part }: PartProps) {
       <small>{t('sale.correct.promiseHelp')}</small>
       <PromiseFields sale={sale} promised={part.promised} />
       {sale.terms.grades.map((grade, place) => (
-        <RecordedFigure of={inGrade(part.promised, grade)?.quantity} path={`promised.${place}.quantity.value`} unit={sale.item.unit} />
+        <RecordedFigure
+          of={inGrade(part.promised, grade)?.quantity}
+          path={`promised.${place}.quantity.value`}
+          unit={sale.item.unit}
+        />
       ))}
       <SignedPaperInput />
     </FoldedForm>

@@ -55,8 +55,8 @@ export async function memberSale(visit: MemberVisit, id: string): Promise<PageCo
       <Grades sale={sale} />
       <Deliveries sale={sale} />
       <Card title={t('sale.terms.title')}>
-<TermFacts terms={terms} />
-</Card>
+        <TermFacts terms={terms} />
+      </Card>
     </>,
   );
 }
@@ -130,7 +130,9 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
       note={[
         gatePrices.at(-1)?.isCorrectedAfterOffer && t('sale.gateCorrected'),
         contract && part?.promised.length && t('sale.wrongPromise'),
-      ].filter(Boolean).join(' ')}
+      ]
+        .filter(Boolean)
+        .join(' ')}
       rows={terms.grades}
       pageSize={Infinity}
       columns={{

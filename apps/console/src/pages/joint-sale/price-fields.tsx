@@ -32,7 +32,13 @@ function Prices({ sale: { terms, item }, currency, present, expected }: PricesPr
             value={inGrade(present, grade)?.unitPrice}
             expected={inGrade(expected, grade)?.unitPrice ?? null}
           />
-          {inGrade(present, grade)?.unitPrice.currency === currency && <RecordedFigure of={inGrade(present, grade)?.unitPrice} path={`prices.${place}.unitPrice.amount`} currency={currency} />}
+          {inGrade(present, grade)?.unitPrice.currency === currency && (
+            <RecordedFigure
+              of={inGrade(present, grade)?.unitPrice}
+              path={`prices.${place}.unitPrice.amount`}
+              currency={currency}
+            />
+          )}
         </>
       ))}
     </FieldGroup>

@@ -42,7 +42,13 @@ export function SaleTerms({ sale }: OfSale) {
           <small>{t(contract ? 'sale.terms.helpUnderContract' : 'sale.terms.help')}</small>
           <MeasureFields sale={sale} />
           <GradeFields grades={terms.grades} mayAdd={!contract} />
-          <Input name="advance" label={t('sale.open.advance')} hint={t('sale.open.advanceHint')} value={terms.advance} expected={null} />
+          <Input
+            name="advance"
+            label={t('sale.open.advance')}
+            hint={t('sale.open.advanceHint')}
+            value={terms.advance}
+            expected={null}
+          />
           <Input name="priceAlone" label={t('sale.open.priceAlone')} value={terms.priceAlone} />
         </FoldedForm>
       )}
@@ -55,7 +61,10 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
   const { t, format } = useVisit();
   const { unit, unitDecimals } = item;
   const hasFigures = parts.some(({ promised }) => promised.length > 0) || offers.length + gatePrices.length > 0;
-  const steps: Record<string, string> = { ...quantitySteps(format), [unitDecimals]: format.number(new Decimal(10).pow(-unitDecimals).toFixed(), { maximumFractionDigits: 6 }) };
+  const steps: Record<string, string> = {
+    ...quantitySteps(format),
+    [unitDecimals]: format.number(new Decimal(10).pow(-unitDecimals).toFixed(), { maximumFractionDigits: 6 }),
+  };
   const possibleSteps = Object.entries(steps).filter(([decimals]) => !hasFigures || Number(decimals) >= unitDecimals);
   const target = { name: 'target', label: t('sale.open.target'), value: terms.target.value, expected: null };
   return (
@@ -69,7 +78,13 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
         </>
       )}
       <RecordedFigure of={terms.target} path="target.value" unit={unit} />
-      <Input name="unitDecimals" label={t('purchase.open.quantityStep')} options={Object.fromEntries(possibleSteps)} value={`${unitDecimals}`} required />
+      <Input
+        name="unitDecimals"
+        label={t('purchase.open.quantityStep')}
+        options={Object.fromEntries(possibleSteps)}
+        value={`${unitDecimals}`}
+        required
+      />
     </>
   );
 }
@@ -82,7 +97,12 @@ function GradeFields({ grades, mayAdd }: { readonly grades: readonly string[]; r
       {[...grades, ...(mayAdd ? [undefined] : [])].map((grade, place) => (
         <>
           {grade && <Hidden values={{ [`grades.${place}.formerName`]: grade }} />}
-          <Input name={`grades.${place}.name`} label={`${t('sale.fields.grade')} ${place + 1}`} value={grade} required={!mayAdd} />
+          <Input
+            name={`grades.${place}.name`}
+            label={`${t('sale.fields.grade')} ${place + 1}`}
+            value={grade}
+            required={!mayAdd}
+          />
         </>
       ))}
     </FieldGroup>

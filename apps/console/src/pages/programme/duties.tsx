@@ -43,7 +43,12 @@ export function Duties({
     </FoldedForm>
   );
   const edit = (duty: Duty) => (
-    <FoldedForm title={t('mend.edit')} mutation="agreeOnDuty" values={{ clusterId, dutyId: duty.id }} submit={t('mend.saveCorrection')}>
+    <FoldedForm
+      title={t('mend.edit')}
+      mutation="agreeOnDuty"
+      values={{ clusterId, dutyId: duty.id }}
+      submit={t('mend.saveCorrection')}
+    >
       <DutyFields partners={partners} duty={duty} />
     </FoldedForm>
   );
@@ -72,7 +77,7 @@ export function Duties({
         >
           <Badge tone={tones[duty.outcome]}>{t(`programme.duties.outcomes.${duty.outcome}`)}</Badge>
           {isPlanner && settle(duty.id, duty.outcome)}
-{isPlanner && edit(duty)}
+          {isPlanner && edit(duty)}
         </Task>
       ))}
     </TaskCard>

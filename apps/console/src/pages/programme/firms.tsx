@@ -107,7 +107,12 @@ function CorrectFromPaper({ values, report }: Pick<YearProps, 'values'> & { read
       >
         <ReportFields report={report} />
         {people.map((name) => report[name] !== null && <RecordedFigure of={`${report[name]}`} path={name} />)}
-        {amounts.map((name) => report[name] && <RecordedFigure of={report[name]} path={`${name}.amount`} currency={report[name].currency} />)}
+        {amounts.map(
+          (name) =>
+            report[name] && (
+              <RecordedFigure of={report[name]} path={`${name}.amount`} currency={report[name].currency} />
+            ),
+        )}
         <Input name="evidence" required />
       </FoldedForm>
       <FoldedForm

@@ -47,7 +47,11 @@ export function Apply({ mark }: OfMark) {
       {notice && maySend(mark, 'answerMarkNotice') && (
         <Card title={t('qualityMark.answer.title', { day: format.day(notice.decidableAt!) })}>
           <p>{notice.findings}</p>
-          <Form mutation="answerMarkNotice" values={values} submit={t(notice.reply ? 'qualityMark.answer.edit' : 'qualityMark.answer.submit')}>
+          <Form
+            mutation="answerMarkNotice"
+            values={values}
+            submit={t(notice.reply ? 'qualityMark.answer.edit' : 'qualityMark.answer.submit')}
+          >
             <Input name="reply" type="textarea" label={t('qualityMark.answer.reply')} value={notice.reply} />
           </Form>
         </Card>
@@ -121,6 +125,8 @@ export function EditOnPaper({ mark, enterpriseId, products }: EditProps) {
 
 /** Findings against the member whose answer it can still give or edit, which is possible until `decidableAt`. */
 const openNotice = ({ audits }: Holder, now: string) =>
-  audits?.find(({ decision, decidableAt, isOpen }) => isAgainst(decision) && isOpen && decidableAt && decidableAt > now);
+  audits?.find(
+    ({ decision, decidableAt, isOpen }) => isAgainst(decision) && isOpen && decidableAt && decidableAt > now,
+  );
 
 const isAgainst = (decision: string | null): boolean => decision === 'SUSPEND' || decision === 'REVOKE';

@@ -38,7 +38,7 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
       <ProposalsToDecide all={proposalsAbout(id, proposals)} />
       <Audit mark={found} />
       <Apply mark={found} />
-<ApplyOnPaper mark={found} members={members} />
+      <ApplyOnPaper mark={found} members={members} />
       <Holders mark={found} members={members} />
       <Audits mark={found} />
       <Criteria mark={found} />
@@ -106,11 +106,14 @@ function Holders({ mark, members }: { readonly mark: Mark; readonly members: rea
         mend: members.length > 0 && {
           label: t('mend.withdraw'),
           cell: ({ application, enterprise }) =>
-            application && enterprise && members.some(({ id }) => id === enterprise.id) && (
-<FormsInCell>
-<EditOnPaper mark={mark} enterpriseId={enterprise.id} products={application.products} />
-<WithdrawOnPaper mark={mark} enterpriseId={enterprise.id} />
-</FormsInCell>),
+            application &&
+            enterprise &&
+            members.some(({ id }) => id === enterprise.id) && (
+              <FormsInCell>
+                <EditOnPaper mark={mark} enterpriseId={enterprise.id} products={application.products} />
+                <WithdrawOnPaper mark={mark} enterpriseId={enterprise.id} />
+              </FormsInCell>
+            ),
           place: 'end',
         },
       }}

@@ -12,7 +12,16 @@ import {
   type FieldValues,
 } from '../../framework/schemas';
 import { entryAmountRefusal } from '../commands/entries';
-import { batchCommand, batchId, exists, getBatch, isNotOwnAccount, partyId, type BatchRule, type OnBatch } from './batch-command';
+import {
+  batchCommand,
+  batchId,
+  exists,
+  getBatch,
+  isNotOwnAccount,
+  partyId,
+  type BatchRule,
+  type OnBatch,
+} from './batch-command';
 import { batchLineKindSchema, type BatchLine } from './events';
 import { refusal } from './refusals';
 import { canBeReversed } from './reversing';
@@ -58,7 +67,8 @@ const fields = {
 type Correction = FieldValues<typeof fields>;
 type CorrectedAmount = NonNullable<Correction['amounts']>[number];
 
-const changedAmounts = ({ amounts = [] }: Correction) => amounts.filter(({ wrong, right }) => wrong.minor !== right.minor);
+const changedAmounts = ({ amounts = [] }: Correction) =>
+  amounts.filter(({ wrong, right }) => wrong.minor !== right.minor);
 
 const isFor = (line: BatchLine, { kind, wrong }: CorrectedAmount) =>
   line.kind === kind && line.amount.minor === wrong.minor;
@@ -70,7 +80,9 @@ const isRunOfBills: BatchRule<Correction> = ({ data }, state) => {
   const { title, lines } = getBatch(state, data).postings;
   if (!title || lines.some(({ kind }) => kind === 'PAYABLE')) return refusal('CORRECTED_BY_LINE');
   const onlyMemberId = countMembers(lines) === 1 ? lines[0]?.party?.id : undefined;
-  return data.partyId === onlyMemberId ? undefined : inputRefusal('partyId', 'must be given for a run with one member, and only then');
+  return data.partyId === onlyMemberId
+    ? undefined
+    : inputRefusal('partyId', 'must be given for a run with one member, and only then');
 };
 
 const hasValidAmounts: BatchRule<Correction> = ({ data }, state, { association }) => {

@@ -20,7 +20,16 @@ const batches: Aggregate<Batches, BatchEvent> = {
   category: batchCategory,
   initial: noBatches,
   evolve: evolveBatches,
-  commands: [ProposeDues, ProposeCharges, ProposeOpeningList, ReverseBatch, CorrectBatch, EditBatchTitle, ApproveBatch, RejectBatch],
+  commands: [
+    ProposeDues,
+    ProposeCharges,
+    ProposeOpeningList,
+    ReverseBatch,
+    CorrectBatch,
+    EditBatchTitle,
+    ApproveBatch,
+    RejectBatch,
+  ],
 };
 
 export const batchKind: Kind = {

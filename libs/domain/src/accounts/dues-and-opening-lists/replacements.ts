@@ -8,7 +8,11 @@ interface Replacing {
 }
 
 /** The right lines of a correction, by the item of the wrong line. Empty for a withdrawal. */
-export function replacementsByItem({ lines, replacement, replacements: ofRun = [] }: Replacing): Map<string, BatchLine> {
+export function replacementsByItem({
+  lines,
+  replacement,
+  replacements: ofRun = [],
+}: Replacing): Map<string, BatchLine> {
   const right = replacement ? [replacement] : ofRun;
   return new Map(lines.flatMap(({ itemId }, place) => right.slice(place, place + 1).map((line) => [itemId, line])));
 }

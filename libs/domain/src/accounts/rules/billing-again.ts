@@ -117,7 +117,8 @@ function inPlaceOf({ items }: OpenAccount, line: Item, debt: NewItem): NewItem {
 /** The items to post for a new debt: one for each earlier bill that it continues, and one for the rest. */
 export function itemsOfDebt(account: OpenAccount, obligation: Obligation, debt: NewItem, now: Instant): NewItem[] {
   const replaced = findItem(account, obligation.replaces);
-  if (replaced) return [{ ...inPlaceOf(account, replaced, debt), ...(obligation.isDueAnew && ifSet({ dueAt: debt.dueAt })) }];
+  if (replaced)
+    return [{ ...inPlaceOf(account, replaced, debt), ...(obligation.isDueAnew && ifSet({ dueAt: debt.dueAt })) }];
   // The terms of a purchase say when a prepayment is due.
   if (!debt.observed || !obligation.corrects || isPrepayment(debt.itemId)) return [debt];
   const reductionOf = (bill: Item, available: number) => comingReduction(account, obligation, bill, available);

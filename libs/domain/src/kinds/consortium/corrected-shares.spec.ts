@@ -1,5 +1,15 @@
 import { allCommands } from '../../catalogue/catalogue';
-import { ConsortiumStory, delegateOf, etb, memberId, paper, rulesWith, theCompany, treasurer, type Answer } from '../../testing';
+import {
+  ConsortiumStory,
+  delegateOf,
+  etb,
+  memberId,
+  paper,
+  rulesWith,
+  theCompany,
+  treasurer,
+  type Answer,
+} from '../../testing';
 import { CorrectShares, DraftStatutes, FoundConsortium } from '.';
 import type { RuleName } from '../../book-owner/schemas';
 
@@ -7,7 +17,11 @@ const [first, second] = [memberId(1), memberId(2)];
 
 /** A share costs 100. The first founder has signed for 50, and the second for 5. */
 function founded(more: { readonly isPaidDirectly?: true } = {}): ConsortiumStory {
-  const story = new ConsortiumStory({ until: 'PROPOSED', members: 2, rules: rulesWith({ SHARE_PRICE: '100', VOTES_BY_SHARES: '1' }) });
+  const story = new ConsortiumStory({
+    until: 'PROPOSED',
+    members: 2,
+    rules: rulesWith({ SHARE_PRICE: '100', VOTES_BY_SHARES: '1' }),
+  });
   story.signs(first, 50);
   story.signs(second, 5);
   story.does(FoundConsortium, more);
@@ -23,16 +37,20 @@ function confirms(story: ConsortiumStory, { events }: Answer, actor = treasurer)
   return confirmation && story.world.ask(confirmation, record, actor).refusal?.code;
 }
 
-const corrects = (story: ConsortiumStory, shares: number) => expect(confirms(story, records(story, shares))).toBeUndefined();
+const corrects = (story: ConsortiumStory, shares: number) =>
+  expect(confirms(story, records(story, shares))).toBeUndefined();
 
 describe('A founder’s shares', () => {
-  it.each([{}, { isPaidDirectly: true as const }])('are corrected by two people who do not act for it (%j)', (payee) => {
-    const story = founded(payee);
-    const recorded = records(story, 5);
-    expect([confirms(story, recorded, delegateOf(first)), story.owes(first)]).toEqual(['OWN_MATTER', 5_000_00]);
-    confirms(story, recorded);
-    expect([story.consortium.shares.get(first), story.owes(first)]).toEqual([5, 500_00]);
-  });
+  it.each([{}, { isPaidDirectly: true as const }])(
+    'are corrected by two people who do not act for it (%j)',
+    (payee) => {
+      const story = founded(payee);
+      const recorded = records(story, 5);
+      expect([confirms(story, recorded, delegateOf(first)), story.owes(first)]).toEqual(['OWN_MATTER', 5_000_00]);
+      confirms(story, recorded);
+      expect([story.consortium.shares.get(first), story.owes(first)]).toEqual([5, 500_00]);
+    },
+  );
 
   it('can be raised and lowered again, and cost nothing once the consortium is given up', () => {
     const story = founded();

@@ -29,7 +29,10 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     value
       ? [{ fact: 'committed', enterprise, value, binding: true, action: { kind, id }, id: `${chargeId}/committed` }]
       : [],
-  SharesCorrected: (before, { data: { consortiumId: id, enterpriseId: enterprise, chargeId, correctionId, amount } }) => {
+  SharesCorrected: (
+    before,
+    { data: { consortiumId: id, enterpriseId: enterprise, chargeId, correctionId, amount } },
+  ) => {
     const ids = { id: `${correctionId}/committed`, supersedes: commitmentId(before, chargeId) };
     return [{ fact: 'committed', enterprise, value: amount, binding: amount.minor > 0, action: { kind, id }, ...ids }];
   },

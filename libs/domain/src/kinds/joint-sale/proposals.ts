@@ -41,7 +41,13 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       },
   },
   changes: {
-    SaleContractProposed: { before: (_, { contract }) => ({ buyerId: contract?.buyerId, prices: contract?.prices, deliveryDueAt: contract?.deliveryDueAt }) },
+    SaleContractProposed: {
+      before: (_, { contract }) => ({
+        buyerId: contract?.buyerId,
+        prices: contract?.prices,
+        deliveryDueAt: contract?.deliveryDueAt,
+      }),
+    },
     // The proceeds are shared already. What waits is the gain.
     SaleProceedsShared: {
       leftOut: ['dueAt', 'isFinal', 'fromBuyer', 'fromReserve', 'lost'],

@@ -78,7 +78,11 @@ describe('The terms of a sale', () => {
 test('A corrected offer with an earlier deadline binds only members that agree', () => {
   const story = new SaleStory().contracts(100);
   const corrected = story.offers('2.6', '3.2', { corrects: exporter, deliveryDueAt: later(story.world.now, days(12)) });
-  story.does(ApproveSaleContract, { contractId: idIn({ ...corrected, events: corrected.events.slice(-1) }, 'contractId') }, committee);
+  story.does(
+    ApproveSaleContract,
+    { contractId: idIn({ ...corrected, events: corrected.events.slice(-1) }, 'contractId') },
+    committee,
+  );
   expect(story.sale.dateStandings?.get(memberId(1))).toBe('MUST_AGREE');
   expect(story.ends().facts('obligationDischarged').at(-1)?.outcome).toBe('NEUTRAL');
 });

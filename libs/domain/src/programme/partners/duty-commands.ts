@@ -11,7 +11,11 @@ import { plannersOnly, requiresPlanner } from '../plan/commands';
 /** The id of the duty that this command records. */
 export const newDutyId = newIdOf('duty');
 
-const agreement = { ...dutyFields, evidence: described(evidenceSchema, 'The agreement.'), dutyId: optional(idSchema, 'The duty that is edited. Its outcome stays. Absent for a new one.') };
+const agreement = {
+  ...dutyFields,
+  evidence: described(evidenceSchema, 'The agreement.'),
+  dutyId: optional(idSchema, 'The duty that is edited. Its outcome stays. Absent for a new one.'),
+};
 
 export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, typeof agreement>({
   type: 'AgreeOnDuty',
@@ -23,7 +27,10 @@ export const AgreeOnDuty = clusterCommand<AssociationLookups & SupplierLookups, 
   allowed: [requiresPlanner, supplierIsActive],
   rules: [(cluster, { data: { dutyId } }) => (dutyId ? isRecorded('duty')(cluster, { data: { dutyId } }) : undefined)],
   decide: ({ id, data }) =>
-    accept({ type: 'ClusterDutyAgreed', data: { dutyId: newDutyId(id), ...data, ...(data.dutyId && { isEdit: true as const }) } }),
+    accept({
+      type: 'ClusterDutyAgreed',
+      data: { dutyId: newDutyId(id), ...data, ...(data.dutyId && { isEdit: true as const }) },
+    }),
 });
 
 export const SettleDuty = clusterCommand({

@@ -13,17 +13,25 @@ export const newTwinId = newIdOf('twin');
 export const newTwinningResultId = newIdOf('twinResult');
 
 const namesTwin = ({ records }: Cluster, { data: { twinId } }: { readonly data: { readonly twinId?: string } }) =>
-  twinId === undefined || (twinId.startsWith('twin_') && records.has(twinId)) ? undefined : noSuch('partner cluster', 'twinId');
+  twinId === undefined || (twinId.startsWith('twin_') && records.has(twinId))
+    ? undefined
+    : noSuch('partner cluster', 'twinId');
 
 export const TwinCluster = clusterCommand({
   type: 'TwinCluster',
   description:
     'A coordinator, a development agent or the commission names a partner cluster. One person is enough: it moves no money and gives no right, and earlier records stay in the log.',
-  fields: { ...twinFields, twinId: optional(idSchema, 'The partner cluster that is edited. Its results stay. Absent for a new one.') },
+  fields: {
+    ...twinFields,
+    twinId: optional(idSchema, 'The partner cluster that is edited. Its results stay. Absent for a new one.'),
+  },
   allowed: plannersOnly,
   rules: [namesTwin],
   decide: ({ id, data }) =>
-    accept({ type: 'ClusterTwinned', data: { twinId: newTwinId(id), ...data, ...(data.twinId && { isEdit: true as const }) } }),
+    accept({
+      type: 'ClusterTwinned',
+      data: { twinId: newTwinId(id), ...data, ...(data.twinId && { isEdit: true as const }) },
+    }),
 });
 
 export const RecordTwinningResult = clusterCommand({
@@ -36,11 +44,7 @@ export const RecordTwinningResult = clusterCommand({
     ...correctsField,
   },
   allowed: plannersOnly,
-  rules: [
-    namesTwin,
-    isPast('happenedAt'),
-    correctsRecorded('twinResult'),
-  ],
+  rules: [namesTwin, isPast('happenedAt'), correctsRecorded('twinResult')],
   decide: ({ id, data: { corrects, ...data } }) => {
     const voided = corrects ? [{ clusterId: data.clusterId, twinningId: corrects, reason: correctionReason }] : [];
     return accept<ClusterEvent>(...voided.map((wrong) => ({ type: 'TwinningRecordRemoved' as const, data: wrong })), {

@@ -1,6 +1,13 @@
 // A cluster's partner clusters, and what came of the partnerships, as events store them.
 import { defineEvent, described, enumSchema, optional, personal } from '@jointly/kernel';
-import { idSchema, instantSchema, integerBetween, nameSchema, optionalFlag, reasonSchema } from '../../framework/schemas';
+import {
+  idSchema,
+  instantSchema,
+  integerBetween,
+  nameSchema,
+  optionalFlag,
+  reasonSchema,
+} from '../../framework/schemas';
 import { evidenceAbout } from '../../parts/evidence';
 
 export const twinFields = {

@@ -27,11 +27,14 @@ export const newsOfSaleDates: FindNews = async (member, models) => {
 
 export const newsOfSaleTerms: FindNews = async (member, models) => {
   const { entries } = await models.jointSales.sales(wholeList);
-  return flatMapAsync(entries, async ({ id: subjectId, title, phase, termsCorrectedAt: version }): Promise<FoundNews[]> => {
-    if (!version || phase === 'CANCELLED' || !isRecent(version, models)) return [];
-    const [part] = await models.jointSales.memberParts(subjectId, [member]);
-    return part?.promised.length ? [{ subjectId, title, became: 'SALE_TERMS_CORRECTED', version }] : [];
-  });
+  return flatMapAsync(
+    entries,
+    async ({ id: subjectId, title, phase, termsCorrectedAt: version }): Promise<FoundNews[]> => {
+      if (!version || phase === 'CANCELLED' || !isRecent(version, models)) return [];
+      const [part] = await models.jointSales.memberParts(subjectId, [member]);
+      return part?.promised.length ? [{ subjectId, title, became: 'SALE_TERMS_CORRECTED', version }] : [];
+    },
+  );
 };
 
 export const newsOfSaleDeliveries: FindNews = async (member, models) => {

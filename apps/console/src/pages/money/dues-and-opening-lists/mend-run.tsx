@@ -32,7 +32,13 @@ export function MendRun({ book, batch: { id: batchId, dues, status, lines: all, 
   return (
     <Card>
       {areBills && <Facts of={[[t('dues.dueOn'), format.lastDay(dues.dueAt)]]} />}
-      <FoldedForm title={t('batch.editTitle')} mutation="editBatchTitle" values={{ batchId }} submit={t('common.save')} look="plain">
+      <FoldedForm
+        title={t('batch.editTitle')}
+        mutation="editBatchTitle"
+        values={{ batchId }}
+        submit={t('common.save')}
+        look="plain"
+      >
         <Input name="title" label={t('common.title')} hint={t('dues.titleHelp')} value={dues.title} />
       </FoldedForm>
       {mayCorrect && (
@@ -58,7 +64,9 @@ export function MendRun({ book, batch: { id: batchId, dues, status, lines: all, 
 function AmountFields({ lines, fewest }: { readonly lines: readonly Line[]; readonly fewest: number }) {
   const { t, format } = useVisit();
   const groups = Object.values(groupBy(lines, ({ kind, amount }) => `${kind} ${amount.amount}`));
-  const shared = groups.flatMap((group) => (group[0] && group.length >= fewest ? { ...group[0], count: group.length } : []));
+  const shared = groups.flatMap((group) =>
+    group[0] && group.length >= fewest ? { ...group[0], count: group.length } : [],
+  );
   return shared.map(({ kind, amount, count }, place) => {
     const row = `amounts.${place}`;
     const wrong = { [`${row}.wrong.amount`]: format.typed(amount.amount), [`${row}.wrong.currency`]: amount.currency };

@@ -26,7 +26,9 @@ function loweredEvent(consortium: Consortium, chargeId: string, fewer: number, d
   const ids = { consortiumId, enterpriseId, chargeId, correctionId: partId('correction', decisionId, chargeId) };
   const bill = { shares, amount: money(minor, currency), open: money(Math.max(0, open), currency) };
   // The association owes the registered consortium what was paid, but no more than the bill.
-  const overpaid = isHeld && companyId && open < 0 && { held: { enterpriseId: companyId, amount: money(open, currency) } };
+  const overpaid = isHeld &&
+    companyId &&
+    open < 0 && { held: { enterpriseId: companyId, amount: money(open, currency) } };
   return { type: 'SharesCorrected', data: { ...ids, ...bill, ...(isHeld && { isHeld }), ...overpaid } };
 }
 

@@ -37,7 +37,15 @@ import { refusal } from '../refusals';
 import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
 import { capitalRefusal, founders, memberLimitRefusal, holdingRefusal } from '../rules/members';
 import type { ConsortiumState } from '../state/consortium';
-import { amendedRules, incompleteRefusal, isDisadvantage, lawRefusal, neededRule, ruleValue, sharePrice } from '../state/statutes';
+import {
+  amendedRules,
+  incompleteRefusal,
+  isDisadvantage,
+  lawRefusal,
+  neededRule,
+  ruleValue,
+  sharePrice,
+} from '../state/statutes';
 import { memberConsortiumCommand, isNotFounded, consortiumCommand, type ConsortiumRule } from './consortium-command';
 
 const proposal = objectSchema({

@@ -58,7 +58,8 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
     proposed?.contractId === contractId ? { by: proposed.proposedBy, delegates } : noSuch('contract', 'contractId'),
   approve: {
     type: 'ApproveSaleContract',
-    description: 'Another person approves the contract. Members are then bound to what they promised at its prices. If it moves the deadline of an earlier contract, they answer as after `moveSaleDate`.',
+    description:
+      'Another person approves the contract. Members are then bound to what they promised at its prices. If it moves the deadline of an earlier contract, they answer as after `moveSaleDate`.',
     rules: [isNotExpired],
     decide: ({ data }, sale, { association }) => {
       const { buyerId, prices, exchange, deliveryDueAt } = sale.proposed!;
