@@ -87,7 +87,7 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     await mends(treasurer, 'Edit title', { Title: 'Dues 2026' });
     await first.goto(`${server.url}/village/money`);
     expect(await first.getByRole('main').innerText()).not.toContain('Deus');
-    await mends(treasurer, 'Correct due date', { 'Due on': '2026-03-31', 'each of 3 members': '50', Why: 'Mistyped.' });
+    await mends(treasurer, 'Correct due date', { 'Due on': '2026-03-31', 'each of 3 members': '50', Reason: 'Mistyped.' });
     expect(await text(coordinator)).toMatch(/Correct the bills of “Dues 2026”\?[^]*1,350\.00/);
     await send(coordinator, 'Approve');
     expect(await text(treasurer)).toMatch(/Charged\s+\D*150\.00[^]*Due on\s+31 Mar/);

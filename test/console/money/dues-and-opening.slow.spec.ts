@@ -110,7 +110,7 @@ test('A treasurer who starts to keep the books here', async () => {
     await treasurer.locator('summary', { hasText: 'Withdraw' }).click();
     await treasurer.getByLabel('What to withdraw').selectOption('Presser 1');
     await send(treasurer, 'Withdraw', { Reason: 'Honorary member' });
-    await approve('Withdraw these entries?');
+    await approve('Approve a change to dues');
     await booked({ 'revenue:dues': -200, 'revenue:joining_fees': -50 });
     expect(await repeat()).toMatch(/1 of 2 members will be charged/);
   });
@@ -272,7 +272,7 @@ test('A treasurer who starts to keep the books here', async () => {
       await by.treasurer.does('decide', { decisions: [{ proposalId: id, verdict: 'FOR' }] });
     await openTask(treasurer, 'Take back “Dues 2027” of Presser 1');
     await send(treasurer, 'Withdraw');
-    await approve('Withdraw these entries?');
+    await approve('Approve a change to dues');
     await booked({ 'revenue:dues': -500 });
     await open(treasurer, 'tasks');
     expect(await text(treasurer)).not.toContain('Take back');

@@ -57,7 +57,7 @@ test('A cluster’s plan', async () => {
     await agent.getByLabel('Photos or a PDF').first().setInputFiles(paper);
     await agent.getByRole('button', { name: 'Save figure' }).click();
     await agent.getByText('950 of 1,200').waitFor();
-    const corrected = agent.locator('div', { has: agent.locator('> details [name=recordedFigure]') });
+    const corrected = agent.locator('section', { has: agent.locator('[name=recordedFigure]') }).last();
     expect(await mend(agent, corrected, 'Correct', { Figure: '95' })).toEqual([]);
     await agent.getByText('95 of 1,200').waitFor();
     await send(agent, 'Withdraw', { Why: 'Counted twice' });

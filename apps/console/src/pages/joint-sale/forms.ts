@@ -4,13 +4,14 @@ import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutGatePrices, askAboutSaleOffer } from '../../parts/prices-alone/questions';
 import { askAboutDelivery, askAboutPromise } from './questions';
+import { dropEmptiedGrades } from './terms';
 
 export const jointSaleForms = [
   defineForm('answerSaleDate'),
   defineForm('cancelJointSale'),
   defineForm('closeSaleDeliveries'),
   defineForm('correctSalePromise', { questions: [askAboutPromise, showCorrection], replacesRecord: true }),
-  defineForm('correctSaleTerms', { questions: [showCorrection], replacesRecord: true }),
+  defineForm('correctSaleTerms', { checks: [dropEmptiedGrades], questions: [showCorrection], replacesRecord: true }),
   defineForm('excuseSalePromise'),
   defineForm('moveSaleDate'),
   defineForm('noteGatePrices', {

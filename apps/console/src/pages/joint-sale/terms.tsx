@@ -2,6 +2,8 @@
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Card, Facts, Field, FieldGroup, FoldedForm, Hidden, Input } from '../../components';
+import type { Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
 import { quantitySteps } from '../../parts/joint-actions/item-fields';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
@@ -90,6 +92,14 @@ function MeasureFields({ sale: { item, terms, parts, offers, gatePrices } }: OfS
 }
 
 /** A grade whose name is emptied is removed. */
+export const dropEmptiedGrades: Check = (form) => {
+  const isEmptied = (field: string) =>
+    field.endsWith('.formerName') && !readText(form, field.replace(/formerName$/, 'name')).trim();
+  const kept = new FormData();
+  for (const [field, value] of form) if (!isEmptied(field)) kept.append(field, value);
+  return kept;
+};
+
 function GradeFields({ grades, mayAdd }: { readonly grades: readonly string[]; readonly mayAdd: boolean }) {
   const { t } = useVisit();
   return (

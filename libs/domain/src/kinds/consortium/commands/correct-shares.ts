@@ -70,9 +70,9 @@ const isCorrectable: ConsortiumRule<Correction> = (consortium, { data: { enterpr
   return held - shares > sumBy(charges, (charge) => charge.shares) ? refusal('SHARES_STAND') : undefined;
 };
 
-const keepsTheLimits: ConsortiumRule<Correction> = (consortium, { id, data }) => {
+const keepsTheLimits: ConsortiumRule<Correction> = (consortium, { data }) => {
   const holdings = consortium.shares.set(data.enterpriseId, data.shares);
-  const lowered = loweredEvents(consortium, data, id);
+  const lowered = loweredEvents(consortium, data, 'trial');
   if (lowered.length === 0) return holdingRefusal(consortium, holdings, data.enterpriseId);
   return (
     capitalRefusal(consortium, holdings) ??
