@@ -78,6 +78,24 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     expect(await twin.allInnerTexts()).toEqual(['Olive oil of Jaén · Spain']);
   });
 
+  await step('a payment that a book made for a member, which keeps its payer', async () => {
+    const party = { kind: 'MEMBER', id: members[1]?.enterpriseId };
+    const items = '{ accountItems(first: 50) { nodes { id payingBook party { id } } } }';
+    const ofMember = async () =>
+      (await by.treasurer.ask(items)).accountItems.nodes.filter((item: { party?: { id: string } }) => item.party?.id === party.id);
+    const [bill] = await ofMember();
+    const payer = { kind: 'BOOK', id: path.replace('consortia/', '') };
+    const paid = { party, payer, obligationId: bill.id, direction: 'IN', amount: birr(90), reference: '7' };
+    await by.treasurer.does('enterPayments', { payments: [{ ...paid, paidAt: '2026-01-05T08:00:00Z' }] });
+    path = 'tasks/others';
+    expect(await text(treasurer)).not.toContain('Nothing is waiting');
+    const [waiting] = (await by.coordinator.ask('{ proposals { id } }')).proposals;
+    await by.coordinator.does('decide', { decisions: [{ proposalId: waiting.id, verdict: 'FOR' }] });
+    const payment = (await ofMember()).find((item: { payingBook?: string }) => item.payingBook);
+    path = `money/items/${payment.id}/correct`;
+    expect(await (await at(treasurer)).locator('[name="payments.0.payer.kind"]').inputValue()).toBe('BOOK');
+  });
+
   await step('the title, the due date and the amount of dues', async () => {
     const period = { periodStartsAt: '2026-01-01T00:00:00Z', periodEndsAt: '2027-01-01T00:00:00Z' };
     const run = { title: 'Deus 2026', ...period, dueAt: '2026-02-01T21:00:00Z', rates: [{ amount: birr(500) }] };

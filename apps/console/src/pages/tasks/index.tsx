@@ -125,6 +125,7 @@ async function ofOthers(visit: MemberVisit): Promise<PageContent> {
   const stuckRequests = (proposals ?? []).filter(
     (one) => one.noApprover ?? (one.waitsFor.length > 0 && ![one, ...one.waitsFor].some(({ id }) => listed.has(id))),
   );
+  const othersTasks = listOthersTasks(visit, stuck);
   const body = (
     <>
       <Header note={t('tasks.ofOthersHelp')} />
@@ -142,7 +143,7 @@ async function ofOthers(visit: MemberVisit): Promise<PageContent> {
         </>
       ))}
       {proposals?.length === 50 && <Notice>{t('tasks.onlyNewest')}</Notice>}
-      <OthersTasks all={listOthersTasks(visit, stuck)} />
+      {(othersTasks.length > 0 || stuckRequests.length === 0) && <OthersTasks all={othersTasks} />}
     </>
   );
   return { title: t('tasks.ofOthers'), body };
