@@ -82,7 +82,9 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     const party = { kind: 'MEMBER', id: members[1]?.enterpriseId };
     const items = '{ accountItems(first: 50) { nodes { id payingBook party { id } } } }';
     const ofMember = async () =>
-      (await by.treasurer.ask(items)).accountItems.nodes.filter((item: { party?: { id: string } }) => item.party?.id === party.id);
+      (await by.treasurer.ask(items)).accountItems.nodes.filter(
+        (item: { party?: { id: string } }) => item.party?.id === party.id,
+      );
     const [bill] = await ofMember();
     const payer = { kind: 'BOOK', id: path.replace('consortia/', '') };
     const paid = { party, payer, obligationId: bill.id, direction: 'IN', amount: birr(90), reference: '7' };
@@ -105,7 +107,11 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     await mends(treasurer, 'Edit title', { Title: 'Dues 2026' });
     await first.goto(`${server.url}/village/money`);
     expect(await first.getByRole('main').innerText()).not.toContain('Deus');
-    await mends(treasurer, 'Correct due date', { 'Due on': '2026-03-31', 'each of 3 members': '50', Reason: 'Mistyped.' });
+    await mends(treasurer, 'Correct due date', {
+      'Due on': '2026-03-31',
+      'each of 3 members': '50',
+      Reason: 'Mistyped.',
+    });
     expect(await text(coordinator)).toMatch(/Correct the bills of “Dues 2026”\?[^]*1,350\.00/);
     await send(coordinator, 'Approve');
     expect(await text(treasurer)).toMatch(/Charged\s+\D*150\.00[^]*Due on\s+31 Mar/);
