@@ -32,16 +32,6 @@ export const associationMoves: Moves = {
     const lines = [{ kind: 'RECEIVABLE' as const, party, amount: etb(75), dueAt: foundedAt }];
     play.officer(domain.ProposeOpeningList, { datedAt: foundedAt, lines });
   },
-  'dues are charged and taken back': (play) => {
-    const ofMember = play.dice.maybe({ partyId: play.dice.pick(members) });
-    play.officer(domain.ReverseBatch, { batchId: created(chargeDues(play), 'batchId'), reason, ...ofMember });
-  },
-  'dues are charged, and one line is corrected': (play) => {
-    const run = chargeDues(play);
-    const { itemId, party } = play.dice.pick((run.events[0]?.data['lines'] ?? []) as domain.BatchLine[]);
-    const line = { batchId: created(run, 'batchId'), itemId, ...(party && { partyId: party.id }) };
-    play.officer(domain.ReverseBatch, { ...line, amount: etb(play.dice.pick([7, 700])), reason });
-  },
   'dues are charged, and their title, amount and due date are corrected': (play) => {
     const run = chargeDues(play);
     const batchId = created(run, 'batchId');
@@ -51,6 +41,17 @@ export const associationMoves: Moves = {
       .map(({ kind, amount: wrong }) => ({ kind, wrong, right: etb(play.dice.pick([7, 700])) }));
     play.officer(domain.EditBatchTitle, { batchId, title: 'Dues of the members' });
     play.officer(domain.CorrectBatch, { batchId, amounts, ...play.dice.maybe({ dueAt: play.inDays(45) }), reason });
+    if (!play.dice.oneIn(2)) play.officer(domain.ReverseBatch, { batchId, reason });
+  },
+  'dues are charged and taken back': (play) => {
+    const ofMember = play.dice.maybe({ partyId: play.dice.pick(members) });
+    play.officer(domain.ReverseBatch, { batchId: created(chargeDues(play), 'batchId'), reason, ...ofMember });
+  },
+  'dues are charged, and one line is corrected': (play) => {
+    const run = chargeDues(play);
+    const { itemId, party } = play.dice.pick((run.events[0]?.data['lines'] ?? []) as domain.BatchLine[]);
+    const line = { batchId: created(run, 'batchId'), itemId, ...(party && { partyId: party.id }) };
+    play.officer(domain.ReverseBatch, { ...line, amount: etb(play.dice.pick([7, 700])), reason });
   },
   'dues are charged': chargeDues,
   'a training is charged': (play) => {

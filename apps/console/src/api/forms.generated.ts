@@ -140,6 +140,23 @@ const TermsInput: Fields = [
   { name: 'shortageRule', type: 'ShortageRule', isRequired: true, codes: ShortageRule },
   { name: 'surplusRule', type: 'SurplusRule', defaultValue: 'TO_ASSOCIATION', codes: SurplusRule },
 ];
+const HandOutEntryInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'enterpriseId', type: 'ID', isRequired: true },
+  { name: 'isEmpties', type: 'Boolean' },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
+];
+const AssetKind = ['EQUIPMENT', 'FACILITY', 'SPECIALIST'];
+const OwnerKind = ['ASSOCIATION', 'CONSORTIUM', 'ENTERPRISE', 'INSTITUTION', 'SHAREHOLDERS'];
+const OwnerInput: Fields = [
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'kind', type: 'OwnerKind', isRequired: true, codes: OwnerKind },
+  { name: 'name', type: 'String' },
+];
+const ShareCapitalInput: Fields = [
+  { name: 'capPercent', type: 'Int', isRequired: true },
+  { name: 'shares', type: 'Int', isRequired: true },
+];
 const BatchLineKind = ['BANK', 'CAPITAL', 'CASH', 'DUES', 'JOINING_FEE', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
 const CorrectedAmountInput: Fields = [
   { name: 'kind', type: 'BatchLineKind', isRequired: true, codes: BatchLineKind },
@@ -764,6 +781,17 @@ export const forms = {
   confirmPurchase: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'reference', type: 'String' },
+  ] as Fields,
+  confirmRoundHandOuts: [
+    { name: 'entries', type: 'HandOutEntryInput', isRequired: true, isList: true, fields: HandOutEntryInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctAssetDetails: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'kind', type: 'AssetKind', isRequired: true, codes: AssetKind },
+    { name: 'meterUnit', type: 'String' },
+    { name: 'owner', type: 'OwnerInput', isRequired: true, fields: OwnerInput },
+    { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
   ] as Fields,
   correctBatch: [
     { name: 'amounts', type: 'CorrectedAmountInput', isList: true, fields: CorrectedAmountInput },
