@@ -150,6 +150,7 @@ describe('One coordinator alone', () => {
 it('A higher price that is approved late still leaves members time to release their bookings', () => {
   const story = new SmallAssociation();
   const startsAt = later(story.world.now, 48 * 3_600_000);
+  story.book(3, later(startsAt, 120 * 3_600_000), later(startsAt, 122 * 3_600_000));
   const proposed = story.tries(SetTariff, { ...hourlyTariff, member: price('300'), startsAt });
   const { events } = story.wait(72).decides(proposed, treasurer);
   expect(events.at(-1)!.data['startsAt']).toBe(later(story.world.now, 48 * 3_600_000));
