@@ -1,7 +1,8 @@
 import { uniq } from 'es-toolkit';
-import { decide, type PersonId, type RecordedEvent, type StreamId } from '@jointly/kernel';
+import type { PersonId, RecordedEvent, StreamId } from '@jointly/kernel';
 import { lookUp } from '../framework/proposals';
 import { approvalsIn, decidingCommand, officers, stateAfter } from '../testing';
+import { decideOn, withLookups } from '../testing/deciding';
 import { allProposals } from './catalogue';
 import { stories } from './changes.fixture';
 
@@ -24,25 +25,20 @@ const cases = Object.values(stories).flatMap((story) => {
 });
 type Case = (typeof cases)[number];
 
-/** The arguments of `decide` for a command on the proposal. */
+/** A command on the proposal, and the streams as they are after the log. */
 function commandOn({ world, proposal, now }: Case, type: string, actor: PersonId, log: readonly RecordedEvent[]) {
   const { definition, input } = decidingCommand(type, proposal);
   const command = { ...world.command(definition, input, actor), now, occurredAt: now };
-  const state = stateAfter(log, definition.stream(command));
-  const streams: Record<string, StreamId> = {
-    ...definition.lookups?.(command),
-    ...definition.lookupsOf?.(state, command.association, input),
-  };
-  const known = Object.entries(streams).map(
-    ([name, stream]) => [name, { stream, revision: 0, state: stateAfter(log, stream) }] as const,
-  );
-  return [definition, command, state, Object.fromEntries(known)] as const;
+  const at = (stream: StreamId) => ({ stream, revision: 0, state: stateAfter(log, stream) });
+  return [definition, command, at] as const;
 }
 
 /** Asks every rule, since the proposer in a story may lack the role too. */
 function refusesProposer(one: Case, type: string): boolean {
-  const [{ policies }, ...rest] = commandOn(one, type, one.proposer, one.before);
-  return policies.some((policy) => policy(...rest)?.code === 'SAME_PERSON');
+  const [definition, command, at] = commandOn(one, type, one.proposer, one.before);
+  return withLookups(definition, command, at, (state, known) =>
+    definition.policies.some((policy) => policy(command, state, known)?.code === 'SAME_PERSON'),
+  );
 }
 
 const commandsOf = (all: readonly Case[], step: 'approve' | 'reject'): string[] =>
@@ -56,7 +52,7 @@ describe('Every command that approves a proposal', () => {
 
   it('refuses a second approval by the same person', () => {
     const repeatable = cases.filter(
-      (one) => !decide(...commandOn(one, one.proposal.approve, one.approver, one.after)).refusal,
+      (one) => !decideOn(...commandOn(one, one.proposal.approve, one.approver, one.after)).refusal,
     );
     expect(commandsOf(repeatable, 'approve')).toEqual([]);
   });
@@ -64,7 +60,7 @@ describe('Every command that approves a proposal', () => {
 
 describe('Every command that rejects a proposal', () => {
   function endsProposal(one: Case, actor: PersonId): boolean {
-    const { events } = decide(...commandOn(one, one.proposal.reject, actor, one.before));
+    const { events } = decideOn(...commandOn(one, one.proposal.reject, actor, one.before));
     return events.some((event) =>
       [allProposals.rejected, allProposals.lapsed]
         .flatMap((table) => lookUp(table, { ...one.opening, ...event }))
@@ -80,7 +76,7 @@ describe('Every command that rejects a proposal', () => {
 
   it('is open to every officer who can approve the proposal', () => {
     const refusalOf = (one: Case, step: 'approve' | 'reject', actor: PersonId) =>
-      decide(...commandOn(one, one.proposal[step], actor, one.before)).refusal;
+      decideOn(...commandOn(one, one.proposal[step], actor, one.before)).refusal;
     const oneWay = cases.filter((one) =>
       officers.some(([person]) => !refusalOf(one, 'approve', person) && refusalOf(one, 'reject', person)),
     );

@@ -3,7 +3,14 @@ import { visitBy, downloaded, type Asked } from '../../../shown-pages.fixture';
 import { etb, item, member, opened, page, treasurerWith, union } from '../books.fixture';
 
 const payment = (name: string, differences: object = {}) =>
-  item({ id: name, kind: 'PAYMENT_IN', party: member(name), paidAt: '2026-02-01T08:00:00Z', ...differences });
+  item({
+    id: name,
+    kind: 'PAYMENT_IN',
+    party: member(name),
+    through: 'BANK',
+    paidAt: '2026-02-01T08:00:00Z',
+    ...differences,
+  });
 
 describe('The list of payments', () => {
   const entries = [
