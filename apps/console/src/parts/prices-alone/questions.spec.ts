@@ -8,7 +8,7 @@ const priceOf = (amount: string) => ({ unitPrice: { amount }, grade: 'A' });
 const purchase = (alone: string) => ({
   __typename: 'BulkPurchase',
   title: 'Seed',
-  baselines: [{ schedule: [priceOf(alone)] }],
+  baselines: [{ id: 'baseline_1', schedule: [priceOf(alone)] }],
   offers: [{ tiers: [priceOf('12')] }],
 });
 const asset = {
