@@ -35,7 +35,7 @@ const own = memberId(1);
 
 /** The person as a viewer of the story, and the story with these read models. */
 async function viewing({ world }: Story, person: PersonId, files: object) {
-  const load = (stream: never) => Promise.resolve({ state: world.state(stream), revision: 0 });
+  const load = (stream: never) => Promise.resolve({ stream, state: world.state(stream), revision: 0 });
   const models = {
     ...files,
     association: testAssociation,

@@ -13,7 +13,7 @@ function listLargeNumbers(schema: TSchema, name = ''): string[] {
 
 /** A share of a surplus has a `weight`, which is an amount only under one of the rules. */
 const counts =
-  /^(\w*(members|votes|version|revision|days|hours|minutes|number)\w*|approvals\w+|released|parts|lastOf|electorate|present|abstained|weight|instalments|count|first|epoch)$/i;
+  /^(\w*(members|votes|version|revision|days|hours|minutes|number)\w*|approvals\w+|released|memberCount|parts|lastOf|electorate|present|abstained|weight|instalments|count|first|epoch)$/i;
 
 test('Each large whole number in an event is known as an amount or as a count', () => {
   const names = new Set(allEvents.flatMap(({ schema }) => listLargeNumbers(schema)));
