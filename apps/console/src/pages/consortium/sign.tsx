@@ -27,7 +27,8 @@ export function Sign({ of, members, isSigning }: SignProps) {
   const title = keepsBooks(visit)
     ? t('consortium.sign.signedCount', { count: signatures.filter(({ isOutdated }) => !isOutdated).length })
     : t('step.signStatutes.title');
-  const form = { mutation: 'signStatutes', look: maySend(of, 'foundConsortium') ? 'plain' : 'primary' } as const;
+  const look = maySend(of, 'foundConsortium') ? 'plain' : 'primary';
+  const form = { mutation: 'signStatutes', look } as const;
   const values = { consortiumId, statutesVersion, corrects: '' };
   const sharesField = (shares = 1) => (
     <Input

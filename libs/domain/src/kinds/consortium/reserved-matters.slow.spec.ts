@@ -48,6 +48,11 @@ describe('A matter that the statutes reserve to a meeting', () => {
   it('can’t be paid for through a command of one officer that a second officer approves', () => {
     const officers = [coordinator, treasurer, secondTreasurer, committee];
     const seconds = allCommands.filter(({ type }) => /^(Approve|Confirm)/.test(type));
+    // A command with an approval of its own never waits for the one about an officer's own firm.
+    const secondsFor = (command: unknown) =>
+      seconds.some(({ type }) => type === `Approve${String(command)}`)
+        ? seconds.filter(({ type }) => type !== 'ApproveOwnFirmChange')
+        : seconds;
     let company = busyCompany();
     const since = allCommands
       .filter(({ policies }) => !policies.includes(systemOnly))
@@ -57,7 +62,7 @@ describe('A matter that the statutes reserve to a meeting', () => {
         for (const person of officers) everyWay(company, definition, person);
         const eventTypes = story.world.log.slice(before);
         for (const { data } of eventTypes)
-          for (const second of seconds)
+          for (const second of secondsFor(data['command']))
             for (const person of officers) story.world.ask(second, namedIn(second, data), person);
         const more = spentBy(story) - spent;
         if (eventTypes.length > 0) company = busyCompany();
