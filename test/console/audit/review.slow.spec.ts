@@ -102,6 +102,7 @@ test('An auditor of one year', async () => {
       /PRESSER 1 DUES.*120\.00.*names another member.*For the presser.*names another member/,
     );
     expect(await text()).toMatch(/Bill \d{4} \d{4}.*70\.00.*names another member/);
+    expect(await text()).toMatch(/DUES”\. It points to Presser 1\..*Bill [\d ]+”\. It points to Presser 0\./);
     expect(await text()).not.toContain('PRESSER 0 DUES');
   });
 

@@ -1864,6 +1864,7 @@ export type introspection_types = {
       'parts': { name: 'parts'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FindingPart'; ofType: null; }; }; }; } };
       'persons': { name: 'persons'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Person'; ofType: null; }; }; }; } };
       'price': { name: 'price'; type: { kind: 'OBJECT'; name: 'UnitPrice'; ofType: null; } };
+      'quantity': { name: 'quantity'; type: { kind: 'OBJECT'; name: 'Quantity'; ofType: null; } };
       'reason': { name: 'reason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'rule': { name: 'rule'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'FindingRule'; ofType: null; }; } };
       'sequences': { name: 'sequences'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; }; }; } };
@@ -1886,7 +1887,7 @@ export type introspection_types = {
       'amount': { name: 'amount'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'recordedAt': { name: 'recordedAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'title': { name: 'title'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } }; }; };
-    'FindingRule': { name: 'FindingRule'; enumValues: 'CHANGE_BEFORE_PAYMENT' | 'CORRECTED_OFFER' | 'DOMINANT_SUPPLIER' | 'HIGH_BASELINE' | 'IDENTICAL_PRICES' | 'LATE_BASELINE' | 'LATE_PAYMENTS' | 'NOT_CHEAPEST' | 'PAPER_REUSED' | 'RELIEF_FOR_ONE_MEMBER' | 'RULE_PUT_BACK' | 'SAME_APPROVERS' | 'SHORT_BIDDING' | 'SINGLE_OFFER' | 'SPLIT_PURCHASES' | 'WITHOUT_THIRD_OFFICER'; };
+    'FindingRule': { name: 'FindingRule'; enumValues: 'CHANGE_BEFORE_PAYMENT' | 'CORRECTED_OFFER' | 'DOMINANT_SUPPLIER' | 'HIGH_BASELINE' | 'IDENTICAL_PRICES' | 'LATE_BASELINE' | 'LATE_PAYMENTS' | 'NOT_CHEAPEST' | 'PAPER_REUSED' | 'PAY_TO_CHANGED' | 'RELIEF_FOR_ONE_MEMBER' | 'RULE_PUT_BACK' | 'SAME_APPROVERS' | 'SHORT_BIDDING' | 'SINGLE_OFFER' | 'SPLIT_PURCHASES' | 'UNBOOKED_USE' | 'WITHOUT_THIRD_OFFICER'; };
     'FindingVariant': { name: 'FindingVariant'; enumValues: 'ABOVE_BASELINES' | 'ABOVE_PRICES_PAID' | 'APPROVALS' | 'CONTACT' | 'DELEGATE' | 'INTERESTED_OFFICER' | 'PAY_TO_ACCOUNT' | 'SEALED_BIDS' | 'WITHOUT_PAPER' | 'WITH_PAPER'; };
     'Findings': { kind: 'OBJECT'; name: 'Findings'; fields: { 'count': { name: 'count'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'groups': { name: 'groups'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'FindingGroup'; ofType: null; }; }; }; } };
@@ -2482,7 +2483,9 @@ export type introspection_types = {
       'comparedAt': { name: 'comparedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'count': { name: 'count'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
       'days': { name: 'days'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'difference': { name: 'difference'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'earlier': { name: 'earlier'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } };
+      'enterprise': { name: 'enterprise'; type: { kind: 'OBJECT'; name: 'Enterprise'; ofType: null; } };
       'isByDelegate': { name: 'isByDelegate'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'isPriceAlone': { name: 'isPriceAlone'; type: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; } };
       'limit': { name: 'limit'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
@@ -4355,7 +4358,7 @@ export type introspection_types = {
       'totalCount': { name: 'totalCount'; type: { kind: 'SCALAR'; name: 'Int'; ofType: null; } }; }; };
     'ReviewLineEdge': { kind: 'OBJECT'; name: 'ReviewLineEdge'; fields: { 'cursor': { name: 'cursor'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
       'node': { name: 'node'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewLine'; ofType: null; }; } }; }; };
-    'ReviewMark': { name: 'ReviewMark'; enumValues: 'AFTER_REVERSAL' | 'BACKDATED' | 'BEFORE_DUE' | 'CASH_SHORT' | 'INTERESTED_OFFICER' | 'LESS_THAN_REPORTED' | 'NAMES_OTHER_MEMBER' | 'NO_BILL' | 'NO_PAPER' | 'NO_RECEIVER' | 'PAPER_REUSED' | 'PRICE_JUMP' | 'RECEIPT_DISMISSED' | 'REFERENCE_REUSED' | 'SOLE_SUPPLIER' | 'SPLIT'; };
+    'ReviewMark': { name: 'ReviewMark'; enumValues: 'AFTER_REVERSAL' | 'BACKDATED' | 'BEFORE_DUE' | 'CASH_SHORT' | 'CASH_TAKEN_BACK' | 'INTERESTED_OFFICER' | 'LESS_THAN_REPORTED' | 'NAMES_OTHER_MEMBER' | 'NO_BILL' | 'NO_PAPER' | 'NO_RECEIVER' | 'ONE_TOO_MANY' | 'PAPER_REUSED' | 'PRICE_JUMP' | 'RECEIPT_DISMISSED' | 'REFERENCE_REUSED' | 'SOLE_SUPPLIER' | 'SPLIT'; };
     'ReviewPart': { kind: 'OBJECT'; name: 'ReviewPart'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'count': { name: 'count'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Int'; ofType: null; }; } };
       'givenUp': { name: 'givenUp'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
@@ -4364,7 +4367,8 @@ export type introspection_types = {
       'moneyOut': { name: 'moneyOut'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'routine': { name: 'routine'; type: { kind: 'ENUM'; name: 'ReviewRoutine'; ofType: null; } }; }; };
     'ReviewRoutine': { name: 'ReviewRoutine'; enumValues: 'APPROVED_BILL' | 'OWN_PAYMENT' | 'SAME_CONTRACT' | 'SAME_STATEMENT'; };
-    'ReviewTotals': { kind: 'OBJECT'; name: 'ReviewTotals'; fields: { 'books': { name: 'books'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewedBook'; ofType: null; }; }; }; } };
+    'ReviewTotals': { kind: 'OBJECT'; name: 'ReviewTotals'; fields: { 'areAllNamesChecked': { name: 'areAllNamesChecked'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'books': { name: 'books'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ReviewedBook'; ofType: null; }; }; }; } };
       'givenUp': { name: 'givenUp'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'isComplete': { name: 'isComplete'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'moneyOut': { name: 'moneyOut'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };

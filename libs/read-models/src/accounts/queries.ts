@@ -7,7 +7,7 @@ import { readCashBook, type CashBookRequest } from './cash-book';
 import { sumCashBook } from './cash-totals';
 import type { ItemDocument, LedgerDocument, StatementLine } from './documents';
 import type { MovingItem } from './movements';
-import { readMemberPayments } from './outflows/member-payments';
+import { readMisdirected, type MisdirectedFinder } from './outflows/member-payments';
 import { mostOutflows, readOutflows, type ReviewPeriod } from './outflows/queries';
 import type { accounts } from './projection';
 import { readClosedBalances, YearQueries } from './years/queries';
@@ -65,10 +65,10 @@ export class AccountQueries {
     return this.reader.cached(question, () => readOutflows(this.reader, period, most));
   }
 
-  /** The members' payments of a period that `choose` picks. The answer is kept until the accounts change. */
-  misdirectedPayments(period: ReviewPeriod, choose: (payments: ItemDocument[]) => Promise<ItemDocument[]>) {
-    const question = ['misdirected', period.periodStartsAt, period.periodEndsAt];
-    return this.reader.cached(question, async () => choose(await readMemberPayments(this.reader, period)));
+  /** The members' payments of a period that `find` picks. The answer is kept until the accounts change. */
+  misdirectedPayments(period: ReviewPeriod, find: MisdirectedFinder, most = mostOutflows) {
+    const question = ['misdirected', period.periodStartsAt, period.periodEndsAt, most];
+    return this.reader.cached(question, () => readMisdirected(this.reader, period, find, most));
   }
 
   /** The balance of every account or, with a start time, its change since then. All of them add up to zero. */

@@ -1,7 +1,7 @@
 // Unusual patterns in the log, as auditors and officers are shown them.
 import { Type, type Static } from '@sinclair/typebox';
 import { idSchema, instantSchema, recordedAtSchema, unitPriceSchema } from '@jointly/domain';
-import { described, enumSchema, moneySchema, optional } from '@jointly/kernel';
+import { described, enumSchema, moneySchema, optional, quantitySchema } from '@jointly/kernel';
 import { defineDocument, id, sealedText, type DocumentOf } from '../document';
 
 export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is worth a look. None is an accusation.', {
@@ -17,6 +17,8 @@ export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is wo
   LATE_PAYMENTS: 'Payments are dated long before their entry.',
   RULE_PUT_BACK: 'A rule of the association was loosened and soon made stricter again.',
   CHANGE_BEFORE_PAYMENT: 'The account that members pay to, or a contact, changed shortly before money moved.',
+  PAY_TO_CHANGED: 'The account that members pay to was replaced by another.',
+  UNBOOKED_USE: 'The meter of an asset ran while nobody had booked it, so nobody was billed.',
   RELIEF_FOR_ONE_MEMBER: 'Write-offs and excuses gather on one member.',
   PAPER_REUSED: 'The same paper is the evidence for different things.',
   WITHOUT_THIRD_OFFICER: 'An officer had an interest in a decision, and there was no third officer to take it.',
@@ -24,7 +26,7 @@ export const findingRuleSchema = enumSchema('FindingRule', 'A pattern that is wo
 });
 export type FindingRule = Static<typeof findingRuleSchema>;
 
-const partShape = defineDocument('FindingPart', 'A purchase or an order round that a finding is about.', {
+const partShape = defineDocument('FindingPart', 'A purchase, an order round or an asset that a finding is about.', {
   actionId: described(idSchema, 'The joint action.'),
   title: described(Type.String(), 'The title with which it was opened.'),
   recordedAt: described(instantSchema, 'When the step was recorded that the finding is about.'),
@@ -60,7 +62,7 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
   firstAt: described(instantSchema, 'When the first of its events was recorded.'),
   lastAt: described(instantSchema, 'When the last of its events was recorded.'),
   sequences: described(Type.Array(Type.Integer()), 'The numbers of its events in the log, in order, 51 at most.'),
-  parts: described(Type.Array(partShape), 'The purchases and rounds that it is about, 50 at most.'),
+  parts: described(Type.Array(partShape), 'The purchases, rounds or assets that it is about, 50 at most.'),
   subject: optional(Type.String(), 'The goods, or the name of the association’s rule. Null for other rules.'),
   amount: optional(moneySchema, 'The total. For NOT_CHEAPEST, how much more the offer costs. Null if there is none.'),
   limit: optional(moneySchema, 'The limit that split purchases pass together. Null for other rules.'),
@@ -69,15 +71,21 @@ export const findingShape = defineDocument('Finding', 'An unusual pattern in the
     'The highest price per unit of a high or corrected baseline, or the price of identical offers or a corrected one. Null for other rules.',
   ),
   usualPrice: optional(unitPriceSchema, 'The price per unit that it is compared with. Null for other rules.'),
-  count: figure('The number of purchases, payments, write-offs and excuses, uses of a paper, or approvals.'),
+  quantity: optional(quantitySchema, 'How far a meter ran between uses. Null for other rules.'),
+  count: figure(
+    'The number of purchases, payments, write-offs and excuses, uses of a paper, gaps between uses, or approvals.',
+  ),
   outOf: figure('The number of all purchases, write-offs and excuses, or approvals in the same period.'),
   hours: figure('The hours that suppliers had to bid, or for which a rule was loosened.'),
   days: figure('The most days by which one of the late payments is dated before its entry.'),
   valueBefore: optional(
     Type.String(),
-    'The rule’s value before it was loosened, as a number or a word. Null for other rules, and for no limit.',
+    'The rule’s value before it was loosened, as a number or a word, or the account that was replaced. Null for other rules, and for no limit.',
   ),
-  valueAfter: optional(Type.String(), 'Its value while it was loosened. Null for other rules, and for no limit.'),
+  valueAfter: optional(
+    Type.String(),
+    'Its value while it was loosened, or the new account. Null for other rules, and for no limit.',
+  ),
   supplierId: optional(idSchema, 'The supplier that it is about. Null if there is no single one.'),
   enterpriseId: optional(idSchema, 'The member that it is about. Null if there is no single one.'),
   personIds: described(

@@ -1,11 +1,9 @@
 import * as domain from '@jointly/domain';
 import {
-  committee,
   coordinator,
   delegateOf,
   etb,
   idIn,
-  inspector,
   memberId,
   personRegistered,
   secondTreasurer,
@@ -13,7 +11,6 @@ import {
   supplierId,
   testAssociation,
   treasurer,
-  verifier,
 } from '@jointly/domain/testing';
 import { days, later } from '@jointly/kernel';
 import { awarded, foundBy, newPaper, wait } from './findings.fixture';
@@ -157,16 +154,22 @@ describe('The finding SAME_APPROVERS, after twenty approvals by the same two peo
     expect(await foundBy('SAME_APPROVERS', story)).toEqual([]);
   });
 
-  it('is not reported if these two are the only officers who can approve', async () => {
+  it('is not reported if only these two keep the books, whatever other officers there are', async () => {
     const story = new Story();
-    const others = {
-      [verifier]: 'VERIFIER',
-      [committee]: 'AWARD_COMMITTEE',
-      [inspector]: 'INSPECTOR',
-      [coordinator]: 'COORDINATOR',
-    };
-    for (const [personId, role] of Object.entries(others))
-      story.world.tell(domain.associationStream(testAssociation), { type: 'RoleRevoked', data: { personId, role } });
+    const data = { personId: coordinator, role: 'COORDINATOR' };
+    story.world.tell(domain.associationStream(testAssociation), { type: 'RoleRevoked', data });
     expect(await foundBy('SAME_APPROVERS', withPayments(story))).toEqual([]);
   });
+});
+
+it('Each new account for members’ payments is a finding, also if no payment follows', async () => {
+  const story = new Story();
+  for (const number of ['100', '100', '777', '100']) {
+    const proposed = story.does(domain.ProposePaymentAccount, { provider: 'CBE', number, holder: 'REOP' }, treasurer);
+    story.does(domain.ConfirmPaymentAccount, { paymentAccountId: idIn(proposed, 'paymentAccountId') }, coordinator);
+  }
+  expect(await foundBy('PAY_TO_CHANGED', story)).toMatchObject([
+    { valueBefore: 'CBE, 777, REOP', valueAfter: 'CBE, 100, REOP' },
+    { valueBefore: 'CBE, 100, REOP', valueAfter: 'CBE, 777, REOP', personIds: [treasurer, coordinator] },
+  ]);
 });

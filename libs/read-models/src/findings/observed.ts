@@ -121,9 +121,42 @@ export interface Paper {
   readonly uses: readonly PaperUse[];
 }
 
-export type Observation = Purchase | Round | Tally | RuleChange | Relief | Paper;
+/** The meter of an asset, as it is now. */
+export interface Meter {
+  readonly assetId: string;
+  readonly title: string;
+  /** Absent if its readings are not followed. */
+  readonly unit?: string | undefined;
+  readonly lastId?: string;
+  /** The asset is handed over. */
+  readonly isOut?: boolean;
+  /** It was handed over, or made a joint run, at some time since the last reading. */
+  readonly wasUsed?: boolean;
+}
 
-export const observedKinds = ['purchase', 'round', 'tally', 'rule', 'relief', 'paper'] as const;
+/** What a meter ran up to a reading, since the one before. It has the id, the value and the event of that reading. */
+export interface Stretch extends Step {
+  readonly id: string;
+  readonly value: string;
+  readonly isInUse: boolean;
+  /** The reading before. Absent for the first of a meter. */
+  readonly from?: Step | undefined;
+  readonly nextId?: string;
+}
+
+/** What the meter of an asset ran in a month: during uses, and in each gap between them. */
+interface MeterMonth extends Step {
+  readonly kind: 'meter';
+  readonly id: string;
+  readonly title: string;
+  readonly unit: string;
+  readonly used: string;
+  readonly gaps: readonly (Step & Pick<Stretch, 'from'> & { readonly units: string })[];
+}
+
+export type Observation = Purchase | Round | Tally | RuleChange | Relief | Paper | MeterMonth;
+
+export const observedKinds = ['purchase', 'round', 'tally', 'rule', 'relief', 'paper', 'meter'] as const;
 
 /** An association's observations by their kind. */
 export type Observed = {

@@ -12,6 +12,7 @@ import { dataWithSealPlaces } from '../documents';
 import { hasId } from './documents';
 import { mostSteps, observedKinds, type Observed } from './observed';
 import { observeApprovals, observeRules } from './observe/controls';
+import { observeMeter } from './observe/meters';
 import { observeChanges, observePayment, observeRelief } from './observe/money';
 import { observePapers } from './observe/papers';
 import { observePurchase, observeRound } from './observe/purchases';
@@ -26,7 +27,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,
@@ -36,6 +37,7 @@ export const findings = defineProjection({
     if (category === 'bulkPurchase') observePurchase(event as never, tables, states as StreamStates<BulkPurchaseState>);
     if (category === 'orderRound' || category === 'priceList') observeRound(event as never, tables);
     if (category === 'account') observePayment(event as never, tables);
+    if (category === 'sharedAsset') observeMeter(event as never, tables);
     if (category === 'finding') addNote(event as Recorded<FindingEvent>, tables);
     observeChanges(event as never, tables);
     observeRelief(event as never, tables);

@@ -63,6 +63,12 @@ function limitTo(one: Observation, limits: Limits): Observation | [] {
   const isInPeriod = ({ at }: Step) => isWithin(limits, at);
   if (one.kind === 'paper')
     return { ...one, uses: one.uses.filter((use) => isNamed(limits, use.actionId) && isInPeriod(use)) };
+  if (one.kind === 'meter') {
+    const gaps = one.gaps
+      .filter(isInPeriod)
+      .map(({ from, ...gap }) => (from && isInPeriod(from) ? { ...gap, from } : gap));
+    return isNamed(limits, one.id) && (isInPeriod(one) || gaps.length > 0) ? { ...one, gaps } : [];
+  }
   const steps =
     'steps' in one
       ? one.steps
@@ -73,7 +79,7 @@ function limitTo(one: Observation, limits: Limits): Observation | [] {
 }
 
 /** The same for a finding that its rule does not find any more. */
-const isCovered = ({ parts, firstAt, lastAt, amount, price }: Finding, limits: Limits): boolean =>
+const isCovered = ({ parts, firstAt, lastAt, amount, price, quantity }: Finding, limits: Limits): boolean =>
   isWithin(limits, lastAt) &&
-  isWithin(limits, (amount ?? price) ? firstAt : lastAt) &&
+  isWithin(limits, (amount ?? price ?? quantity) ? firstAt : lastAt) &&
   [parts[0], ...parts].every((part) => isNamed(limits, part?.actionId));

@@ -3,7 +3,7 @@ import { ifSet, type Currency } from '@jointly/kernel';
 import { compact, union } from 'es-toolkit';
 import { documents, type Writers } from '@jointly/projections';
 import type { Finding, FindingRule } from './documents';
-import { mostSteps, withStep, type Found, type Observation, type Step } from './observed';
+import { mostSteps, withStep, type Found, type Meter, type Observation, type Step, type Stretch } from './observed';
 import { isOfSupplier, type Entry } from './review/documents';
 import type { MarkDetail } from './review/mark-documents';
 import type { Prices } from './review/rises';
@@ -56,6 +56,9 @@ export const tables = {
   }>(),
   /** The last change that concerns a party, or the account that members pay to. */
   changes: documents<{ readonly change?: Omit<Found, 'key'> }>(),
+  /** By the stream of the asset. */
+  meters: documents<Meter>(),
+  stretches: documents<Stretch>(),
   /** The enterprises for which a person was appointed. */
   delegates: documents<{ readonly enterpriseIds: readonly string[] }>(),
 };

@@ -22,11 +22,14 @@ export async function loadReview(viewer: Viewer, asked: Asked, models: ReadModel
   const period = await withinPermit(viewer, asked);
   const entries = await models.findings.review(period, (text) => unseal(text, models));
   const { outflows, books, isComplete } = await models.accounts.outflows(period);
-  const misdirected = await models.accounts.misdirectedPayments(period, (all) => findMisdirected(all, models));
+  const { misdirected, areAllNamesChecked } = await models.accounts.misdirectedPayments(period, (all) =>
+    findMisdirected(all, models),
+  );
   return {
     lines: completeReview({ entries, outflows, misdirected, unseal: (text) => unseal(text, models) }),
     books,
     isComplete,
+    areAllNamesChecked,
   };
 }
 

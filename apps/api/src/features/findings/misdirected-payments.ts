@@ -4,7 +4,7 @@ import { partyFinderAmong, significantWords, type KnownParty } from '@jointly/ba
 import { findPaymentReferences, makePaymentReference } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { groupBy } from '@jointly/kernel';
-import type { ItemDocument } from '@jointly/read-models';
+import type { ItemDocument, MisdirectedPayment } from '@jointly/read-models';
 import { loadKnownParties } from '../accounts/known-for-rows';
 
 /** A payment with the text of its row. If somebody corrected the row, it is the text that the bank gave. */
@@ -16,21 +16,28 @@ interface Payment {
 /** A guarantor may pay for a member. */
 const isOwn = ({ item }: Payment, partyId: string): boolean => partyId === item.partyId || partyId === item.payerId;
 
-export async function findMisdirected(items: readonly ItemDocument[], models: ReadModels): Promise<ItemDocument[]> {
+export async function findMisdirected(
+  items: readonly ItemDocument[],
+  models: ReadModels,
+): Promise<MisdirectedPayment[]> {
   if (items.length === 0) return [];
   const payments = items.map((item) => ({ item, text: models.name(item.correctedFrom ?? item.reference) ?? '' }));
-  const namesOtherMember = nameChecker(await loadKnownParties(models));
+  const findOtherMember = nameChecker(await loadKnownParties(models));
   const findOwners = await ownerFinder(payments, models);
-  const isMisdirected = (payment: Payment) => {
+  const findNamedId = (payment: Payment) => {
     const owners = findOwners(payment);
     // The number of a bill is surer than a name, since a relative may pay from their own account.
-    return owners.length > 0 ? !owners.some((id) => isOwn(payment, id)) : namesOtherMember(payment);
+    if (owners.length === 0) return findOtherMember(payment);
+    return owners.some((id) => isOwn(payment, id)) ? undefined : owners[0];
   };
-  return payments.filter(isMisdirected).map(({ item }) => item);
+  return payments.flatMap((payment) => {
+    const namedId = findNamedId(payment);
+    return namedId ? { ...payment.item, namedId } : [];
+  });
 }
 
 /** One word of a longer name is not enough, since "Seed order" does not name "Addis Seed Growers". */
-function nameChecker(parties: readonly KnownParty[]): (payment: Payment) => boolean {
+function nameChecker(parties: readonly KnownParty[]): (payment: Payment) => string | undefined {
   const findNamed = partyFinderAmong({ parties, payments: [], items: [], bills: [] });
   const names = groupBy(parties, ({ id }) => id);
   const isNamedClearly = (id: string, text: string) => {
@@ -42,8 +49,8 @@ function nameChecker(parties: readonly KnownParty[]): (payment: Payment) => bool
   };
   return (payment) => {
     const named = findNamed(payment.text);
-    if (named.some((id) => isOwn(payment, id))) return false;
-    return named.some((id) => id.startsWith('enterprise_') && isNamedClearly(id, payment.text));
+    if (named.some((id) => isOwn(payment, id))) return undefined;
+    return named.find((id) => id.startsWith('enterprise_') && isNamedClearly(id, payment.text));
   };
 }
 

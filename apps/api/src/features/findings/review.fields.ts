@@ -147,6 +147,10 @@ const totalsShape = defineDocument('ReviewTotals', 'The sums of all pages of `fu
     Type.Boolean(),
     'False if the period has over 20,000 such postings. Only the largest are then listed: choose a shorter period.',
   ),
+  areAllNamesChecked: described(
+    Type.Boolean(),
+    'False if the period has over 20,000 payments of members. Only the largest can then get the mark `NAMES_OTHER_MEMBER`.',
+  ),
 });
 
 /** @throws Fault FORBIDDEN */
@@ -157,7 +161,7 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
   cost: 1_000,
   waitsFor: reviewWaitsFor,
   async answer(viewer, args, models) {
-    const { lines, books, isComplete } = await loadReview(viewer, args, models);
+    const { lines, books, isComplete, areAllNamesChecked } = await loadReview(viewer, args, models);
     const currency = await currencyOf(models);
     const addUp = (some: readonly ReviewLine[]) =>
       mapValues(addUpLines(some, currency), (minor) => money(minor, currency));
@@ -167,6 +171,7 @@ export const reviewTotals = defineField(accessShape, 'reviewTotals', {
     return {
       ...addUp(lines),
       isComplete,
+      areAllNamesChecked,
       parts: splitIntoParts(lines).map(({ lines: ofPart, ...part }) => ({
         ...part,
         ...addUp(ofPart),

@@ -25,6 +25,13 @@ export const markFields = graphql(`
         amount
         currency
       }
+      difference {
+        amount
+        currency
+      }
+      enterprise {
+        name
+      }
       limit {
         amount
         currency
@@ -45,7 +52,7 @@ type Marking = ResultOf<typeof markFields>;
 type Detail = Marking['markDetails'][number];
 
 function detailInWords({ t, format }: AuditVisit, detail: Detail): string {
-  const { mark, subject, comparedAt, amount, limit, usualPercent } = detail;
+  const { mark, subject, comparedAt, amount, difference, enterprise, limit, usualPercent } = detail;
   const priceOf = (price: Detail['priceAfter']) => (price ? `${format.price(price)} ${price.currency}` : '');
   const saw = t(`review.saw.${mark}`, {
     subject: subject ?? '',
@@ -53,6 +60,10 @@ function detailInWords({ t, format }: AuditVisit, detail: Detail): string {
     earlier: detail.earlier ?? 0,
     day: comparedAt ? format.dayAndYear(comparedAt) : '',
     amount: amount ? format.money(amount) : '',
+    difference: difference ? format.money(difference) : '',
+    extent: difference?.amount === amount?.amount ? 'all' : 'part',
+    member: enterprise ? format.name(enterprise) : '',
+    hasMember: enterprise ? 'yes' : 'no',
     limit: limit ? format.money(limit) : '',
     count: detail.count ?? 0,
     days: detail.days ?? 0,

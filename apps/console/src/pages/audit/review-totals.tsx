@@ -10,6 +10,7 @@ const document = graphql(`
     auditAccess {
       reviewTotals(periodStartsAt: $start, periodEndsAt: $end) {
         isComplete
+        areAllNamesChecked
         parts {
           group
           routine
@@ -76,6 +77,7 @@ export function ReviewTotals({ of: totals, isPrinted = false }: { readonly of: T
   return (
     <>
       {!totals.isComplete && <Alert>{t('review.tooMany')}</Alert>}
+      {!totals.areAllNamesChecked && <Alert>{t('review.tooManyNames')}</Alert>}
       <Table
         id="parts"
         {...look(t('review.parts'))}

@@ -41,6 +41,10 @@ export const findingFields = graphql(`
       amount
       currency
     }
+    quantity {
+      value
+      unit
+    }
     supplier {
       name
     }
@@ -67,7 +71,8 @@ type Figures = Pick<Finding, 'rule' | 'variant'> &
     readonly parts: readonly { readonly title: string }[];
   };
 
-function ruleValueInWords({ t, format }: Visit, { subject }: Figures, value: string | null | undefined): string {
+function ruleValueInWords({ t, format }: Visit, { rule, subject }: Figures, value: string | null | undefined): string {
+  if (rule === 'PAY_TO_CHANGED') return value ?? '';
   if (!value || (subject === 'sealedBidsAbove' && Number(value) === 0)) return t('change.none');
   if (subject === 'disclosure') return t.optional(`code.disclosure.${value}`) ?? t.optional(`code.${value}`) ?? value;
   return subject === 'invoiceTolerance' ? format.percent(value) : format.number(value);
@@ -85,6 +90,7 @@ export function findingInWords(visit: Visit, finding: Figures): string {
     names: format.list(names),
     amount: amount ? format.money(amount) : '',
     limit: limit ? format.money(limit) : '',
+    quantity: finding.quantity ? format.quantity(finding.quantity) : '',
     price: priceOf(price),
     usualPrice: priceOf(usualPrice),
     count: finding.count ?? 0,

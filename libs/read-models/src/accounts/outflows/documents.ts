@@ -64,6 +64,6 @@ export interface Outflow extends Leaving {
 /** An outflow in the review of a period. Its figures are those that count in this period. */
 export interface CountedOutflow extends Outflow {
   readonly isReversed: boolean;
-  /** Set for a payment of which a part had settled nothing at the end of the period, or was written off. */
-  readonly isUncovered: boolean;
+  /** The part of a payment that had settled nothing at the end of the period, or was written off. Null if none. */
+  readonly uncovered: Money | null;
 }

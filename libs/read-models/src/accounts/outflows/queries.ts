@@ -55,7 +55,7 @@ async function readBook(reader: AccountReader, book: string | null, found: reado
   const uncovered = await findUncovered(reader, book, found, period);
   const outflows = [...found, ...(await listShortCounts(reader, book, period))].map((outflow) => ({
     ...countIn(period, outflow, closedBy),
-    isUncovered: uncovered.has(outflow.id),
+    uncovered: uncovered.has(outflow.id) ? money(uncovered.get(outflow.id) ?? 0, outflow.amount.currency) : null,
   }));
   return { book, outflows, moneyOut: (await sumCashBook(reader, request)).moneyOut };
 }
@@ -74,27 +74,29 @@ function countIn(period: ReviewPeriod, outflow: Outflow, closedBy: number) {
   return { ...outflow, moneyOut: count(moneyOut), givenUp: count(givenUp), isReversed: left <= 0 };
 }
 
-/** The ids of the payments that were open at the end of the period, or were advances that had been written off. */
+/** By the id of each payment: what was open of it at the end of the period, or was an advance and had been written off. */
 async function findUncovered(
   reader: AccountReader,
   book: string | null,
   outflows: readonly Outflow[],
   period: ReviewPeriod,
-): Promise<Set<string>> {
+): Promise<Map<string, number>> {
   const { end } = boundsOf(period);
   const payments = outflows.filter(({ isPayment }) => isPayment);
   const open = await reader
     .from('openChanges', { book })
     .where('item', 'in', sql<string>`(SELECT value FROM json_each(${JSON.stringify(payments.map(({ id }) => id))}))`)
     .where(sql<boolean>`"datedAt" < ${end}`)
-    .select('item')
+    .select(['item', sql<number>`sum(minor)`.as('minor')])
     .groupBy('item')
     .having(sql<boolean>`sum(minor) > 0`)
     .execute();
   const advanceIds = payments.flatMap(({ id, group }) => (group === 'ADVANCE' ? id : []));
   const advances = await reader.byIds('items', advanceIds);
   const lost = advances.filter(({ writtenOff, settledAt }) => writtenOff.minor > 0 && (settledAt ?? end) < end);
-  return new Set([...open.map(({ item }) => item), ...lost.map(({ id }) => id)]);
+  const uncovered = new Map(open.map(({ item, minor }) => [item, minor]));
+  for (const { id, writtenOff } of lost) uncovered.set(id, (uncovered.get(id) ?? 0) + writtenOff.minor);
+  return uncovered;
 }
 
 /** A year can be closed although its count found less cash than the books have. That posts nothing. */

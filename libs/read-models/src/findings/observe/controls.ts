@@ -37,7 +37,9 @@ function readRule(rules: AssociationRules, name: string): string | undefined {
 export function observeRules(event: Recorded, tables: Tables, { before, after }: StreamStates<AssociationState>): void {
   if (after.status !== 'ACTIVE') return;
   tables.associations.put(wholeAssociation, { rules: after.rules, grants: after.grants });
-  if (before.status !== 'ACTIVE' || event.type !== 'RulesChanged') return;
+  if (before.status !== 'ACTIVE') return;
+  if (event.type === 'PaymentAccountConfirmed') noteNewAccount(event, before, tables);
+  if (event.type !== 'RulesChanged') return;
   const earlier = looseness(before.rules);
   for (const [name, value] of Object.entries(looseness(after.rules))) {
     if (value === earlier[name]) continue;
@@ -47,7 +49,21 @@ export function observeRules(event: Recorded, tables: Tables, { before, after }:
   }
 }
 
-const approvingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER', 'AWARD_COMMITTEE', 'VERIFIER'];
+type ActiveAssociation = Extract<AssociationState, { status: 'ACTIVE' }>;
+
+/** What members pay to a false account is never entered, so no payment can give the change away. */
+function noteNewAccount(event: Recorded, { paymentAccount, proposedAccount }: ActiveAssociation, tables: Tables): void {
+  if (!paymentAccount || !proposedAccount) return;
+  const [valueBefore = '', valueAfter = ''] = [paymentAccount, proposedAccount].map(({ provider, number, holder }) =>
+    [provider, number, holder].join(', '),
+  );
+  if (valueBefore === valueAfter) return;
+  const personIds = [proposedAccount.proposedBy, event.metadata.actor];
+  tally(tables, 'PAY_TO_CHANGED', `${event.sequence}`, toStep(event), { valueBefore, valueAfter, personIds });
+}
+
+const bookkeepingRoles: readonly Role[] = ['COORDINATOR', 'TREASURER'];
+const approvingRoles: readonly Role[] = [...bookkeepingRoles, 'AWARD_COMMITTEE', 'VERIFIER'];
 
 export function observeApprovals(event: Recorded, tables: Tables): void {
   const { actor } = event.metadata;
@@ -75,9 +91,11 @@ function noteOwnMatter(event: Recorded, { id, by, ownMatter }: Entry, tables: Ta
 
 function countApproval(event: Recorded, personIds: string[], tables: Tables): void {
   const grants = tables.associations.get(wholeAssociation)?.grants ?? [];
-  const inOffice = grants.filter((grant) => approvingRoles.includes(grant.role) && isInForce(grant, event.recordedAt));
-  const officers = new Set<string>(inOffice.map(({ personId }) => personId));
-  // With fewer than three officers, the same two have to approve everything. That is no finding.
-  if (officers.size < 3 || !personIds.every((id) => officers.has(id))) return;
+  const inOffice = grants.filter((grant) => isInForce(grant, event.recordedAt));
+  const holdersOf = (roles: readonly Role[]) =>
+    new Set<string>(inOffice.flatMap(({ role, personId }) => (roles.includes(role) ? personId : [])));
+  const officers = holdersOf(approvingRoles);
+  // Most approvals are of money. If only two people keep the books, they have to give them all. That is no finding.
+  if (holdersOf(bookkeepingRoles).size < 3 || !personIds.every((id) => officers.has(id))) return;
   tally(tables, 'SAME_APPROVERS', [event.recordedAt.slice(0, 4), ...personIds].join(), toStep(event), { personIds });
 }

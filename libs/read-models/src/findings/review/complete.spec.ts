@@ -18,6 +18,7 @@ import {
   treasurer,
 } from '@jointly/domain/testing';
 import { instant, money, systemActor } from '@jointly/kernel';
+import { lookAt } from '../../testing/look-at';
 import { newPaper, newSupplier, wait } from '../findings.fixture';
 import { splitIntoParts } from './complete';
 import { fullReview, reverseOwn, spend } from './review.fixture';
@@ -100,6 +101,16 @@ describe('Money that goes out', () => {
     expect(await linesOf(story)).toEqual(['PAY_OUT 500 out 500 NO_BILL', 'RECEIPT_REVERSED 600']);
   });
 
+  it('is marked with the part that nothing covers', async () => {
+    const story = new Story();
+    story.pay(member, 400_00);
+    const receiptId = idIn(story.pay(member, 200_00), 'itemId');
+    story.pay(member, 500_00, { direction: 'OUT' });
+    story.reverse(member, receiptId);
+    const details = (await fullReview(story)).lines.flatMap(({ markDetails }) => markDetails);
+    expect(details).toEqual([{ mark: 'NO_BILL', amount: etb(500), difference: etb(100) }]);
+  });
+
   it('to nobody is marked', async () => {
     const story = new Story();
     story.pay(member, 250_00, { party: { kind: 'BOOK', id: 'association' }, direction: 'OUT' } as never);
@@ -132,6 +143,19 @@ describe('Money that goes out', () => {
     const { lines, isComplete } = await fullReview(story, {}, 2);
     expect([lines.map(({ moneyOut }) => moneyOut), isComplete]).toEqual([[20_00, 30_00], false]);
   });
+});
+
+it.each([
+  [2, false],
+  [3, true],
+])('The check of names reads %i of three payments, and says whether that is all', async (most, areAllNamesChecked) => {
+  const story = new Story();
+  for (const birr of [20, 30, 10]) story.pay(member, 100 * birr, { reference: `TX-${birr}` });
+  const period = { periodStartsAt: null, periodEndsAt: null };
+  const found = await lookAt(story, ({ accounts }) =>
+    accounts.misdirectedPayments(period, async (all) => all.map((item) => ({ ...item, namedId: member })), most),
+  );
+  expect(found).toMatchObject({ misdirected: { length: most }, areAllNamesChecked });
 });
 
 describe('What is given up without money', () => {

@@ -1,7 +1,7 @@
 // The complete review: what left the books, together with what people entered, and the sums of both.
 import { compact, sumBy, union, uniq } from 'es-toolkit';
-import { groupBy, indexBy } from '@jointly/kernel';
-import { reviewGroupSchema, type CountedOutflow, type ItemDocument, type ReviewGroup } from '../../accounts';
+import { groupBy, ifSet, indexBy } from '@jointly/kernel';
+import { reviewGroupSchema, type CountedOutflow, type MisdirectedPayment, type ReviewGroup } from '../../accounts';
 import { isKindOfEntry, type EntryLine, type ReviewLine, type Unseal } from './documents';
 import { noMarking, type ReviewMark } from './mark-documents';
 import { explainAll } from './marks';
@@ -10,7 +10,7 @@ interface Sources {
   readonly entries: readonly EntryLine[];
   readonly outflows: readonly CountedOutflow[];
   /** The payments whose text names another member than the one on whose account they are. */
-  readonly misdirected?: readonly ItemDocument[];
+  readonly misdirected?: readonly MisdirectedPayment[];
   readonly unseal?: Unseal;
 }
 
@@ -27,13 +27,17 @@ export function completeReview({ entries, outflows, misdirected = [], unseal }: 
     const line = { ...entry, marks, group: entry.kind, book: null, moneyOut: 0, givenUp: 0 };
     const whole = outflow ? withOutflow(line, outflow) : line;
     const row = misdirectedAt.get(entry.since);
-    const markDetails = explainAll(whole, row && unseal?.(row.correctedFrom ?? row.reference ?? undefined));
+    const subject = row && unseal?.(row.correctedFrom ?? row.reference ?? undefined);
+    const markDetails = explainAll(whole, {
+      NAMES_OTHER_MEMBER: ifSet({ subject, enterpriseId: row?.namedId }),
+      NO_BILL: ifSet({ difference: outflow?.uncovered }),
+    });
     return { ...whole, markDetails, routine: whole.marks.length > 0 ? null : whole.routine };
   });
 }
 
 /** A line for something that `listReview` does not have. */
-function asEntry(source: CountedOutflow | ItemDocument): EntryLine {
+function asEntry(source: CountedOutflow | MisdirectedPayment): EntryLine {
   const { since, amount, datedAt } = source;
   const isOutflow = 'group' in source;
   return {
@@ -66,9 +70,9 @@ function withOutflow(line: ReviewLine, outflow: CountedOutflow): ReviewLine {
   };
 }
 
-const marksOfOutflow = ({ group, paper, isUncovered, isToCapital }: CountedOutflow): ReviewMark[] =>
+const marksOfOutflow = ({ group, paper, uncovered, isToCapital }: CountedOutflow): ReviewMark[] =>
   compact([
-    isUncovered && 'NO_BILL',
+    uncovered && 'NO_BILL',
     isToCapital && 'NO_RECEIVER',
     group === 'TRANSFER_OUT' && !paper && 'NO_PAPER',
     group === 'CASH_COUNT' && 'CASH_SHORT',

@@ -5,7 +5,7 @@ import type { Recorded } from '@jointly/projections';
 import type { Tables } from '../tables';
 import { describeEntry } from './describe';
 import type { Entry } from './documents';
-import { replacePrices } from './mark-fold';
+import { markCashTakenBack, replacePrices } from './mark-fold';
 
 export function noteEntry(event: Recorded, opened: Proposal | undefined, tables: Tables): void {
   const entry = describeEntry(event, opened, tables);
@@ -16,6 +16,7 @@ export function noteEntry(event: Recorded, opened: Proposal | undefined, tables:
     undo(entry.undoes, entry.at, tables);
   }
   tables.entries.put(entry.id, entry);
+  if (event.type === 'ItemEntered') markCashTakenBack(entry, event.data['replaces'] as string | undefined, tables);
   if (!opened) letCount(entry, tables);
 }
 

@@ -1,6 +1,6 @@
 // The marks of the review: why a line deserves a look, and which lines are routine.
 import { Type, type Static, type TObject } from '@sinclair/typebox';
-import { instantSchema, unitPriceSchema } from '@jointly/domain';
+import { idSchema, instantSchema, unitPriceSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, optional, type Money } from '@jointly/kernel';
 import { defineDocument, type DocumentOf } from '../../document';
 
@@ -17,6 +17,8 @@ const markSchema = enumSchema('ReviewMark', 'Why a line of the review deserves a
   SPLIT: 'With other purchases from the same supplier within 21 days, it passes a limit that each stays within.',
   SOLE_SUPPLIER:
     'One supplier won all purchases of these goods in two years, at least three, and its price rose by a tenth.',
+  ONE_TOO_MANY: 'It has the amount of a regular expense, such as the rent, that is paid for this period already.',
+  CASH_TAKEN_BACK: 'Cash that was entered as received was reversed or lowered more than 7 days later.',
   NO_BILL: 'At the end of the period, no approved bill or credit covered all of this payment.',
   NO_RECEIVER: 'Money was transferred to the book’s capital, and the books don’t say who got it.',
   CASH_SHORT: 'A year was closed with less cash than the books have.',
@@ -53,9 +55,14 @@ const markDetailShape = defineDocument('MarkDetail', 'What a mark saw. Fields th
     moneySchema,
     'The amount of that event, what a member reported beyond what was entered, the total of split purchases, or else the line’s own.',
   ),
+  difference: optional(moneySchema, 'The part of a payment that no bill covered, or the cash that was taken back.'),
+  enterpriseId: optional(idSchema, 'The other member that the text of a payment names.'),
   limit: optional(moneySchema, 'The limit that split purchases pass together.'),
   count: optional(Type.Integer(), 'The number of split purchases, or of those that one supplier won.'),
-  days: optional(Type.Integer(), 'By how many days it is dated back, or was written off before it was due.'),
+  days: optional(
+    Type.Integer(),
+    'By how many days it is dated back, was written off before it was due, or follows the entry that it takes back.',
+  ),
   priceBefore: optional(unitPriceSchema, 'The price per unit before the rise.'),
   priceAfter: optional(unitPriceSchema, 'The price per unit after the rise.'),
   percent: optional(Type.Integer(), 'The rise, in whole percent.'),
@@ -88,6 +95,8 @@ export interface MarkFacts {
   readonly account?: string | undefined;
   /** The money moved through a bank or a mobile money service, so a statement can show it. */
   readonly isOnStatement?: boolean | undefined;
+  /** Set if it says that money came into the cash box. */
+  readonly isCashIn?: boolean | undefined;
   /** All that a bill asks for, without a sign. */
   readonly billed?: Money | undefined;
   /** Why it would be no routine if an officer had an interest in it. Absent for a payment with the bank's evidence. */

@@ -27,6 +27,7 @@ export function readMarkFacts({ type, data }: Recorded): MarkFacts {
   return {
     account: isBill ? against : to,
     isOnStatement: !isBill && [against, to].some(hasStatement),
+    isCashIn: against === 'cash' && item.amount.minor < 0 && !item.undoes && !hasStatement(to),
     billed: isBill ? billed : undefined,
     ownMatter: findOwnMatter(item),
   };

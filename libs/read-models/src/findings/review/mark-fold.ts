@@ -5,6 +5,7 @@ import type { Recorded } from '@jointly/projections';
 import { compact, sumBy, union, unionBy, uniqBy } from 'es-toolkit';
 import { daysBetween } from '../rules/rule';
 import type { Tables } from '../tables';
+import type { Entry } from './documents';
 import type { MarkDetail, ReviewMark } from './mark-documents';
 import { findRise } from './rises';
 
@@ -15,6 +16,22 @@ export const addMarks = (id: string, marks: readonly (ReviewMark | false | undef
 export function addMark(id: string, detail: MarkDetail, tables: Tables): void {
   addMarks(id, [detail.mark], tables);
   tables.entries.update(id, ({ seen = [] }) => ({ seen: uniqBy([...seen, detail], ({ mark }) => mark) }));
+}
+
+/** A mistake in a cash entry shows at the next count, within about a week. */
+const cashMistakeDays = 7;
+
+/** A bank can take a payment back, but cash does not bounce. Call this once the entry is stored. */
+export function markCashTakenBack(entry: Entry, replacedId: string | undefined, tables: Tables): void {
+  const receipt = tables.entries.get(entry.undoes ?? replacedId ?? '');
+  if (!receipt?.isCashIn || !receipt.amount || daysBetween(receipt.at, entry.at) <= cashMistakeDays) return;
+  const amount = absoluteAmount(receipt.amount);
+  // A correction keeps what it enters again as received, in cash or not.
+  const kept = entry.undoes ? 0 : Math.max(0, -(entry.amount?.minor ?? 0));
+  if (kept >= amount.minor) return;
+  const saw = { earlier: receipt.sequence, comparedAt: receipt.datedAt, days: daysBetween(receipt.at, entry.at) };
+  const difference = money(amount.minor - kept, amount.currency);
+  addMark(entry.id, { mark: 'CASH_TAKEN_BACK', ...saw, amount, difference }, tables);
 }
 
 /** Compares an approved price list with the supplier's prices so far, article by article. */

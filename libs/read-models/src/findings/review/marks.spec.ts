@@ -2,7 +2,7 @@ import * as domain from '@jointly/domain';
 import { delegateOf, etb, idIn, memberId, Story, treasurer } from '@jointly/domain/testing';
 import { daysAfter, systemActor } from '@jointly/kernel';
 import { newPaper, wait } from '../findings.fixture';
-import { review, spend } from './review.fixture';
+import { review, reverseOwn, spend } from './review.fixture';
 
 const detailsIn = async (story: Story) => (await review(story)).flatMap(({ markDetails }) => markDetails);
 
@@ -39,5 +39,43 @@ describe('The marks say what they saw', () => {
       { mark: 'AFTER_REVERSAL', amount: etb(400) },
       { mark: 'LESS_THAN_REPORTED', amount: etb(300) },
     ]);
+  });
+});
+
+describe('The mark CASH_TAKEN_BACK', () => {
+  const member = memberId(1);
+
+  it.each([
+    ['CASH', 8, [{ mark: 'CASH_TAKEN_BACK', days: 8, amount: etb(400), difference: etb(400) }]],
+    ['CASH', 7, []],
+    ['BANK', 8, []],
+  ] as const)('for a payment by %s that is reversed after %i days is %j', async (through, dayCount, expected) => {
+    const story = new Story();
+    const itemId = idIn(story.pay(member, 400_00, { through }), 'itemId');
+    wait(story, dayCount);
+    story.reverse(member, itemId);
+    expect(await detailsIn(story)).toMatchObject(expected);
+  });
+
+  it.each([
+    [300_00, [{ mark: 'CASH_TAKEN_BACK', amount: etb(400), difference: etb(100) }]],
+    [450_00, []],
+  ])('for 400 in cash that are corrected to %i cents is %j', async (minor, expected) => {
+    const story = new Story();
+    const replaces = idIn(story.pay(member, 400_00, { through: 'CASH' }), 'itemId');
+    wait(story, 20);
+    story.pay(member, minor, { through: 'CASH', replaces });
+    expect(await detailsIn(story)).toMatchObject(expected);
+  });
+
+  it('is given for income, and not for an expense', async () => {
+    const story = new Story();
+    const inCash = { through: 'CASH', paidAt: story.world.now, reason: 'Hall hire.' } as const;
+    const income = { ...inCash, category: 'SERVICES', amount: etb(300), evidence: newPaper() } as const;
+    const incomeId = idIn(story.confirm(story.does(domain.EnterIncome, income, treasurer)), 'itemId');
+    const expenseId = spend(story, 50, { ...inCash, evidence: newPaper() });
+    wait(story, 20);
+    for (const itemId of [expenseId, incomeId]) reverseOwn(story, itemId);
+    expect(await detailsIn(story)).toMatchObject([{ mark: 'CASH_TAKEN_BACK', difference: etb(300) }]);
   });
 });

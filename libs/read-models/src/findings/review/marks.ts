@@ -6,6 +6,7 @@ import type { Observed } from '../observed';
 import type { findings } from '../projection';
 import { daysBetween } from '../rules/rule';
 import type { Entry, EntryLine, Unseal } from './documents';
+import { findExtras } from './extras';
 import { noMarking, type MarkDetail, type Marked, type Marking, type ReviewMark } from './mark-documents';
 import { markPurchases } from './prices';
 import { findRepeats, type Repeat } from './repeats';
@@ -20,8 +21,11 @@ export async function markEntries(
   const earlier = await reader.byIds('entries', earlierIds);
   const compared = await reader.find('entries', { isCompared: 1 });
   const repeats = findRepeats([...entries, ...earlier, ...compared].filter(stands), unseal);
+  // An expense with a paper that was used before has its mark already.
+  const reused = new Set(repeats.flatMap(({ routine, sequence }) => (routine ? [] : sequence)));
+  const extras = findExtras(compared.filter(stands), unseal).filter(({ sequence }) => !reused.has(sequence));
   const found = groupBy<Marked & Partial<Repeat>, string>(
-    [...repeats, ...markPurchases(observed, compared)],
+    [...repeats, ...extras, ...markPurchases(observed, compared)],
     ({ sequence }) => `${sequence}`,
   );
   return (entry) => {
@@ -39,16 +43,15 @@ export async function markEntries(
 }
 
 /**
- * Adds what the marks saw that follow from the books: the amount of their line.
- * @param rowText the text of a payment that names another member
+ * Adds what the marks saw that follow from the books: the amount of their line, and more for some.
+ * @param more what these marks saw besides
  */
 export function explainAll(
   { marks, markDetails, amount }: EntryLine,
-  rowText: string | null | undefined,
+  more: Partial<Record<ReviewMark, Omit<MarkDetail, 'mark'> | undefined>>,
 ): MarkDetail[] {
   const unexplained = marks.filter((mark) => !markDetails.some((detail) => detail.mark === mark));
-  const subjectOf = (mark: ReviewMark) => (mark === 'NAMES_OTHER_MEMBER' ? rowText : undefined);
-  return [...markDetails, ...unexplained.map((mark) => ({ mark, ...ifSet({ amount, subject: subjectOf(mark) }) }))];
+  return [...markDetails, ...unexplained.map((mark) => ({ mark, ...ifSet({ amount }), ...more[mark] }))];
 }
 
 /** What a mark saw that the fold gave. */

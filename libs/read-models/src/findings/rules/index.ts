@@ -4,6 +4,7 @@ import { mostSteps, type Observed } from '../observed';
 import { highBaseline, lateBaseline } from './baselines';
 import { dominantSupplier, foundAtAward, shortBidding, singleOffer } from './competition';
 import { rulePutBack, sameApprovers } from './controls';
+import { unbookedUse } from './meters';
 import { paperReused } from './papers';
 import { reliefForOneMember } from './relief';
 import { inOrder, tallied, type Rule } from './rule';
@@ -22,7 +23,9 @@ const rules: Readonly<Record<FindingRule, Rule>> = {
   DOMINANT_SUPPLIER: dominantSupplier,
   LATE_PAYMENTS: tallied,
   RULE_PUT_BACK: rulePutBack,
+  PAY_TO_CHANGED: tallied,
   CHANGE_BEFORE_PAYMENT: tallied,
+  UNBOOKED_USE: unbookedUse,
   RELIEF_FOR_ONE_MEMBER: reliefForOneMember,
   PAPER_REUSED: paperReused,
   WITHOUT_THIRD_OFFICER: tallied,
