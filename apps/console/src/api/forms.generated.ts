@@ -835,6 +835,7 @@ export const forms = {
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
     { name: 'goesBack', type: 'GrantReturn', codes: GrantReturn },
     { name: 'grantId', type: 'ID', isRequired: true },
+    { name: 'grantor', type: 'String' },
   ] as Fields,
   correctGuaranteedDebt: [
     { name: 'debt', type: 'MoneyInput', isRequired: true, fields: MoneyInput },

@@ -2,7 +2,7 @@
 import { accept, daysAfter, described, ifSet, newId, optional, subtractMoney } from '@jointly/kernel';
 import { coordinatorsAndTreasurers, coordinatorsOnly, needsSecondPerson } from '../authority';
 import { noSuch } from '../framework/refusals';
-import { amountSchema, idSchema } from '../framework/schemas';
+import { amountSchema, idSchema, nameSchema } from '../framework/schemas';
 import { associationBook, bookOf } from '../framework/streams';
 import { FundingOpened, GrantCorrected, type FundingEvent } from './events';
 import { fundingCommand, isAnAmount, type FundRule } from './funding-command';
@@ -51,20 +51,21 @@ export const CorrectGrant = needsSecondPerson(
     fields: {
       grantId: described(idSchema, 'The grant, by the id that it got when it was recorded.'),
       amount: described(amountSchema, 'What the grantor really gives in all.'),
+      grantor: optional(nameSchema, 'The grantor’s name. Absent to keep it. The account that owes the grant stays.'),
       goesBack: optional(GrantCorrected.schema.properties.goesBack, 'The order of repayment. Absent to keep it.'),
     },
     allowed: coordinatorsAndTreasurers,
     rules: [grantCanChange, isAnAmount('amount')],
     allowedWhenClosed: true,
     decide: (command, fund) => {
-      const { grantId, amount } = command.data;
+      const { grantId, amount, grantor } = command.data;
       const { funding, grant } = getGrant(fund, grantId);
       const { goesBack = grant.goesBack } = command.data;
       const dueAt = daysAfter(funding.outcome ? command.now : funding.closesAt, funding.paymentDueDays);
       // Once the money has gone back, a grantor owes its part of the loss, unless the grant is never repaid.
       const owed = hasGoneBack(funding) && goesBack !== 'NEVER' ? grant.owed : amount;
       const posting = { itemId: newId('charge', command.id), difference: subtractMoney(owed, grant.owed), dueAt };
-      const corrected = { grantId, was: grant.amount, amount, goesBack, ...ifSet({ party: grant.party }) };
+      const corrected = { grantId, was: grant.amount, amount, goesBack, ...ifSet({ party: grant.party, grantor }) };
       return accept<FundingEvent>(
         {
           type: 'GrantCorrected',

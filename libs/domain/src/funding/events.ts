@@ -227,11 +227,12 @@ export const PledgeCorrected = defineEvent(
 
 export const GrantCorrected = defineEvent(
   'GrantCorrected',
-  'The amount of a grant, or its order of repayment, was corrected. After the funding has closed, a ContributionRecalculated follows for each member whose part changes.',
+  'The amount of a grant, its order of repayment or its grantor’s name was corrected. After the funding has closed, a ContributionRecalculated follows for each member whose part changes.',
   {
     ...ofFunding,
     grantId: idSchema,
     ...corrected,
+    grantor: optional(personal(nameSchema, 'fundingId')),
     goesBack: grantReturn,
     party: optional(partySchema),
     ...posting,

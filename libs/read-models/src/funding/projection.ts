@@ -142,12 +142,16 @@ const folds: FoldsInto<Tables, FundingEvent> = {
     // Somebody advances the grant until it is paid.
     GrantBridged: ({ data }) => ({ bridgeId: data.bridge?.party.id ?? null }),
     GrantSettlementRecorded: ({ data }) => ({ isPaid: data.settled }),
-    GrantCorrected: ({ data: { amount, goesBack, difference } }) => ({
-      amount,
-      goesBack,
-      ...(goesBack === 'NEVER' && { borne: null }),
-      ...(difference.minor > 0 && { isPaid: false, bridgeId: null }),
-    }),
+    GrantCorrected: (event) => {
+      const { amount, goesBack, difference, grantor } = dataWithSealPlaces(event);
+      return {
+        amount,
+        goesBack,
+        ...(grantor && { grantor }),
+        ...(goesBack === 'NEVER' && { borne: null }),
+        ...(difference.minor > 0 && { isPaid: false, bridgeId: null }),
+      };
+    },
     GrantReturned: ({ data }) => ({ borne: data.borne }),
   }),
 };
@@ -180,7 +184,7 @@ const withoutCall = (pledges: readonly PledgeDocument[]): readonly PledgeDocumen
 /** The read model of fundings, with an entry for each attempt to fund a joint action. */
 export const fundings = defineProjection({
   name: 'fundings',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: [funding.category],
   tables,
   // What waits for confirmation is shown as a proposal, and changes nothing here.

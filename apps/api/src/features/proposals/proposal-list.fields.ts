@@ -1,6 +1,6 @@
 // The list of proposals: those that wait for the viewer, or all that they may see.
 import { ID } from '@nestjs/graphql';
-import { uniq } from 'es-toolkit';
+import { flatMapAsync, uniq } from 'es-toolkit';
 import { proposalKindSchema } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { ifSet } from '@jointly/kernel';
@@ -12,7 +12,7 @@ import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest, upToPage, withNodes, type ListPage } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
-import type { Viewer } from '../../core/rights/viewer';
+import { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, maySee, withOwnInvolvement } from './rights';
 
@@ -78,16 +78,27 @@ export const proposalList = defineField('Query', 'proposals', {
 
 /**
  * A list of members leaves thousands of these. Only people with a role, or the enterprise's delegates, decide on them.
- * `WORD` is what a signed paper says. About an asset or a sale, a delegate may have to stand in for an officer.
+ * `WORD` is what a signed paper says. A delegate may have to stand in for an officer, if the paper is about an asset, a
+ * sale or an officer's own firm.
  */
 const kindsFromLists = ['CONTACT', 'LOGIN', 'MANDATE', 'WORD'];
 
+/** The officers' firms. They are looked up only if there is a paper that could be about one. */
+async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
+  if (viewer.hasOfficeAnywhere || !proposals.some(({ kind }) => kind === 'WORD')) return new Set<string | undefined>();
+  const firms = await flatMapAsync(viewer.officers, async (one) => (await Viewer.of(one, models)).ownEnterprises());
+  return new Set<string | undefined>(firms);
+}
+
 async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
   const [own, { hasOfficeAnywhere }] = [await viewer.ownEnterprises(), viewer];
+  const officersFirms = await findOfficersFirms(proposals, viewer, models);
+  const mayNeedStandIn = ({ kind, enterpriseId, assetId, saleId }: ProposalDocument) =>
+    assetId ?? saleId ?? (kind === 'WORD' && officersFirms.has(enterpriseId));
   // This is cheap to check, and leaves few proposals of a member for the full rules.
   const possible = proposals.filter(
-    ({ kind, enterpriseId, assetId, saleId }) =>
-      hasOfficeAnywhere || !kindsFromLists.includes(kind) || own.includes(enterpriseId!) || (assetId ?? saleId),
+    (one) =>
+      hasOfficeAnywhere || !kindsFromLists.includes(one.kind) || own.includes(one.enterpriseId!) || mayNeedStandIn(one),
   );
   return filterAsync(await withOwnInvolvement(possible, viewer, models), (one) => mayDecide(viewer, one, models));
 }

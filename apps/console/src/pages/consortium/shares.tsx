@@ -5,7 +5,7 @@ import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import { joinWithCommas } from '../../texts/join';
-import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, useVisit } from '../../visit';
 import type { Consortium } from './consortium.query';
 
 interface SharesProps {
@@ -21,9 +21,11 @@ export function Shares({ of }: SharesProps) {
   const visit = useMemberVisit();
   const { t, format, who } = visit;
   const mayCorrect = (id: string) =>
-    isCoordinator(visit) &&
+    keepsBooks(visit) &&
     !who.me?.enterprises.some((own) => own.id === id) &&
     of.correctableShares.some(({ enterprise }) => enterprise?.id === id);
+  // Those who call meetings also record relations.
+  const mayRelate = maySend(of, 'callMeeting');
   const describeRelation = (id: string | undefined) => {
     const { related, outsiders: kind } = findRelation(of, id) ?? {};
     return joinWithCommas(
@@ -43,14 +45,13 @@ export function Shares({ of }: SharesProps) {
       columns={{
         member: { ...nameColumn(visit), note: ({ enterprise }) => describeRelation(enterprise?.id) },
         shares: { label: t('common.shares'), value: 'shares', total: true, place: 'key' },
-        // Those who call meetings also record relations.
-        relation: maySend(of, 'callMeeting') && {
-          label: t('consortium.relation.title'),
+        relation: (mayRelate || (keepsBooks(visit) && of.correctableShares.length > 0)) && {
+          label: t(mayRelate ? 'consortium.relation.title' : 'mend.correct'),
           cell: ({ enterprise, shares }) =>
             enterprise && (
               <FormsInCell>
                 {mayCorrect(enterprise.id) && <CorrectShares of={of} enterpriseId={enterprise.id} shares={shares} />}
-                <Relation of={of} enterpriseId={enterprise.id} />
+                {mayRelate && <Relation of={of} enterpriseId={enterprise.id} />}
               </FormsInCell>
             ),
           place: 'end',

@@ -2,7 +2,7 @@ import Decimal from 'decimal.js';
 import { Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Quantity } from '../../texts/formatter';
-import { isAboveZero } from '../../parts/money/amounts';
+import { isZero, isAboveZero } from '../../parts/money/amounts';
 import type { OfSale, StaffSale } from './staff.query';
 import type { TableColumns } from '../../components/table/columns';
 import { useMemberVisit, type Visit } from '../../visit';
@@ -118,9 +118,12 @@ export function shareColumns(visit: Visit, shares: readonly Share[]): TableColum
   };
 }
 
-/** Shares are shown once the buyer has paid something. */
+const isEmptyShare = ({ quantity, proceeds, costs, due, amount }: Share): boolean =>
+  Number(quantity.value) === 0 && [proceeds, costs, due, amount].every(isZero);
+
+/** Shares are shown once the buyer has paid something. A member whose deliveries were all taken back has none. */
 export const sharesToShow = <Row extends Share>(shares: readonly Row[]): readonly Row[] =>
-  shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares : [];
+  shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares.filter((share) => !isEmptyShare(share)) : [];
 
 /** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
 export function Shares({ sale: { shares } }: OfSale) {

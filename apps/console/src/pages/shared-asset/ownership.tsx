@@ -19,7 +19,7 @@ import { useVisit, type MemberVisit } from '../../visit';
 import { useAssetVisit } from './asset-visit';
 import type { Asset, AssetProps } from './asset.query';
 import { ownershipDocument, type Ownership } from './ownership.query';
-import { PurchaseFields } from './purchase';
+import { invoiceTotal, PurchaseFields } from './purchase';
 import { fundingSection, suppliersFor } from './set-up';
 import { hasRightTo } from '../../parts/funding/rights';
 
@@ -67,7 +67,7 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
               t('equipment.owner'),
               owner.name ?? owner.enterprise?.name ?? t.optional(`equipment.owners.${owner.kind}`),
             ],
-            acquisition && [bought, [format.money(acquisition.price), <FormLinks row={asset} forms={forms} />]],
+            acquisition && [bought, [format.money(invoiceTotal(acquisition)), <FormLinks row={asset} forms={forms} />]],
             acquisition?.granted && [
               t('equipment.paidByGrants', acquisition.granted),
               format.exact(acquisition.granted),

@@ -7,6 +7,7 @@ import { toForm } from '../../forms/requests';
 import { CorrectedInput, Planned } from '../../parts/corrections/compared-figures';
 import { CreditorField, type Suppliers } from '../../parts/funding/creditor';
 import { add, isAboveZero, sum } from '../../parts/money/amounts';
+import type { Money } from '../../texts/formatter';
 import { useVisit } from '../../visit';
 import type { AssetProps } from './asset.query';
 import { DayField } from './day-field';
@@ -42,7 +43,7 @@ export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong
       {wrong ? (
         <CorrectedInput
           {...price}
-          value={wrong.granted ? add(wrong.price, wrong.granted) : wrong.price}
+          value={invoiceTotal(wrong)}
           follows={t('funding.follows.price')}
         />
       ) : (
@@ -75,3 +76,7 @@ export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong
     </>
   );
 }
+
+/** What the asset cost in all. The API's `price` is only the part that no grant paid. */
+export const invoiceTotal = ({ price, granted }: { readonly price: Money; readonly granted: Money | null }): Money =>
+  granted ? add(price, granted) : price;

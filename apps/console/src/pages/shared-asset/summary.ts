@@ -9,6 +9,7 @@ import { actionSavingFields } from '../../parts/results/action-savings';
 import type { Visit } from '../../visit';
 import { loadStatement, statementFigures } from './finances';
 import { getPhase } from './header';
+import { invoiceTotal } from './purchase';
 
 const document = graphql(
   `
@@ -16,6 +17,9 @@ const document = graphql(
       sharedAsset(id: $id) {
         phase
         acquisition {
+          granted {
+            ...MoneyFields
+          }
           price {
             ...MoneyFields
           }
@@ -112,7 +116,7 @@ export const assetSummary: LoadSummary = async (visit, id, asOf) => {
     saving: { label: t('saving.membersSaved'), of: unlessWithheld(() => asset.results) },
     figures: [
       ...fundingFigures(visit, fundings),
-      [t('equipment.stages.purchase'), acquisition?.price],
+      [t('equipment.stages.purchase'), acquisition && invoiceTotal(acquisition)],
       ...yearFigures.map(
         ({ label, value, unit }) => [label, unit ? `${writeValue(value, format)} ${unit}` : value] as const,
       ),

@@ -56,7 +56,7 @@ function compare(form: FormData, comparison: Partial<Comparison>, { format }: Vi
   const typed = format.read(readText(form, path), currency ? { currency, isPrice: true } : {});
   if (!isDecimal(typed) || !isDecimal(figure)) return undefined;
   const difference = new Decimal(typed).minus(figure);
-  const write = (value: string) => format.quantity({ value, unit: currency ?? unit });
+  const write = (value: string) => format.quantity({ value, unit: currency ?? unit }).trim();
   const figures = { before: write(figure), typed: write(typed), difference: write(difference.abs().toFixed()) };
   const values = { ...figures, follows, direction: difference.isNegative() ? 'less' : 'more' };
   return { difference, ask: (code: string) => [question(code, `${path}=${figure}:${typed}`, values, path)] };

@@ -72,6 +72,7 @@ export function grantForms(visit: MemberVisit, action: Funded, funding: Funding,
       values: { grantId },
       fields: (
         <>
+          <Input name="grantor" label={t('funding.grantor')} value={grant.grantor} required={grant.grantor !== null} />
           <CorrectedInput name="amount" currency={amount.currency} value={amount} follows={follows} />
           <RepaymentField value={goesBack} />
         </>

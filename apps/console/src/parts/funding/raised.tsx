@@ -22,6 +22,10 @@ export function raisedBy({
   return { amount: fromMembers.plus(granted.amount).toFixed(decimals), currency: target.currency };
 }
 
+/** Whether the target is reached, but was corrected so lately that members can still withdraw. */
+const waitsForWithdrawals = ({ viewerActions }: Funded): boolean =>
+  viewerActions.some(({ command, refusal }) => command === 'closeFunding' && refusal?.code === 'TARGET_CORRECTED');
+
 const outcomeTones = { REACHED: 'good', SPENT: undefined, FAILED: 'bad', CANCELLED: 'bad' } as const;
 
 /** How far the latest funding is. If the viewer may not see the sum yet, what is needed. */
@@ -44,6 +48,7 @@ export function Raised({ action }: { readonly action: Funded }) {
         <Figure value={raised ?? target} unit={raised && t('common.ofTotal', { figure: format.money(target) })} />
         {raised && <Meter value={raised} of={target} tone="gold" isThick />}
         {!raised && <small>{t('funding.totalHidden')}</small>}
+        {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}
         {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
         <FormLinks row={funding} forms={forms} />
       </Card>

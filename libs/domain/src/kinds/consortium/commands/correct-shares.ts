@@ -84,12 +84,12 @@ const keepsTheLimits: ConsortiumRule<Correction> = (consortium, { data }) => {
 export const CorrectShares = memberConsortiumCommand({
   type: 'CorrectShares',
   description:
-    'A coordinator corrects the number of shares that a member signed for, by the member’s signed paper. Its bill follows, and so do its votes in a meeting that has counted nothing yet. This is possible until accounts, a payout or a transfer rest on the number. It counts once another person who does not act for the member has confirmed it.',
+    'A coordinator or treasurer corrects the number of shares that a member signed for, by the member’s signed paper. Its bill follows, and so do its votes in a meeting that has counted nothing yet. This is possible until accounts, a payout or a transfer rest on the number. It counts once another person who does not act for the member has confirmed it.',
   fields: { shares: described(signedFields.shares, 'The right number of all its shares.') },
   mandate: 'PLEDGE',
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',
-  witnesses: ['COORDINATOR'],
+  witnesses: ['COORDINATOR', 'TREASURER'],
   rules: [notInOwnMatter, isCorrectable, keepsTheLimits],
   decide: ({ id, now, data }, consortium) => {
     const decisionId = newId('correction', id);
