@@ -41,11 +41,7 @@ export function PurchaseFields({ asset: { currency, fundings }, suppliers, wrong
   return (
     <>
       {wrong ? (
-        <CorrectedInput
-          {...price}
-          value={invoiceTotal(wrong)}
-          follows={t('funding.follows.price')}
-        />
+        <CorrectedInput {...price} value={invoiceTotal(wrong)} follows={t('funding.follows.price')} />
       ) : (
         [
           <Input {...price} hint={t('equipment.priceHelp')} value={planned} />,
