@@ -53,7 +53,9 @@ function billRound(play: Play, roundId: string): void {
       play.officer(domain.VoidRoundInvoice, { roundId, invoiceId, reason });
   if (code === 'MORE_THAN_RECEIVED')
     for (const { enterpriseId } of domain.takersIn(roundOf(play, roundId))) {
-      const members = [{ enterpriseId, lines: [{ article: 'FLOUR', quantity: '0' }] }];
+      const handedOut = roundOf(play, roundId).handOuts.get(enterpriseId)?.keys() ?? [];
+      const lines = [...new Set(['FLOUR', ...handedOut])].map((article) => ({ article, quantity: '0' }));
+      const members = [{ enterpriseId, lines }];
       play.officer(domain.RecordRoundHandOut, { roundId, members, evidence: paper });
     }
 }

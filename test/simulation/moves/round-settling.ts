@@ -92,7 +92,7 @@ function returnEmpties(play: Play, roundId: string): void {
     play.officer(domain.RecordRoundReceipt, { roundId, lines: [flour, ...oil('6')] });
     play.officer(domain.RecordRoundHandOut, { roundId, members: [{ enterpriseId, lines: oil('6') }], evidence: paper });
   }
-  const lines = oil(play.dice.pick(['4', '200']));
+  const lines = oil(play.dice.pick(['4', '3']));
   play.officer(domain.RecordRoundEmpties, { roundId, enterpriseId, lines, isFromEarlierRounds: true });
 }
 
