@@ -47,6 +47,7 @@ test('Two officers whose firms buy with two other members', async () => {
     const shown = await hisPage.locator('main').innerText();
     for (const text of ['Record this invoice or credit note?', 'C-1', 'A-1', '40.00', 'Presser 0', '10.00'])
       expect(shown).toContain(text);
+    expect(shown).toMatch(/Owes less, or gets[^]*Presser 3\s+10\.00/);
     await send(hisPage, 'Approve');
     expect(await listNumbers()).toEqual(['A-1', 'C-1']);
     const { bulkPurchase } = await treasurer.ask(

@@ -10,6 +10,7 @@ import {
   type AnyCommandDefinition,
   type Command,
   type CommandDefinition,
+  type Decision,
   type DomainEvent,
   type EnterpriseId,
   type JsonObject,
@@ -18,7 +19,7 @@ import {
 } from '@jointly/kernel';
 import { commandsIn } from '../framework/commands-in';
 import { withAssociation, withEnterprise } from '../framework/lookups';
-import { changeFields, type HasChanges } from '../framework/proposed-changes';
+import { changeFields, findSubjectOfText, type HasChanges } from '../framework/proposed-changes';
 import { noSuch, refusal } from '../framework/refusals';
 import { reasonSchema } from '../framework/schemas';
 import { everMandated } from '../parties/enterprise/state';
@@ -41,7 +42,7 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
   steps: stepsOf(definition, mayDecide),
   decide: (command, state, known) =>
     isNeeded(state, command, known)
-      ? propose(command as Command, state as HasChanges)
+      ? propose(command as Command, state as HasChanges, () => definition.decide(command, state, known))
       : definition.decide(command, state, known),
 });
 
@@ -59,8 +60,11 @@ function subjectOf(said: JsonObject, reason: unknown) {
 }
 
 /** A change replaces those about the same thing that its proposer entered before, and that still wait. */
-function propose({ id, actor, type: command, data: { reason, ...said } }: Command, { changes = {} }: HasChanges) {
-  const about = ifSet({ subjectId: subjectOf(said, reason), reason });
+function propose(sent: Command, { changes = {} }: HasChanges, decide: () => Decision) {
+  const { id, actor, type: command, data } = sent;
+  const { reason, ...said } = data;
+  const subjectId = reason === undefined ? undefined : findSubjectOfText(decide().events);
+  const about = ifSet({ subjectId: said['personId'] ?? subjectId ?? subjectOf(said, reason), reason });
   const replaced = Object.entries(changes).filter(
     ([, change]) => change.by === actor && change.command === command && isEqual(matterOf(change.said), matterOf(said)),
   );

@@ -14,7 +14,15 @@ import {
   type RecordedEventOfType,
 } from '@jointly/kernel';
 import { evidenceAbout } from './evidence';
-import { enterpriseIdSchema, idSchema, instantSchema, nameSchema, optionalFlag, reasonSchema } from './schemas';
+import {
+  enterpriseIdSchema,
+  idSchema,
+  instantSchema,
+  nameSchema,
+  objectSchema,
+  optionalFlag,
+  reasonSchema,
+} from './schemas';
 
 /** `said` is the command's input without its reason, which may name a person. */
 export const changeFields = {
@@ -36,6 +44,24 @@ const personalFields = {
 };
 export const personalInput = Object.keys(personalFields) as (keyof typeof personalFields)[];
 
+const hasText = ({ data }: DomainEvent): boolean => personalInput.some((field) => field in data);
+
+/** The person or firm for which these events would seal their text. A waiting change is then erased with them too. */
+export function findSubjectOfText(events: readonly DomainEvent[]): string | undefined {
+  const data = events.findLast(hasText)?.data ?? {};
+  const suppliers = 'purchaseId' in data || 'roundId' in data ? ['supplierId'] : [];
+  const fields = ['voidedBy', 'correctedBy', 'reportedBy', 'doneBy', 'enterpriseId', 'buyerId', ...suppliers];
+  return fields.map((field) => data[field]).find((id) => typeof id === 'string');
+}
+
+export const mostAccountsShown = 300;
+
+const accountSchema = objectSchema({
+  enterpriseId: enterpriseIdSchema,
+  owesLess: optional(moneySchema),
+  owesMore: optional(moneySchema),
+});
+
 /** For a change that waits because it favours its proposer's firm. */
 const ownFirmFields = {
   ownFirmId: optional(enterpriseIdSchema),
@@ -45,6 +71,10 @@ const ownFirmFields = {
   clearsRecord: optionalFlag(),
   /** How many members the change concerns. */
   memberCount: optional(Type.Integer({ minimum: 1 })),
+  /** How members' accounts would change, the largest differences first. */
+  accounts: optional(Type.Array(accountSchema, { maxItems: mostAccountsShown })),
+  /** Stands for all these differences. The change can be approved only while they stay the same. */
+  accountsDigest: optional(idSchema),
   /** For a command that records something after it happened. */
   happenedAt: optional(instantSchema),
 };
@@ -77,7 +107,7 @@ const toWaiting = ({ data, metadata: { actor, commandId }, recordedAt }: Propose
   command: data.command,
   said: data.said,
   ...ifSet({ withheld: data.ownFirmId && placeholdersFor(data) }),
-  ...pick(data, ['ownFirmId', 'ownFirmGain', 'happenedAt']),
+  ...pick(data, ['accountsDigest', 'happenedAt']),
   by: actor,
   at: recordedAt,
   id: commandId!,

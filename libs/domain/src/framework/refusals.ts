@@ -22,8 +22,8 @@ export const commonRefusals = {
     'A member withdrew on a signed paper, and nobody has decided on that yet. Another person has to confirm or reject it first.',
     'ASK_SOMEBODY',
   ],
-  OWN_GAIN_GREW: [
-    'The sender’s firm would now gain more than the request says. Reject it, so that it can be sent again.',
+  AMOUNTS_CHANGED: [
+    'Members would now owe other amounts than the request says. Reject it, so that it can be sent again.',
     'ASK_SOMEBODY',
   ],
   FAVOURS_OWN_FIRM: [

@@ -72,7 +72,7 @@ const ofNetwork: ChangesByEvent<NetworkEvent, Network> = {
 };
 
 /** In the order in which the approver reads them. */
-const ownFirmGains = ['ownFirmId', 'ownFirmGain', 'clearsRecord', 'memberCount'] as const;
+const ownFirmGains = ['ownFirmId', 'ownFirmGain', 'clearsRecord', 'memberCount', 'accounts'] as const;
 
 const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | ChangeEvent, unknown> = {
   // Only the login waits. It is stored as a hash, and the person who confirms it enters it again.
@@ -105,7 +105,7 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | Chan
   },
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
   ChangeProposed: {
-    leftOut: ['said', 'subjectId', ...ownFirmGains],
+    leftOut: ['said', 'subjectId', 'accountsDigest', ...ownFirmGains],
     adds: (change) => ({
       ...pick(change, ownFirmGains),
       ...change.said,

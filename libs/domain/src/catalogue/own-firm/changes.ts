@@ -1,8 +1,9 @@
-// What the approver of a waiting credit note or correction needs beside its input: the invoice that it changes.
+// What the approver of a waiting change needs beside its input: the invoice that it changes, or the run that it ends.
 import type { JsonObject, Money } from '@jointly/kernel';
 import type { AnyProposals } from '../../framework/proposals';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
 import type { Round } from '../../kinds/order-round/state';
+import type { Asset } from '../../kinds/shared-asset/state/asset';
 
 type FindInvoice<Action> = (
   action: Action,
@@ -17,8 +18,18 @@ const namingInvoices = <Action>(find: FindInvoice<Action>) => ({
   },
 });
 
+const describingRun = {
+  effects({ runId }: JsonObject, { runs }: Asset) {
+    const { start, estimatedCost, participants = [] } = runs.get(runId as string) ?? {};
+    const sharedAmong = [...participants].map(([enterpriseId, { quantity }]) => ({ enterpriseId, quantity }));
+    return { runId: undefined, start, estimatedCost, sharedAmong };
+  },
+};
+
 export const ownFirmProposals: AnyProposals = {
   changesOfPapers: {
+    CompleteRun: describingRun,
+    CancelRun: describingRun,
     RecordInvoice: namingInvoices(({ invoices }: Purchase, id) => invoices.get(id)),
     RecordRoundInvoice: namingInvoices(
       ({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed,

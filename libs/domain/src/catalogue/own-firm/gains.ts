@@ -22,13 +22,14 @@ import type { Sale } from '../../kinds/joint-sale/state';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import { factsOf } from '../facts';
+import { findGainersByFirstBill } from './first-bills';
 import { Trial, type Known, type TriedEvent } from './trial';
 
 /** What a decision means for one of the members that it concerns. */
 export interface Effect {
   readonly isGain: boolean;
-  /** By how much it would owe less, or be owed more. */
-  readonly amount?: Money;
+  /** What would be added to its debt. It is negative if the member would owe less, or be owed more. */
+  readonly owed?: Money;
   /** Set if a missed commitment would no longer count. */
   readonly clearsRecord?: true;
 }
@@ -49,6 +50,8 @@ export function tryOut(
     ...events.flatMap(effectsOnLaterBills),
     ...effectsOnAccounts(obligations, association, known),
   ]);
+  for (const id of events.flatMap((tried) => findGainersByFirstBill(tried, known)))
+    effects.set(id, { ...effects.get(id), isGain: true });
   for (const id of events.flatMap(findClearedRecords))
     effects.set(id, { ...effects.get(id), isGain: true, clearsRecord: true });
   return effects;
@@ -73,14 +76,14 @@ function effectsOnAccounts(all: readonly Obligation[], association: AssociationI
   // Only the account knows the amount of an item that is cancelled.
   const streams = obligations.filter(({ amount }) => !amount).map(streamOf);
   const accounts = lookUpFurther<AccountState>(known, Object.fromEntries(streams.map((stream) => [stream, stream])));
-  const gains = new Map<EnterpriseId, Money>();
+  const debts = new Map<EnterpriseId, Money>();
   for (const obligation of obligations) {
     const account = accounts[streamOf(obligation)]?.state;
     const owed = obligation.amount ?? (account?.status === 'OPEN' ? amountToCancel(account, obligation) : undefined);
     const id = obligation.party.id as EnterpriseId;
-    if (owed) gains.set(id, money((gains.get(id)?.minor ?? 0) - owed.minor, owed.currency));
+    if (owed) debts.set(id, money((debts.get(id)?.minor ?? 0) + owed.minor, owed.currency));
   }
-  return [...gains].map(([id, amount]) => [id, amount.minor > 0 ? { isGain: true, amount } : { isGain: false }]);
+  return [...debts].map(([id, owed]) => [id, { isGain: owed.minor < 0, owed }]);
 }
 
 /** A sale states each member's result again whenever it changes, so its facts don't say what they replace. */

@@ -1,35 +1,19 @@
-import { days, later, type EnterpriseId, type PersonId } from '@jointly/kernel';
+import { days, later, type PersonId } from '@jointly/kernel';
 import { personalInput } from '../../framework/proposed-changes';
-import { lookUp } from '../../framework/proposals';
-import { associationStream, enterpriseStream } from '../../framework/streams';
+import { associationStream } from '../../framework/streams';
 import { RecordHandOut, RecordInvoice } from '../../kinds/bulk-purchase';
 import { CancelJointSale, MoveSaleDate } from '../../kinds/joint-sale/commands';
 import { IssueShare, WithdrawShare } from '../../kinds/shared-asset';
 import * as cast from '../../testing';
 import { committee, coordinator, delegateOf, memberId, secondTreasurer, treasurer, type Answer } from '../../testing';
-import { allEvents, allProposals } from '../catalogue';
+import { allEvents } from '../catalogue';
+import { appoint, decides, type AnyStory } from './officers.fixture';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
-type AnyStory = cast.Story<string>;
-
-function appoint(story: AnyStory, person: PersonId, enterpriseId: EnterpriseId): void {
-  story.approvesChanges = false;
-  const mandate = cast.delegateAppointed(person, { enterpriseId });
-  story.world.tell(enterpriseStream(cast.testAssociation, enterpriseId), mandate);
-}
 
 function keepOnly({ world }: AnyStory, ...staying: readonly PersonId[]): void {
   for (const [personId, role] of cast.officers.filter(([person]) => !staying.includes(person)))
     world.tell(associationStream(cast.testAssociation), { type: 'RoleRevoked', data: { personId, role } });
-}
-
-/** Sends the command that decides, as the mutation `decide` does. @returns the code of its refusal */
-function decides({ world }: AnyStory, { events }: Answer, actor: PersonId, standsInFor?: string, isFor = true) {
-  const [proposal] = events.flatMap((event) => lookUp(allProposals.opened, event) ?? []);
-  if (!proposal) throw new Error('Nothing waits.');
-  const data = { ...proposal.data, ...(standsInFor && { memberId: standsInFor }) };
-  const { definition, input } = cast.decidingCommand(isFor ? proposal.approve : proposal.reject, { ...proposal, data });
-  return world.ask(definition, input, actor).refusal?.code;
 }
 
 /** The treasurer acts for the first member. Each participant buys 500 kg. */
@@ -69,7 +53,7 @@ describe('A credit note that lowers the bill of the treasurer’s firm', () => {
     expect(credits(story).events).toMatchObject([{ type: 'ChangeProposed', data: { memberCount: 2 } }]);
   });
 
-  it('can’t be approved once her firm would gain more than it says', () => {
+  it('can’t be approved once her firm would gain another amount than it says', () => {
     const story = purchaseOf(2).charge();
     const waiting = credits(story);
     const members = [
@@ -77,7 +61,7 @@ describe('A credit note that lowers the bill of the treasurer’s firm', () => {
       { enterpriseId: second, quantity: cast.kg(100) },
     ];
     decides(story, story.does(RecordHandOut, { members }), secondTreasurer);
-    expect(decides(story, waiting, coordinator)).toBe('OWN_GAIN_GREW');
+    expect(decides(story, waiting, coordinator)).toBe('AMOUNTS_CHANGED');
     expect(decides(story, waiting, coordinator, undefined, false)).toBeUndefined();
   });
 

@@ -14,9 +14,12 @@ import {
   type PersonId,
 } from '@jointly/kernel';
 import { listOfficers, type AssociationLookups } from '../../authority';
+import { absoluteAmount } from '../../framework/proposals';
+import { findSubjectOfText } from '../../framework/proposed-changes';
 import { refusal } from '../../framework/refusals';
 import { enterpriseStream } from '../../framework/streams';
 import { actsFor, everMandated, type EnterpriseState } from '../../parties/enterprise/state';
+import { describeAccounts } from './accounts';
 import { isShared, tryOut, type Effect, type Effects } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
 import { ApproveOwnFirmChange, proposeOwnFirmChange, RejectOwnFirmChange } from './waiting';
@@ -42,10 +45,11 @@ function findOwnGains(effects: Effects, { actor, association }: Command, state: 
 }
 
 /** What the approver is told about the gain. */
-const describeGain = (ownFirmId: EnterpriseId, { amount: ownFirmGain, clearsRecord }: Effect, { size }: Effects) => ({
+const describeGain = (ownFirmId: EnterpriseId, { owed, clearsRecord }: Effect, effects: Effects) => ({
   ownFirmId,
-  ...ifSet({ ownFirmGain, clearsRecord }),
-  memberCount: size,
+  ...ifSet({ ownFirmGain: owed && owed.minor < 0 ? absoluteAmount(owed) : undefined, clearsRecord }),
+  memberCount: effects.size,
+  ...describeAccounts(effects),
 });
 
 const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefinition => ({
@@ -56,9 +60,13 @@ const waitingIfFavoured = (definition: AnyCommandDefinition): AnyCommandDefiniti
     const effects = tryOut(definition, command, state, known, decision);
     // What officers do as their firm's delegates, any member may do.
     const gains = findOwnGains(effects, command, state, known).filter(([id]) => id !== command.onBehalfOf);
-    const largest = maxBy(gains, ([, { amount }]) => amount?.minor ?? 0);
+    const largest = maxBy(gains, ([, { owed }]) => -(owed?.minor ?? 0));
     if (!largest) return decision;
-    return proposeOwnFirmChange(definition, command, state as object, describeGain(...largest, effects));
+    const subjectId = findSubjectOfText(decision.events) ?? largest[0];
+    return proposeOwnFirmChange(definition, command, state as object, {
+      subjectId,
+      ...describeGain(...largest, effects),
+    });
   },
 });
 

@@ -17,6 +17,7 @@ import { commandsIn } from '../../framework/commands-in';
 import { withAssociation } from '../../framework/lookups';
 import { changeFields, commandNameSchema, personalInput, type HasChanges } from '../../framework/proposed-changes';
 import { noSuch, refusal } from '../../framework/refusals';
+import { digestOfAccounts } from './accounts';
 import { tryOut } from './gains';
 import { billingCommands, lookUpFor, type Known } from './trial';
 
@@ -25,14 +26,13 @@ export function proposeOwnFirmChange(
   { mayBeRecordedLater }: AnyCommandDefinition,
   { id, actor, type: command, data, occurredAt }: Command,
   { changes = {} }: HasChanges,
-  gains: JsonObject & { readonly ownFirmId: string },
+  effects: JsonObject,
 ): Decision {
   const said = omit(data, personalInput);
   const replaced = Object.entries(changes).filter(
     ([, change]) => change.by === actor && change.command === command && isEqual(change.said, said),
   );
-  const sealed = { subjectId: gains.ownFirmId, ...pick(data, personalInput) };
-  const details = { ...sealed, ...gains, ...(mayBeRecordedLater && { happenedAt: occurredAt }) };
+  const details = { ...pick(data, personalInput), ...effects, ...(mayBeRecordedLater && { happenedAt: occurredAt }) };
   return accept<DomainEvent>(...replaced.map(([changeId]) => ({ type: 'ChangeRejected', data: { changeId, said } })), {
     type: 'ChangeProposed',
     data: { changeId: newIdOf('change')(id), command, said, ...details },
@@ -63,16 +63,17 @@ function asSent(approval: Command<Deciding>, state: HasChanges, known: Known) {
   if (!change) throw new RangeError(`The change ${approval.data.changeId} does not wait.`);
   const { id, by: actor, command: type, said, withheld, happenedAt: occurredAt = approval.occurredAt } = change;
   const definition = getDefinition(type);
-  const command = { ...approval, type, id, actor, occurredAt, data: { ...said, ...withheld, ...approval.data.opened } };
+  const opened = pick(approval.data.opened ?? {}, Object.keys(withheld ?? {}));
+  const command = { ...approval, type, id, actor, occurredAt, data: { ...said, ...withheld, ...opened } };
   return { definition, command, change, lookups: lookUpFor(definition, command, state, known) };
 }
 
-/** The approver was told a gain. The sender could raise it afterwards, by changing what a bill is made from. */
-function gainIsAsStated(approving: Command<Deciding>, state: HasChanges, known: Known) {
+/** The sender or the approver could change the amounts afterwards, by changing what a bill is made from. */
+function amountsAreAsShown(approving: Command<Deciding>, state: HasChanges, known: Known) {
   const { definition, command, change, lookups } = asSent(approving, state, known);
+  if (!change.accountsDigest) return undefined;
   const effects = tryOut(definition, command, state, known, definition.decide(command, state, lookups));
-  const gain = change.ownFirmId && effects.get(change.ownFirmId)?.amount;
-  return gain && change.ownFirmGain && gain.minor > change.ownFirmGain.minor ? refusal('OWN_GAIN_GREW') : undefined;
+  return digestOfAccounts(effects) === change.accountsDigest ? undefined : refusal('AMOUNTS_CHANGED');
 }
 
 const withSaid = (command: Command<Deciding>): Command => ({ ...command, data: command.data.said });
@@ -104,7 +105,7 @@ export const [ApproveOwnFirmChange, RejectOwnFirmChange]: readonly [AnyCommandDe
           const asProposed = { ...command, now: change.at, occurredAt: change.happenedAt ?? change.at };
           return firstRefusal(definition.policies, asProposed, state, lookups);
         },
-        gainIsAsStated,
+        amountsAreAsShown,
       ],
       decide(approving, state, known) {
         const { definition, command, change, lookups } = asSent(approving, state, known);

@@ -197,10 +197,11 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     handOuts: withRecorder(round.handOuts, enterpriseId, lines, actor),
     ...(round.empties && { empties: withRecorder(round.empties, enterpriseId, empties, actor) }),
   }),
-  RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy } }) => {
+  RoundInvoiceRecorded: (round, { data, metadata: { actor: recordedBy, command } }) => {
     const { lines, freight, freeLines, grounds, corrects, ...owed } = omit(data, ['agreed', 'excess', 'evidence']);
     const approval = grounds.length > 0 && { approval: 'AWAITED' as const };
-    const invoice = { owed, lines, freight: freight.minor, ...ifSet({ freeLines }), recordedBy, ...approval };
+    const seen = command === 'ApproveOwnFirmChange' && { isSeenByTwo: true as const };
+    const invoice = { owed, lines, freight: freight.minor, ...ifSet({ freeLines }), recordedBy, ...approval, ...seen };
     return corrects === undefined ? withPaper(round, invoice) : withWaitingCorrection(round, invoice, corrects);
   },
   // Only the last of the invoices can wait for approval.

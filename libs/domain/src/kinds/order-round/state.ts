@@ -61,6 +61,8 @@ export interface SupplierInvoice {
   readonly freeLines?: readonly FreeLine[];
   readonly recordedBy: PersonId;
   readonly approval?: 'AWAITED' | 'GIVEN';
+  /** Set if it favoured the firm of the officer who entered it. `recordedBy` is then the person who approved that. */
+  readonly isSeenByTwo?: true;
   readonly isForLateGoods?: true;
   /** While it waits: the paper that it corrects. That one is still owed, and gets its place back if this one is voided. */
   readonly replaces?: { readonly paper: SupplierInvoice; readonly place: number };

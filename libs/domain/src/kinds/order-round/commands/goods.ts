@@ -21,7 +21,9 @@ const isOrdered: RoundRule = ({ order }) => (order ? undefined : refusal('ROUND_
 
 /** Otherwise one person could record an invoice, and then the goods that justify it. */
 const didNotRecordInvoice: RoundRule = ({ invoices }, { actor }) =>
-  invoices.some(({ recordedBy, approval }) => recordedBy === actor && !approval) ? refusal('SAME_PERSON') : undefined;
+  invoices.some(({ recordedBy, approval, isSeenByTwo }) => recordedBy === actor && !approval && !isSeenByTwo)
+    ? refusal('SAME_PERSON')
+    : undefined;
 
 const hasValidReceiptLines: RoundRule<{ readonly lines: readonly ArticleQuantity[] }> = (
   _round,

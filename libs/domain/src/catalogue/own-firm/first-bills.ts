@@ -1,0 +1,65 @@
+// A first bill lowers no debt, so the accounts don't show who gains by it. Its figures are compared with what was agreed.
+import { Decimal, lookUpFurther, type EnterpriseId } from '@jointly/kernel';
+import { getRules, type AssociationLookups } from '../../authority';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { priceListStream } from '../../framework/streams';
+import { agreedAndInvoiced } from '../../kinds/bulk-purchase/rules/contract';
+import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
+import { articlesOf, type PriceListLookups } from '../../kinds/order-round/price-list/price-list';
+import { agreedLine, isHigher } from '../../kinds/order-round/rules/invoice';
+import { takenOf } from '../../kinds/order-round/rules/quantities';
+import { sharedLinesOf } from '../../kinds/order-round/rules/shared-lines';
+import type { Round } from '../../kinds/order-round/state';
+import type { Asset } from '../../kinds/shared-asset/state/asset';
+import type { Known, TriedEvent } from './trial';
+
+/** All buyers, if the awarded supplier's invoices stay below the agreement by more than the association's tolerance. */
+function findBuyersBelowAgreed(purchase: Purchase, supplierId: unknown, known: Known): EnterpriseId[] {
+  const { confirmation } = purchase;
+  if (!confirmation || confirmation.supplierId !== supplierId) return [];
+  const { agreed, invoiced } = agreedAndInvoiced(purchase);
+  const { invoiceTolerance } = getRules((known as unknown as AssociationLookups).association);
+  const lowest = agreed.times(new Decimal(1).minus(invoiceTolerance)).floor();
+  return invoiced.lt(lowest) ? [...confirmation.shares.keys()] : [];
+}
+
+/** The members that take an article which the last invoice has below its agreed price. All share a discount. */
+function findTakersBelowAgreed(round: Round, { event }: TriedEvent, known: Known): EnterpriseId[] {
+  const paper = round.invoices.at(-1);
+  if (!paper) return [];
+  const members = [...round.baskets.keys()];
+  if (sharedLinesOf(paper).some(({ amount }) => amount.minor < 0)) return members;
+  const stream = priceListStream(event.association, round.priceListId);
+  const articles = articlesOf(lookUpFurther(known, { priceList: stream }) as unknown as PriceListLookups);
+  const cheaper = paper.lines.filter(({ article, unitPrice }) =>
+    isHigher(agreedLine(round, getOrThrow(articles, article)).unitPrice, unitPrice),
+  );
+  return members.filter((id) => cheaper.some(({ article }) => new Decimal(takenOf(round, id, article)).gt(0)));
+}
+
+/** The members that count as having come to a run, or that pay nothing for one that has begun. */
+function findRunParticipants({ event: { type, data, recordedAt }, before }: TriedEvent): EnterpriseId[] {
+  const { participants, start } = getOrThrow((before as Asset).runs, data['runId'] as string);
+  if (type === 'RunCancelled' && recordedAt < start) return [];
+  const absent = (data['absent'] ?? []) as readonly EnterpriseId[];
+  return [...participants.keys()].filter((id) => !absent.includes(id));
+}
+
+/** An invoice that waits for approval is seen by another person anyway. @throws LookupsMissing */
+export function findGainersByFirstBill(tried: TriedEvent, known: Known): EnterpriseId[] {
+  const { type, data } = tried.event;
+  switch (type) {
+    case 'InvoiceRecorded':
+      if (data['credits'] || data['awaitsApproval']) return [];
+      return findBuyersBelowAgreed(tried.after as Purchase, data['supplierId'], known);
+    case 'RoundInvoiceRecorded':
+      if (data['credits'] || (data['grounds'] as readonly string[]).length > 0) return [];
+      return findTakersBelowAgreed(tried.after as Round, tried, known);
+    case 'RunCompleted':
+      return findRunParticipants(tried);
+    case 'RunCancelled':
+      return data['cause'] === 'COORDINATOR' ? findRunParticipants(tried) : [];
+    default:
+      return [];
+  }
+}
