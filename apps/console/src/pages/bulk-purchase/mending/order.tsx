@@ -57,7 +57,7 @@ export async function correctOrder(visit: MemberVisit, id: string, enterpriseId 
   if (!purchase || !member || !ordered || !mayCorrectOrder(visit, purchase, member)) return undefined;
   const stage = !purchase.confirmation ? 'closed' : purchase.deliveries?.length ? 'delivered' : 'ordered';
   const words = {
-    title: t('purchase.correct.order.title', { name: format.name(member.enterprise) }),
+    title: t('purchase.correct.orderTitle', { name: format.name(member.enterprise) }),
     note: t(`purchase.correct.order.${stage}`),
   };
   const { unit } = ordered;
