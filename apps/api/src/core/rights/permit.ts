@@ -1,4 +1,5 @@
 // What an auditor's permit opens, and what it keeps closed.
+import type { VisibleScope } from '@jointly/audit';
 import { associationBook, bookOf, titledStream } from '@jointly/domain';
 import { getOrAdd, parseStreamId, readLeafBody, type AssociationId, type StreamId } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
@@ -16,12 +17,13 @@ export function actionStream(association: AssociationId, id: string): StreamId |
  * Whether the permit opens a book, or a joint action that touches its period: the joint action ran then, or an entry on
  * an account named it then. A joint action is opened whole. For a book, see `Viewer.withRightsIn`.
  */
-async function isCovered({ association, permit }: Viewer, id: string, { log, history }: ReadModels): Promise<boolean> {
-  if (!permit || permit.scope.actions?.includes(id) === false) return false;
+export async function isOpenedBy(scope: VisibleScope, id: string, models: ReadModels): Promise<boolean> {
+  const { association, log, history } = models;
+  if (scope.actions?.includes(id) === false) return false;
   if (id === associationBook) return true;
   const stream = actionStream(association, id);
   const [first, last] = ((stream && log.endsOf(stream)) ?? []).map((body) => readLeafBody(body).recordedAt);
-  const { start, end } = permit.scope;
+  const { start, end } = scope;
   if (!first || (end && end <= first)) return false;
   // A consortium keeps a book for as long as it exists.
   return !start || start <= last! || id === bookOf(id) || (await history.events.count({ about: id, start, end })) > 0;
@@ -34,7 +36,7 @@ export function openingUnderPermit(models: ReadModels): OpensUnderPermit {
 }
 
 async function openAndRecord(viewer: Viewer, id: string, models: ReadModels): Promise<boolean> {
-  if (!(await isCovered(viewer, id, models))) return false;
+  if (!viewer.permit || !(await isOpenedBy(viewer.permit.scope, id, models))) return false;
   const look = { at: 'RECORDS', about: id === associationBook ? null : id } as const;
   // A page asks several times. Looks at the same thing within one minute are one event.
   const { refusal } = await sendLook(viewer, look, `${id} ${models.clock.now().slice(0, 16)}`, models);

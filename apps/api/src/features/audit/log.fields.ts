@@ -26,7 +26,7 @@ import type { Viewer } from '../../core/rights/viewer';
 import { findVisibleScope, inspectOnce } from '../../core/rights/inspect';
 import { eventNumbered, isCovered, logEntriesAt } from './log-entries';
 import { logEntryShape, subjectShape, underPermit } from './log-entry-shapes';
-import { isJointAction, isNamedBy, loadNames } from './names';
+import { isJointAction, keepPermitted, loadNames } from './names';
 
 export const waitsFor = [history, directory];
 
@@ -165,7 +165,7 @@ export const auditSubjects = defineField('Query', 'auditSubjects', {
 
 async function listSubjects(scope: VisibleScope, models: ReadModels) {
   const { events } = models.history;
-  const actions = (await events.titled()).filter((one) => isJointAction(one) && isNamedBy(scope, one));
+  const actions = await keepPermitted((await events.titled()).filter(isJointAction), scope, models);
   const members = scope.actions ? [] : (await models.directory.enterprises(wholeList)).entries;
   const { start, end } = scope;
   const actors = await mapAsync(scope.actions ?? [undefined], (about) => events.actors({ about, start, end }));

@@ -1,8 +1,10 @@
 // Finds the names of the people, parties and joint actions that some data refers to.
-import { uniq } from 'es-toolkit';
+import { filterAsync, uniq } from 'es-toolkit';
 import type { VisibleScope } from '@jointly/audit';
 import type { ReadModels } from '@jointly/installation';
 import type { TitledDocument } from '@jointly/read-models';
+import { isFull } from '../../core/rights/inspect';
+import { isOpenedBy } from '../../core/rights/permit';
 
 /** Names by id. An erased name is null. What has no name, or is outside the permit, is absent. */
 export type Names = ReadonlyMap<string, string | null>;
@@ -10,9 +12,9 @@ export type Names = ReadonlyMap<string, string | null>;
 export const isJointAction = ({ topic }: TitledDocument): boolean =>
   topic !== 'PLAN' && topic !== 'PEOPLE' && topic !== 'RULES';
 
-/** Whether a permit lets its holder know of a joint action. Clusters and networks are open to all. */
-export const isNamedBy = ({ actions, end }: VisibleScope, one: TitledDocument): boolean =>
-  !isJointAction(one) || (actions?.includes(one.id) !== false && (end === undefined || one.openedAt < end));
+/** Keeps the joint actions that a permit opens. Clusters and networks are open to all. */
+export const keepPermitted = (titled: readonly TitledDocument[], scope: VisibleScope, models: ReadModels) =>
+  filterAsync(titled, async (one) => !isJointAction(one) || isFull(scope) || isOpenedBy(scope, one.id, models));
 
 /** The names of all ids that occur anywhere in `data`. */
 export async function loadNames(data: unknown, scope: VisibleScope, models: ReadModels) {
@@ -24,9 +26,9 @@ export async function loadNames(data: unknown, scope: VisibleScope, models: Read
     directory.personsById(startingWith('person_')),
     directory.suppliersById(startingWith('supplier_')),
   ]);
-  const titled = await history.events.titledById(ids);
+  const titled = await keepPermitted(await history.events.titledById(ids), scope, models);
   return new Map<string, string | null>([
     ...parties.flat().map(({ id, name }) => [id, models.name(name)] as const),
-    ...titled.filter((one) => isNamedBy(scope, one)).map(({ id, title }) => [id, title] as const),
+    ...titled.map(({ id, title }) => [id, title] as const),
   ]);
 }
