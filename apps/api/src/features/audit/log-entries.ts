@@ -15,7 +15,7 @@ import {
 import { papersIn, topicOf, writeSentence } from '@jointly/read-models';
 import { showValues } from '../proposals/change-shapes';
 import { findCountedAmounts } from './counted-amounts';
-import { decisionsAround, type NumberedEvent, type Step } from './decisions';
+import { decisionsAround, findApprovedChange, withoutLaterUndoing, type NumberedEvent, type Step } from './decisions';
 import { findAmount, happenedAt, listEventFields } from './event-content';
 import type { LogEntry } from './log-entry-shapes';
 import { withAmounts } from './minor-units';
@@ -48,12 +48,17 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
     .filter(({ event }) => isCovered(event, scope));
   const causeIds = events.map(({ event }) => event.metadata.causationId);
   const causes = await models.history.mentions('EVENT', causeIds);
-  const withSteps = await mapAsync(events, async (one) => ({ ...one, steps: await findSteps(one, models) }));
-  const surroundings = await loadSurroundings([...events, ...withSteps.flatMap(({ steps }) => steps)], log);
-  return mapAsync(withSteps, async ({ sequence, event, steps }) => {
+  const withSteps = await mapAsync(events, async (one) => ({ ...one, ...(await findDecision(one, models)) }));
+  const related = withSteps.flatMap(({ steps, change }) => [...steps, ...change]);
+  const surroundings = await loadSurroundings([...events, ...related], log);
+  return mapAsync(withSteps, async ({ sequence, event, steps, change }) => {
     const proposals = steps.filter(({ as }) => as === 'OPENS').map((step) => step.event);
     const next = () => eventNumbered(sequence + 1, models);
-    const { summary, values } = writeSentence(event, { ...surroundings, proposal: proposals[0], next });
+    const { summary, values } = writeSentence(asEntered(event, change), {
+      ...surroundings,
+      proposal: proposals[0],
+      next,
+    });
     return Object.assign(describeContent(event, surroundings), {
       sequence,
       since: sequence,
@@ -62,10 +67,7 @@ export async function logEntriesAt(sequences: readonly number[], log: VisibleLog
         text: value === null ? null : String(value as string | number | boolean),
       })),
       ...(await findCountedAmounts(event, steps, models)),
-      // The system books an approved cost. That is no second approval.
-      decisions: steps
-        .filter((step) => step.event.type !== 'ItemPosted' || personWhoActed(step.event))
-        .map(describeStep),
+      decisions: listShownSteps(sequence, steps, change).map(describeStep),
       papers: listPapers([event, ...proposals]),
       // An event that follows from a deadline names itself as its cause.
       causedBy:
@@ -130,6 +132,28 @@ const stepNames = {
 /** A decision is shown whole, also if its approval came after the permit's period. */
 const findSteps = async (numbered: NumberedEvent, models: ReadModels): Promise<Step[]> =>
   (await decisionsAround(numbered, models)).map((step) => ({ ...step, event: eventNumbered(step.sequence, models)! }));
+
+/** `change` has the steps of the change that the event carries out, if one waited for a second person. */
+async function findDecision(numbered: NumberedEvent, models: ReadModels) {
+  const approval = findApprovedChange(numbered, models);
+  return { steps: await findSteps(numbered, models), change: approval ? await findSteps(approval, models) : [] };
+}
+
+/** An approver's command records a change, but its sentence names the person who entered it. */
+const asEntered = (event: RecordedEvent, [proposal]: readonly Step[]): RecordedEvent =>
+  proposal && !/Approved$/.test(event.type)
+    ? { ...event, metadata: { ...event.metadata, actor: proposal.event.metadata.actor } }
+    : event;
+
+function listShownSteps(sequence: number, steps: readonly Step[], change: readonly Step[]): Step[] {
+  // The system books an approved cost. That is no second approval.
+  const own = withoutLaterUndoing(steps, sequence).filter(
+    ({ event }) => event.type !== 'ItemPosted' || personWhoActed(event),
+  );
+  const approvalId = change.at(-1)?.event.metadata.commandId;
+  const isLater = (step: Step) => step.sequence > sequence && step.event.metadata.commandId !== approvalId;
+  return change.length > 0 ? [...change, ...own.filter(isLater)] : own;
+}
 
 const describeStep = ({ as, sequence, event }: Step) => ({
   step: stepNames[as],
