@@ -7,7 +7,8 @@ function labelOf(one: ComparedFigure, t: Translate): string {
   const { figure, of } = one;
   if (of === null || isOfParty(one)) return [t(`recompute.figure.${figure}`), of].filter(Boolean).join(', ');
   const [, side, category] = /^(INCOME|EXPENSE)_(.+)$/.exec(of) ?? [];
-  return t((side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${of}`) as Key);
+  const group = t((side ? `code.${side.toLowerCase()}Category.${category}` : `year.groups.${of}`) as Key);
+  return `${t('recompute.figure.balance')}, ${group}`;
 }
 
 function lineOf(one: ComparedFigure, { currency }: RecomputedPeriod, t: Translate): string {

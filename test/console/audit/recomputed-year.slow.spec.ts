@@ -18,6 +18,7 @@ let auditor: Client;
 let page: Page;
 let exported: string;
 let lateMember: string;
+let promptMember: string;
 
 const text = async () => (await page.getByRole('main').innerText()).replace(/\s+/g, ' ');
 /** What a replay shows below its form. */
@@ -59,6 +60,7 @@ const inBrowserVerifier = (contents: string) =>
 beforeAll(async () => {
   server = await SpawnedServer.here(undefined, { JOINTLY_WORK_PER_PERSON: '1000000' });
   village = await villageOfThreeYears(server);
+  promptMember = village.members[0]?.enterpriseId ?? '';
   lateMember = village.members[1]?.enterpriseId ?? '';
   const permit = { role: 'AUDITOR', scope: { purpose: '2027', ...middleYear }, end: '2028-03-01T00:00:00Z' };
   auditor = await giveRole(server, village, 'selam@donor', permit);
@@ -75,7 +77,7 @@ describe('An auditor with a permit for the middle one of three years', () => {
     await follow('Recompute the year');
     const shown = await text();
     expect(shown).toMatch(/All figures agree.*opening values were taken as given/);
-    expect(shown).toMatch(/Realised saving 40\.00( ETB)? 40\.00( ETB)? Agrees/);
+    expect(shown).toMatch(/Recomputed Server Comparison Realised saving 40\.00 ETB 40\.00 ETB Agrees/);
     expect(shown).toMatch(/took part 2 2 Agrees.*kept on time 4 4 Agrees.*with a result 6 6 Agrees/);
     expect(shown).toMatch(
       /Bank [-−]685\.18 [-−]525\.18 [-−]525\.18 Agrees.*Rent and utilities 0\.00 40\.00 40\.00 Agrees/,
@@ -93,6 +95,42 @@ describe('An auditor with a permit for the middle one of three years', () => {
     expect(await replayed()).not.toMatch(/Early salt|Late tea|777\.77|555\.55|Next event/);
     await page.goto(`${server.url}/village/audit/replay?of=${of}&day=2026-06-01`);
     expect(await replayed()).toMatch(/figures Nothing was recorded until/);
+  });
+
+  it.each(['replay', 'history', 'savings'])('is offered only joint actions of that year under %s', async (tab) => {
+    await page.goto(`${server.url}/village/audit/${tab}`);
+    expect(await text()).toMatch(/Sugar.*Flour.*Oil/);
+    expect(await text()).not.toMatch(/Early salt|Late tea/);
+  });
+
+  it('steps through a purchase of the year before from the first day of the permit', async () => {
+    const { auditSubjects } = await auditor.ask('{ auditSubjects(search: "Oil") { actions { id } } }');
+    await page.goto(`${server.url}/village/audit/replay?of=${auditSubjects.actions[0].id}&day=2027-01-02`);
+    expect(await text()).toMatch(/Oil, as of 2 January 2027.*recorded before the period of your permit/);
+    expect(await text()).not.toMatch(/Nothing was recorded|Previous event/);
+    await follow('Next event');
+    expect(await text()).toMatch(/Oil, as of 20 January 2027/);
+    expect(await text()).not.toContain('Previous event');
+  });
+
+  it.each(['auditor', 'treasurer'])('sees the same change of an event on any later day, like the %s', async (who) => {
+    const client = who === 'auditor' ? auditor : village.by.treasurer;
+    const fields = 'lastEntry { sequence } changes { field before { text } after { text } }';
+    const ask = async (moment: string) =>
+      (await client.ask(`{ replayIndicators(enterpriseId: "${promptMember}", ${moment}) { ${fields} } }`))
+        .replayIndicators;
+    // The last bill was paid in January, and would be overdue in October.
+    const inOctober = await ask('asOf: "2027-10-01T00:00:00Z"');
+    expect(inOctober.changes).not.toEqual([]);
+    expect(inOctober).toEqual(await ask(`sequence: ${inOctober.lastEntry.sequence}`));
+  });
+
+  it('is told what the export and a traced saving hold from other years', async () => {
+    await page.goto(`${server.url}/village/audit/export`);
+    expect(await text()).toContain('how much was paid on which earlier day');
+    await page.goto(`${server.url}/village/audit/savings`);
+    await follow('Rice');
+    expect(await text()).toContain('also what happened outside your period');
   });
 
   it('gets no other period by asking for it', async () => {
@@ -117,7 +155,9 @@ describe('An auditor with a permit for the middle one of three years', () => {
 
   it('gets the same from the browser’s verifier', async () => {
     const report = JSON.stringify(await inBrowserVerifier(exported));
-    expect(report).toMatch(/taken as given.*Realised saving: 40.00 ETB. The server agrees.*Rent and utilities: 40.00/);
+    expect(report).toMatch(
+      /taken as given.*Realised saving: 40.00 ETB. The server agrees.*Balance, Rent and utilities: 40/,
+    );
     const wrong = await inBrowserVerifier(tampered(({ figures }) => (figures.kept += 1)));
     expect(wrong.outcome).toBe('bad');
     expect(JSON.stringify(wrong)).toContain('kept on time: 4. The server shows 5, which differs by 1.');

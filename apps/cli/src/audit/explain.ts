@@ -12,6 +12,8 @@ interface Options {
   readonly json?: true;
 }
 
+const advice = 'Check its id, and the time. An export from the browser has no names.';
+
 /** Prints the savings or another figure of an enterprise, with the events that it follows from. */
 export async function explain(path: string, enterprise: string, { figure, to, json }: Options): Promise<void> {
   // An export may lack names, so a party is named by its id then.
@@ -28,7 +30,7 @@ export async function explain(path: string, enterprise: string, { figure, to, js
       : printFigure(figure, enterprise, explained, json);
   const saved = period && limitToFigure('savings', period);
   if (explained.savings.length === 0 && !saved?.figures.length)
-    throw new Failure(`There are no savings of ${enterprise} up to that time. Check its id, and the time.`);
+    throw new Failure(`There are no savings of ${enterprise} up to that time. ${advice}`);
   if (json) {
     const { figures, savings: lines } = explained;
     console.log(JSON.stringify({ formulaVersion: savings.formulaVersion, figures, savings: lines, period: saved }));
@@ -60,9 +62,7 @@ function printFigureOfPeriod(
 ): void {
   const period = limitToFigure(figure, ofEnterprise);
   if (period.figures.length === 0 && steps.length === 0)
-    throw new Failure(
-      `There is no ${figure} of ${enterprise} in the period of the permit. Check its id, and the time.`,
-    );
+    throw new Failure(`There is no ${figure} of ${enterprise} in the period of the permit. ${advice}`);
   if (json) return console.log(JSON.stringify({ figure, period, steps }));
   const figures = period.figures.length > 0 ? figuresInWords(period) : [`  The ${figure} of ${enterprise} is zero.`];
   console.log([periodHeading(period), ...figures, ...steps.flatMap(stepLines)].join('\n'));
@@ -75,7 +75,7 @@ function printFigure(figure: AskedFigure, enterprise: string, explained: Explain
       `${hidden} events are hidden here, so the ${figure} can’t be calculated. Export without --permit, or again with a permit that names no joint actions.`,
     );
   const found = explained.figure(figure);
-  if (!found) throw new Failure(`There is no ${figure} of ${enterprise} up to that time. Check its id, and the time.`);
+  if (!found) throw new Failure(`There is no ${figure} of ${enterprise} up to that time. ${advice}`);
   if (json) return console.log(JSON.stringify({ figure, ...found }));
   const { value, steps } = found;
   console.log(

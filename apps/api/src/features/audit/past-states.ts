@@ -20,6 +20,7 @@ import {
   type RecordedFact,
   type Scope,
 } from '@jointly/read-models';
+import { eventAt } from '../../core/queries/event-at';
 import { eventsUpTo, foldedAtOnce, mostFolded, tooLong } from '../../core/queries/past-models';
 import { requireAssociation } from '../../core/queries/states';
 import { eventNumbered, type VisibleLog } from './log-entries';
@@ -28,8 +29,8 @@ import { eventNumbered, type VisibleLog } from './log-entries';
 export interface Replayed {
   /** The numbers of the events that change it. */
   events(page: PageRequest): Promise<Page<number>>;
-  /** Its states before and after one of these events. `asOf` is the time by which obligations are overdue. */
-  around(sequence: number, asOf: Instant): Promise<readonly [before: object, after: object]>;
+  /** Its states before and after one of these events, and at `asOf` if time alone changes it. */
+  around(sequence: number, asOf: Instant): Promise<readonly [before: object, after: object, atMoment?: object]>;
   /** The part of its state that other events change too, after the event of this number. */
   totals?(upTo: number, asOf: Instant): Promise<object>;
 }
@@ -102,6 +103,10 @@ function accountRow({ account, balance }: LedgerDocument) {
   return [account, { account: owner ?? group, group: owner && group, balance }] as const;
 }
 
+/** An event is compared at its own time. Later, an unpaid bill would already count as missed before its payment. */
+export const recordingTimeOf = (sequence: number, { models }: VisibleLog): Instant =>
+  eventAt(sequence, models).event.recordedAt;
+
 export const factKinds = Object.values(factsOfFigure).flat();
 
 /** Participation, savings and reliability of all members, or of one. */
@@ -120,10 +125,10 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
         past.take(fact);
         if ('obligation' in fact) obligations.push(fact);
       };
-      const stateNow = () => ({
-        ...sumUpFigures(past.at(asOf)),
+      const stateAt = (moment: Instant) => ({
+        ...sumUpFigures(past.at(moment)),
         reliability: reliabilityRows(
-          reliability.view(foldFacts(folds.reliability, obligations), asOf, reliabilityRules(rules)),
+          reliability.view(foldFacts(folds.reliability, obligations), moment, reliabilityRules(rules)),
         ),
       });
       const facts = await factsUpTo(sequence, models.indicators.facts(only, asOf));
@@ -131,10 +136,12 @@ export function indicators(log: VisibleLog, enterpriseId?: string | null): Repla
         if (fact.since < sequence) take(fact);
         if (index % foldedAtOnce === 0) await nextTurn();
       }
-      const before = stateNow();
+      const recordedAt = recordingTimeOf(sequence, log);
+      const before = stateAt(recordedAt);
       facts.filter(({ since }) => since === sequence).forEach(take);
       await nextTurn();
-      return [before, stateNow()];
+      const after = stateAt(recordedAt);
+      return [before, after, recordedAt === asOf ? after : stateAt(asOf)];
     },
   };
 }

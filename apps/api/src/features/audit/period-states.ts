@@ -5,7 +5,7 @@ import { addUpResults } from '@jointly/indicators';
 import { groupBy, ifSet, instant, later, money, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { requireAssociation } from '../../core/queries/states';
 import type { VisibleLog } from './log-entries';
-import { books, factKinds, type Replayed } from './past-states';
+import { books, factKinds, recordingTimeOf, type Replayed } from './past-states';
 
 /** The number of the last event that was recorded before a moment; 0 if there is none. */
 export async function findLastBefore(
@@ -48,7 +48,8 @@ async function listAccounts(upTo: number, log: VisibleLog) {
 }
 
 /** The results of the period so far, of all members or of one. */
-export function indicatorsOfPeriod({ scope, models }: VisibleLog, enterpriseId?: string | null): Replayed {
+export function indicatorsOfPeriod(log: VisibleLog, enterpriseId?: string | null): Replayed {
+  const { scope, models } = log;
   const only = enterpriseId ? { enterprise: enterpriseId as EnterpriseId } : {};
   async function resultsAt(upTo: number, asOf: Instant) {
     const { currency } = await requireAssociation(models);
@@ -70,7 +71,10 @@ export function indicatorsOfPeriod({ scope, models }: VisibleLog, enterpriseId?:
   }
   return {
     events: (page) => models.indicators.sources(factKinds, { ...only, ...ifSet({ start: scope.start }) }, page),
-    around: async (sequence, asOf) => [await resultsAt(sequence - 1, asOf), await resultsAt(sequence, asOf)],
+    async around(sequence) {
+      const recordedAt = recordingTimeOf(sequence, log);
+      return [await resultsAt(sequence - 1, recordedAt), await resultsAt(sequence, recordedAt)];
+    },
     totals: resultsAt,
   };
 }

@@ -19,8 +19,8 @@ import { logEntryShape, underPermit } from './log-entry-shapes';
 import { waitsFor } from './log.fields';
 import { withAmounts } from './minor-units';
 import { loadNames } from './names';
-import { books, indicators, jointAction, type Replayed } from './past-states';
-import { booksOfPeriod, indicatorsOfPeriod } from './period-states';
+import { books, indicators, jointAction, recordingTimeOf, type Replayed } from './past-states';
+import { booksOfPeriod, findLastBefore, indicatorsOfPeriod } from './period-states';
 import { recordedFieldShape, shownFields } from './recorded-fields';
 import { compareStates, listState, mostRows } from './state-rows';
 import { requireAction } from './trace.fields';
@@ -76,13 +76,18 @@ async function findMoment({ asOf, sequence }: MomentArgs, log: VisibleLog) {
   return { asOf: at, last };
 }
 
+const ifPermitted = (sequence: number | undefined, log: VisibleLog): number | null =>
+  sequence && isWithin(log.scope, recordingTimeOf(sequence, log)) ? sequence : null;
+
 async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
   const { asOf, last } = await findMoment(args, log);
   const [sequence, previous] = (await subject.events({ first: 2, after: last + 1, backward: true })).entries;
-  const [next] = (await subject.events({ first: 1, after: last })).entries;
-  const [before, after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
+  // From a moment before the period of a permit, the next step is the first one in it.
+  const beforePeriod = log.scope.start ? await findLastBefore(log.scope.start, log) : 0;
+  const [next] = (await subject.events({ first: 1, after: Math.max(last, beforePeriod) })).entries;
+  const [before, after, atMoment = after] = sequence ? await subject.around(sequence, asOf) : [{}, {}];
   const totals = sequence ? await subject.totals?.(last, asOf) : {};
-  const { fields, cut } = listState({ ...after, ...totals });
+  const { fields, cut } = listState({ ...atMoment, ...totals });
   const changes = compareStates(before, after);
   const names = await loadNames([fields, changes], log.scope, log.models);
   const { currency } = await requireAssociation(log.models);
@@ -93,8 +98,8 @@ async function replay(subject: Replayed, args: MomentArgs, log: VisibleLog) {
     cut,
     lastEntry: sequence ? (await logEntriesAt([sequence], log))[0] : null,
     changes: shownFields(withAmounts(changes, currency), names),
-    previous,
-    next: next && isWithin(log.scope, eventNumbered(next, log.models)!.recordedAt) ? next : null,
+    previous: ifPermitted(previous, log),
+    next: ifPermitted(next, log),
   };
 }
 

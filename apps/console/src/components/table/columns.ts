@@ -18,6 +18,8 @@ export interface Column<Row> {
   /** With it, the value or the cell is shown as a `Badge`. */
   readonly tone?: (row: Row) => Tone | undefined;
   readonly href?: (row: Row) => string | null | false | undefined;
+  /** Some of its rows are counts, so each amount names its currency. */
+  readonly hasCounts?: boolean;
   /** A small second line. */
   readonly note?: (row: Row) => ComponentChildren;
   /** `true` adds up the values of all matching rows. With pages from the API, give the total itself. */

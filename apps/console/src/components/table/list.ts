@@ -111,7 +111,7 @@ function buildColumns<Row>(
     if (!column) return [];
     const value = getReader(column);
     const values = all.map((row) => value?.(row));
-    const currency = findCommonCurrency(values);
+    const currency = column.hasCounts ? '' : findCommonCurrency(values);
     return {
       ...column,
       name,

@@ -87,13 +87,14 @@ export const logExport: AuditPage = async (visit) => {
 };
 
 /** Without its script, the browser itself downloads the file and shows how much has arrived. */
-function DownloadLog({ isFull }: Access) {
+function DownloadLog({ isFull, start, actionCount }: Access) {
   const { t, linkAs } = useMemberVisit();
   return (
     <Card title={t('logExport.download')}>
       <p>
         {t('logExport.downloadHelp')} {!isFull && t('logExport.limited')}
       </p>
+      {start && !actionCount && <p>{t('logExport.opening')}</p>}
       <Row>
         <SaveLink class="btn primary" id="log" href={linkAs(undefined, ...logExportPath)}>
           {t('logExport.saveLog')}

@@ -142,6 +142,7 @@ const getAccountName = ({ field, before, after }: Field) =>
 export function Differences({ of }: { readonly of: readonly Field[] }) {
   const visit = useVisit();
   const { t } = visit;
+  const labelOf = (one: Field) => [getHeading(visit, one), getAccountName(one)].filter(Boolean).join(', ');
   const side = (name: 'before' | 'after') => (one: Field) => {
     const balance = getAccountName(one) && one[name].find(({ money }) => money)?.money;
     if (balance) return visit.format.money(balance);
@@ -155,7 +156,7 @@ export function Differences({ of }: { readonly of: readonly Field[] }) {
       pageSize={20}
       isBare
       columns={{
-        field: { label: t('audit.replay.changes'), value: (one) => getAccountName(one) ?? getHeading(visit, one) },
+        field: { label: t('audit.replay.changes'), value: labelOf },
         before: { label: t('audit.replay.before'), value: side('before'), place: 'full' },
         after: { label: t('audit.replay.after'), value: side('after'), place: 'full' },
       }}

@@ -22,20 +22,25 @@ export interface PastAction {
 interface Moment {
   readonly asOf: string;
   readonly upTo: number;
-  readonly lastEntry: { readonly sequence: number } | null;
+  readonly lastEntry: { readonly sequence: number; readonly recordedAt: string } | null;
+  readonly state: readonly unknown[];
 }
 
 export async function loadPastAction(
   visit: AuditVisit,
   actionId: string,
-  { asOf, upTo, lastEntry }: Moment,
+  { asOf, upTo, lastEntry, state }: Moment,
 ): Promise<PastAction | undefined> {
   const loadSummary = visit.summaries[actionId.slice(0, actionId.indexOf('_'))];
-  if (!loadSummary || !lastEntry) return undefined;
-  const summaryAfter = (sequence: number) =>
-    loadSummary({ ...visit, query: visit.queryAt({ actionId, upTo: sequence, asOf }) }, actionId, asOf);
-  const summary = await summaryAfter(upTo);
-  return summary && { summary, changes: compare(visit, await summaryAfter(lastEntry.sequence - 1), summary) };
+  if (!loadSummary || state.length === 0) return undefined;
+  const summaryAfter = (sequence: number, at: string) =>
+    loadSummary({ ...visit, query: visit.queryAt({ actionId, upTo: sequence, asOf: at }) }, actionId, at);
+  const summary = await summaryAfter(upTo, asOf);
+  if (!summary || !lastEntry) return summary && { summary, changes: [] };
+  // Time and later payments change figures too, so the event is compared at its own moment.
+  const { sequence, recordedAt } = lastEntry;
+  const after = sequence === upTo && recordedAt === asOf ? summary : await summaryAfter(sequence, recordedAt);
+  return { summary, changes: compare(visit, await summaryAfter(sequence - 1, recordedAt), after) };
 }
 
 type Shown = [key: string, shown: { readonly label: string; readonly text: string }];
@@ -69,7 +74,7 @@ const listFigures = ({ t, format }: Visit, { stage, figures }: Summary): (readon
   ...present(figures).map(([label, value]) => [label, writeValue(value, format)] as const),
 ];
 
-function compare(visit: Visit, earlier: Summary | undefined, later: Summary): Change[] {
+function compare(visit: Visit, earlier: Summary | undefined, later: Summary | undefined): Change[] {
   const before = listShown(visit, earlier);
   const after = listShown(visit, later);
   return uniq([...after.keys(), ...before.keys()])

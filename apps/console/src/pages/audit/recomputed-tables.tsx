@@ -61,12 +61,12 @@ const differs = (row: Compared): boolean =>
 const figureLabel = ({ t }: MemberVisit, { name }: Compared): string =>
   t(`recompute.figure.${camelCase(name) as NameIn<'recompute.figure'>}`);
 
-function comparingColumns({ t, format }: MemberVisit) {
+function comparingColumns({ t, format }: MemberVisit, { hasCounts }: { readonly hasCounts: boolean }) {
   const asText = (value: Compared['shown']) => (typeof value === 'number' ? format.number(value) : format.money(value));
   const differenceOf = (row: Compared) => ('difference' in row ? row.difference : row.shown - row.recomputed);
   return {
-    recomputed: { label: t('recompute.recomputed'), value: (row: Compared) => row.recomputed, place: 'key' },
-    shown: { label: t('recompute.shown'), value: (row: Compared) => row.shown },
+    recomputed: { label: t('recompute.recomputed'), value: (row: Compared) => row.recomputed, place: 'key', hasCounts },
+    shown: { label: t('recompute.shown'), value: (row: Compared) => row.shown, hasCounts },
     result: {
       label: t('recompute.result'),
       value: (row: Compared) =>
@@ -80,7 +80,7 @@ export function RecomputedTables({ of: { amounts, counts } }: { readonly of: Rep
   const visit = useMemberVisit();
   const { t } = visit;
   const all: readonly Compared[] = [...amounts, ...counts];
-  const comparing = comparingColumns(visit);
+  const comparing = comparingColumns(visit, { hasCounts: true });
   const figure = { label: t('recompute.what'), value: (row: Compared) => figureLabel(visit, row) };
   return (
     <>
@@ -99,7 +99,7 @@ export function RecomputedTables({ of: { amounts, counts } }: { readonly of: Rep
         columns={{
           group: { label: t('recompute.what'), value: ({ group }) => group && groupName(t, group) },
           opening: { label: t('recompute.opening'), value: 'opening' },
-          ...comparing,
+          ...comparingColumns(visit, { hasCounts: false }),
         }}
       />
       <Table
@@ -109,7 +109,11 @@ export function RecomputedTables({ of: { amounts, counts } }: { readonly of: Rep
         hasSearch
         sort="party"
         filters={{ all: t('review.show.all'), differing: { label: t('recompute.differing'), keeps: differs } }}
-        columns={{ party: { label: t('common.name'), value: ({ party }) => party?.name }, figure, ...comparing }}
+        columns={{
+          party: { label: t('common.name'), value: ({ party }) => party?.name },
+          figure: { ...figure, place: 'full' },
+          ...comparing,
+        }}
       />
     </>
   );

@@ -169,13 +169,21 @@ function Past({ of, name, replay: { asOf, lastEntry, previous, next, changes, st
       {step(next, t('audit.replay.next'))}
     </Row>
   );
+  const title = t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) });
+  if (!lastEntry && action)
+    return (
+      <ActionSummary title={title} of={action.summary}>
+        <Card title={t('audit.replay.lastEntry')} action={steps}>
+          <p>{t('audit.replay.beforePermit')}</p>
+        </Card>
+      </ActionSummary>
+    );
   if (!lastEntry)
     return (
       <Card isFlush>
         <EmptyState icon="clock" title={t('audit.replay.nothingYet', { day: format.day(asOf) })} action={steps} />
       </Card>
     );
-  const title = t('audit.replay.state', { name, day: format.dayAndYear(asOf), time: format.time(asOf) });
   const hasChanges = (action?.changes ?? changes).length > 0;
   const lastEvent = (
     <Card title={t('audit.replay.lastEntry')} note={formatMoment(visit, lastEntry.recordedAt)} action={steps} isFlush>

@@ -1,6 +1,17 @@
 // From the association's saving to joint actions, to members, and to the papers.
 import { graphql, type ResultField } from '../../api/graphql';
-import { Card, EmptyState, Figure, LinkButton, Stack, Table, Task, TaskCard, type Column } from '../../components';
+import {
+  Card,
+  EmptyState,
+  Notice,
+  Figure,
+  LinkButton,
+  Stack,
+  Table,
+  Task,
+  TaskCard,
+  type Column,
+} from '../../components';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { EntryList } from './entry-list';
 import { entryFields } from './entry-parts';
@@ -102,6 +113,7 @@ export const savings: AuditPage = async (visit, ...path) => {
   const body = (
     <>
       {trace.within && <Heading trace={trace} isOfMember={enterpriseId !== null} />}
+      {(access.start ?? access.end) && <Notice>{t('audit.savings.whole')}</Notice>}
       {trace.totals.length + trace.parts.length === 0 && (
         <Card isFlush>
           <EmptyState icon="chart" title={t('audit.savings.none')}>
