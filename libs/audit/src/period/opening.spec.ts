@@ -14,15 +14,14 @@ interface Golden {
 const file = join(__dirname, '../../../../test/golden-snapshots/openingStates.json');
 const golden = JSON.parse(readFileSync(file, 'utf8')) as Golden;
 
-/** All of an account that an opening value can hold. */
-const carryWhole = (account: OpenAccount) => carriedAccount(account, new Set(account.items.keys()));
-
 /** The names of the fields, at any depth, of all the states that these events lead to. */
 function listFields(events: readonly RecordedEvent[]): string {
   const history = new History();
+  // If every id is named, an account is carried over with all that an opening value can hold.
+  const named = new Set(JSON.stringify(events).match(/[\w-]+/g));
   const states = events.map((event) => {
     const { after } = history.add(event);
-    return stateForm.toJson(event.stream.startsWith('account-') ? carryWhole(after as OpenAccount) : after);
+    return stateForm.toJson(event.stream.startsWith('account-') ? carriedAccount(after as OpenAccount, named) : after);
   });
   const names = JSON.stringify(states).match(/(?<=")[a-z][a-zA-Z]*(?=":)/g);
   return [...new Set(names)].sort().join(' ');
