@@ -38,6 +38,7 @@ const longest: Readonly<Record<string, number>> = {
   'RoundBilled.members': baskets,
   'RoundBilled.invoiceWeights': 30,
   'RoundBilled.invoiceWeights.weights': baskets,
+  'RoundBilled.invoiceWeights.listValues': baskets,
   'RoundGoodsHandedOut.lines': 240,
   'RoundGoodsHandedOut.unsigned': 240,
   'RoundEmptiesReturned.lines': 100,

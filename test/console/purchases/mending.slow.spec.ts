@@ -86,6 +86,9 @@ test('A purchase whose plan changes, and whose every figure is corrected', async
     await send(coordinator, 'Save', { 'Total quantity': '300' });
     await coordinator.getByRole('link', { name: 'Correct: Seed Union' }).click();
     await correct(coordinator, { 'ETB per kg': '80' });
+    await coordinator.getByText('A second person now has to approve it.').waitFor();
+    await shows(treasurer, 'Correct the chosen offer');
+    await send(treasurer, 'Approve');
     await open(approver);
     await send(approver, 'Approve');
     await open(coordinator);

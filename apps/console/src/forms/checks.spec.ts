@@ -38,6 +38,17 @@ it.each([
   expect(asked.map(({ code }) => code)).toEqual(codes);
 });
 
+it.each([
+  ['almaz tekle', ['OFFICERS_NAME']],
+  ['Almaz Bedada', []],
+])('A new contact person is asked about if an officer has that name: %s', async (name, codes) => {
+  const roles = [{ person: null }, { person: { id: 'person_1', name: 'Almaz Tekle' } }];
+  const visit = visitBy(['COORDINATOR'], () => ({ association: { roles } }));
+  const form = toForm([['members.0.person', name]]);
+  const asked = await findOpenQuestions(declaredForms.get('registerEnterprises') as never, form, visit);
+  expect(asked.map(({ code }) => code)).toEqual(codes);
+});
+
 it('An agenda with 60 filled rows is one request, so that it never calls two meetings', async () => {
   const fields: Record<string, string> = { isOneRequest: 'true' };
   for (let row = 0; row < 61; row++) {

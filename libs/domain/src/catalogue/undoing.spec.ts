@@ -9,11 +9,13 @@ import {
   etb,
   idIn,
   memberId,
+  paper,
   PurchaseStory,
   receipt,
   RoundStory,
   SaleStory,
   secondTreasurer,
+  supplierId,
   treasurer,
   article,
   price,
@@ -81,6 +83,13 @@ const doings: Readonly<Record<string, Doing>> = {
     const story = byTwo ? new PurchaseStory().award() : new PurchaseStory().close();
     return [story, () => story.does(domain.CancelBulkPurchase, { reason })];
   },
+  RecordOffer(byTwo) {
+    const story = byTwo ? new PurchaseStory().award() : new PurchaseStory().close().baseline();
+    const corrects = story.purchase.award?.offerId ?? story.offer();
+    const tiers = [{ from: '0', unitPrice: story.price('80') }];
+    const offer = { supplierId, tiers, charges: [], expiresAt: daysAfter(story.world.now, 20), evidence: paper };
+    return [story, () => story.does(domain.RecordOffer, { ...offer, corrects })];
+  },
   CancelJointSale(byTwo) {
     const story = byTwo ? new SaleStory().contracts(100) : new SaleStory();
     return [story, () => story.does(domain.CancelJointSale, { reason })];
@@ -118,7 +127,8 @@ describe.each(Object.entries(doings))('%s', (_command, doing) => {
   it('waits for a second person otherwise, and then does the same', () => {
     const { world, answer } = undo(doing, true);
     // The reason can be sealed only if it has a subject.
-    expect(answer.events).toMatchObject([{ type: 'ChangeProposed', data: { subjectId: expect.any(String) } }]);
+    const subject = answer.events[0]?.data['reason'] === undefined ? {} : { subjectId: expect.any(String) };
+    expect(answer.events).toMatchObject([{ type: 'ChangeProposed', data: subject }]);
     expect(world.approved(answer).events[0]?.type).toBe(undo(doing, false).types[0]);
     expect(world.startOver()).toEqual([]);
   });

@@ -6,7 +6,7 @@ import { currentMandates } from '../../parts/members/current-mandates';
 import type { Named } from '../../parts/pickers/parties';
 import { Erase } from './erase';
 import type { Enterprise } from './firm.query';
-import { OfficerAsDelegate } from './officer-as-delegate';
+import { Namesakes, OfficerAsDelegate } from './officer-as-delegate';
 
 /** A role or a mandate. */
 interface Holder {
@@ -23,11 +23,13 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
   const visit = useMemberVisit();
   const { t } = visit;
   const { id, name, membership } = enterprise;
-  const delegateIds = currentMandates(visit, enterprise).map(({ person }) => person?.id);
+  const delegates = currentMandates(visit, enterprise).flatMap(({ person }) => person ?? []);
+  const delegateIds = delegates.map((person) => person.id);
   const withoutDelegates = (all: readonly Holder[]) =>
     all.flatMap(({ person }) => (person && !delegateIds.includes(person.id) ? person : []));
   return (
     <Card title={t('people.members.manage')} id="edit">
+      <Namesakes officers={withoutDelegates(officers)} delegates={delegates} />
       <Details enterprise={enterprise} clusters={clusters} />
       {/* For a member that is in the register already, this mutation adds the person who acts for it. */}
       <FoldedForm

@@ -1,5 +1,6 @@
 import { defineForm } from '../../forms/define-form';
 import { requireShown } from '../../parts/lists/load-list';
+import { askAboutOfficerName } from './officer-as-delegate';
 import { askAboutSameName } from './suppliers';
 
 export const memberForms = [
@@ -20,7 +21,7 @@ export const memberForms = [
   defineForm('locatePlot'),
   defineForm('reactivateSupplier'),
   defineForm('reclassifyEnterprise', { replacesRecord: true }),
-  defineForm('registerEnterprises', { checks: [requireShown] }),
+  defineForm('registerEnterprises', { checks: [requireShown], questions: [askAboutOfficerName] }),
   defineForm('registerSupplier', { questions: [askAboutSameName] }),
   defineForm('separateEntries'),
   defineForm('showPaymentRecord'),

@@ -1,6 +1,46 @@
-import { FoldedForm, Input } from '../../components';
+import { graphql } from '../../api/graphql';
+import { FoldedForm, Input, Notice } from '../../components';
+import type { Ask } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { question } from '../../forms/questions';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit } from '../../visit';
+import { isSameName } from './same-name';
+
+const officersDocument = graphql(`
+  query OfficerNames {
+    association {
+      roles {
+        person {
+          id
+          name
+        }
+      }
+    }
+  }
+`);
+
+/** A second entry for an officer would hide that the officer acts for the member. */
+export const askAboutOfficerName: Ask = async (form, visit) => {
+  const typed = readText(form, 'members.0.person');
+  if (!typed) return [];
+  const roles = (await visit.query(officersDocument, {})).association?.roles ?? [];
+  const officer = roles.find(({ person }) => isSameName(person?.name, typed))?.person;
+  return officer ? [question('OFFICERS_NAME', officer.id, { name: typed }, 'members.0.person')] : [];
+};
+
+/** Points out the officers who have the name of one of the member's delegates, but are another entry. */
+export function Namesakes({ officers, delegates }: Record<'officers' | 'delegates', readonly Named[]>) {
+  const { t } = useVisit();
+  const namesakes = delegates.filter(({ name }) => name && officers.some((officer) => isSameName(officer.name, name)));
+  return (
+    <>
+      {namesakes.map(({ name }) => (
+        <Notice tone="wait">{t('people.members.namesake', { name: name ?? '' })}</Notice>
+      ))}
+    </>
+  );
+}
 
 /** What a mandate allows if it is not limited. */
 export const allScopes = ['COMMIT', 'BOOK', 'PLEDGE', 'VOTE'] as const;

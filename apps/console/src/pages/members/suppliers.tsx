@@ -21,6 +21,7 @@ import { keepsBooks, isCoordinator, useMemberVisit, type MemberVisit } from '../
 import { getStakeholderOptions } from '../../parts/members/stakeholders';
 import { loadActiveSuppliers } from '../../parts/pickers/parties';
 import { membersPage } from './header';
+import { isSameName } from './same-name';
 
 const document = graphql(`
   query Suppliers($first: Int!, $after: String, $search: String, $isBuyer: Boolean) {
@@ -47,12 +48,10 @@ const document = graphql(`
 
 type Supplier = ResultRow<typeof document, 'suppliers'>;
 
-const names = new Intl.Collator('en', { sensitivity: 'base', ignorePunctuation: true });
-
 // Two entries would split one party's bills and payments between two accounts.
 export const askAboutSameName: Ask = async (form, visit) => {
   const typed = readText(form, 'name');
-  const same = (await loadActiveSuppliers(visit)).find(({ name }) => name && names.compare(name, typed) === 0);
+  const same = (await loadActiveSuppliers(visit)).find(({ name }) => isSameName(name, typed));
   return same ? [question('REPEATED_NAME', same.id, { name: same.name! }, 'name')] : [];
 };
 

@@ -162,6 +162,7 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     MakeCommitment: { before: presentCommitment },
     WithdrawFromPurchase: { before: presentCommitment },
     VoidInvoice: { effects: voidedInvoice },
+    RecordOffer: { effects: () => ({ corrects: undefined }), before: correctedOffer },
     WithdrawAward: { effects: endedAward },
     CancelBulkPurchase: { effects: endedAward },
     CorrectEntry: {

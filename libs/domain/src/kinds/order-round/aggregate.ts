@@ -64,5 +64,5 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   ],
   deadlines,
   passDeadline,
-  snapshot: plainSnapshot(3),
+  snapshot: plainSnapshot(4),
 };

@@ -118,6 +118,9 @@ function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
   return { ...round, billing, bills: round.bills.set(enterpriseId, bill) };
 }
 
+const withCheckedReceipt = (round: Round): Round =>
+  round.receipt ? { ...round, receipt: omit(round.receipt, ['isRecounted']) } : round;
+
 const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   OrderRoundOpened: {
     creates: ({ data, eventId }) => ({
@@ -180,6 +183,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
       receivedAt: round.receipt?.receivedAt ?? occurredAt,
       recordedBy: metadata.actor,
       differences: byArticle(lines).map(({ quantity }) => quantity),
+      ...(round.invoices.length > 0 && { isRecounted: true as const }),
     },
     allotting: pendingAllotment('RECEIPT', replanned),
     ...(isPlanFixed(round) && replanned.length > 0 && (round.billing ?? round.invoices[0]) && { hasLateGoods: true }),
@@ -206,12 +210,12 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   },
   // Only the last of the invoices can wait for approval.
   RoundInvoiceApproved: (round) => ({
-    ...round,
+    ...withCheckedReceipt(round),
     invoices: [...round.invoices.slice(0, -1), { ...omit(round.invoices.at(-1)!, ['replaces']), approval: 'GIVEN' }],
   }),
   RoundInvoiceVoided: (round, { data }) => withVoidedPaper(round, data.invoiceId),
   RoundBilled: (round, { data }) => ({
-    ...round,
+    ...withCheckedReceipt(round),
     status: 'BILLED',
     billing: { ...data, done: 0 },
     handOuts: asBilled(round.handOuts),

@@ -1,5 +1,5 @@
 // The state of an order round. Quantities are decimal text, and amounts without a currency are in minor units.
-import { partition, sortBy } from 'es-toolkit';
+import { omit, partition, sortBy } from 'es-toolkit';
 import { withWaiver, type Waivers } from '../../accounts/rules/waiver';
 import type { Map } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
@@ -40,6 +40,8 @@ interface Receipt {
   readonly recordedBy: PersonId;
   /** The quantities that differ from the order, by article. */
   readonly differences: Map<string, string>;
+  /** Set if it was corrected after an invoice, and no second person has approved an invoice or billed since. */
+  readonly isRecounted?: true;
 }
 
 /** The quantity of each member, by article. Members that get nothing are left out. */
@@ -78,6 +80,9 @@ export interface MemberBill {
   readonly unsigned?: number;
 }
 
+/** What the free lines of an invoice are shared by. */
+export type LineSharing = Omit<NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>[number], 'invoiceId'>;
+
 export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly status: RoundPhase;
   /** No member knows this id, so it can shift the steps of `progress`. */
@@ -107,7 +112,7 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** Invoices and credit notes in the order of recording, without those that were voided. */
   readonly invoices: readonly SupplierInvoice[];
   /** Voided invoices and credit notes whose free lines were billed, with the weights by which members shared those. */
-  readonly voidedSharings?: readonly { readonly paper: SupplierInvoice; readonly weights: readonly number[] }[];
+  readonly voidedSharings?: readonly (LineSharing & { readonly paper: SupplierInvoice })[];
   /** The last billing, and how many of its members have their document. */
   readonly billing?: Readonly<RoundData<'RoundBilled'>> & { readonly done: number };
   readonly bills: Map<EnterpriseId, MemberBill>;
@@ -162,9 +167,9 @@ export const withPaper = (round: Round, paper: SupplierInvoice): Round => ({
 export function withoutPaper(round: Round, invoiceId: string): Round {
   const [[voided], invoices] = partition(round.invoices, ({ owed }) => owed.invoiceId === invoiceId);
   const sharedId = voided?.owed.credits ?? invoiceId;
-  const weights = round.billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === sharedId)?.weights;
+  const billed = round.billing?.invoiceWeights?.find((sharing) => sharing.invoiceId === sharedId);
   const sharing = voided &&
-    weights && { voidedSharings: [...(round.voidedSharings ?? []), { paper: voided, weights }] };
+    billed && { voidedSharings: [...(round.voidedSharings ?? []), { paper: voided, ...omit(billed, ['invoiceId']) }] };
   return { ...round, invoices, ...(voided?.isForLateGoods && { hasLateGoods: true }), ...sharing, isUnbilled: true };
 }
 

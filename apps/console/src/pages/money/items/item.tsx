@@ -105,6 +105,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       ))}
       {item.status === 'ENTERED' && isViewer(visit.who, node.enteredBy) && (
         <Notice tone="wait">
+          <a href={visit.linkTo('tasks', 'others')}>{t('money.item.whoApproves')}</a>{' '}
           <a href={visit.linkTo('tasks')}>{t('money.item.withdrawInTasks')}</a>
         </Notice>
       )}

@@ -40,11 +40,13 @@ const hasInvoice: RoundRule<{ readonly isBeforeInvoice?: boolean }> = (round, { 
 };
 
 /** The receipt may have been corrected after the last invoice was compared with it. */
-const isInvoicedAsAgreed: RoundRule = (round, _command, known) => {
-  // If a second person approved that invoice, the papers may ask for more than was agreed.
-  if (round.invoices.findLast(({ owed }) => !owed.credits)?.approval === 'GIVEN') return undefined;
+const isInvoicedAsAgreed: RoundRule = (round, { actor }, known) => {
   const { invoiceTolerance } = getRules(known.association);
-  return exceedsAgreed(round, articlesOf(known), invoiceTolerance) ? refusal('INVOICE_ABOVE_RECEIPT') : undefined;
+  if (!exceedsAgreed(round, articlesOf(known), invoiceTolerance)) return undefined;
+  if (round.invoices.findLast(({ owed }) => !owed.credits)?.approval !== 'GIVEN')
+    return refusal('INVOICE_ABOVE_RECEIPT');
+  // An approved invoice may ask for more than was agreed. But its approver did not see a later count.
+  return round.receipt?.isRecounted && round.receipt.recordedBy === actor ? refusal('SAME_PERSON') : undefined;
 };
 
 /** The person who bills must not have recorded any of the hand-outs or empties that are billed now. */

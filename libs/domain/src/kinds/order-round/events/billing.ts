@@ -188,7 +188,16 @@ export const RoundBilled = defineEvent('RoundBilled', 'The members of a round we
   /** What freight is shared by. Later billings keep these weights. */
   weights: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, weight: Type.String() })),
   /** What the free lines of each invoice are shared by, in the order of the baskets' numbers. */
-  invoiceWeights: optional(Type.Array(objectSchema({ invoiceId: idSchema, weights: Type.Array(Type.Integer()) }))),
+  invoiceWeights: optional(
+    Type.Array(
+      objectSchema({
+        invoiceId: idSchema,
+        weights: Type.Array(Type.Integer()),
+        /** The same goods at list prices, which show whether a member takes less later. Earlier versions left it out. */
+        listValues: optional(Type.Array(Type.Integer())),
+      }),
+    ),
+  ),
   /** The members that get a document, in the order of baskets, each with its whole freight in minor units. */
   members: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, freight: Type.Integer() })),
   sums: sumsSchema,

@@ -55,8 +55,12 @@ export function billsIn(round: Round, articles: Articles) {
   const goods = new Map(takersIn(round).map((basket) => [basket, priceBasket(basket)]));
   const weights = freightWeights(round, articles, goods);
   const freight = freightShares(round, weights, standingInvoice(round, articles).freight);
-  const invoiceWeights = invoiceWeightsIn(round, new Map([...goods].map(([{ number }, lines]) => [number, lines])));
-  const shareLines = lineSharer(round, invoiceWeights);
+  const invoiceWeights = invoiceWeightsIn(
+    round,
+    articles,
+    new Map([...goods].map(([{ number }, lines]) => [number, lines])),
+  );
+  const shareLines = lineSharer(round, articles, invoiceWeights);
   const bills = [...goods].map(([basket, goodsLines]) => {
     const { enterpriseId, number } = basket;
     const parts = { goodsLines, freight: freight.get(enterpriseId) ?? 0, sharedLines: shareLines(number, goodsLines) };
@@ -120,7 +124,7 @@ export function billingOf(round: Round, articles: Articles, reserve: number): Om
 export function memberBillEvents(round: Round, articles: Articles): RoundEvent[] {
   const { roundId, currency } = round;
   const { billingId, dueAt, members, done, invoiceWeights } = round.billing!;
-  const [priceBasket, shareLines] = [basketPricer(round, articles), lineSharer(round, invoiceWeights)];
+  const [priceBasket, shareLines] = [basketPricer(round, articles), lineSharer(round, articles, invoiceWeights)];
   const linesPerArticle = articles.some(({ deposit }) => deposit !== undefined) ? 2 : 1;
   const freeLines = invoicedIn(round).freeLines!.length;
   const mostLines = ({ enterpriseId: id }: Billed['members'][number]): number =>

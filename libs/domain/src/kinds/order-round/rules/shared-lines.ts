@@ -1,9 +1,12 @@
 // Shares the free lines of an invoice among the members, by the value of their goods on that invoice.
-import { xor } from 'es-toolkit';
+import { pick, sumBy, xor } from 'es-toolkit';
 import { allocate, Decimal, sumMinor } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
 import type { FreeLine } from '../events/billing';
+import { listPriceOf, minorAt } from '../price-list/article';
+import type { Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
 import { standingPapers, type Invoiced } from './invoice';
 
@@ -14,50 +17,67 @@ export const sharedLinesOf = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): 
 
 const articlesOn = ({ lines }: Invoiced): string[] => lines.map(({ article }) => article);
 
-/** Makes the function that gives the value of a member's goods on an invoice. An invoice without goods is about all. */
-function valueOn(invoice: Invoiced): (goods: readonly BilledLine[]) => number {
+/** Makes the function that picks a member's goods on an invoice. An invoice without goods is about all. */
+function goodsOn(invoice: Invoiced): (goods: readonly BilledLine[]) => BilledLine[] {
   const codes = new Set(articlesOn(invoice));
-  return (goods) => sumMinor(goods.filter(({ code }) => codes.size === 0 || codes.has(code!)));
+  return (goods) => goods.filter(({ code }) => codes.size === 0 || codes.has(code!));
 }
+
+const listValueOf = (goods: readonly BilledLine[], articles: Articles): number =>
+  sumBy(goods, ({ code = '', quantity = '0' }) => minorAt(listPriceOf(getOrThrow(articles, code)), quantity));
 
 /** The weights that an earlier billing gave this invoice, or a voided one of the same supplier for the same articles. */
 function findEarlierWeights({ billing, voidedSharings = [] }: Round, invoiceId: string, invoice: SupplierInvoice) {
   const isReplaced = ({ paper }: (typeof voidedSharings)[number]): boolean =>
     paper.owed.supplierId === invoice.owed.supplierId && xor(articlesOn(paper), articlesOn(invoice)).length === 0;
   const sharing = billing?.invoiceWeights?.find((billed) => billed.invoiceId === invoiceId);
-  return (sharing ?? voidedSharings.findLast(isReplaced))?.weights.slice();
+  const earlier = sharing ?? voidedSharings.findLast(isReplaced);
+  return earlier && pick(earlier, ['weights', 'listValues']);
 }
 
 /**
  * The weights of each invoice with shared lines. Later billings keep them, as they keep those of the freight.
  * @param goods the members' goods by the numbers of their baskets
  */
-export function invoiceWeightsIn(round: Round, goods: ReadonlyMap<number, readonly BilledLine[]>): InvoiceWeights {
+export function invoiceWeightsIn(
+  round: Round,
+  articles: Articles,
+  goods: ReadonlyMap<number, readonly BilledLine[]>,
+): InvoiceWeights {
   return [...standingPapers(round)].flatMap(([invoiceId, paper]) => {
     if (sharedLinesOf(paper).length === 0) return [];
-    const valueOf = valueOn(paper);
-    const kept = findEarlierWeights(round, invoiceId, paper);
-    const weights = kept ?? Array.from({ length: round.numbered }, (_, at) => valueOf(goods.get(at + 1) ?? []));
-    return weights.some((weight) => weight > 0) ? { invoiceId, weights } : [];
+    const pickGoods = goodsOn(paper);
+    const baskets = Array.from({ length: round.numbered }, (_, at) => pickGoods(goods.get(at + 1) ?? []));
+    const sharing = findEarlierWeights(round, invoiceId, paper) ?? {
+      weights: baskets.map((lines) => sumMinor(lines)),
+      listValues: baskets.map((lines) => listValueOf(lines, articles)),
+    };
+    return sharing.weights.some((weight) => weight > 0) ? { invoiceId, ...sharing } : [];
   });
 }
 
-/** Makes the function that gives a basket's parts of the shared lines. They fall if it takes less than at first. */
-export function lineSharer(round: Round, invoiceWeights: InvoiceWeights = []) {
+/**
+ * Makes the function that gives a basket's parts of the shared lines. They fall if it takes less than at first, but not
+ * if a price falls.
+ */
+export function lineSharer(round: Round, articles: Articles, invoiceWeights: InvoiceWeights = []) {
   const papers = standingPapers(round);
-  const sharings = invoiceWeights.flatMap(({ invoiceId, weights }) => {
+  const sharings = invoiceWeights.flatMap(({ invoiceId, weights, listValues }) => {
     const paper = papers.get(invoiceId)!;
+    const pickGoods = goodsOn(paper);
+    const valueOf = (goods: readonly BilledLine[]): number =>
+      listValues ? listValueOf(pickGoods(goods), articles) : sumMinor(pickGoods(goods));
     const shares = weights.map((weight, at) => ({ id: String(at + 1), weight: new Decimal(weight) }));
     return sharedLinesOf(paper).map(({ name, amount, taxRate }) => {
       const parts = allocate(amount, shares, { action: String(round.number), line: name });
-      return { name, taxRate, parts, weights, valueOf: valueOn(paper) };
+      return { name, taxRate, parts, firstValues: listValues ?? weights, valueOf };
     });
   });
   return (number: number, goods: readonly BilledLine[]): BilledLine[] =>
-    sharings.flatMap(({ name, taxRate, parts, weights, valueOf }) => {
-      const weight = weights[number - 1];
-      if (!weight) return [];
-      const part = new Decimal(parts.get(String(number))!.minor).times(Math.min(weight, valueOf(goods))).div(weight);
+    sharings.flatMap(({ name, taxRate, parts, firstValues, valueOf }) => {
+      const first = firstValues[number - 1];
+      if (!first) return [];
+      const part = new Decimal(parts.get(String(number))!.minor).times(Math.min(first, valueOf(goods))).div(first);
       return { kind: 'OTHER', name, minor: part.round().toNumber(), taxRate };
     });
 }

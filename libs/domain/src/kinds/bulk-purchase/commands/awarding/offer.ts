@@ -1,9 +1,10 @@
 // Records a supplier's offer, or corrects one.
-import { accept, optional, described, firstRefusal } from '@jointly/kernel';
+import { accept, optional, described, firstRefusal, type PersonId } from '@jointly/kernel';
 import {
   requiresRole,
   supplierIsActive,
   coordinatorsOnly,
+  undoneByTwo,
   type AssociationLookups,
   type SupplierLookups,
   type PolicyOn,
@@ -15,6 +16,7 @@ import { hasNoConflict } from '../../../../parts/conflict';
 import { evidenceSchema } from '../../../../parts/evidence';
 import { offerFields, type BulkPurchaseEvent } from '../../events';
 import { isBestOffer } from '../../rules/compare-offers';
+import { awardedOffer } from '../../rules/pool';
 import { hasDemand, type PurchaseRule, correctedId, type Correcting } from '../../rules/purchase';
 import type { Purchase } from '../../state/purchase';
 import { findCorrectedBid, isFairToBidders } from '../../tender/correct-bid';
@@ -57,10 +59,12 @@ const mayEndAward: PurchaseRule<Correcting, AssociationLookups> = (purchase, com
     : undefined;
 
 /** A corrected offer is proposed again if its award would need no new reason. */
-function proposedAgainEvents(purchase: Purchase, offerId: string, known: AssociationLookups) {
+function proposedAgainEvents(purchase: Purchase, offerId: string, proposedBy: PersonId, known: AssociationLookups) {
   const total = awardValue(purchase, offerId);
   const refused = spendingRefusal(known, { on: purchase.purchaseId, total });
-  return !refused && isBestOffer(purchase, offerId) ? [awardProposedEvent(purchase, offerId, known)] : [];
+  if (refused || !isBestOffer(purchase, offerId)) return [];
+  const proposed = awardProposedEvent(purchase, offerId, known);
+  return [{ ...proposed, data: { ...proposed.data, proposedBy } }];
 }
 
 /** Rejects the supplier's bids on paper that still wait for confirmation. */
@@ -72,7 +76,7 @@ const replacedBids = ({ purchaseId, offers }: Purchase, supplierId: string): Bul
       data: { purchaseId, offerId, supplierId, reason: replacedReason },
     }));
 
-export const RecordOffer = purchaseCommand({
+const recordOffer = purchaseCommand({
   type: 'RecordOffer',
   description:
     'A coordinator records a supplier’s offer on the pooled quantity, or corrects one. When sealed bids are opened, it is a bid on paper, which another person has to confirm, as they do its correction. One person is enough: prices count only once another person approves them.',
@@ -81,7 +85,7 @@ export const RecordOffer = purchaseCommand({
     evidence: described(evidenceSchema, 'The offer as it was received.'),
     corrects: optional(
       idSchema,
-      'An offer that was entered wrongly. If it was awarded, the award has to be approved again. Commitments stay.',
+      'An offer that was entered wrongly. If its award was approved, the correction waits for a second person, and the award then has to be approved again. Commitments stay.',
     ),
   },
   lookups: withSupplier,
@@ -99,7 +103,7 @@ export const RecordOffer = purchaseCommand({
     needsNoSealedBid,
   ],
   decide: (command, purchase, known) => {
-    const { id, data, now } = command;
+    const { id, actor, data, now } = command;
     const { termsVersion, tender, award } = purchase;
     const offer = { offerId: newOfferId(id), ...data, termsVersion };
     if (areBidsSealed(tender) || findCorrectedBid(purchase, data))
@@ -110,7 +114,16 @@ export const RecordOffer = purchaseCommand({
     const wasAwarded = award !== undefined && award.offerId === data.corrects;
     return accept<BulkPurchaseEvent>(
       { type: 'OfferRecorded', data: offer },
-      ...(wasAwarded ? proposedAgainEvents(withRecordedOffer(purchase, offer), offer.offerId, known) : []),
+      ...(wasAwarded ? proposedAgainEvents(withRecordedOffer(purchase, offer), offer.offerId, actor, known) : []),
     );
   },
 });
+
+/** The correction of a bid on paper waits for its own confirmation. */
+export const RecordOffer = undoneByTwo(
+  recordOffer,
+  (purchase: Purchase, data) =>
+    data.corrects !== undefined &&
+    awardedOffer(purchase)?.offerId === data.corrects &&
+    !findCorrectedBid(purchase, data),
+);
