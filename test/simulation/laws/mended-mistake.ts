@@ -94,7 +94,18 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   // Exception: a bill or a credit that is entered again is set off on that later day, which counts as the day of payment.
   const paidLater = isLate ? listPaidFromCredit(mending).map((id) => new RegExp(`${id} reliability$`)) : [];
   // Exception: what was really paid by a wrong figure has moved, and the party owes the difference or is owed it.
-  return [...raised.map(commitmentsOf), ...weights, ...paidLater, ...(wasPaidOn ? [movedMoney] : [])];
+  const paidWrongly = wasPaidOn ? [movedMoney] : [];
+  // Exception: an advance that is taken back uses up an older credit first, so that credit is paid with the sale's.
+  const paidEarlier = usesOlderCredit(mending) ? [movedMoney] : [];
+  return [...raised.map(commitmentsOf), ...weights, ...paidLater, ...paidWrongly, ...paidEarlier];
+}
+
+function usesOlderCredit({ before, after }: NonNullable<Erring['mending']>): boolean {
+  const actionOfItem = new Map(listItems(after.world).map(({ itemId, action }) => [itemId, action?.id]));
+  return listPostings(after.world)
+    .slice(listPostings(before.world).length)
+    .filter(({ kind, action }) => kind === 'OBLIGATION' && action?.kind === 'jointSale')
+    .some(({ action, matches }) => matches.some(({ credit }) => actionOfItem.get(credit) !== action?.id));
 }
 
 const listPaidFromCredit = ({ before, after }: NonNullable<Erring['mending']>): string[] =>
