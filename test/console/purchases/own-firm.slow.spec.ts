@@ -4,7 +4,9 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { cheeseDelivered } from '../../scenes/cheese';
 import { birr, evidence, found, kg } from '../../scenes/village';
-import { send, signIn } from '../driver';
+import { paper, send, signIn } from '../driver';
+import { shows } from '../kinds/mending';
+import { correct } from './correcting';
 
 test('Two officers whose firms buy with two other members', async () => {
   const server = await SpawnedServer.here();
@@ -57,6 +59,22 @@ test('Two officers whose firms buy with two other members', async () => {
       number: 'C-1',
       evidence: { uri: expect.stringMatching(/^evidence:/) },
     });
+  });
+
+  await step('have the treasurer correct the order of the coordinator’s firm, and a delegate approve it', async () => {
+    const url = `${server.url}/village/purchases/${purchaseId}`;
+    await hisPage.goto(url);
+    expect(await hisPage.locator(`a[href$="/order/${hers}"]`).count()).toBe(1);
+    expect(await hisPage.locator(`a[href$="/order/${his}"]`).count()).toBe(0);
+    await herPage.goto(url);
+    await herPage.getByRole('link', { name: 'Correct: Presser 1' }).click();
+    await herPage.getByLabel('Photo of what the member signed').setInputFiles(paper);
+    expect(await correct(herPage, { Quantity: '3' })).toContain('2 kg less');
+    for (const officer of [coordinator, treasurer])
+      expect((await officer.ask('{ proposals { id } }')).proposals).toEqual([]);
+    await shows(delegatesPage, `${server.url}/village/tasks`, 'Presser 1');
+    await send(delegatesPage, 'Approve');
+    await shows(herPage, url, /Presser 1[^]{0,80}\s3 kg\s+24\.00/);
   });
 
   await step('leave a hand-out that favours one of them to a delegate, who sees no third member', async () => {

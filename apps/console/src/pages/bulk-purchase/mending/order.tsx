@@ -14,13 +14,13 @@ import {
 } from '../staff/data';
 import { mendingPage } from './form-page';
 
-/** `viewerActions` has no command about a member. It lists `confirmPurchase` for those who coordinate the purchase. */
+/** `viewerActions` has no command about a member. It lists `absorbExcessCost` for coordinators and treasurers. */
 function mayCorrectOrder({ who }: MemberVisit, purchase: StaffPurchase, member: Participant): boolean {
   const { thresholdMet, phase, viewerActions, participants } = purchase;
   const isFixed = isBound(member) && thresholdMet !== null && phase !== 'FAILED' && phase !== 'CANCELLED';
   return (
     isFixed &&
-    viewerActions.some(({ command }) => command === 'confirmPurchase') &&
+    viewerActions.some(({ command }) => command === 'absorbExcessCost') &&
     !who.me?.enterprises.some(({ id }) => id === member.enterprise?.id) &&
     !isHandOutWaiting(purchase) &&
     !participants.some(({ isHandedOut }) => isHandedOut)

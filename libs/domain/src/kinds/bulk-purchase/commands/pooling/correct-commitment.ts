@@ -65,11 +65,11 @@ function sharingEvents(corrected: Purchase): BulkPurchaseEvent[] {
 export const CorrectCommitment = memberPurchaseCommand({
   type: 'CorrectCommitment',
   description:
-    'A coordinator corrects a member’s quantity after commitments have closed, with a signed paper as evidence. The order follows at the tier that it then reaches, and so do members’ parts and bills. Goods that have arrived stay ordered. Nobody pays more than their maximum price. It takes two people.',
+    'A coordinator or treasurer corrects a member’s quantity after commitments have closed, with a signed paper as evidence. The order follows at the tier that it then reaches, and so do members’ parts and bills. Goods that have arrived stay ordered. Nobody pays more than their maximum price. It takes two people.',
   fields: { quantity: described(quantitySchema, 'What the member really meant to buy.') },
   mandate: 'COMMIT',
   binds: true,
-  witnesses: ['COORDINATOR'],
+  witnesses: ['COORDINATOR', 'TREASURER'],
   replacesUnconfirmed: 'SAME_MATTER',
   rules: [
     notInOwnMatter,
