@@ -89,13 +89,14 @@ async function pageOfLines(lines: readonly ReviewLine[], args: ReviewArgs, model
 
 const lineConnection = connectionType(lineShape);
 
+/** Programs read `review` with this selection, so what only the ledger shows stays out. */
 const isInShortReview = ({ marks, kind, isOfLedgerOnly }: ReviewLine): boolean =>
-  marks.length > 0 || (!isOfLedgerOnly && kind !== 'OTHER' && kind !== 'PURCHASE');
+  !isOfLedgerOnly && (marks.length > 0 || (kind !== 'OTHER' && kind !== 'PURCHASE'));
 
 /** @throws Fault FORBIDDEN */
 export const review = defineField(accessShape, 'review', {
   description:
-    'The expenses, shortfalls, write-offs, credits, free lines of invoices and reversals of all books, and all else that has a mark, the largest first. An auditor gets those of the permit’s period. `fullReview` has all that left the books.',
+    'The expenses, shortfalls, write-offs, credits, free lines of invoices and reversals of all books, and other entries that have a mark, the largest first. An auditor gets those of the permit’s period. `fullReview` has all that left the books, with further marks.',
   type: lineConnection,
   args: ReviewArgs,
   cost: 1_000,
