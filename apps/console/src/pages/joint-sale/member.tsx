@@ -129,7 +129,7 @@ function Grades({ sale: { contract, gatePrices, part, terms, currency, item } }:
       title={t('sale.pricePerUnit', { unit: item.unit })}
       note={[
         gatePrices.at(-1)?.isCorrectedAfterOffer && t('sale.gateCorrected'),
-        contract && part?.promised.length && t('sale.wrongPromise'),
+        contract && part?.promised.length && !part.share && t('sale.wrongPromise'),
       ]
         .filter(Boolean)
         .join(' ')}

@@ -1,4 +1,5 @@
 import Decimal from 'decimal.js';
+import { maySend } from '../../api/mutations';
 import { Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import type { Quantity } from '../../texts/formatter';
@@ -51,6 +52,11 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
     .sort((a, b) => Number(b.status === 'missing') - Number(a.status === 'missing'));
 }
 
+/** Once the proceeds are shared out, a promise can be neither corrected nor excused. A delivery can be corrected. */
+const isMendedByDeliveries = (sale: StaffSale): boolean =>
+  maySend(sale, 'recordSaleDelivery') &&
+  sale.viewerActions.some(({ command, refusal }) => command === 'correctSalePromise' && refusal?.code === 'ALREADY_DECIDED');
+
 /** What each member promised and delivered. */
 export function Members({ sale }: OfSale) {
   const visit = useMemberVisit();
@@ -62,7 +68,7 @@ export function Members({ sale }: OfSale) {
     <Table
       id="members"
       title={t('common.members')}
-      note={hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })}
+      note={isMendedByDeliveries(sale) ? t('sale.promisesStay') : hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })}
       rows={rows}
       hasSearch={rows.length > 8}
       download={hasContract ? 'sellers.contracted' : 'sellers'}
