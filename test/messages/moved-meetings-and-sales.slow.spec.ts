@@ -90,4 +90,16 @@ test('A seller and shareholder is told once', async () => {
     await moveClock(server, '2026-01-09T11:00:00.000Z');
     await receivers.told(phone, 'Assembly in the hall');
   });
+
+  await step('that a question on its agenda was edited', async () => {
+    const { consortia } = await coordinator.ask(
+      '{ consortia(first: 1) { nodes { id meetings(first: 1) { nodes { id items { id } } } } } }',
+    );
+    const [{ id, meetings }] = consortia.nodes;
+    const [{ id: partId, items }] = meetings.nodes;
+    await coordinator.does('correctEntry', { id, partId, itemId: items[0].id, question: 'Open on Saturdays?' });
+    await moveClock(server, '2026-01-10T11:00:00.000Z');
+    await receivers.told(phone, 'A question for');
+    expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('A question for'))).toHaveLength(1);
+  });
 });

@@ -88,6 +88,34 @@ test('A coordinator edits the title of every kind on its page', async () => {
   expect(await readMain(coordinator)).toMatch(/Millers.*Sesame.*The valley/);
 }, 240_000);
 
+test('A question on an agenda is edited at once, and with a second person in the notice period', async () => {
+  const { server, village, signInBoth, open } = await start();
+  const path = (await openEachKind(village)).find((one) => one.startsWith('meetings/')) ?? '';
+  const [coordinator, member] = await signInBoth();
+  const editOf = (page: Page) => page.locator('summary').getByText('Edit', { exact: true });
+  const editQuestion = async (page: Page, words: string) => {
+    await open(page, path);
+    await editOf(page).click();
+    await send(page, 'Save', { Question: words });
+  };
+  await editQuestion(coordinator, 'Paint the hal?');
+  await open(member, path);
+  await member.locator('summary').filter({ hasText: 'Edited on' }).click();
+  expect(await readMain(member)).toContain('Question: from “Paint?” to “Paint the hal?”');
+  expect(await editOf(member).count()).toBe(0);
+
+  await moveClock(server, '2026-02-01T08:00:00Z');
+  const [late, treasurer] = await signIn(server, village, [village.by.coordinator, village.by.treasurer]);
+  await editQuestion(late, 'Paint the hall?');
+  expect(await late.getByRole('heading', { name: 'Paint the hal?' }).count()).toBe(1);
+  await late.locator('a[href*="/consortia/"]').first().click();
+  await treasurer.goto(late.url());
+  expect(await readMain(treasurer)).toMatch(/Paint the hal\?.*Paint the hall\?/);
+  await send(treasurer, 'Approve');
+  await open(treasurer, path);
+  expect(await treasurer.getByRole('heading', { name: 'Paint the hall?' }).count()).toBe(1);
+}, 240_000);
+
 test('Edited words reach later papers and leave earlier ones', async () => {
   const { server, village, signInBoth, open, edit } = await start();
   const { by, supplierId } = village;

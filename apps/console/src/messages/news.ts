@@ -95,6 +95,7 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
       return { sentences: [day && withFullStop(day), place && withFullStop(t('message.collectAt', { place }))] };
     }
     case 'QUALITY_EDITED':
+    case 'QUESTION_EDITED':
     case 'SALES_RULE_EDITED':
       return { details: news.wording ? [t('message.newWording', { wording: news.wording })] : [] };
     case 'NOTICE_DISMISSED':

@@ -201,6 +201,8 @@ export interface MeetingDocument extends ListedDocumentOf<typeof meetingShape> {
   readonly secondCallOf?: string;
   /** When its time or place last changed. */
   readonly movedAt?: Instant;
+  /** The latest edit of a question on its agenda. */
+  readonly editedQuestion?: { readonly at: Instant; readonly text: string };
 }
 
 export const rulePackShape = defineDocument(

@@ -16,7 +16,7 @@ import {
 } from '@jointly/domain';
 import { defineProjection, documents, rows, type Recorded, type StreamStates } from '@jointly/projections';
 import { pick, sum, uniq } from 'es-toolkit';
-import { ifSet, money } from '@jointly/kernel';
+import { ifSet, money, type Instant } from '@jointly/kernel';
 import { listed, withSealPlaces } from '../documents';
 import type { ConsortiumDocument, MeetingDocument, RulePackDocument } from './documents';
 
@@ -51,7 +51,7 @@ const tables = {
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 10,
+  foldVersion: 11,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,
@@ -70,9 +70,10 @@ export const consortia = defineProjection({
     });
     for (const [enterprise, shares] of changedHoldings(before, consortium))
       tables.holdings.append({ consortium: consortiumId, at: event.occurredAt, enterprise, shares });
-    // The title of a meeting names its place too, so an edit is told like a move.
-    if (event.type === 'TextEdited')
-      return tables.meetings.update(event.data.partId ?? '', { title: event.data.text, movedAt: event.occurredAt });
+    if (event.type === 'TextEdited') {
+      const { partId = '' } = event.data;
+      return tables.meetings.update(partId, editedWords(event.data, event.occurredAt, tables.meetings.get(partId)));
+    }
     if (!('meetingId' in data)) return;
     const known = tables.meetings.get(data.meetingId);
     // A cancelled meeting is no longer in the consortium's state.
@@ -86,6 +87,7 @@ export const consortia = defineProjection({
       minutes,
       isCancelled,
       ...ifSet({ movedAt: event.type === 'MeetingMoved' ? event.occurredAt : known?.movedAt }),
+      ...ifSet({ editedQuestion: known?.editedQuestion }),
       since: known?.since ?? sequence,
     });
     const { secondCallOf } = meeting;
@@ -93,6 +95,17 @@ export const consortia = defineProjection({
       tables.meetings.update(secondCallOf, { isCalledAgain: isCalledAgain(consortium, secondCallOf) });
   },
 });
+
+/** The title of a meeting names its place too, so its edit is told like a move. */
+function editedWords(
+  { itemId, text }: { readonly itemId?: string; readonly text: string },
+  at: Instant,
+  meeting: MeetingDocument | undefined,
+): Partial<MeetingDocument> {
+  if (itemId === undefined) return { title: text, movedAt: at };
+  const items = meeting?.items.map((item) => (item.id === itemId ? { ...item, motion: { ...item.motion, text } } : item));
+  return { ...ifSet({ items }), editedQuestion: { at, text } };
+}
 
 const timesOfNews = (event: Recorded<ConsortiumEvent>, stored: ConsortiumDocument | undefined) =>
   ifSet({

@@ -18,7 +18,7 @@ import type { FoundNews } from '../joint-actions/news';
 import { newsOfFundings, newsOfFundingDeadlines, newsOfFundingTargets } from './news/fundings';
 import { newsOfMovedDates, newsOfPurchases } from './news/purchases';
 import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRoundDeadlines, newsOfRounds } from './news/rounds';
-import { newsOfMeetings, newsOfMovedMeetings } from './news/meetings';
+import { newsOfMeetings, newsOfEditedQuestions, newsOfMovedMeetings } from './news/meetings';
 import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia';
 import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms } from './news/sales';
 import { newsOfBookings, newsOfRuns } from './news/bookings';
@@ -64,7 +64,7 @@ const newsFinders = [
   newsOfSaleQuality,
   newsOfSalesRules,
   newsOfMeetings,
-  newsOfMovedMeetings,
+  newsOfEditedQuestions, newsOfMovedMeetings,
   newsOfConsortia,
   newsOfStatutes,
   newsOfShares,

@@ -37,7 +37,8 @@ const editableTextsShape = defineDocument('EditableTexts', 'The title and the ot
 const textsOfThing = defineQuery({
   waitsFor: [history],
   async answer(viewer, { id }: Identified, models) {
-    const texts = await models.history.texts.of([id]);
+    // A meeting has many questions. They are among its edits, and their present words are on its agenda.
+    const texts = (await models.history.texts.of([id])).filter((text) => text.edited !== 'QUESTION');
     const entry = texts[0]?.owner;
     if (entry === undefined) return null;
     const part = entry === id ? null : id;

@@ -3,7 +3,9 @@ import { Badge, Card, LinkButton, Notice } from '../../components';
 import type { Page } from '../../page';
 import { useMemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
+import { mayEditTexts } from '../../parts/texts/editable';
 import { Books } from './books';
+import { EditQuestion, hasOpenQuestion } from './edit-question';
 import { describeMotion } from './motion';
 import { SignedList, Why } from './outcome';
 import { meetingDocument, waitsForOthers, type Item, type Meeting } from './query';
@@ -25,6 +27,7 @@ export const meeting: Page = async (visit, id, place) => {
   const { title, startsAt, endsAt, items, consortium, isSecondCall, isCancelled, minutes } = found;
   if (place !== undefined) return items[Number(place) - 1] && onWall(visit, found, Number(place));
   const hasBegun = items.some(({ standing, result }) => standing ?? result);
+  const mayEdit = items.some((item) => hasOpenQuestion(found, item)) && (await mayEditTexts(visit, id));
   // The large screen starts with the first item that is not decided, or with the first of all.
   const current = Math.max(
     0,
@@ -61,7 +64,7 @@ export const meeting: Page = async (visit, id, place) => {
       <Steps meeting={found} />
       <FreeSeats meeting={found} />
       {items.map((item, index) => (
-        <AgendaItem meeting={found} item={item} place={index + 1} proposals={proposals} />
+        <AgendaItem meeting={found} item={item} place={index + 1} proposals={proposals} mayEdit={mayEdit} />
       ))}
       {maySend(consortium, 'callMeeting') && !isCancelled && (
         <small>{t(hasBegun ? 'meeting.final' : 'meeting.agendaStays')}</small>
@@ -75,10 +78,11 @@ interface OnAgendaProps {
   readonly meeting: Meeting;
   readonly item: Item;
   readonly place: number;
+  readonly mayEdit: boolean;
   readonly proposals: Parameters<typeof proposalsAbout>[1];
 }
 
-function AgendaItem({ meeting, item, place, proposals }: OnAgendaProps) {
+function AgendaItem({ meeting, item, place, proposals, mayEdit }: OnAgendaProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo, firm } = visit;
   // `standing` is the presence while voting is open; before and after that, it is null.
@@ -125,6 +129,7 @@ function AgendaItem({ meeting, item, place, proposals }: OnAgendaProps) {
       {!result && <Accounts meeting={meeting} item={item} />}
       {waitsForOthers(item) && <p>{t('meeting.countAwaitingOthers')}</p>}
       {firm && <Ballot meeting={meeting} item={item} firm={firm} />}
+      {mayEdit && hasOpenQuestion(meeting, item) && <EditQuestion meeting={meeting} item={item} />}
       {/* The tellers' count waits for a second person. */}
       {item.reportId && (
         <>

@@ -5,7 +5,8 @@ import { formPage } from '../../parts/page-content';
 import { Edits, loadTexts, titleIn, type Texts } from '../../parts/texts/editable';
 import { useVisit, type MemberVisit } from '../../visit';
 
-type EditedText = Texts['texts'][number]['edited'];
+/** A question is edited on the agenda of its meeting. */
+type EditedText = Exclude<Texts['texts'][number]['edited'], 'QUESTION'>;
 
 /** The field of each text, in the order of the form. */
 const fields = {

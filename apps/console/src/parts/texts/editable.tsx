@@ -70,6 +70,9 @@ function withoutTexts(error: unknown): null {
   throw error;
 }
 
+export const mayEditTexts = async (visit: MemberVisit, id: string): Promise<boolean> =>
+  (await loadTexts(visit, id).catch(withoutTexts))?.mayEdit ?? false;
+
 /** For pages whose path begins with the id of what they show. */
 export const withEdit =
   (page: Page): Page =>

@@ -2,6 +2,7 @@ import { omit } from 'es-toolkit';
 import { ifSet, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import { presentContacts, type Values } from '../../framework/changes';
 import { absoluteAmount, toTerms, type Proposal, type ProposalsOf } from '../../framework/proposals';
+import { nameMeeting, withPresentQuestion } from '../../parties/entry/questions';
 import { describeEdit, type Edit } from '../../parties/entry/texts';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { handOutEffects, quantitiesBefore } from './hand-out/rules';
@@ -166,8 +167,8 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     WithdrawAward: { effects: endedAward },
     CancelBulkPurchase: { effects: endedAward },
     CorrectEntry: {
-      effects: (said) => describeEdit(said as Edit).leftOut,
-      before: (said) => describeEdit(said as Edit).before,
+      effects: (said, state) => ({ ...describeEdit(withPresentQuestion(state, said as Edit)).leftOut, ...nameMeeting(state, said as Edit) }),
+      before: (said, state) => describeEdit(withPresentQuestion(state, said as Edit)).before,
     },
     CorrectCommitment: {
       effects: (said, purchase) => correctionEffects(said as unknown as CorrectedQuantity, purchase),

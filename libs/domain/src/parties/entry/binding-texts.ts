@@ -29,5 +29,6 @@ export function editsBindingText(state: object, { data }: Command<Edit>, known: 
 export function actionOfEdit({ id }: JsonObject) {
   if (typeof id !== 'string') return {};
   if (id.startsWith('purchase_')) return { purchaseId: id };
+  if (id.startsWith('consortium_')) return { consortiumId: id };
   return id.startsWith('sale_') ? { saleId: id } : id.startsWith('campaign_') ? { campaignId: id } : {};
 }

@@ -47,6 +47,7 @@ import { contactSchema, type ContactEvent } from '../contact/events';
 import { editsBindingText, withFundingOfCampaign } from './binding-texts';
 import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
+import { editsCalledQuestion, mayApproveEdit, questionIsOpen, withPresentQuestion } from './questions';
 import { proposedContacts, removedContacts } from '../contact/own';
 import { grantsIn } from '../association/state';
 import { stakeholderSchema } from '../../programme/bodies/events';
@@ -148,7 +149,7 @@ const correctEntry = defineCommand<
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. So do the required quality of a purchase or a sale and a campaign’s rule for sales, once members are bound.',
+    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. So do the required quality of a purchase or a sale and a campaign’s rule for sales, once members are bound, and a question on an agenda, once the notice period has begun.',
   foundByServer: ['former'],
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
@@ -164,19 +165,21 @@ const correctEntry = defineCommand<
     isNotErased,
     partExists,
     hasTheseTexts,
+    questionIsOpen,
     onlyPeopleHaveContacts,
     onlySuppliersAreInstitutions,
     loginIsFree,
   ],
-  decide: (command) => {
-    if (titledStream(command)) return accept(...textEvents(command.data));
+  decide: (command, state) => {
+    if (titledStream(command)) return accept(...textEvents(withPresentQuestion(state, command.data)));
     return accept(...(command.data.id.startsWith('person_') ? personCorrections(command) : firmCorrections(command)));
   },
 });
 
 export const CorrectEntry = needsSecondPerson(
   correctEntry,
-  (state, command, known) => changesBindingQuality(state, command) || editsBindingText(state, command, known),
+  (state, command, known) => changesBindingQuality(state, command) || editsBindingText(state, command, known) || editsCalledQuestion(state, command, known),
+  mayApproveEdit,
 );
 
 const erasure = objectSchema({

@@ -55,15 +55,17 @@ export const editedTextSchema = enumSchema('EditedText', 'A text that can be edi
   SALES_RULE: 'Which sales count for a campaign.',
   SECTOR: 'The trade of a cluster.',
   TERRITORY: 'The territory of a cluster.',
+  QUESTION: 'The question of a resolution on a meeting’s agenda.',
 });
 export type EditedText = Static<typeof editedTextSchema>;
 
 export const TextEdited = defineEvent(
   'TextEdited',
-  'Another text of a joint action or a cluster was edited, or the title of a meeting, a joint run or maintenance.',
+  'Another text of a joint action or a cluster was edited, or the title of a meeting, a joint run or maintenance, or a question on an agenda.',
   {
     subjectId: idSchema,
     partId: optional(idSchema, 'The meeting, the run or the maintenance.'),
+    itemId: optional(idSchema, 'The item on the meeting’s agenda whose question was edited.'),
     edited: editedTextSchema,
     text: textSchema(2000),
     formerText,

@@ -48,6 +48,7 @@ const otherTexts = {
   salesRule: optional(reasonSchema, 'The correct wording of which sales count for a campaign.'),
   sector: optional(nameSchema, 'The correct trade of a cluster or an enterprise.'),
   territory: optional(nameSchema, 'The correct territory of a cluster.'),
+  question: optional(nameSchema, 'The correct wording of the resolution that `partId` and `itemId` name.'),
 };
 
 /** The field of `CorrectEntry` by which each text is edited. */
@@ -60,6 +61,7 @@ export const fieldOfText = {
   SALES_RULE: 'salesRule',
   SECTOR: 'sector',
   TERRITORY: 'territory',
+  QUESTION: 'question',
 } as const satisfies Record<EditedText, string>;
 
 const editedTexts = Object.keys(fieldOfText) as EditedText[];
@@ -80,6 +82,7 @@ export const textFields = {
     idSchema,
     'A meeting of the consortium, or a joint run or maintenance of the asset. `name` is then its title.',
   ),
+  itemId: optional(idSchema, 'The item on that meeting’s agenda whose `question` is edited.'),
   ...otherTexts,
   // The API fills this in. Clients can't.
   former: optional(
@@ -106,7 +109,8 @@ export const mayEdit: Policy<Edit, unknown, AssociationLookups> = (command, stat
 
 export const hasTheseTexts: Policy<Edit, unknown, unknown> = ({ association, data }) => {
   const hasOnlyTitle = data.id === association || data.partId !== undefined;
-  const ownTexts = ['TITLE', ...((!hasOnlyTitle && otherTextsByPrefix.get(prefixOf(data.id))) || [])];
+  const others = (!hasOnlyTitle && otherTextsByPrefix.get(prefixOf(data.id))) || [];
+  const ownTexts = data.itemId === undefined ? ['TITLE', ...others] : ['QUESTION'];
   const foreign = editedTexts.find((text) => data[fieldOfText[text]] !== undefined && !ownTexts.includes(text));
   return foreign && refusal('NO_SUCH_TEXT', { field: fieldOfText[foreign] });
 };
@@ -133,12 +137,12 @@ export const partExists: Policy<Edit, object, unknown> = ({ data: { partId } }, 
 };
 
 /** One event for each text that is given and differs from the former one. */
-export const textEvents = ({ id: subjectId, partId, former, ...given }: Edit): TitleEvent[] =>
+export const textEvents = ({ id: subjectId, partId, itemId, former, ...given }: Edit): TitleEvent[] =>
   editedTexts.flatMap((edited): TitleEvent[] => {
     const text = given[fieldOfText[edited]];
     const formerText = former?.[fieldOfText[edited]];
     if (text === undefined || text === formerText) return [];
     if (edited === 'TITLE' && partId === undefined)
       return [{ type: 'TitleCorrected', data: { subjectId, title: text, ...ifSet({ formerText }) } }];
-    return [{ type: 'TextEdited', data: { subjectId, edited, text, ...ifSet({ partId, formerText }) } }];
+    return [{ type: 'TextEdited', data: { subjectId, edited, text, ...ifSet({ partId, itemId, formerText }) } }];
   });

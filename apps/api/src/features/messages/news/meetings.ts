@@ -1,4 +1,4 @@
-// Tells shareholders what a meeting decided, or that it was moved or cancelled.
+// Tells shareholders what a meeting decided, that it was moved or cancelled, or that a question was edited.
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 
@@ -19,6 +19,17 @@ export const newsOfMeetings: FindNews = async (member, models) => {
       return [{ subjectId, title, became: passed === items.length ? 'PASSED' : passed === 0 ? 'REJECTED' : 'COUNTED' }];
     },
   );
+};
+
+export const newsOfEditedQuestions: FindNews = async (member, models) => {
+  const meetings = await models.consortia.meetingsUntil(models.clock.now());
+  return flatMapAsync(meetings, async ({ id: subjectId, title, editedQuestion, ...meeting }): Promise<FoundNews[]> => {
+    if (!editedQuestion || meeting.isCancelled || !isRecent(editedQuestion.at, models)) return [];
+    const { at: version, text: wording } = editedQuestion;
+    const holdings = await models.consortia.capTable(meeting.consortiumId);
+    const isInvited = holdings.some(({ enterpriseId }) => enterpriseId === member);
+    return isInvited ? [{ subjectId, title, became: 'QUESTION_EDITED', version, wording }] : [];
+  });
 };
 
 export const newsOfMovedMeetings: FindNews = async (member, models) => {

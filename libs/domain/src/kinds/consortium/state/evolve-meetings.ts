@@ -3,6 +3,7 @@ import { Map, OrderedMap } from 'immutable';
 import { ifSet, type EnterpriseId, type EventOf, type RecordedEventOfType } from '@jointly/kernel';
 import { unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
+import type { TextEdited } from '../../../parties/entry/events';
 import type { Consortium, Item, Meeting } from './consortium';
 
 type MeetingEvent = EventOf<typeof import('../events/meeting')>;
@@ -59,6 +60,13 @@ export const meetingFolds: MeetingFolds = {
   ) => withItem(consortium, { meetingId, itemId }, () => ({ result })),
   MinutesRecorded: unchanged,
 };
+
+/** Folds an edit of a meeting's title, or of a question on its agenda. */
+export function withEditedMeeting(consortium: Consortium, { data }: EventOf<typeof TextEdited>): Consortium {
+  const { partId: meetingId = '', itemId, text } = data;
+  if (itemId === undefined) return withMeeting(consortium, meetingId, { title: text });
+  return withItem(consortium, { meetingId, itemId }, ({ motion }) => ({ motion: { ...motion, text } }));
+}
 
 const withMeeting = (consortium: Consortium, id: string, change: Partial<Meeting>): Consortium => ({
   ...consortium,

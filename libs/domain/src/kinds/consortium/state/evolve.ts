@@ -8,7 +8,7 @@ import type { ConsortiumEvent, Motion } from '../events';
 import { redemptionValue, shareCapital, withApprovedAccounts } from './share-value';
 import { sharesWithValue, type AnnualAccounts, type Consortium, type ConsortiumState, type Loan } from './consortium';
 import { withCorrectedShares, withCorrectedVotes, withFinalShares } from './corrected-shares';
-import { meetingFolds } from './evolve-meetings';
+import { meetingFolds, withEditedMeeting } from './evolve-meetings';
 import { sharePrice, multiplyMoney } from './statutes';
 import { loanItemId, withoutDecision, withoutLastClaim } from './withdrawing';
 import { withCorrectedTitle } from '../../../parts/title';
@@ -34,10 +34,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
     }),
   },
   TitleCorrected: withCorrectedTitle,
-  TextEdited: (consortium, { data: { partId: meetingId = '', text: title } }) => ({
-    ...consortium,
-    meetings: updateOrThrow(consortium.meetings, meetingId, { title }),
-  }),
+  TextEdited: withEditedMeeting,
   StatutesChanged: (consortium, { data: { consortiumId: _, keepsSignatures, ...changed } }) => ({
     ...consortium,
     ...changed,

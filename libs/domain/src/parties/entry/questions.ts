@@ -1,0 +1,78 @@
+// Edits the question of a resolution on a meeting's agenda. Other words could change what the members decide.
+import type { Command, Instant, JsonObject, Policy } from '@jointly/kernel';
+import { isBookkeeper, officeIn, placeOf, roleRefusal, type AssociationLookups } from '../../authority';
+import { ruleOn } from '../../book-owner/statutes';
+import type { Statutes } from '../../book-owner/state';
+import { requireExisting } from '../../framework/existing';
+import { noSuch, refusal } from '../../framework/refusals';
+import { calendarLater } from '../../parts/time-zone';
+import type { Edit } from './texts';
+
+interface AgendaItem {
+  readonly motion: { readonly text?: string };
+  readonly ballots: { isEmpty(): boolean };
+  readonly result?: object;
+}
+
+interface Meeting {
+  readonly title: string;
+  readonly startsAt: Instant;
+  readonly byTellers: boolean;
+  readonly secondCallOf?: string;
+  readonly opened?: object;
+  readonly items: { get(id: string): AgendaItem | undefined };
+}
+
+/** What these rules know of a consortium. `words` are the signed papers that wait for confirmation. */
+interface WithMeetings {
+  readonly meetings?: { get(id: string): Meeting | undefined };
+  readonly words?: { some(test: (paper: { readonly said: JsonObject }) => boolean): boolean };
+}
+
+function findQuestion(state: object, { partId = '', itemId = '' }: Edit) {
+  const meeting = (state as WithMeetings).meetings?.get(partId);
+  const item = meeting?.items.get(itemId);
+  return { meeting, item, question: item?.motion.text };
+}
+
+/** Jointly does not see the votes that tellers count, so these may be cast as soon as the meeting begins. */
+export const questionIsOpen: Policy<Edit, object, unknown> = ({ data }, state) => {
+  if (data.question === undefined)
+    return data.itemId === undefined ? undefined : refusal('NO_SUCH_TEXT', { field: 'itemId' });
+  const { meeting, item, question } = findQuestion(state, data);
+  if (!meeting || !item) return noSuch('item on an agenda', 'itemId');
+  if (question === undefined) return refusal('NO_SUCH_TEXT', { field: 'question' });
+  const paperWaits = (state as WithMeetings).words?.some(({ said }) => said['itemId'] === data.itemId);
+  const hasVotes = !item.ballots.isEmpty() || item.result || paperWaits || (meeting.byTellers && meeting.opened);
+  return hasVotes ? refusal('VOTING_BEGAN') : undefined;
+};
+
+/** The edit with the present words of its question as the former ones. Another edit may have come in between. */
+export function withPresentQuestion(state: object, edit: Edit): Edit {
+  const { question } = findQuestion(state, edit);
+  return question === undefined ? edit : { ...edit, former: { ...edit.former, question } };
+}
+
+/** Whether it is too late to call the meeting with the new words. A second call repeats what was called before. */
+export function editsCalledQuestion(state: object, { data, now }: Command<Edit>, known: AssociationLookups): boolean {
+  const { meeting, question } = findQuestion(state, data);
+  if (!meeting || question === undefined || data.question === question) return false;
+  const days = Number(ruleOn(state as Statutes, 'NOTICE_DAYS')?.value);
+  const { timeZone } = requireExisting(known.association.state);
+  const isLate = meeting.opened !== undefined || meeting.startsAt < calendarLater(now, { days }, timeZone);
+  return isLate || meeting.secondCallOf !== undefined;
+}
+
+/** A consortium may have no officers yet. So the association's coordinators and treasurers can approve a question too. */
+export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command, state, known) => {
+  if (command.data.question === undefined) return isBookkeeper(command, state, known);
+  if (officeIn(known.owner, command.actor)) return undefined;
+  const place = placeOf(state, command.data);
+  return roleRefusal(known.association.state, command, ['COORDINATOR', 'TREASURER'], 'an officer of the consortium', place);
+};
+
+/** For whoever approves: the meeting by its title, in place of the ids. */
+export function nameMeeting(state: object, edit: Edit) {
+  const { meeting } = findQuestion(state, edit);
+  return meeting && { partId: undefined, itemId: undefined, meeting: meeting.title };
+}
