@@ -116,8 +116,8 @@ test('A whole joint sale from the console alone', async () => {
     await send(treasurer, 'Approve selected');
     await at(treasurer);
     await send(treasurer, 'Share proceeds');
-    await at(coordinator);
-    await coordinator.getByText('correct its delivery and share the differences').waitFor();
+    await at(staff.coordinator);
+    await staff.coordinator.getByText('correct its delivery and share the differences').waitFor();
     expect(await treasurer.getByRole('main').innerText()).not.toContain('has to approve it');
     const payment = cashier.getByRole('link', { name: 'Record payment' });
     for (const _ of members) {

@@ -163,7 +163,10 @@ function commandInput({ type, data, metadata }: RecordedEvent): JsonObject {
   if (metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE') return metadata.lookups['input'] as JsonObject;
   // Its events have the `id` of what was corrected under another name.
   if (metadata.command === 'CorrectEntry')
-    return (data['said'] as JsonObject | undefined) ?? ifSet({ id: data['subjectId'] ?? data['personId'], partId: data['partId'] });
+    return (
+      (data['said'] as JsonObject | undefined) ??
+      ifSet({ id: data['subjectId'] ?? data['personId'], partId: data['partId'] })
+    );
   const { consent } = data as { readonly consent?: JsonObject };
   return consent?.['evidence'] === undefined ? data : { ...data, evidence: consent['evidence'] };
 }

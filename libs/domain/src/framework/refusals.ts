@@ -78,7 +78,10 @@ export const commonRefusals = {
     'Only people and suppliers have a telephone number or an e-mail address, and only people have a login. Leave it out.',
     'phone',
   ],
-  VOTING_BEGAN: ['Voting has begun on this question, so its words stay. Call a further meeting to decide on other words.', 'question'],
+  VOTING_BEGAN: [
+    'Voting has begun on this question, so its words stay. Call a further meeting to decide on other words.',
+    'question',
+  ],
   NO_SUCH_TEXT: 'What you are editing has no such text. Leave it out.',
   PERSON_ERASED: ['This person was erased, so no text about them can be stored. Leave the reason out.', 'reason'],
   HOLDS_ROLES: ['This person still has a role: {roles}. Revoke it before you erase the person.', 'id', 'REFRESH'],

@@ -103,7 +103,9 @@ function editedWords(
   meeting: MeetingDocument | undefined,
 ): Partial<MeetingDocument> {
   if (itemId === undefined) return { title: text, movedAt: at };
-  const items = meeting?.items.map((item) => (item.id === itemId ? { ...item, motion: { ...item.motion, text } } : item));
+  const items = meeting?.items.map((item) =>
+    item.id === itemId ? { ...item, motion: { ...item.motion, text } } : item,
+  );
   return { ...ifSet({ items }), editedQuestion: { at, text } };
 }
 

@@ -55,7 +55,9 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
 /** Once the proceeds are shared out, a promise can be neither corrected nor excused. A delivery can be corrected. */
 const isMendedByDeliveries = (sale: StaffSale): boolean =>
   maySend(sale, 'recordSaleDelivery') &&
-  sale.viewerActions.some(({ command, refusal }) => command === 'correctSalePromise' && refusal?.code === 'ALREADY_DECIDED');
+  sale.viewerActions.some(
+    ({ command, refusal }) => command === 'correctSalePromise' && refusal?.code === 'ALREADY_DECIDED',
+  );
 
 /** What each member promised and delivered. */
 export function Members({ sale }: OfSale) {
@@ -68,7 +70,11 @@ export function Members({ sale }: OfSale) {
     <Table
       id="members"
       title={t('common.members')}
-      note={isMendedByDeliveries(sale) ? t('sale.promisesStay') : hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })}
+      note={
+        isMendedByDeliveries(sale)
+          ? t('sale.promisesStay')
+          : hasContract && missing > 0 && t('sale.notDeliveredCount', { count: missing })
+      }
       rows={rows}
       hasSearch={rows.length > 8}
       download={hasContract ? 'sellers.contracted' : 'sellers'}

@@ -167,7 +167,10 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
     WithdrawAward: { effects: endedAward },
     CancelBulkPurchase: { effects: endedAward },
     CorrectEntry: {
-      effects: (said, state) => ({ ...describeEdit(withPresentQuestion(state, said as Edit)).leftOut, ...nameMeeting(state, said as Edit) }),
+      effects: (said, state) => ({
+        ...describeEdit(withPresentQuestion(state, said as Edit)).leftOut,
+        ...nameMeeting(state, said as Edit),
+      }),
       before: (said, state) => describeEdit(withPresentQuestion(state, said as Edit)).before,
     },
     CorrectCommitment: {

@@ -178,7 +178,10 @@ const correctEntry = defineCommand<
 
 export const CorrectEntry = needsSecondPerson(
   correctEntry,
-  (state, command, known) => changesBindingQuality(state, command) || editsBindingText(state, command, known) || editsCalledQuestion(state, command, known),
+  (state, command, known) =>
+    changesBindingQuality(state, command) ||
+    editsBindingText(state, command, known) ||
+    editsCalledQuestion(state, command, known),
   mayApproveEdit,
 );
 

@@ -68,7 +68,13 @@ export const mayApproveEdit: Policy<Edit, object, AssociationLookups> = (command
   if (command.data.question === undefined) return isBookkeeper(command, state, known);
   if (officeIn(known.owner, command.actor)) return undefined;
   const place = placeOf(state, command.data);
-  return roleRefusal(known.association.state, command, ['COORDINATOR', 'TREASURER'], 'an officer of the consortium', place);
+  return roleRefusal(
+    known.association.state,
+    command,
+    ['COORDINATOR', 'TREASURER'],
+    'an officer of the consortium',
+    place,
+  );
 };
 
 /** For whoever approves: the meeting by its title, in place of the ids. */
