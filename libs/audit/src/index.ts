@@ -15,4 +15,5 @@ export * from './period';
 export * from './proofs/proof';
 export * from './exports/scope';
 export * from './stored-log';
+export type * from './input';
 export * from './verify';

@@ -1,4 +1,4 @@
-import type { AuditInput } from './verify';
+import type { AuditInput } from './input';
 
 /** Names by id. They are encrypted in the log, so only those that were read with their key are known. */
 export class Names {

@@ -1,4 +1,4 @@
-import type { AuditInput } from './verify';
+import type { AuditInput } from './input';
 
 /** The SHA-256 of each paper that an event names. A hidden event names none. */
 export const papersNamedIn = (evidence: AuditInput): string[] =>

@@ -10,7 +10,7 @@ import { damageMessage, entryOf, hideEntry, type Entry } from './entry';
 import { digestOf, toHashedForm, formulaOf, type ShownFigure } from './figures/figures';
 import type { OpenedName } from './opened-name';
 import { limitToScope, type VisibleScope } from './exports/scope';
-import type { AuditInput } from './verify';
+import type { AuditInput } from './input';
 
 type LogTree = Pick<Checkpoint, 'association' | 'size' | 'root'>;
 type LogRow = Pick<Entry, 'sequence' | 'body' | 'leaf'>;

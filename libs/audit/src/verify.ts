@@ -2,28 +2,13 @@
 import { pick } from 'es-toolkit';
 import type { AssociationId, Instant } from '@jointly/kernel';
 import type { Check, Finding, Remark } from './checks/check';
-import { hasOtherId, readCheckpoint, type Checkpoint, type Kept } from './proofs/checkpoint';
+import { hasOtherId, readCheckpoint, type Kept } from './proofs/checkpoint';
 import type { Entry } from './entry';
 import type { ShownFigure } from './figures/figures';
-import type { OpenedName } from './opened-name';
+import type { AuditInput } from './input';
 import { PeriodCheck, periodFigure, type RecomputedPeriod } from './period';
 import { UntrustedNote, type NoteKey } from './proofs/note';
 import { Roots } from './proofs/roots';
-
-/**
- * The input of a verification: events in the order of each association's sequence, and checkpoints after the events
- * that they cover.
- */
-export type AuditInput =
-  /** `fault` says what is wrong if the event was changed. */
-  | { readonly is: 'event'; readonly entry: Entry; readonly fault?: string }
-  /** A checkpoint without a note comes from the log itself and is not signed. */
-  | { readonly is: 'checkpoint'; readonly checkpoint: Omit<Checkpoint, 'logId' | 'epoch'>; readonly note?: string }
-  /** A name that is encrypted in the event before it, in plain text and with the key that decrypts it. */
-  | OpenedName
-  | ShownFigure
-  /** Something unreadable in the place of an event. */
-  | ({ readonly is: 'unreadable' } & Finding);
 
 export type { Finding };
 

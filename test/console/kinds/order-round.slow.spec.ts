@@ -215,6 +215,10 @@ test('Order rounds in the pages', async () => {
       'Price: White flour': '90',
       'Amount credited': '154',
     });
+    // The invoice had a second person's approval, so its credit note needs one too.
+    await coordinator.goto(round);
+    await button(coordinator, /^Approve/).click();
+    await treasurer.goto(round);
     await send(treasurer, 'Bill the differences');
     await caughtUp(server);
     await link(treasurer, 'Members’ invoices').click();

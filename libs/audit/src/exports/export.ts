@@ -5,7 +5,8 @@ import { damageMessage, entryOf, type Entry } from '../entry';
 import { ExportedIds, otherAttributes } from './exported-ids';
 import type { ShownFigure } from '../figures/figures';
 import { keyFrom, openName } from '../opened-name';
-import type { AuditInput, Finding } from '../verify';
+import type { Finding } from '../checks/check';
+import type { AuditInput } from '../input';
 
 /**
  * The type of events that the reader of the export may not see. Event types begin with a capital letter, so it can't be

@@ -27,7 +27,7 @@ import { Figures } from './figures';
 import { History } from '../history';
 import { Names } from '../names';
 import { PeriodCheck, periodFigure, postedLines, type Counted, type RecomputedPeriod } from '../period';
-import type { AuditInput } from '../verify';
+import type { AuditInput } from '../input';
 
 /** One event that a figure follows from. */
 export interface Step {

@@ -6,7 +6,7 @@ import { fault, harmless, type Finding, type Remark } from '../checks/check';
 import type { Entry } from '../entry';
 import { isOfParties } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
-import type { AuditInput } from '../verify';
+import type { AuditInput } from '../input';
 import { isShown, type Counted } from './facts';
 import { compareFigures, type ComparedFigure } from './figures';
 import { isUnchanged, periodFigure, readPeriod, type ShownPeriod } from './line';

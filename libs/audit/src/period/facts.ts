@@ -5,7 +5,7 @@ import type { Entry } from '../entry';
 import type { History } from '../history';
 import { carriedCategories } from './opening';
 
-export type FactOfMember = Extract<Fact, { readonly enterprise: string }>;
+type FactOfMember = Extract<Fact, { readonly enterprise: string }>;
 
 /** An event, with what it says about savings, participation and kept commitments. */
 export interface Counted {

@@ -14,7 +14,7 @@ export const periodFigure = 'period';
  * Opening values hold states, so the versions of their snapshots count too. Raise that of `stateForm` if the fold of
  * another stream needs a field that its earlier states lack.
  */
-export const periodFormula =
+const periodFormula =
   stateForm.version + resultsFormulaVersion + sumBy(allAggregates, ({ snapshot }) => snapshot?.version ?? 0);
 
 export interface ShownPeriod {

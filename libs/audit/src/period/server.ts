@@ -2,7 +2,7 @@
 import { balancesOfYear } from '@jointly/domain';
 import type { MembershipState, ResultLine } from '@jointly/indicators';
 import { instant, later, latest } from '@jointly/kernel';
-import type { AssociationId, Currency, Instant, Money, RecordedEvent } from '@jointly/kernel';
+import type { AssociationId, Currency, Instant, Money } from '@jointly/kernel';
 import { entryOf, type Entry } from '../entry';
 import { limitToScope, type VisibleScope } from '../exports/scope';
 import type { ShownFigure } from '../figures/figures';
@@ -51,7 +51,7 @@ async function readLog(source: PeriodSource, { start, end }: Period, pause?: Pau
   for await (const entry of entriesUpTo(known.sequence, source, pause)) {
     const { sequence, place } = entry;
     if (end && place.recordedAt >= end) return { carryOver, ...reached, asOf: later(end, -1) };
-    if (!isShown(entry) || (sequence > books.sequence && postedLines(entry.event as RecordedEvent).length > 0)) break;
+    if (!isShown(entry) || (sequence > books.sequence && postedLines(entry.event).length > 0)) break;
     if (entry.event.type === 'AssociationFounded') reached.currency = entry.event.data['currency'] as Currency;
     carryOver.take(entry);
     Object.assign(reached, { sequence, asOf: latest(reached.asOf, place.recordedAt) });

@@ -72,7 +72,7 @@ const askIf =
       .getAll(field)
       .slice(0, mostCompared)
       .flatMap((comparison) => {
-        const compared = compare(form, parsedField(comparison) as Partial<Comparison>, visit);
+        const compared = compare(form, parsedField(comparison), visit);
         return compared && isAsked(compared.difference) ? compared.ask(code) : [];
       });
 

@@ -28,7 +28,7 @@ export type Known = Record<string, StreamState>;
  */
 const categories = 'bulkPurchase orderRound sharedAsset jointSale campaign consortium funding sharingOut'.split(' ');
 
-export const billingAggregates = indexBy(
+const billingAggregates = indexBy(
   kinds.flatMap(({ aggregates }) => aggregates).filter(({ category }) => categories.includes(category)),
   'category',
 );

@@ -39,7 +39,7 @@ describe('Hand-outs and empties that a treasurer recorded', () => {
 
   it('are listed for confirmation only if no other treasurer can bill them', () => {
     const { round } = recordedByBoth();
-    const grants = [treasurer, secondTreasurer].map((personId) => ({ personId, role: 'TREASURER' }) as RoleGrant);
+    const grants = [treasurer, secondTreasurer].map((personId): RoleGrant => ({ personId, role: 'TREASURER' }));
     expect(entriesToConfirm(round, grants, morning)).toEqual([]);
     expect(entriesToConfirm(round, grants.slice(0, 1), morning)).toMatchObject(entries);
   });

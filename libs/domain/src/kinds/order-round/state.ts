@@ -81,7 +81,7 @@ export interface MemberBill {
 }
 
 /** What the free lines of an invoice are shared by. */
-export type LineSharing = Omit<NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>[number], 'invoiceId'>;
+type LineSharing = Omit<NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>[number], 'invoiceId'>;
 
 export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   readonly status: RoundPhase;

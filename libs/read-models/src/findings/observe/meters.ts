@@ -25,6 +25,9 @@ export function observeMeter(event: Recorded<SharedAssetEvent>, tables: Tables):
     case 'RunJoiningClosed':
     case 'RunCompleted':
       if (tables.meters.get(event.stream)) tables.meters.update(event.stream, { wasUsed: true });
+      return;
+    default:
+      return;
   }
 }
 

@@ -79,10 +79,10 @@ describe('Money that goes out', () => {
   it('as an advance is marked until a bill covers it, and also if it is written off', async () => {
     const story = new PurchaseStory().order();
     const advanceFor = { kind: 'bulkPurchase', id: story.id };
-    const stranger = newSupplier(story as never);
+    const stranger = newSupplier(story);
     story.pay(supplierId, 80_00, { advanceFor });
     const advanceId = idIn(story.pay(stranger, 811_00, { advanceFor }), 'itemId');
-    const periodEndsAt = wait(story as never, 1);
+    const periodEndsAt = wait(story, 1);
     story.deliver('600');
     const lines = [{ kind: 'GOODS' as const, amount: etb(5_000) }];
     story.does(domain.RecordInvoice, { supplierId, number: 'A-1', lines, evidence: paper }, treasurer);

@@ -9,7 +9,7 @@ import type { Entry } from './documents';
 import type { MarkDetail, ReviewMark } from './mark-documents';
 import { findRise } from './rises';
 
-export const addMarks = (id: string, marks: readonly (ReviewMark | false | undefined)[], { entries }: Tables): void =>
+const addMarks = (id: string, marks: readonly (ReviewMark | false | undefined)[], { entries }: Tables): void =>
   entries.update(id, (entry) => ({ marks: union(entry.marks, compact(marks)) }));
 
 /** Gives a mark together with what it saw. */

@@ -34,7 +34,7 @@ function listUses(entry: Entry, unseal: Unseal) {
   const use = (mark: ReviewMark, key: unknown[], mayRepeat = true, days = dayCount) => ({
     mark,
     key: key.join(),
-    cited: `${key.at(-1)}`,
+    cited: String(key.at(-1)),
     hours: 24 * days,
     series: mark === 'REFERENCE_REUSED' && series,
     mayRepeat,
