@@ -16,6 +16,7 @@ export const fieldsInMinorUnits: ReadonlySet<string> = new Set([
   'saving',
   'unsigned',
   'weights',
+  'listValues',
 ]);
 
 export function withAmounts(changes: readonly FieldChange[], currency: string): FieldChange[] {
