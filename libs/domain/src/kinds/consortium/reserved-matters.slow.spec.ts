@@ -48,11 +48,12 @@ describe('A matter that the statutes reserve to a meeting', () => {
   it('can’t be paid for through a command of one officer that a second officer approves', () => {
     const officers = [coordinator, treasurer, secondTreasurer, committee];
     const seconds = allCommands.filter(({ type }) => /^(Approve|Confirm)/.test(type));
-    // A command with an approval of its own never waits for the one about an officer's own firm.
-    const secondsFor = (command: unknown) =>
-      seconds.some(({ type }) => type === `Approve${String(command)}`)
-        ? seconds.filter(({ type }) => type !== 'ApproveOwnFirmChange')
-        : seconds;
+    // The step that approves a change finds its stream by the change's input, so it is sent only for its own changes.
+    const secondsFor = (eventType: string, command: unknown) => {
+      if (eventType !== 'ChangeProposed') return seconds.filter(({ input }) => !('changeId' in input.properties));
+      const ownSteps = seconds.filter(({ type }) => type === `Approve${String(command)}`);
+      return ownSteps.length > 0 ? ownSteps : seconds.filter(({ type }) => type === 'ApproveOwnFirmChange');
+    };
     let company = busyCompany();
     const since = allCommands
       .filter(({ policies }) => !policies.includes(systemOnly))
@@ -61,8 +62,8 @@ describe('A matter that the statutes reserve to a meeting', () => {
         const [before, spent] = [story.world.log.length, spentBy(story)];
         for (const person of officers) everyWay(company, definition, person);
         const eventTypes = story.world.log.slice(before);
-        for (const { data } of eventTypes)
-          for (const second of secondsFor(data['command']))
+        for (const { type, data } of eventTypes)
+          for (const second of secondsFor(type, data['command']))
             for (const person of officers) story.world.ask(second, namedIn(second, data), person);
         const more = spentBy(story) - spent;
         if (eventTypes.length > 0) company = busyCompany();
