@@ -23,7 +23,13 @@ test('A member who takes part is told once', async () => {
   await isReachedBy(village, member?.personId ?? '', { phone });
 
   await step('that the required quality of a purchase was edited', async () => {
-    await coordinator.does('correctEntry', { id: purchaseId, specification: 'Aged for six months' });
+    // Members are committed, so a second person approves the edit.
+    const edit = await coordinator.does(
+      'correctEntry',
+      { id: purchaseId, specification: 'Aged for six months' },
+      proposals,
+    );
+    await village.by.treasurer.does('decide', verdict(edit));
     await moveClock(server, '2026-02-12T11:00:00.000Z');
     await receivers.told(phone, 'required quality');
   });

@@ -16,6 +16,8 @@ const reasons: Readonly<Record<string, string>> = {
     CorrectRegistration SetAccountNumbers SetCategory ChangeRoundCollection`,
   'It changes only which rate of dues applies later. The simulation has one rate and one cluster.':
     'ReclassifyEnterprise ApproveReclassifyEnterprise RejectReclassifyEnterprise',
+  'They only let an awarded offer be corrected before anything is owed. The award that follows is played.':
+    'ApproveRecordOffer RejectRecordOffer',
   'They only limit what may be done later.': 'EndSupplyAgreement RecordRelation MoveRegistrationDate',
   'Their events are given. A firm counts from its admission, which is played.': 'CreateAssociation RegisterEnterprise',
   'They keep what a programme plans and what firms report to it. No law is about those figures.':
