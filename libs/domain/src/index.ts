@@ -43,7 +43,7 @@ export * from './invoices';
 export * from './funding';
 export * from './kinds/joint-sale';
 export * from './kinds/order-round';
-export { bookOfCommand } from './framework/lookups';
+export { bookField, bookOfCommand } from './framework/lookups';
 export * from './parties/identity/commands';
 export * from './parties/identity/events';
 export * from './parties/identity/state';

@@ -22,5 +22,5 @@ export * from './quality-mark';
 export * from './read-models';
 export { Reader } from './reader';
 export * from './shared-asset';
-export { defineDocument, evidence, sealedText } from './document';
+export { bookIdOf, defineDocument, evidence, sealedText } from './document';
 export { withSealPlaces } from './documents';

@@ -1095,6 +1095,7 @@ export const forms = {
     { name: 'scope', type: 'AuditScopeInput', fields: AuditScopeInput },
   ] as Fields,
   importPriceListFile: [
+    { name: 'book', type: 'ID' },
     { name: 'choices', type: 'ListChoicesInput', fields: ListChoicesInput },
     { name: 'decimalMark', type: 'PriceListMark', codes: PriceListMark },
     { name: 'file', type: 'String' },
@@ -1255,6 +1256,7 @@ export const forms = {
     { name: 'title', type: 'String' },
   ] as Fields,
   openCampaign: [
+    { name: 'book', type: 'ID' },
     { name: 'clusterId', type: 'ID' },
     { name: 'purpose', type: 'String', isRequired: true },
     { name: 'salesRule', type: 'String', isRequired: true },
@@ -1274,6 +1276,7 @@ export const forms = {
     { name: 'target', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   ] as Fields,
   openJointSale: [
+    { name: 'book', type: 'ID' },
     { name: 'clusterId', type: 'ID' },
     { name: 'item', type: 'ItemInput', isRequired: true, fields: ItemInput },
     { name: 'terms', type: 'SaleTermsInput', isRequired: true, fields: SaleTermsInput },

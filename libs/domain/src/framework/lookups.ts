@@ -22,12 +22,21 @@ export interface ByEnterprise {
   readonly enterpriseId: EnterpriseId;
 }
 
+/** The fields by which a command names something whose id says its book. The first one that is given counts. */
+const ownedIdFields = [
+  'purchaseId',
+  'assetId',
+  'saleId',
+  'campaignId',
+  'roundId',
+  'agreementId',
+  'priceListId',
+  'actionId',
+] as const;
+
 /** The fields by which a command names a joint action or a book. */
-interface NamesBook {
+interface NamesBook extends Partial<Record<(typeof ownedIdFields)[number], string>> {
   readonly book?: string;
-  readonly purchaseId?: string;
-  readonly assetId?: string;
-  readonly actionId?: string;
   readonly action?: { readonly id: string };
   readonly advanceFor?: { readonly id: string };
   readonly disputeId?: string;
@@ -48,10 +57,9 @@ export const bookField = {
 
 /** The book that a command names, or that its joint action or dispute belongs to; by default the association's. */
 export function bookOfCommand(data: unknown): string {
-  const { book, purchaseId, assetId, actionId, disputeId, line, action = line?.action, advanceFor } = data as NamesBook;
-  return (
-    book ?? bookOf(purchaseId ?? assetId ?? actionId ?? action?.id ?? advanceFor?.id ?? disputeId ?? associationBook)
-  );
+  const { book, disputeId, line, action = line?.action, advanceFor, ...ids } = data as NamesBook;
+  const named = ownedIdFields.map((field) => ids[field]).find((id) => id !== undefined);
+  return book ?? bookOf(named ?? action?.id ?? advanceFor?.id ?? disputeId ?? associationBook);
 }
 
 /** Looks up the association and, if the book belongs to a consortium, the consortium as `owner`. */

@@ -1,5 +1,14 @@
 // The names of all streams, and the books that joint actions belong to.
-import { partId, platform, streamId, type AssociationId, type PersonId, type StreamId } from '@jointly/kernel';
+import {
+  newId,
+  partId,
+  platform,
+  streamId,
+  type AssociationId,
+  type CommandId,
+  type PersonId,
+  type StreamId,
+} from '@jointly/kernel';
 
 /** The stream of the installation itself, which exists before any association. */
 export const platformStream = (): StreamId => streamId('platform', platform, 'main');
@@ -49,6 +58,12 @@ export const associationBook = 'association';
  */
 export const ownedId = (id: string, book = associationBook): string =>
   book === associationBook ? id : `${id}_${book}`;
+
+/** Returns the function that gives new things of one kind their ids in a book. */
+export const newOwnedIdOf =
+  (prefix: string) =>
+  (command: CommandId, book?: string): string =>
+    ownedId(newId(prefix, command), book);
 
 /** The book of a joint action. A consortium is in its own book. */
 export const bookOf = (actionId: string): string => /(?:^|_)(consortium_\w+)$/.exec(actionId)?.[1] ?? associationBook;

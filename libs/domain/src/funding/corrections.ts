@@ -3,7 +3,7 @@ import { accept, daysAfter, described, ifSet, newId, optional, subtractMoney } f
 import { coordinatorsAndTreasurers, coordinatorsOnly, needsSecondPerson } from '../authority';
 import { noSuch } from '../framework/refusals';
 import { amountSchema, idSchema, nameSchema } from '../framework/schemas';
-import { associationBook, bookOf } from '../framework/streams';
+import { isFundedByMotion } from '../parts/kinds';
 import { FundingOpened, GrantCorrected, type FundingEvent } from './events';
 import { fundingCommand, isAnAmount, type FundRule } from './funding-command';
 import { findGrant, getGrant } from './grants';
@@ -13,7 +13,7 @@ import { currentFunding, fundingIds, withGranted } from './rules';
 import { timeToWithdraw } from './state';
 
 const isNotSetByMotion: FundRule = ({ action }) =>
-  bookOf(action.id) === associationBook ? undefined : refusal('DECIDED_BY_CONSORTIUM');
+  isFundedByMotion(action.id) ? refusal('DECIDED_BY_CONSORTIUM') : undefined;
 
 export const CorrectFundingTarget = needsSecondPerson(
   fundingCommand({

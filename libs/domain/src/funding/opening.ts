@@ -19,10 +19,10 @@ import {
   type AssociationLookups,
 } from '../authority';
 import { requireExisting } from '../framework/existing';
-import { bookOfCommand, withAssociation } from '../framework/lookups';
+import { withAssociation } from '../framework/lookups';
 import { idSchema, objectSchema } from '../framework/schemas';
-import { fundingStream, associationBook } from '../framework/streams';
-import { actionIn, actionOf, canBeFunded, withActions, type ActionsLookups } from '../parts/kinds';
+import { fundingStream } from '../framework/streams';
+import { actionIn, actionOf, canBeFunded, isFundedByMotion, withActions, type ActionsLookups } from '../parts/kinds';
 import { closingEvents } from './closing-events';
 import { FundingOpened, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, whatIsFunded, type FundRule } from './funding-command';
@@ -40,12 +40,9 @@ type Rule = Policy<Static<typeof input>, FundingState, Lookups>;
 const isToBeFunded: Rule = ({ actor }, _state, known) =>
   actor === systemActor || canBeFunded(known) ? undefined : refusal('NOTHING_TO_FUND');
 
-/**
- * The members or officers of a consortium decide on its funding by a motion. The system then opens it, so nobody else
- * may.
- */
+/** If a motion decides on a funding, the system opens it, so nobody else may. */
 const mayOpen: Rule = (command, state, known) => {
-  if (bookOfCommand(command.data) === associationBook) return requiresRole('COORDINATOR')(command, state, known);
+  if (!isFundedByMotion(command.data.actionId)) return requiresRole('COORDINATOR')(command, state, known);
   return command.actor === systemActor ? undefined : refusal('DECIDED_BY_CONSORTIUM');
 };
 

@@ -1,6 +1,7 @@
 // Which kinds of joint action can raise money from members, and when.
 import { streamId, type AssociationId, type EnterpriseId, type StreamState, type StreamId } from '@jointly/kernel';
 import type { Map } from 'immutable';
+import { associationBook, bookOf } from '../framework/streams';
 
 /**
  * The kinds of joint action that can be funded and can share a surplus, with the statuses in which they can be funded.
@@ -32,6 +33,13 @@ export function canBeFunded(known: ActionsLookups): boolean {
   const action = actionIn(known);
   return action !== undefined && (fundedWhile[action.kind] as readonly string[]).includes(action.status);
 }
+
+/**
+ * A consortium calls for capital by a motion, also for its assets. Pledges for its campaigns are voluntary and buy no
+ * shares, so its officers ask for them.
+ */
+export const isFundedByMotion = (actionId: string): boolean =>
+  bookOf(actionId) !== associationBook && !actionId.startsWith('campaign_');
 
 /** The joint action in the form that events use. */
 export const actionOf = (known: ActionsLookups, id: string) => ({ kind: actionIn(known)!.kind, id });

@@ -2,7 +2,7 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { budgetFields, campaignCostFields, campaignFields, idSchema, memberIdSchema } from '@jointly/domain';
 import { moneySchema, perEnterprise, optional, nullable, described, enumSchema, type Instant } from '@jointly/kernel';
-import { evidence, id, defineDocument, currency, openedAt, type ListedDocumentOf } from '../document';
+import { bookId, evidence, id, defineDocument, currency, openedAt, type ListedDocumentOf } from '../document';
 
 const phases = enumSchema('CampaignPhase', 'The phase of a campaign. It follows from what happened and is never set.', {
   PLANNED: 'No budget is approved yet.',
@@ -38,6 +38,7 @@ const cost = defineDocument('CampaignCost', 'What a campaign cost.', {
 
 export const campaignShape = defineDocument('Campaign', 'A campaign, such as a fair that members attend together.', {
   id,
+  bookId,
   ...campaignFields,
   phase: described(phases, 'The step that it has reached, in the words of its own kind.'),
   currency,

@@ -2,6 +2,7 @@
 import { account, campaign, funding, type AccountEvent, type CampaignEvent, type FundingEvent } from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
+import { bookIdOf } from '../document';
 import { dataWithSealPlaces, listed, withChangesWhere } from '../documents';
 import type { CampaignDocument, CampaignPhase } from './documents';
 import { union } from 'es-toolkit';
@@ -71,6 +72,7 @@ function newCampaign({
   const { campaignId: id, ...terms } = data;
   return {
     id,
+    bookId: bookIdOf(id),
     ...terms,
     phase: 'PLANNED',
     openedAt,
@@ -94,7 +96,7 @@ function phaseOf({ ended, open, isFunding, budget }: CampaignDocument): Campaign
 /** Campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),

@@ -30,12 +30,22 @@ import {
   described,
   type Instant,
 } from '@jointly/kernel';
-import { evidence, id, defineDocument, currency, openedAt, type DocumentOf, type ListedDocumentOf } from '../document';
+import {
+  bookId,
+  evidence,
+  id,
+  defineDocument,
+  currency,
+  openedAt,
+  type DocumentOf,
+  type ListedDocumentOf,
+} from '../document';
 
 const { grade, plots } = saleDeliveryFields;
 
 export const jointSaleShape = defineDocument('JointSale', 'A joint sale: members sell one item together.', {
   id,
+  bookId,
   ...saleFields,
   phase: described(salePhases, 'The step that it has reached, in the words of its own kind.'),
   currency,

@@ -14,6 +14,7 @@ import {
 } from '@jointly/domain';
 import { ifSet, quantityOf, type EnterpriseId, type Instant, type Quantity } from '@jointly/kernel';
 import { defineProjection, documents, type Recorded, type StreamStates } from '@jointly/projections';
+import { bookIdOf } from '../document';
 import { listed, withSealPlaces } from '../documents';
 import type { JointSaleDocument, SaleDetails, SalePartDocument } from './documents';
 
@@ -41,7 +42,7 @@ const tables = {
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -117,6 +118,7 @@ function toDocument(sale: Sale, { papers: _, ...times }: Extras): JointSaleDocum
   const { saleId: id, clusterId, title, item, terms, currency, openedAt, progress, promises, deliveries } = sale;
   return {
     id,
+    bookId: bookIdOf(id),
     clusterId,
     title,
     item,

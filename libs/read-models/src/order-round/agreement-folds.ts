@@ -2,6 +2,7 @@
 import type { AgreementEvent, PriceListEvent } from '@jointly/domain';
 import { ifSet } from '@jointly/kernel';
 import type { Recorded, Change } from '@jointly/projections';
+import { bookIdOf } from '../document';
 import { changeFolds, dataWithSealPlaces, documentsUnchanged, withChangesWhere, type FoldsInto } from '../documents';
 import type { SupplyAgreementDocument, SupplyVersionDocument } from './documents';
 import type { RoundTables } from './tables';
@@ -30,6 +31,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
     const { priceListId: id, supplierId, articles, isLast: isComplete, file } = dataWithSealPlaces(event);
     const known = priceLists.get(id) ?? {
       id,
+      bookId: bookIdOf(id),
       supplierId,
       since,
       importedAt,
@@ -47,7 +49,7 @@ export const agreementFolds: FoldsInto<RoundTables, AgreementEvent | PriceListEv
   SupplyTermsProposed: (event, { agreements }) => {
     const { agreementId: id, supplierId, code, pricesAlone, earlierProof, ...terms } = dataWithSealPlaces(event);
     const first = { id, supplierId, code, since: event.sequence, hasEnded: false, endReason: null, nextRoundNumber: 1 };
-    const known = agreements.get(id) ?? { ...first, versions: [], interests: [] };
+    const known = agreements.get(id) ?? { ...first, bookId: bookIdOf(id), versions: [], interests: [] };
     const proven = known.versions.find(({ version }) => version === earlierProof?.version);
     const version: SupplyVersionDocument = {
       ...terms,

@@ -29,6 +29,7 @@ import {
   type SealedAt,
 } from '@jointly/kernel';
 import {
+  bookId,
   defineDocument,
   evidence,
   id,
@@ -41,6 +42,7 @@ import type { Listed } from '../documents';
 
 export const priceListShape = defineDocument('PriceList', 'A supplier’s price list. It never changes.', {
   id,
+  bookId,
   supplierId: supplierIdSchema,
   articleCount: described(Type.Integer(), 'The number of its articles.'),
   hasPricesAlone: described(Type.Boolean(), 'Whether any of its articles has a price alone.'),
@@ -81,6 +83,7 @@ export const supplyAgreementShape = defineDocument(
   'What is agreed with one supplier for order rounds.',
   {
     id,
+    bookId,
     supplierId: supplierIdSchema,
     code: described(nameSchema, 'Its code, such as MILL.'),
     hasEnded: described(Type.Boolean(), 'Whether it was ended, and no new terms were approved since.'),
@@ -132,6 +135,7 @@ const invoiceShape = defineDocument('RoundInvoice', 'The supplier’s invoice fo
 
 export const orderRoundShape = defineDocument('OrderRound', 'One order of many articles from one supplier.', {
   id,
+  bookId,
   title: titleSchema,
   ...roundFields,
   ...frozenFields,

@@ -15,7 +15,7 @@ type Only<Column extends string> = { readonly [Name in Column]?: string | readon
 export class OrderRoundQueries {
   constructor(private readonly reader: Reader<typeof orderRounds>) {}
 
-  priceLists(page: PageRequest, only: Only<'supplier'>): Promise<Page<PriceListDocument>> {
+  priceLists(page: PageRequest, only: Only<'supplier' | 'book'>): Promise<Page<PriceListDocument>> {
     return this.reader.newestFirst('priceLists', page, only);
   }
 
@@ -23,12 +23,12 @@ export class OrderRoundQueries {
     return this.reader.byIds('priceLists', ids);
   }
 
-  agreements(page: PageRequest): Promise<Page<SupplyAgreementDocument>> {
-    return this.reader.newestFirst('agreements', page);
+  agreements(page: PageRequest, only: Only<'book'> = {}): Promise<Page<SupplyAgreementDocument>> {
+    return this.reader.newestFirst('agreements', page, only);
   }
 
-  agreementsWithCode(code: string): Promise<SupplyAgreementDocument[]> {
-    return this.reader.find('agreements', { code });
+  agreementsWithCode(code: string, book: string): Promise<SupplyAgreementDocument[]> {
+    return this.reader.find('agreements', { code, book });
   }
 
   agreementsById(ids: readonly string[]): Promise<SupplyAgreementDocument[]> {

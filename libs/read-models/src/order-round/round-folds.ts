@@ -2,6 +2,7 @@
 import type { RoundEvent } from '@jointly/domain';
 import { parseStreamId, type EnterpriseId } from '@jointly/kernel';
 import type { Recorded, Change, RecordedOfType } from '@jointly/projections';
+import { bookIdOf } from '../document';
 import {
   changeFolds,
   dataWithSealPlaces,
@@ -38,6 +39,7 @@ function openRound(event: Event<'OrderRoundOpened'>, { rounds, agreements }: Rou
   const { roundId: id, ...round } = event.data;
   rounds.put(id, {
     id,
+    bookId: bookIdOf(id),
     ...round,
     since: event.sequence,
     phase: 'OPEN',

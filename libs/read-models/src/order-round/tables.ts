@@ -1,4 +1,5 @@
 // The database tables of the read model of order rounds.
+import { bookOf } from '@jointly/domain';
 import type { Writers } from '@jointly/projections';
 import { listed } from '../documents';
 import type {
@@ -9,9 +10,11 @@ import type {
   SupplyAgreementDocument,
 } from './documents';
 
+const book = ({ id }: { readonly id: string }): string => bookOf(id);
+
 export const tables = {
-  priceLists: listed<PriceListDocument, 'supplier'>({ supplier: 'supplierId' }),
-  agreements: listed<SupplyAgreementDocument, 'code'>({ code: 'code' }),
+  priceLists: listed<PriceListDocument, 'supplier' | 'book'>({ supplier: 'supplierId', book }),
+  agreements: listed<SupplyAgreementDocument, 'code' | 'book'>({ code: 'code', book }),
   rounds: listed<OrderRoundDocument, 'agreement' | 'phase' | 'work'>(
     { agreement: 'agreementId', phase: 'phase', work: 'work' },
     [[], ['agreement'], ['phase'], ['work']],

@@ -109,19 +109,24 @@ export class Viewer {
   async withRightsIn(id: string): Promise<Viewer> {
     const viewer = await this.within(id);
     const book = bookOf(id);
-    const owner =
-      book === associationBook
-        ? viewer.owner
-        : await this.models.load<ConsortiumState>(consortiumStream(this.association, book));
+    const owner = id === book ? await this.loadOwner(book) : viewer.owner;
     const { start, end } = this.permit?.scope ?? {};
     return viewer.with(owner, viewer.place, viewer.isAuditing && !(id === book && (start ?? end)));
   }
 
-  /** The same person with the roles and the permit that reach a cluster, a joint action or a book. */
+  /**
+   * The same person with the roles and the permit that reach a cluster, a joint action or a book. In a joint action of a
+   * consortium, its offices count too.
+   */
   async within(id: string): Promise<Viewer> {
-    const viewer = await this.withRolesIn(id);
+    const owner = id === bookOf(id) ? this.owner : await this.loadOwner(bookOf(id));
+    const viewer = await (owner === this.owner ? this : this.with(owner, this.place)).withRolesIn(id);
     if (!this.permit || viewer.isCoordinatorOrTreasurer) return viewer;
     return viewer.with(viewer.owner, viewer.place, await this.access.opens?.(this, id));
+  }
+
+  private async loadOwner(book: string): Promise<StreamState<ConsortiumState> | undefined> {
+    return book === associationBook ? undefined : this.models.load(consortiumStream(this.association, book));
   }
 
   /** The same person with the roles that reach `id`. For somebody without a limited role, nothing has to be loaded. */

@@ -1,6 +1,6 @@
-import { newCampaignCostId, newCampaignId, OpenCampaign, RecordCampaignCost, VoidCampaignCost } from '@jointly/domain';
+import { newCampaignCostId, OpenCampaign, RecordCampaignCost, VoidCampaignCost } from '@jointly/domain';
 import { campaignShape } from '@jointly/read-models';
-import { mutation } from '../../core/commands/mutation';
+import { idOfStream, mutation } from '../../core/commands/mutation';
 import { mutationInCluster } from '../parties/first-cluster.mutations';
 import type { Part } from '../../core/commands/parts';
 import { changedEntity } from '../../core/commands/payload';
@@ -12,7 +12,7 @@ const costPart: Part = { field: 'costId', follows: ['campaignId'] };
 
 /** Mutations about the money for a campaign belong to its funding. */
 export const campaignMutations = [
-  mutationInCluster(OpenCampaign, { returns, creates: ['campaignId', newCampaignId] }),
+  mutationInCluster(OpenCampaign, { returns, creates: ['campaignId', idOfStream] }),
   mutation(RecordCampaignCost, { returns, creates: ['costId', newCampaignCostId] }),
   mutation(VoidCampaignCost, { returns, part: costPart }),
 ];

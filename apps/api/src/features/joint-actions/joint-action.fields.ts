@@ -1,6 +1,7 @@
 import { ID } from '@nestjs/graphql';
 import { mapAsync } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
+import { bookOf } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { reversed } from '@jointly/read-models';
 import { OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
@@ -19,6 +20,7 @@ import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionStageSchema, type ActionStage, type Listed } from './kind';
+import { OnlyBookArg } from '../accounts/book.args';
 import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
 
 const actionOrders = {
@@ -35,6 +37,9 @@ class JointActionsArgs extends SortedPageArgs {
 
   @OptionalArg(ID, 'Only those of this cluster.')
   clusterId?: string | null;
+
+  @OnlyBookArg()
+  book?: string | null;
 
   @OptionalArg(ID, 'Only the purchases and order rounds whose chosen supplier this is. Only officers can use it.')
   supplierId?: string | null;
@@ -89,10 +94,11 @@ async function withinLimit(viewer: Viewer, actions: readonly Listed[], models: R
 }
 
 async function newestFirst(viewer: Viewer, only: JointActionsArgs, page: PageArgs, models: ReadModels) {
-  const { stages, types, clusterId, supplierId, start, end, search } = only;
+  const { stages, types, book, clusterId, supplierId, start, end, search } = only;
   const openedAt = (action: Listed) => Date.parse(action.openedAt ?? eventAt(action.since, models).event.recordedAt);
   const fits = (action: Listed): boolean =>
     (!stages?.length || stages.includes(stageOf(action))) &&
+    (!book || bookOf(action.id) === book) &&
     (!clusterId || action.clusterId === clusterId) &&
     (!start || openedAt(action) >= Date.parse(start)) &&
     (!end || openedAt(action) < Date.parse(end)) &&

@@ -25,30 +25,36 @@ import { userError, userErrorShape } from '../../core/graphql/types/mutation-pay
 import { PageArgs } from '../../core/fields/general.args';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
+import { filterAsync } from '../../core/queries/filter-async';
 import { refusalNow } from '../../core/queries/refusal';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from '../joint-actions/actions-on';
 import { viewerActionShape } from '../joint-actions/viewer-actions.fields';
-import { PriceListsArgs, CodeArgs } from './round.args';
+import { CodeArgs, OfBookPageArgs, PriceListsArgs } from './round.args';
 import { loadAgreement, loadArticles, loadPriceList, pageOfAll, seesAgreements } from './reading';
 import { defineArticleList } from './article-list';
 
 const waitsFor = [orderRounds];
 const emptyPage = connectionOf({ entries: [], hasNextPage: false });
 
+const keepVisible = (viewer: Viewer, ids: readonly string[]) => filterAsync(ids, (id) => seesAgreements(viewer, id));
+
 export const agreementsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  seesAgreements(viewer) ? models.orderRounds.agreementsById(ids) : [];
+  models.orderRounds.agreementsById(await keepVisible(viewer, ids));
 
 export const priceListsShownTo = async (viewer: Viewer, ids: readonly string[], models: ReadModels) =>
-  seesAgreements(viewer) ? models.orderRounds.priceListsById(ids) : [];
+  models.orderRounds.priceListsById(await keepVisible(viewer, ids));
 
 export const agreementList = defineField('Query', 'supplyAgreements', {
   description: 'The supply agreements, the newest first. Empty for members.',
   type: connectionType(supplyAgreementShape),
-  args: PageArgs,
+  args: OfBookPageArgs,
   waitsFor,
-  answer: async (viewer, args, models) =>
-    seesAgreements(viewer) ? connectionOf(await models.orderRounds.agreements(pageRequest(args))) : emptyPage,
+  async answer(viewer, args, models) {
+    const book = args.book ?? undefined;
+    if (!(await seesAgreements(viewer, book))) return emptyPage;
+    return connectionOf(await models.orderRounds.agreements(pageRequest(args), { book }));
+  },
 });
 
 export const priceListList = defineField('Query', 'priceLists', {
@@ -57,8 +63,8 @@ export const priceListList = defineField('Query', 'priceLists', {
   args: PriceListsArgs,
   waitsFor,
   async answer(viewer, args, models) {
-    if (!seesAgreements(viewer)) return emptyPage;
-    const only = { supplier: args.supplierId ?? undefined };
+    const only = { supplier: args.supplierId ?? undefined, book: args.book ?? undefined };
+    if (!(await seesAgreements(viewer, only.book))) return emptyPage;
     return connectionOf(await models.orderRounds.priceLists(pageRequest(args), only));
   },
 });

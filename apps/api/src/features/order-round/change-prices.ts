@@ -17,12 +17,12 @@ import {
 } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { described, ifSet, optional } from '@jointly/kernel';
-import { orderRounds, type SupplyVersionDocument } from '@jointly/read-models';
+import { bookIdOf, orderRounds, type SupplyVersionDocument } from '@jointly/read-models';
 import { unknownId, type MutationHandler, type SendCommand } from '../../core/commands/handler';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineQuery } from '../../core/queries/query';
 import { proposeTerms } from './propose-terms';
-import { loadArticles, loadPriceList } from './reading';
+import { coordinatesBookOf, loadArticles, loadPriceList } from './reading';
 
 const input = objectSchema({
   agreementId: described(idSchema, 'The agreement, as `supplyAgreements` lists it.'),
@@ -44,7 +44,7 @@ const newestVersion = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
   async answer(viewer, { agreementId }: Pick<Input, 'agreementId'>, models) {
-    if (!viewer.holds('COORDINATOR'))
+    if (!(await coordinatesBookOf(viewer, agreementId)))
       throw new MalformedCommand([roundRefusal('NOT_PERMITTED', { who: 'somebody with the role coordinator' })]);
     const [agreement] = await models.orderRounds.agreementsById([agreementId]);
     if (!agreement) throw unknownId('supply agreement', 'agreementId');
@@ -107,6 +107,7 @@ export const changePrices: MutationHandler = async (work, data) => {
   const { evidence, ...proposal } = base.proposal;
   const { priceListId: wholeList } = change;
   if (wholeList && (change.article ?? change.withdraws)) throw new MalformedCommand([roundRefusal('LIST_OR_ARTICLE')]);
+  if (wholeList && bookIdOf(wholeList) !== bookIdOf(change.agreementId)) throw unknownId('price list', 'priceListId');
   const articles = wholeList ? await work.ask(articlesOfList, { id: wholeList }) : withChange(base, change);
   const priceListId = wholeList ?? (await importArticles(work.send, base, [...articles.values()]));
   // The old evidence is sent again only if it covers every price alone. Otherwise the agreement finds those that it covers.
@@ -129,16 +130,17 @@ async function importArticles(send: SendCommand, base: Base, all: readonly Artic
   // Each part of the edited rows needs a part of the articles to go with it.
   const parts = chunk(all, clamp(Math.floor(all.length / edited.length), 1, articleLimits.inRequest));
   const { supplierId } = base.proposal;
+  const book = bookIdOf(base.proposal.priceListId) ?? undefined;
   let priceListId: string | undefined;
   for (const [place, articles] of parts.entries()) {
     const part = {
-      ...ifSet({ priceListId, editedRows: edited[place] }),
+      ...ifSet({ book, priceListId, editedRows: edited[place] }),
       supplierId,
       articles,
       isLast: place === parts.length - 1,
     };
     const { commandId } = await send(ImportPriceList, part, String(place));
-    priceListId ??= newPriceListId(commandId);
+    priceListId ??= newPriceListId(commandId, book);
   }
   return priceListId!;
 }

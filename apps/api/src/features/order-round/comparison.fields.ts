@@ -1,7 +1,16 @@
 // Compares what the same goods cost by several price lists.
 import { Type } from '@sinclair/typebox';
 import { mapAsync, sumBy } from 'es-toolkit';
-import { agreementIdOf, freightFor, idSchema, listPriceOf, minorAt, unitPriceAt, type Articles } from '@jointly/domain';
+import {
+  agreementIdOf,
+  bookOf,
+  freightFor,
+  idSchema,
+  listPriceOf,
+  minorAt,
+  unitPriceAt,
+  type Articles,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, described, money, moneySchema, nullable } from '@jointly/kernel';
 import { defineDocument, orderRounds, type PriceListDocument } from '@jointly/read-models';
@@ -41,7 +50,7 @@ type Wanted = readonly { readonly article: string; readonly quantity: string }[]
  * yet, it would replace the last approved one.
  */
 export async function versionsFor({ id, supplierId }: PriceListDocument, models: ReadModels) {
-  const [{ versions = [] } = {}] = await models.orderRounds.agreementsById([agreementIdOf(supplierId)]);
+  const [{ versions = [] } = {}] = await models.orderRounds.agreementsById([agreementIdOf(supplierId, bookOf(id))]);
   const namingVersion = versions.find(({ priceListId }) => priceListId === id);
   const replaced = versions.find(({ version, status }) =>
     namingVersion ? version === namingVersion.replaces : status === 'CURRENT' || status === 'REPLACED',

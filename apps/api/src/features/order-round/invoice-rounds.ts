@@ -23,7 +23,7 @@ const findParts = defineQuery({
   async answer(_viewer, { roundId, number, otherRoundIds }: Input, models) {
     const [main] = await models.orderRounds.roundsById([roundId]);
     const found = await models.orderRounds.roundsById(otherRoundIds);
-    const others = found.filter((one) => one.id !== roundId && one.supplierId === main?.supplierId && one.receivedAt);
+    const others = found.filter((one) => one.id !== roundId && one.agreementId === main?.agreementId && one.receivedAt);
     return mapAsync(others, async ({ id }) => {
       const { round, articles } = await loadRound(id, models);
       const before = { ...round, invoices: round.invoices.filter(({ owed }) => owed.number !== number) };

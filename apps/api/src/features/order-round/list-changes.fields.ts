@@ -1,7 +1,7 @@
 // How a price list differs from the one that it replaces, by the codes of their articles.
 import { Type, type Static } from '@sinclair/typebox';
 import { sortBy, uniq } from 'es-toolkit';
-import { agreementIdOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
+import { agreementIdOf, bookOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { canonicalJson, Decimal, described, enumSchema, nullable } from '@jointly/kernel';
 import { defineDocument, orderRounds, priceListShape, type PriceListDocument } from '@jointly/read-models';
@@ -104,7 +104,7 @@ export const listChanges = defineField(priceListShape, 'changes', {
     const counts = changeKinds.map(
       (kind) => [kind.toLowerCase(), changes.filter((one) => one.kind === kind).length] as const,
     );
-    const only = { agreement: agreementIdOf(list.supplierId), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
+    const only = { agreement: agreementIdOf(list.supplierId, bookOf(id)), phase: ['ORDERED', 'RECEIVED', 'BILLED'] };
     const [lastRound] = (await models.orderRounds.rounds({ first: 1 }, only)).entries;
     const ordered = lastRound && (await findOrderedLines(lastRound.id, viewer, models));
     const [old] = await models.orderRounds.priceListsById(replaced ? [replaced.priceListId] : []);

@@ -3,6 +3,7 @@ import { mapAsync, sortBy, sumBy } from 'es-toolkit';
 import {
   accountStream,
   amountPaidAhead,
+  bookOf,
   creditForAction,
   isInOrder,
   limitWithTax,
@@ -22,7 +23,8 @@ const actionOf = (id: string) => ({ kind: 'orderRound', id });
 async function loadEarlierRounds({ roundId }: Round, models: ReadModels): Promise<LoadedRound[]> {
   const phase = ['OPEN', 'CLOSED', 'ORDERED', 'RECEIVED'];
   const { entries } = await models.orderRounds.rounds(wholeList, { phase });
-  const inTurn = sortBy(entries, [({ orderedAt }) => (orderedAt ? 0 : 1), 'closesAt', 'since']);
+  const inBook = entries.filter(({ id }) => bookOf(id) === bookOf(roundId));
+  const inTurn = sortBy(inBook, [({ orderedAt }) => (orderedAt ? 0 : 1), 'closesAt', 'since']);
   const place = inTurn.findIndex(({ id }) => id === roundId);
   const earlier = inTurn.filter(({ terms }, at) => terms.paidAhead && (place < 0 || at < place));
   return mapAsync(earlier, ({ id }) => loadRound(id, models));
@@ -45,7 +47,7 @@ export async function paidAheadIn(round: Round, models: ReadModels) {
   if (!round.terms.paidAhead || (round.status !== 'OPEN' && round.status !== 'CLOSED')) return () => nothingAhead;
   const earlier = await loadEarlierRounds(round, models);
   return async (member: EnterpriseId, limit: Money) => {
-    const { state } = await models.load<AccountState>(accountStream(models.association, member));
+    const { state } = await models.load<AccountState>(accountStream(models.association, member, bookOf(round.roundId)));
     const [action, waived] = [actionOf(round.roundId), round.waivers?.get(member) ?? 0];
     const inUse = creditInUse(state, member, earlier);
     return {

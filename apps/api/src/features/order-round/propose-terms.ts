@@ -1,21 +1,22 @@
 // Gives each agreement a code of its own, since the code is part of its purchase orders' numbers. Without other
 // evidence, the offer is the file that the list was imported from.
-import { ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
+import { bookOf, ProposeSupplyTerms, roundRefusal } from '@jointly/domain';
 import { MalformedCommand } from '@jointly/event-store';
 import { ifSet } from '@jointly/kernel';
 import { paperScheme } from '@jointly/papers';
 import { orderRounds } from '@jointly/read-models';
 import type { MutationHandler } from '../../core/commands/handler';
 import { defineQuery } from '../../core/queries/query';
+import { coordinatesBookOf } from './reading';
 
 type Proposed = { readonly code: string; readonly supplierId: string; readonly priceListId: string };
 
 const isCodeTaken = defineQuery({
   waitsFor: [orderRounds],
-  async answer(viewer, { code, supplierId }: Omit<Proposed, 'priceListId'>, models) {
+  async answer(viewer, { code, supplierId, priceListId }: Proposed, models) {
     // Only coordinators learn that a code is taken. The command itself refuses everybody else.
-    if (!viewer.holds('COORDINATOR')) return false;
-    const found = await models.orderRounds.agreementsWithCode(code);
+    if (!(await coordinatesBookOf(viewer, priceListId))) return false;
+    const found = await models.orderRounds.agreementsWithCode(code, bookOf(priceListId));
     return found.length > 0 && found.every((agreement) => agreement.supplierId !== supplierId);
   },
 });
@@ -24,14 +25,16 @@ const fileOfList = defineQuery({
   waitsFor: [orderRounds],
   latest: true,
   async answer(viewer, { priceListId }: Proposed, models) {
-    const [list] = viewer.holds('COORDINATOR') ? await models.orderRounds.priceListsById([priceListId]) : [];
+    const [list] = (await coordinatesBookOf(viewer, priceListId))
+      ? await models.orderRounds.priceListsById([priceListId])
+      : [];
     return list?.file && { uri: `${paperScheme}${list.file.sha256}`, sha256: list.file.sha256 };
   },
 });
 
 export const proposeTerms: MutationHandler = async ({ ask, send }, data) => {
-  const { code, supplierId } = data as Proposed;
-  if (await ask(isCodeTaken, { code, supplierId }))
+  const { code } = data as Proposed;
+  if (await ask(isCodeTaken, data as Proposed))
     throw new MalformedCommand([roundRefusal('AGREEMENT_CODE_TAKEN', { code })]);
   const evidence = data['evidence'] ?? (await ask(fileOfList, data as Proposed));
   return send(ProposeSupplyTerms, { ...data, ...ifSet({ evidence }) });

@@ -1,5 +1,7 @@
 // Loads rounds and price lists from their streams, and says what a viewer may see of them.
 import {
+  associationBook,
+  bookOf,
   orderRoundStream,
   priceListStream,
   requireExisting,
@@ -40,8 +42,19 @@ export async function loadRound(id: string, models: ReadModels): Promise<LoadedR
   return { round, articles: await loadArticles(round.priceListId, models) };
 }
 
-/** Agreements belong to no cluster, so the coordinator or the agent of any cluster sees them. */
-export const seesAgreements = (viewer: Viewer): boolean => viewer.seesTotals || viewer.isLimited;
+/**
+ * Agreements belong to no cluster, so the coordinator or the agent of any cluster sees them. The officers of a consortium
+ * see those in its book.
+ * @param id a book, or an agreement or a price list in it
+ */
+export async function seesAgreements(viewer: Viewer, id = associationBook): Promise<boolean> {
+  if (viewer.seesTotals || viewer.isLimited) return true;
+  return bookOf(id) !== associationBook && (await viewer.withRightsIn(bookOf(id))).seesTotals;
+}
+
+/** @param id a book, or an agreement or a price list in it */
+export const coordinatesBookOf = async (viewer: Viewer, id: string): Promise<boolean> =>
+  (await viewer.withRightsIn(bookOf(id))).holds('COORDINATOR');
 
 /** Inspectors hand out goods, so they see what each member gets. */
 export const seesBaskets = (viewer: Viewer, { disclosure }: Round): boolean =>

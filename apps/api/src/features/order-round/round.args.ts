@@ -6,6 +6,7 @@ import { roundPhaseSchema } from '@jointly/read-models';
 import { Arg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { nestedInputType } from '../../core/graphql/types/input';
 import { MemberPageArgs, PageArgs } from '../../core/fields/general.args';
+import { OnlyBookArg } from '../accounts/book.args';
 import { basketStatusSchema, type BasketStatus } from './basket-shapes';
 
 const BasketLineInput = nestedInputType(basketLineSchema, 'lines');
@@ -25,7 +26,12 @@ export class CodeArgs {
   code!: string;
 }
 
-export class PriceListsArgs extends PageArgs {
+export class OfBookPageArgs extends PageArgs {
+  @OnlyBookArg()
+  book?: string | null;
+}
+
+export class PriceListsArgs extends OfBookPageArgs {
   @OptionalArg(ID, 'Only those of this supplier.')
   supplierId?: string | null;
 }

@@ -32,8 +32,7 @@ export async function findVisibility(viewer: Viewer, asset: AssetFields, models:
   const own = await viewer.ownEnterprises();
   // Roles in the association count here, except those that are limited to other joint actions. For an asset of a
   // consortium, offices in the consortium count as well, such as a seat on its board.
-  const rights = [await viewer.within(asset.id), await viewer.withRightsIn(asset.id)];
-  const totals = all || isOpenToMembers || rights.some(({ seesTotals }) => seesTotals);
+  const totals = all || isOpenToMembers || (await viewer.within(asset.id)).seesTotals;
   return {
     all,
     names: all || isOpenToMembers,

@@ -4,8 +4,8 @@ import {
   accept,
   defineCommand,
   newId,
-  newIdOf,
   described,
+  sumAmounts,
   sumMoney,
   recordAs,
   type StreamState,
@@ -13,6 +13,7 @@ import {
   optional,
 } from '@jointly/kernel';
 import {
+  bookOwnerCanAct,
   clusterExists,
   isNotClusterAgent,
   requiresRole,
@@ -22,13 +23,14 @@ import {
 } from '../../authority';
 import { requireExisting } from '../../framework/existing';
 import { firstRefusalIn } from '../../framework/first-refusal';
-import { withAssociation, withCluster } from '../../framework/lookups';
+import { bookField, withAssociation, withCluster } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import { idSchema, reasonSchema, objectSchema } from '../../framework/schemas';
-import { campaignStream, sharedAssetStream } from '../../framework/streams';
+import { campaignStream, newOwnedIdOf, sharedAssetStream } from '../../framework/streams';
 import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../parts/amounts';
 import { evidenceSchema } from '../../parts/evidence';
+import { higherCostsRefusal } from '../../parts/higher-costs';
 import { budgetFields, campaignFields, type BudgetLine, type CampaignEvent } from './events';
 import { refusal } from './refusals';
 import type { Campaign, CampaignState } from './state';
@@ -38,9 +40,9 @@ import { recountEvents, withCampaignFunding } from './savings';
 export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
 /** The id of the campaign that this command opens. */
-export const newCampaignId = newIdOf('campaign');
+export const newCampaignId = newOwnedIdOf('campaign');
 
-const opening = objectSchema(campaignFields);
+const opening = objectSchema({ ...campaignFields, ...bookField });
 
 export const OpenCampaign = defineCommand<
   Static<typeof opening>,
@@ -51,14 +53,14 @@ export const OpenCampaign = defineCommand<
   type: 'OpenCampaign',
   description:
     'A coordinator or the commission opens a campaign, such as a fair that members attend together. One person is enough: it binds no member that does not agree.',
-  stream: ({ association, id }) => campaignStream(association, newCampaignId(id)),
+  stream: ({ association, id, data }) => campaignStream(association, newCampaignId(id, data.book)),
   lookups: withCluster,
   input: opening,
-  policies: [requiresRole('COORDINATOR', 'COMMISSION'), clusterExists],
+  policies: [requiresRole('COORDINATOR', 'COMMISSION'), bookOwnerCanAct, clusterExists],
   // The id is derived from the command, so an existing campaign with this id was opened by this very command.
-  decide: ({ id, data }, { status }, { association }) => {
+  decide: ({ id, data: { book, ...data } }, { status }, { association }) => {
     const { currency } = requireExisting(association.state);
-    const campaignId = newCampaignId(id);
+    const campaignId = newCampaignId(id, book);
     return status === 'ABSENT' ? accept({ type: 'CampaignOpened', data: { campaignId, currency, ...data } }) : accept();
   },
 });
@@ -109,6 +111,12 @@ const keepsWhatWasSpentOn: CampaignRule<Pick<Budgeted, 'lines' | 'isCorrection'>
   return line === undefined ? undefined : refusal('LINE_SPENT_ON', { line });
 };
 
+/** A consortium learns before it books anything whether it may spend so much. */
+function budgetRefusal(campaign: Campaign, lines: readonly BudgetLine[], known: AssociationLookups) {
+  const before = sumAmounts(campaign.lines);
+  return higherCostsRefusal(known, { actionId: campaign.campaignId, before, after: sumAmounts(lines) });
+}
+
 const proposalFields = {
   ...budgetFields,
   isCorrection: optional(
@@ -133,7 +141,12 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
     ...Object.fromEntries(data.assetIds.map((id) => [id, sharedAssetStream(association, id)])),
   }),
   allowed: coordinatorsAndTreasurers,
-  rules: [hasValidLines, keepsWhatWasSpentOn, assetsExist],
+  rules: [
+    hasValidLines,
+    keepsWhatWasSpentOn,
+    assetsExist,
+    (campaign, { data }, known) => budgetRefusal(campaign, data.lines, known),
+  ],
   decide: ({ id, data: { isCorrection: _, ...data } }, campaign) => {
     const { currency, proposed } = campaign;
     const corrected = linesChangedAfterSpending(campaign, data.lines);

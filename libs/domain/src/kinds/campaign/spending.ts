@@ -1,6 +1,6 @@
 // Costs of a campaign. After its end, each change to them changes everybody's part.
 import { compact, omit } from 'es-toolkit';
-import { accept, ifSet, newIdOf, described, type Money } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, described, refuse, type Money } from '@jointly/kernel';
 import { mayKeepBooks, undoneByTwo, type AssociationLookups } from '../../authority';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { noSuch } from '../../framework/refusals';
@@ -25,10 +25,11 @@ import {
   type CreditorLookups,
 } from '../../parts/creditor';
 import { evidenceSchema } from '../../parts/evidence';
+import { higherCostsRefusal } from '../../parts/higher-costs';
 import { campaignCommand, type CampaignRule } from './budget';
 import { campaignCostFields, type CampaignData, type CampaignEvent } from './events';
 import { refusal } from './refusals';
-import { recountEvents, withCampaignFunding } from './savings';
+import { recountEvents, totalSpent, withCampaignFunding } from './savings';
 import { spentOn, type Campaign, type CampaignCost } from './state';
 
 /** The id of the cost that this command records. */
@@ -63,6 +64,15 @@ function withCounted(campaign: Campaign, costId: string, cost: CampaignCost): Ca
 const isOverBudget = (campaign: Campaign, line: string): boolean =>
   campaign.lines.some(({ name, amount }) => name === line && spentOn(campaign, name) > amount.minor);
 
+/** The refusal if a consortium may not spend what its campaign costs with this cost. */
+function costRefusal(campaign: Campaign, costId: string, cost: CampaignCost, known: AssociationLookups) {
+  const after = totalSpent(withCounted(campaign, costId, cost));
+  return higherCostsRefusal(known, { actionId: campaign.campaignId, before: totalSpent(campaign), after });
+}
+
+const ownerMaySpend: CampaignRule<{ readonly costId: string }, AssociationLookups> = (campaign, { data }, known) =>
+  costRefusal(campaign, data.costId, getOrThrow(campaign.costs, data.costId), known);
+
 const fields = {
   ...campaignCostFields,
   ...creditorFields,
@@ -84,6 +94,8 @@ export const RecordCampaignCost = campaignCommand<CreditorLookups & FundingLooku
     const wrong = counted === undefined ? undefined : getOrThrow(campaign.costs, counted);
     const debt = supplierDebt({ now, data: { ...ifSet({ dueAt: wrong?.dueAt }), ...data } }, known);
     const cost = { ...data, ...debt, ...ifSet({ corrects: counted }) };
+    const refused = costRefusal(campaign, costId, { ...cost, by }, known);
+    if (refused) return refuse(refused);
     const after = withCounted(campaign, costId, { ...cost, by });
     const correctsApproved = wrong !== undefined && (wrong.isApproved === true || isOverBudget(campaign, wrong.line));
     const waits = isOverBudget(after, cost.line) || correctsApproved;
@@ -102,7 +114,7 @@ export const ApproveCampaignCost = campaignCommand<AssociationLookups & FundingL
   fields: costIdField,
   lookups: withCampaignFunding,
   allowed: mayKeepBooks,
-  rules: [isProposedByAnother],
+  rules: [isProposedByAnother, ownerMaySpend],
   decide: ({ data: { costId } }, campaign, known) => {
     const { counted } = findReplacedCosts(campaign, costId);
     return accept<CampaignEvent>(

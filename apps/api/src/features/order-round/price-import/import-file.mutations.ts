@@ -4,6 +4,7 @@ import { range } from 'es-toolkit';
 import {
   articleLimits,
   associationStream,
+  bookField,
   ImportPriceList,
   newPriceListId,
   objectSchema,
@@ -16,7 +17,7 @@ import {
   type Evidence,
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { described, enumSchema, inputRefusals, optional } from '@jointly/kernel';
+import { described, enumSchema, ifSet, inputRefusals, optional } from '@jointly/kernel';
 import { defineDocument, priceListShape } from '@jointly/read-models';
 import { editedRows, prices, readListInThread, UnreadableTable } from '@jointly/tables';
 import { defineMutation } from '../../../core/commands/define-mutation';
@@ -36,6 +37,7 @@ const mostProblems = 50;
 
 const input = objectSchema({
   supplierId: supplierIdSchema,
+  ...bookField,
   text: optional(
     Type.String({ maxLength: mostCharacters, must: 'have 10 million characters at most' }),
     'Pasted cells, or the text of a .csv file.',
@@ -60,13 +62,13 @@ type Input = Static<typeof input>;
 /** The person's rights are checked before the file is read. */
 const checkImport = defineQuery({
   waitsFor: [],
-  async answer(viewer, { supplierId }: Pick<Input, 'supplierId'>, models) {
+  async answer(viewer, ids: Pick<Input, 'supplierId' | 'book'>, models) {
     const { state } = await models.load<AssociationState>(associationStream(viewer.association));
     // Without an id, the command names no stream. Any id that no list has will do.
     const draft = { ...ImportPriceList, stream: () => priceListStream(viewer.association, 'new') };
     return {
       currency: requireExisting(state).currency,
-      refused: await refusalNow(draft, { supplierId }, viewer, models),
+      refused: await refusalNow(draft, ids, viewer, models),
     };
   },
 });
@@ -91,10 +93,10 @@ async function readArticles(data: Input, currency: string) {
 }
 
 async function importList({ ask, send }: MutationContext, data: Input, keep: (file: Buffer) => Promise<Evidence>) {
-  const { supplierId } = data;
+  const ids = { supplierId: data.supplierId, ...ifSet({ book: data.book }) };
   const wrong = inputRefusals(input, data);
   if (wrong.length > 0) throw new MalformedCommand(wrong);
-  const { currency, refused } = await ask(checkImport, { supplierId });
+  const { currency, refused } = await ask(checkImport, ids);
   if (refused) throw new MalformedCommand([refused]);
   const reading = await readArticles(data, currency);
   const articles = reading.rows.flatMap(({ value }) => (value ? toArticle(value, currency) : []));
@@ -108,10 +110,10 @@ async function importList({ ask, send }: MutationContext, data: Input, keep: (fi
     const slice = <Item>(all: readonly Item[]) =>
       all.slice((all.length * index) / count, (all.length * (index + 1)) / count);
     const source = { ...(file && index === 0 && { file }), ...(edited.length > 0 && { editedRows: slice(edited) }) };
-    return { supplierId, articles: slice(articles), isLast: index === count - 1, ...source };
+    return { ...ids, articles: slice(articles), isLast: index === count - 1, ...source };
   };
   let outcome: Outcome = await send(ImportPriceList, partOf(0));
-  const priceListId = newPriceListId(outcome.commandId);
+  const priceListId = newPriceListId(outcome.commandId, data.book);
   for (const index of range(1, count))
     outcome = await send(ImportPriceList, { priceListId, ...partOf(index) }, String(index * articleLimits.inRequest));
   // The payload's fields read this state.

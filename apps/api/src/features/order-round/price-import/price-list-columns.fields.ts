@@ -14,6 +14,8 @@ import {
 } from '../../../core/fields/list-choices';
 import { forbidden } from '../../../core/http/fault';
 import { defineField } from '../../../core/fields/define-field';
+import { BookArgs } from '../../accounts/book.args';
+import { coordinatesBookOf } from '../reading';
 
 export const mostCharacters = 10_000_000;
 const tooLong = { message: 'must have 10 million characters at most' };
@@ -23,7 +25,7 @@ export const hiddenShape = defineDocument('HiddenRows', 'What a workbook hides. 
   rows: described(Type.Array(Type.Integer()), 'The numbers of its hidden rows. Empty if the whole sheet is hidden.'),
 });
 
-class PriceListColumnsArgs {
+class PriceListColumnsArgs extends BookArgs {
   @OptionalArg(String, 'Pasted cells, or the text of a .csv file.')
   @MaxLength(mostCharacters, tooLong)
   text?: string | null;
@@ -48,7 +50,8 @@ export const columns = defineField('Query', 'priceListColumns', {
   cost: 3_000,
   waitsFor: [],
   async answer(viewer, args) {
-    if (!viewer.roles.includes('COORDINATOR')) throw forbidden('Only coordinators can import price lists.');
+    const mayImport = args.book ? await coordinatesBookOf(viewer, args.book) : viewer.roles.includes('COORDINATOR');
+    if (!mayImport) throw forbidden('Only coordinators can import price lists.');
     // The currency has no effect on the columns.
     return readListInThread(prices, {
       content: decodeContent(args),

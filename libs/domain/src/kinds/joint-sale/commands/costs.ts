@@ -10,7 +10,7 @@ import {
   subtractMoney,
   ifSet,
 } from '@jointly/kernel';
-import { mayKeepBooks } from '../../../authority';
+import { mayKeepBooks, type AssociationLookups } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
 import { areValidAmounts } from '../../../parts/amounts';
@@ -18,6 +18,7 @@ import { supplierDebt, creditorFields, supplierIsKnown, withCreditor } from '../
 import { evidenceSchema } from '../../../parts/evidence';
 import { saleCostFields, type JointSaleEvent } from '../events';
 import type { SaleRule } from '../rules';
+import { saleSpendingRefusal } from '../spending';
 import type { Cost } from '../state';
 import { saleCommand } from './sale-command';
 
@@ -34,6 +35,14 @@ const correctsACost: SaleRule<{ readonly costId?: string; readonly corrects?: st
   data.corrects === undefined || (costs.has(data.corrects) && data.costId === undefined)
     ? undefined
     : noSuch('cost', 'corrects');
+
+type NewCost = Pick<Cost, 'amount' | 'supplierId'> & { readonly costId?: string; readonly corrects?: string };
+
+const ownerMaySpend: SaleRule<NewCost, AssociationLookups> = (sale, { data }, known) => {
+  const owedFor = (cost?: NewCost): number => (cost?.supplierId ? cost.amount.minor : 0);
+  const replaced = sale.costs.get(data.corrects ?? data.costId ?? '');
+  return saleSpendingRefusal(sale, owedFor(data) - owedFor(replaced), known);
+};
 
 function removedEvent(saleId: string, { costId, supplierId, what, borneBy, amount }: Cost): JointSaleEvent {
   const removal = {
@@ -55,13 +64,13 @@ export const RecordSaleCost = saleCommand({
     ...creditorFields,
     supplierId: described(
       creditorFields.supplierId,
-      'The supplier or buyer who is owed it. Absent for the association itself, whose reserve it goes into.',
+      'The supplier or buyer who is owed it. Absent for a commission of the association, or of the consortium in whose book the sale is. That goes into its reserve.',
     ),
     evidence: optional(evidenceSchema, 'The invoice or receipt.'),
   },
   lookups: withCreditor,
   allowed: [...mayKeepBooks, supplierIsKnown],
-  rules: [isOfTheSameParty, correctsACost, areValidAmounts('amount')],
+  rules: [isOfTheSameParty, correctsACost, areValidAmounts('amount'), ownerMaySpend],
   decide: (command, { costs, currency }, known) => {
     const { id, data } = command;
     const wrong = costs.get(data.corrects ?? '');

@@ -43,6 +43,7 @@ import {
   totalOf,
   type SaleRule,
 } from '../rules';
+import { ownerRisksAdvances, saleSpendingRefusal } from '../spending';
 import type { Delivery, Sale } from '../state';
 import { memberSaleCommand, saleCommand } from './sale-command';
 
@@ -128,6 +129,12 @@ export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Weighed, 'grade
     sale.currency,
   );
 
+const ownerMayAdvance: SaleRule<Weighed, MemberLookups> = (sale, { data }, known) => {
+  if (!ownerRisksAdvances(sale)) return undefined;
+  const replaced = sale.deliveries.get(data.corrects ?? '')?.advance.minor ?? 0;
+  return saleSpendingRefusal(sale, advanceFor(sale, data).minor - replaced, known);
+};
+
 type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'creditId'>;
 
 function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing): JointSaleEvent {
@@ -177,6 +184,7 @@ export const RecordSaleDelivery = memberSaleCommand({
     correctsADelivery,
     fitsTheResult,
     isImpartialCorrection,
+    ownerMayAdvance,
   ],
   decide: (command, sale) => {
     const { corrects = '', ...weighing } = command.data;

@@ -13,7 +13,7 @@ import { secondPersonRefusal } from '../../../framework/approval';
 import { withAssociation } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema } from '../../../framework/schemas';
-import { ownAccountStream } from '../../../framework/streams';
+import { bookOf, ownAccountStream } from '../../../framework/streams';
 import { systemOnly } from '../../../framework/system-only';
 import { isNoDelegate } from '../../../parts/another-person';
 import type { JointSaleEvent } from '../events';
@@ -39,7 +39,7 @@ export const ShareSaleProceeds = saleCommand({
     'A treasurer or coordinator shares what the buyer has paid so far, less costs. Each member is credited what it has not received yet. Once everything is judged and paid, the result is final, and a verifier is asked to check the gain. It takes two people above the association’s limit.',
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data }),
-    account: ownAccountStream(association),
+    account: ownAccountStream(association, bookOf(data.saleId)),
   }),
   allowed: mayKeepBooks,
   rules: [isContracted, somethingIsNew, costsAreSeenByAnother],

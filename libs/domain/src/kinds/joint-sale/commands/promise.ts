@@ -1,17 +1,9 @@
 // Opens a sale, and records what members promise to sell.
 import type { Static } from '@sinclair/typebox';
+import { accept, Decimal, defineCommand, money, described, recordAs, type EnterpriseId } from '@jointly/kernel';
+import { bookField, withCluster } from '../../../framework/lookups';
 import {
-  accept,
-  Decimal,
-  defineCommand,
-  money,
-  newIdOf,
-  described,
-  recordAs,
-  type EnterpriseId,
-} from '@jointly/kernel';
-import { withCluster } from '../../../framework/lookups';
-import {
+  bookOwnerCanAct,
   clusterExists,
   requiresMembership,
   requiresRole,
@@ -26,7 +18,7 @@ import { notInOwnMatter } from '../../../parts/another-person';
 import { inMinor, moneyRefusal } from '../../../parts/amounts';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
 import { reasonSchema, objectSchema } from '../../../framework/schemas';
-import { jointSaleStream } from '../../../framework/streams';
+import { jointSaleStream, newOwnedIdOf } from '../../../framework/streams';
 import { promiseFields, saleFields, type JointSaleEvent, type Promised } from '../events';
 import { refusal } from '../refusals';
 import {
@@ -44,10 +36,10 @@ import type { JointSaleState, Sale } from '../state';
 import { leaverSaleCommand, memberSaleCommand, saleCommand } from './sale-command';
 import { totalCost } from '../sharing';
 
-const opening = objectSchema(saleFields);
+const opening = objectSchema({ ...saleFields, ...bookField });
 
 /** The id of the sale that this command opens. */
-export const newSaleId = newIdOf('sale');
+export const newSaleId = newOwnedIdOf('sale');
 
 export const OpenJointSale = defineCommand<
   Static<typeof opening>,
@@ -58,19 +50,20 @@ export const OpenJointSale = defineCommand<
   type: 'OpenJointSale',
   description:
     'A coordinator or the commission opens a joint sale. Members consent to its terms with their promise. One person is enough: it binds no member that does not agree.',
-  stream: ({ association, id }) => jointSaleStream(association, newSaleId(id)),
+  stream: ({ association, id, data }) => jointSaleStream(association, newSaleId(id, data.book)),
   lookups: withCluster,
   input: opening,
   policies: [
     requiresRole('COORDINATOR', 'COMMISSION'),
+    bookOwnerCanAct,
     clusterExists,
     ({ data }) => quantityRefusal(data, data.terms.target, 'terms.target'),
   ],
   // The id is derived from the command, so an existing sale with this id was opened by this very command.
-  decide: ({ id, data }, { status }, { association }) => {
+  decide: ({ id, data: { book, ...data } }, { status }, { association }) => {
     const { currency } = requireExisting(association.state);
     return status === 'ABSENT'
-      ? accept({ type: 'JointSaleOpened', data: { saleId: newSaleId(id), currency, ...data } })
+      ? accept({ type: 'JointSaleOpened', data: { saleId: newSaleId(id, book), currency, ...data } })
       : accept();
   },
 });

@@ -2,6 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { accept, daysAfter, defineCommand, described, named, optional, type Policy } from '@jointly/kernel';
 import {
+  bookOwnerCanAct,
   isNotClusterAgent,
   requiresRole,
   supplierIsActive,
@@ -11,7 +12,7 @@ import {
 } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { withSupplier } from '../../../framework/lookups';
+import { bookOfCommand, withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, instantSchema, objectSchema, reasonSchema, supplierIdSchema } from '../../../framework/schemas';
 import { priceListStream, supplyAgreementStream } from '../../../framework/streams';
@@ -28,7 +29,7 @@ import { agreementIdOf, type AgreementState } from './state';
 const proposal = objectSchema({
   supplierId: supplierIdSchema,
   code: described(agreementCodeSchema, 'The agreement’s code. With MILL, its rounds are MILL-1, MILL-2 and so on.'),
-  priceListId: described(idSchema, 'The supplier’s price list.'),
+  priceListId: described(idSchema, 'The supplier’s price list. The agreement and its rounds are in the list’s book.'),
   terms: supplyTermsSchema,
   evidence: described(evidenceSchema, 'The supplier’s offer as it was received.'),
   pricesAlone: optional(
@@ -101,7 +102,8 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
   type: 'ProposeSupplyTerms',
   description:
     'A coordinator proposes a price list and terms as the next version of the agreement with a supplier. Others approve it as they approve an award whose value is the ceiling. It takes two people.',
-  stream: ({ association, data }) => supplyAgreementStream(association, agreementIdOf(data.supplierId)),
+  stream: ({ association, data }) =>
+    supplyAgreementStream(association, agreementIdOf(data.supplierId, bookOfCommand(data))),
   lookups: (command) => ({
     ...withSupplier(command),
     priceList: priceListStream(command.association, command.data.priceListId),
@@ -111,6 +113,7 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
   policies: [
     requiresRole('COORDINATOR'),
     isNotClusterAgent,
+    bookOwnerCanAct,
     supplierIsActive,
     fitsAgreement,
     listIsComplete,
@@ -122,10 +125,11 @@ export const ProposeSupplyTerms = defineCommand<Input, AgreementState, Lookups, 
     const { data } = command;
     const { directAwardLimit, awardApprovals } = getRules(known.association);
     const version = {
-      agreementId: agreementIdOf(data.supplierId),
+      agreementId: agreementIdOf(data.supplierId, bookOfCommand(data)),
       version: state.status === 'ABSENT' ? 1 : state.versions + 1,
       ...basisFields(command, state, known),
-      approvalsNeeded: data.terms.ceiling.minor <= directAwardLimit.minor ? 1 : awardApprovals,
+      // As for an award, one approval is enough in a consortium. Its members limit what each round may cost.
+      approvalsNeeded: known.owner || data.terms.ceiling.minor <= directAwardLimit.minor ? 1 : awardApprovals,
     };
     return accept(...lapsedTermsEvents(state), { type: 'SupplyTermsProposed', data: { ...data, ...version } });
   },

@@ -3,6 +3,7 @@ import { Map } from 'immutable';
 import { sumBy } from 'es-toolkit';
 import { daysAfter, ifSet, partId, type Instant, type PersonId, type StreamState } from '@jointly/kernel';
 import { evolveByType } from '../../../framework/fold-table';
+import { bookOf, ownedId } from '../../../framework/streams';
 import type { BaselineBasis } from '../../../parts/baseline';
 import type { AgreementEvent, PriceProof, SupplyTerms } from './events';
 import type { Absent } from '../../../framework/existing';
@@ -37,11 +38,13 @@ export interface Agreement {
 export type AgreementState = Agreement | Absent;
 export type AgreementLookups = { readonly agreement: StreamState<AgreementState> };
 
-/** A supplier has one agreement. */
-export const agreementIdOf = (supplierId: string): string => partId('agreement', supplierId, '');
+/** A supplier has one agreement in each book. */
+export const agreementIdOf = (supplierId: string, book?: string): string =>
+  ownedId(partId('agreement', supplierId, ''), book);
 
 /** The id follows from the agreement and the number, so that no number is used twice. */
-export const roundIdOf = (agreementId: string, number: number): string => partId('round', agreementId, String(number));
+export const roundIdOf = (agreementId: string, number: number): string =>
+  ownedId(partId('round', agreementId, String(number)), bookOf(agreementId));
 
 export const versionIdOf = (of: { readonly agreementId: string; readonly version: number }): string =>
   partId('version', of.agreementId, String(of.version));

@@ -4,7 +4,7 @@ import { accept, daysAfter, newIdOf, optional } from '@jointly/kernel';
 import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { ownAccountStream } from '../../../framework/streams';
+import { bookOf, ownAccountStream } from '../../../framework/streams';
 import type { RoundEvent } from '../events';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
@@ -68,7 +68,7 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
     'A treasurer who recorded none of the hand-outs bills the members for what they took. After a correction, only members whose invoice changed get the difference. It takes two people.',
   fields: billing,
   lookups: withRound,
-  lookupsOf: (_round, association) => ({ account: ownAccountStream(association) }),
+  lookupsOf: ({ roundId }, association) => ({ account: ownAccountStream(association, bookOf(roundId)) }),
   allowed: [requiresRole('TREASURER'), isNotClusterAgent],
   rules: [
     isReceived,

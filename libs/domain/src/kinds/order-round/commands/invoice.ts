@@ -10,6 +10,7 @@ import {
   newIdOf,
   optional,
   quantityValueSchema,
+  refuse,
   type Instant,
 } from '@jointly/kernel';
 import {
@@ -34,7 +35,7 @@ import {
   shareSchema,
   type FieldValues,
 } from '../../../framework/schemas';
-import { accountStream, supplierStream, supplyAgreementStream } from '../../../framework/streams';
+import { accountStream, bookOf, supplierStream, supplyAgreementStream } from '../../../framework/streams';
 import { amountRefusal, moneyRefusal } from '../../../parts/amounts';
 import { evidenceSchema } from '../../../parts/evidence';
 import { dueByTerms, usedNumberRefusal } from '../../../parts/supplier-invoice';
@@ -56,6 +57,7 @@ import {
   uninvoiced,
 } from '../rules/invoice';
 import { amountBeyondOrder, approvalGrounds, excessIn, hasPlainInvoice } from '../rules/invoice-approval';
+import { roundSpendingRefusal } from '../rules/spending';
 import { sharedLinesOf } from '../rules/shared-lines';
 import { withPaper, type Round, withoutPaper } from '../state';
 import {
@@ -225,7 +227,7 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
   fields: invoice,
   lookups: withRound,
   lookupsOf: (round, association, data = {}) => ({
-    account: accountStream(association, senderOf(round, data)),
+    account: accountStream(association, senderOf(round, data), bookOf(round.roundId)),
     supplier: supplierStream(association, senderOf(round, data)),
     agreement: supplyAgreementStream(association, round.agreementId),
   }),
@@ -257,6 +259,8 @@ export const RecordRoundInvoice = roundCommand<Lookups, typeof invoice>({
       recovered: amount(salesTax === undefined ? 0 : total - netAmountOf(after) + netAmountOf(before)),
     };
     const next = withPaper(round, { ...after, owed, recordedBy: recorder });
+    const refused = roundSpendingRefusal(present, next, known);
+    if (refused) return refuse(refused);
     const more = amountBeyondOrder(next, articles) - amountBeyondOrder(round, articles);
     const tolerance = getRules(known.association).invoiceTolerance;
     const exceedsCeiling = passesCeiling(round, more, now, known);

@@ -11,7 +11,13 @@ import {
   type Refusal,
   type StreamState,
 } from '@jointly/kernel';
-import { clusterExists, requiresRole, type AssociationLookups, type ClusterLookups } from '../../../authority';
+import {
+  bookOwnerCanAct,
+  clusterExists,
+  requiresRole,
+  type AssociationLookups,
+  type ClusterLookups,
+} from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
 import { withCluster } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
@@ -64,10 +70,12 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     previous: orderRoundStream(association, roundIdOf(data.agreementId, data.number - 1)),
   }),
   input: opening,
-  policies: [requiresRole('COORDINATOR'), clusterExists, hasAgreedPrices, hasTheNextNumber],
+  policies: [requiresRole('COORDINATOR'), bookOwnerCanAct, clusterExists, hasAgreedPrices, hasTheNextNumber],
   decide: ({ data }, _state, known) => {
     const { currency, rules } = requireExisting(known.association.state);
-    const { disclosure, purchaseFee: fee = '0', salesTax = '0' } = rules;
+    const { disclosure, purchaseFee = '0', salesTax = '0' } = rules;
+    // The association takes a fee only in its own book.
+    const fee = known.owner ? '0' : purchaseFee;
     const { code, supplierId, approved } = requireExisting(known.agreement.state);
     const { version, priceListId, terms, basis, unprovenArticles } = approved!;
     const reference = `${code}-${data.number}`;

@@ -13,6 +13,7 @@ import { refusal } from '../refusals';
 import { allotmentEvents } from '../rules/allotment';
 import { memberBillEvents } from '../rules/billing';
 import { demandsIn, orderOf, type OrderFigures } from '../rules/order';
+import { roundSpendingRefusal } from '../rules/spending';
 import { isBusy, isInOrder, withLeftOut, type Round } from '../state';
 import {
   isNotOrdered,
@@ -87,12 +88,15 @@ export const PlaceRoundOrder = roundCommand<RoundLookups & AgreementLookups, typ
       leftOut.map(({ enterpriseId }) => enterpriseId),
     );
     const order = orderOf(round, articlesOf(known), demandsIn(round), roundUp);
-    const refused = orderRefusal(round, order, requireExisting(known.agreement.state), now);
+    const ordered = withOrder(round, order, now);
+    const refused =
+      orderRefusal(round, order, requireExisting(known.agreement.state), now) ??
+      roundSpendingRefusal(round, ordered, known);
     if (refused) return refuse(refused);
     return accept<RoundEvent>(
       ...leftOut.map((basket) => ({ type: 'BasketLeftOut' as const, data: { roundId, ...basket } })),
       { type: 'RoundOrderPlaced', data: { roundId, agreementId: round.agreementId, ...order } },
-      ...allotmentEvents(withOrder(round, order, now), articlesOf(known)),
+      ...allotmentEvents(ordered, articlesOf(known)),
     );
   },
 });

@@ -6,21 +6,26 @@ import {
   defineCommand,
   defineEvent,
   described,
-  newIdOf,
   optional,
   type Aggregate,
   type EventOf,
   type Policy,
   type StreamState,
 } from '@jointly/kernel';
-import { requiresRole, supplierIsActive, type AssociationLookups, type SupplierLookups } from '../../../authority';
+import {
+  bookOwnerCanAct,
+  requiresRole,
+  supplierIsActive,
+  type AssociationLookups,
+  type SupplierLookups,
+} from '../../../authority';
 import { requireExisting, type Absent } from '../../../framework/existing';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { evolveByType } from '../../../framework/fold-table';
-import { withSupplier } from '../../../framework/lookups';
+import { bookField, bookOfCommand, withSupplier } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, nonEmptyListSchema, objectSchema, supplierIdSchema } from '../../../framework/schemas';
-import { priceListStream } from '../../../framework/streams';
+import { bookOf, newOwnedIdOf, priceListStream } from '../../../framework/streams';
 import { editedRowsSchema } from '../../../lists/edited-rows';
 import { evidenceAbout, evidenceSchema } from '../../../parts/evidence';
 import { refusal } from '../refusals';
@@ -65,14 +70,17 @@ const articlesSoFar = (state: PriceListState): Articles => (state.status === 'AB
 const part = objectSchema({
   priceListId: optional(idSchema, 'The list that an earlier request began. Absent for a new one.'),
   ...partFields,
+  ...bookField,
   file: optional(evidenceSchema),
 });
 type Lookups = AssociationLookups & SupplierLookups;
 type Rule = Policy<Static<typeof part>, PriceListState, Lookups>;
 
-const canBeContinued: Rule = ({ data: { priceListId, supplierId } }, state) => {
-  if (priceListId === undefined) return undefined;
-  if (state.status === 'ABSENT' || state.supplierId !== supplierId) return noSuch('price list', 'priceListId');
+const canBeContinued: Rule = ({ data }, state) => {
+  if (data.priceListId === undefined) return undefined;
+  const isInBook = bookOf(data.priceListId) === bookOfCommand(data);
+  if (state.status === 'ABSENT' || state.supplierId !== data.supplierId || !isInBook)
+    return noSuch('price list', 'priceListId');
   return state.status === 'COMPLETE' ? refusal('PRICE_LIST_COMPLETE') : undefined;
 };
 
@@ -89,20 +97,21 @@ const hasValidArticles: Rule = ({ data: { articles } }, state, { association }) 
   });
 };
 
-export const newPriceListId = newIdOf('priceList');
+export const newPriceListId = newOwnedIdOf('priceList');
 
 export const ImportPriceList = defineCommand<Static<typeof part>, PriceListState, Lookups, PriceListEvent>({
   type: 'ImportPriceList',
   description:
     'A coordinator imports a supplier’s price list, a long one in several requests. It has no effect until terms that name it are approved. One person is enough: prices count only once another person approves them.',
-  stream: ({ association, id, data }) => priceListStream(association, data.priceListId ?? newPriceListId(id)),
+  stream: ({ association, id, data }) =>
+    priceListStream(association, data.priceListId ?? newPriceListId(id, data.book)),
   lookups: withSupplier,
   input: part,
-  policies: [requiresRole('COORDINATOR', 'CDA'), supplierIsActive, canBeContinued, hasValidArticles],
-  decide: ({ id, data }) =>
+  policies: [requiresRole('COORDINATOR', 'CDA'), bookOwnerCanAct, supplierIsActive, canBeContinued, hasValidArticles],
+  decide: ({ id, data: { book, ...data } }) =>
     accept({
       type: 'ArticlesListed',
-      data: { priceListId: newPriceListId(id), ...data, articles: data.articles.map(trimArticle) },
+      data: { priceListId: newPriceListId(id, book), ...data, articles: data.articles.map(trimArticle) },
     }),
 });
 

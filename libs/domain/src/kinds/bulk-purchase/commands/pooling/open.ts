@@ -4,7 +4,6 @@ import {
   accept,
   daysAfter,
   defineCommand,
-  newId,
   described,
   type CommandId,
   type Instant,
@@ -20,7 +19,7 @@ import {
 import { requireExisting } from '../../../../framework/existing';
 import { bookField, withCluster } from '../../../../framework/lookups';
 import { actionFields, objectSchema } from '../../../../framework/schemas';
-import { bulkPurchaseStream, ownedId } from '../../../../framework/streams';
+import { bulkPurchaseStream, newOwnedIdOf } from '../../../../framework/streams';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { daysToAnswer } from '../../rules/prepayment';
@@ -38,7 +37,7 @@ type Opening = Static<typeof opening>;
 type Lookups = AssociationLookups & ClusterLookups;
 
 /** The id of the purchase that this command opens. */
-export const newPurchaseId = (command: CommandId, book?: string): string => ownedId(newId('purchase', command), book);
+export const newPurchaseId = newOwnedIdOf('purchase');
 
 export const OpenBulkPurchase = defineCommand<Opening, BulkPurchaseState, Lookups, BulkPurchaseEvent>({
   type: 'OpenBulkPurchase',

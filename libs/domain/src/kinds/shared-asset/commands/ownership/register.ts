@@ -1,15 +1,6 @@
 // Registers an asset to be shared, with its owner and its rules.
 import type { Static } from '@sinclair/typebox';
-import {
-  accept,
-  defineCommand,
-  newId,
-  inputRefusal,
-  optional,
-  type CommandId,
-  type StreamState,
-  type Policy,
-} from '@jointly/kernel';
+import { accept, defineCommand, inputRefusal, optional, type StreamState, type Policy } from '@jointly/kernel';
 import {
   clusterExists,
   enterpriseRefusal,
@@ -23,7 +14,7 @@ import type { EnterpriseState } from '../../../../parties/enterprise/state';
 import { requireExisting } from '../../../../framework/existing';
 import { bookField, withCluster } from '../../../../framework/lookups';
 import { objectSchema } from '../../../../framework/schemas';
-import { associationStream, enterpriseStream, ownedId, sharedAssetStream } from '../../../../framework/streams';
+import { associationStream, enterpriseStream, newOwnedIdOf, sharedAssetStream } from '../../../../framework/streams';
 import { timeZoneRefusal } from '../../../../parts/time-zone';
 import { accessRulesRefusal } from '../../rules/access-rules';
 import { custodiansAreKnown, lookUpCustodians } from './custodians';
@@ -47,7 +38,7 @@ type Registration = Static<typeof registration>;
 type Lookups = AssociationLookups & ClusterLookups & { readonly firm: StreamState<EnterpriseState | AssociationState> };
 type Rule = Policy<Registration, SharedAssetState, Lookups>;
 
-export const newAssetId = (command: CommandId, book?: string): string => ownedId(newId('asset', command), book);
+export const newAssetId = newOwnedIdOf('asset');
 
 const ownerIsNamed: Rule = ({ data: { owner, book } }) =>
   (owner.kind === 'CONSORTIUM') === (book !== undefined) &&

@@ -1,0 +1,22 @@
+// What a sale can cost the owner of its book, beside the proceeds that it passes on.
+import { sumBy } from 'es-toolkit';
+import type { AssociationLookups } from '../../authority';
+import { higherCostsRefusal } from '../../parts/higher-costs';
+import type { Sale } from './state';
+
+/** Advances that members may keep are the owner's loss if the buyer pays less. */
+export const ownerRisksAdvances = ({ terms }: Sale): boolean =>
+  terms.overpaid === 'KEPT' && terms.advancesFrom !== 'BUYER';
+
+/** In minor units. A cost without a supplier is the owner's commission, so it is no spending. */
+function totalSpending(sale: Sale): number {
+  const owed = sumBy([...sale.costs.values()], ({ supplierId, amount }) => (supplierId ? amount.minor : 0));
+  const risked = ownerRisksAdvances(sale) ? [...sale.deliveries.values()] : [];
+  return owed + sumBy(risked, ({ advance }) => advance.minor);
+}
+
+/** The refusal if a consortium may not spend `addition` more on its sale, in minor units. */
+export function saleSpendingRefusal(sale: Sale, addition: number, known: AssociationLookups) {
+  const before = totalSpending(sale);
+  return higherCostsRefusal(known, { actionId: sale.saleId, before, after: before + addition });
+}

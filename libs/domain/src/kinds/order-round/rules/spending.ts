@@ -1,0 +1,20 @@
+// What a round costs the owner of its book.
+import type { AssociationLookups } from '../../../authority';
+import { higherCostsRefusal } from '../../../parts/higher-costs';
+import { articlesOf, type Articles, type PriceListLookups } from '../price-list/price-list';
+import type { Round } from '../state';
+import { excessIn } from './invoice-approval';
+
+/** The order, and what invoices ask for beyond it. In minor units, without tax. */
+function totalCost(round: Round, articles: Articles): number {
+  if (!round.order) return 0;
+  const excess = round.invoices.length > 0 ? Math.max(0, excessIn(round, articles)) : 0;
+  return round.order.goods.minor + round.order.freight.minor + excess;
+}
+
+/** The refusal if a consortium may not spend what its round costs after a command. */
+export function roundSpendingRefusal(round: Round, next: Round, known: AssociationLookups & PriceListLookups) {
+  if (!known.owner) return undefined;
+  const before = totalCost(round, articlesOf(known));
+  return higherCostsRefusal(known, { actionId: round.roundId, before, after: totalCost(next, articlesOf(known)) });
+}
