@@ -1,5 +1,6 @@
 import { IntlMessageFormat } from 'intl-messageformat';
 import type { Texts } from './files';
+import { fitSmallWords } from './small-words';
 
 /** The messages of one language. Each is parsed when it is first used. */
 export class Messages {
@@ -7,7 +8,7 @@ export class Messages {
   private readonly parsed = new Map<string, IntlMessageFormat>();
 
   constructor(
-    language: string,
+    private readonly language: string,
     private readonly texts: Texts,
   ) {
     this.locale = this.text('language.locale') ?? language;
@@ -22,8 +23,10 @@ export class Messages {
   format(key: string, values?: object): unknown {
     const text = this.text(key);
     if (text === undefined || !/[{<']/.test(text)) return text;
-    if (!this.parsed.has(key)) this.parsed.set(key, new IntlMessageFormat(text, this.locale));
-    return this.parsed.get(key)!.format(values as never);
+    const fitted = values ? fitSmallWords(text, this.language, values) : text;
+    const message = this.parsed.get(fitted) ?? new IntlMessageFormat(fitted, this.locale);
+    this.parsed.set(fitted, message);
+    return message.format(values as never);
   }
 
   /** Undefined if the message is missing, is malformed, or needs a value that is not given. */
