@@ -15,6 +15,7 @@ export type { Report } from './list/report';
 export type { ListLine, ListTable } from './list/table';
 export { prices } from './price-list/kind';
 export type { ListedArticle } from './price-list/meanings';
+export { measureOf } from './price-list/packs';
 export { limits } from './sheets';
 export { readListInThread } from './list/thread';
 export * from './typed-figure';

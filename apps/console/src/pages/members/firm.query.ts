@@ -10,6 +10,13 @@ export const firmDocument = graphql(`
         }
       }
     }
+    jointSales(last: 20) {
+      nodes {
+        item {
+          unit
+        }
+      }
+    }
     enterprise(id: $id) {
       id
       name

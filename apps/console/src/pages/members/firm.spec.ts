@@ -31,3 +31,14 @@ it('The page of a member leaves out people whose mandate has ended', async () =>
   expect(await shownWith('2026-03-02T00:00:00Z')).toContain('Sara');
   expect(await shownWith('2026-02-28T00:00:00Z')).not.toContain('Sara');
 });
+
+it.each([
+  ['kg', true],
+  ['bags', true],
+  ['chair', false],
+])('The page of a member asks for plots only where harvests are sold: %s', async (unit, hasPlots) => {
+  const enterprise = { id: 'enterprise_1', name: 'Mill', plots: [], mandates: [] };
+  const answer = () => ({ enterprise, association: { roles: [] }, jointSales: { nodes: [{ item: { unit } }] } });
+  const page = await shown(visitBy(['INSPECTOR'], answer), 'members', 'enterprise_1');
+  expect(page.includes('Plots')).toBe(hasPlots);
+});

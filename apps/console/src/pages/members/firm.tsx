@@ -2,7 +2,6 @@
 import { compact } from 'es-toolkit';
 import { unlessWithheld } from '../../api/withheld';
 import { Badge, Card, Columns, Facts, LinkButton, Notice, Stack, Stat, Stats } from '../../components';
-import { uses } from '../../components/shell/sections';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { isCoordinator, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
@@ -11,7 +10,7 @@ import { currentMandates } from '../../parts/members/current-mandates';
 import { EditFirm } from './edit-firm';
 import { EditPerson } from './edit-person';
 import { firmDocument, type Enterprise } from './firm.query';
-import { Plots } from './plots';
+import { Plots, sellsHarvests } from './plots';
 import { loadClusters } from '../../parts/pickers/clusters';
 import { RecordCard, loadRecord } from '../../parts/members/record';
 import { Phone } from '../../parts/members/phone';
@@ -24,7 +23,8 @@ interface Parts {
 
 export async function firm(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, format, linkTo } = visit;
-  const { enterprise, association } = await visit.query(firmDocument, { id });
+  const answer = await visit.query(firmDocument, { id });
+  const { enterprise, association } = answer;
   if (!enterprise) return undefined;
   const { memberNumber, village, sector, membership } = enterprise;
   const number = memberNumber && t('people.members.memberNumber', { number: memberNumber });
@@ -32,6 +32,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
   const seesAccount = unlessWithheld(() => enterprise.results);
   const record = seesAccount ? await loadRecord(visit, id) : undefined;
   const mayEdit = isCoordinator(visit) && !enterprise.original;
+  const sales = unlessWithheld(() => answer.jointSales)?.nodes ?? [];
   const clusters = mayEdit ? await loadClusters(visit) : [];
   return withHeader(
     {
@@ -71,7 +72,7 @@ export async function firm(visit: MemberVisit, id: string): Promise<PageContent 
           {currentMandates(visit, enterprise).map((mandate) => (
             <Contact enterprise={enterprise} mandate={mandate} />
           ))}
-          {(uses(visit, 'sales') || enterprise.plots.length > 0) && <Plots enterprise={enterprise} />}
+          {(sellsHarvests(sales) || enterprise.plots.length > 0) && <Plots enterprise={enterprise} />}
           {mayEdit && <EditFirm enterprise={enterprise} officers={association?.roles ?? []} clusters={clusters} />}
         </Stack>
       </Columns>

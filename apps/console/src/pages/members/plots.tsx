@@ -1,9 +1,16 @@
 // Where a member's harvest grows.
+import { measureOf } from '@jointly/tables';
 import { Card, Facts, FoldedForm, Form, Input, Row } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
 import type { Enterprise } from './firm.query';
 
 type Plot = Enterprise['plots'][number];
+
+const harvestUnit = /^(bag|sack?|saco|bolsa|quintal|quintaux|quintale|bale|balle|paca|bunch|bunche)s?$/i;
+
+/** Harvests are sold by weight or in bags. An association that sells chairs has no use for plots. */
+export const sellsHarvests = (sales: readonly { readonly item: { readonly unit: string } }[]): boolean =>
+  sales.some(({ item: { unit } }) => measureOf(unit)?.unit === 'kg' || harvestUnit.test(unit));
 
 export function Plots({ enterprise: { id: enterpriseId, plots } }: { readonly enterprise: Enterprise }) {
   const { t, who } = useMemberVisit();
