@@ -53,6 +53,15 @@ test('People open all pages and send all forms, on the data of a release', async
         expect(pages.filter(({ status }) => status >= 500).map(({ path }) => path)).toEqual([]);
       });
 
+    await step('is not linked from the Money pages of an auditor of one year', async () => {
+      const year = { start: '2025-12-31T21:00:00Z', end: '2026-12-31T21:00:00Z' };
+      const open = await appoint('an auditor of one year', permit(year));
+      const isNew = onePageOfEachKind();
+      const pages = await crawl(open, ['/reop/money'], (path) => /^\/reop\/(money|invoices)/.test(path) && isNew(path));
+      expect(pages.length).toBeGreaterThan(5);
+      expect(pages.filter(({ status }) => status !== 200).map((page) => `${page.linkedFrom} ${page.path}`)).toEqual([]);
+    });
+
     await step('shows the accounts to an auditor whose permit has no limits', async () => {
       const open = await appoint('an auditor of everything', permit({}));
       const home = await (await open('/reop')).text();

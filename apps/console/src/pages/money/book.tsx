@@ -44,6 +44,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
   });
   const { title = '', phase, officers = [] } = owner && 'title' in owner ? owner : {};
   const keepers = officers.filter(({ office }) => office !== 'BOARD').map(({ person }) => person?.id);
+  const back = [linkTo(), t('money.title')] as const;
   return {
     id,
     /** Absent for the association's own book. */
@@ -64,8 +65,9 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     /** A link to one of its pages, with its text. */
     link: (page: string, text: Key) => <a href={linkTo(page)}>{t(text)}</a>,
     /** For a page's header: the way back to the book, or to one of its tabs. */
-    back: [linkTo(), t('money.title')] as const,
-    backTo: (tab: Tab) => [linkTo(...paths[tab]), t(`money.tabs.${tab}`)] as const,
+    back,
+    backTo: (tab: Tab) =>
+      listTabs(visit).includes(tab) ? ([linkTo(...paths[tab]), t(`money.tabs.${tab}`)] as const) : back,
     /** The printed account of one party, or those of all members. */
     linkToStatement: (partyId?: string) =>
       withQuery(partyId ? visit.linkTo('print', 'statement', partyId) : visit.linkTo('print', 'statements', 'all'), {
@@ -82,13 +84,17 @@ export interface InBook {
 const paths = { cashBook: [], receivables: ['receive'], payables: ['pay'], dues: ['dues'], statement: ['statement'] };
 type Tab = keyof typeof paths;
 
+/** The other tabs show what is open today, which a permit for a period does not cover. */
+const listTabs = (visit: MemberVisit): readonly Tab[] =>
+  hasLimitedPermit(visit) ? ['cashBook', 'statement'] : (Object.keys(paths) as Tab[]);
+
 /** The top of each tab of a book. */
 export function BookHeader({ book, tab }: InBook & { readonly tab: Tab }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const { consortium, name, currency, toApproveCount } = book;
-  // The other tabs show what is open today. Few consortia charge dues, so theirs are under "More".
-  const tabs = (hasLimitedPermit(visit) ? (['cashBook', 'statement'] as const) : (Object.keys(paths) as Tab[]))
+  // Few consortia charge dues, so theirs are under "More".
+  const tabs = listTabs(visit)
     .filter((one) => !consortium || one !== 'dues' || one === tab)
     .map((one) => ({
       href: book.linkTo(...paths[one]),

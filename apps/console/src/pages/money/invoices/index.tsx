@@ -4,7 +4,7 @@ import { EmptyState, FoldedForm, LinkButton, loadPage, Table } from '../../../co
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
-import { firmShown, withParameter, isDownload, keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
+import { firmShown, withParameter, isDownload, isOnlyAuditor, keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
 import { detailsPage } from './details';
 import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';
@@ -94,7 +94,7 @@ async function listPage(visit: MemberVisit, actionId: string | null): Promise<Pa
     : linkTo('invoices', 'details');
   const actions = (
     <>
-      <LinkButton href={details}>{t('invoices.details.title')}</LinkButton>
+      {!isOnlyAuditor(visit) && <LinkButton href={details}>{t('invoices.details.title')}</LinkButton>}
       {nodes.length > 0 && (
         <LinkButton href={withParameter(visit, 'print', '1')} icon="print">
           {t('invoices.print', { count: nodes.length })}

@@ -3,6 +3,7 @@ import { findKey } from 'es-toolkit';
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Card, Checkbox, Form, Hidden, Input, Notice, Task, TaskCard } from '../../../components';
+import { hasLimitedPermit } from '../../../components/shell/sections';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { question } from '../../../forms/questions';
@@ -94,7 +95,8 @@ export async function closeYear(visit: MemberVisit, book: Book): Promise<PageCon
 }
 
 function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures['unfinishedWork']> }) {
-  const { t, format, linkTo } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
   const places = {
     UNCONFIRMED_ENTRIES: linkTo('money', 'confirm'),
     UNAPPROVED_INVOICES: linkTo('tasks'),
@@ -112,7 +114,7 @@ function Unfinished({ book, all }: InBook & { readonly all: NonNullable<Figures[
         <Task
           icon="warning"
           tone="wait"
-          href={places[kind]}
+          href={hasLimitedPermit(visit) ? undefined : places[kind]}
           title={t(`year.unfinished.${kind}`, { count })}
           note={amount && format.money(amount)}
         />
