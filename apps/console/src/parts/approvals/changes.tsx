@@ -64,11 +64,16 @@ export function ChangesInBrief({ of, stated = [] }: ChangesProps) {
     const earlier = getOldLabel(change, all);
     const value = oldAndNew(visit, earlier === 'change.agreed' ? withoutAgreedParts(visit, change) : change, earlier);
     if (!value || (stated.includes(change.field) && !isReplaced(visit, change))) return null;
-    const speaksForItself = change.field === 'entry' || change.after[0]?.field === 'article';
     return (
-      <div>{speaksForItself ? value : visit.t.rich('change.line', { label: getLabel(visit, change), value })}</div>
+      <div>{speaksForItself(visit, change) ? value : visit.t.rich('change.line', { label: getLabel(visit, change), value })}</div>
     );
   });
+}
+
+/** An officer's step is named by a whole sentence. What a member said on paper goes on from its label: "buys". */
+function speaksForItself(visit: Visit, change: Change): boolean {
+  if (change.field === 'command') return /^\p{Lu}/u.test(inWords(visit, change));
+  return change.field === 'entry' || change.after[0]?.field === 'article';
 }
 
 type Sides = Pick<Change, 'field' | 'before' | 'after'>;
