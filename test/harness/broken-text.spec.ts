@@ -6,6 +6,7 @@ describe('The check of pages and downloads', () => {
     '<td>Paid by undefined</td>',
     '<a href="/village/members/undefined">Hawi</a>',
     '<p>[object Object]</p>',
+    '<p>1 abstained.<br/>Votes needed: 4</p>',
     '<h1>signIn.title</h1>',
     '<button aria-label="code.role.NOBODY"></button>',
   ])('reports %s', (text) => {

@@ -7,6 +7,9 @@ const keyBeginnings = new Set(keys.map((key) => key.split('.', 2).join('.')));
 
 const brokenValue = /\b(NaN|undefined|Infinity|Invalid Date)\b|\[object \w+\]/;
 
+/** Two sentences without a space between them, as they are copied or read aloud: "abstained.Votes needed". */
+const joinedSentences = /(?<![\w./@-])[a-z]{3,}\.(?:<br ?\/?>)?[A-Z][a-z]+ [a-z]/;
+
 /** The text that people read or hear, without names of fields and addresses. */
 const readableText = (content: string): string =>
   content.replace(/<[^>]*>/g, (tag) => ` ${tag.match(/ (aria-label|alt|title|placeholder)="[^"]*"/g)?.join() ?? ''} `);
@@ -14,15 +17,16 @@ const readableText = (content: string): string =>
 const withSurroundings = ({ input, index }: RegExpExecArray): string =>
   input.slice(Math.max(0, index - 80), index + 60);
 
-/** The first broken value or raw key of a text, with the words around it. */
+/** The first broken value, missing space or raw key of a text, with the words around it. */
 export function findBrokenText(pageOrFile: string): string | undefined {
   const content = pageOrFile.replace(/<(style|script)\b.*?<\/\1>/gs, '');
   const dottedWords = [...readableText(content).matchAll(/(?<![\w./@-])[a-z]\w*\.\w+/g)];
-  const broken = brokenValue.exec(content) ?? dottedWords.find(([word]) => keyBeginnings.has(word));
+  const rawKey = dottedWords.find(([word]) => keyBeginnings.has(word));
+  const broken = brokenValue.exec(content) ?? joinedSentences.exec(content) ?? rawKey;
   return broken && withSurroundings(broken);
 }
 
 export function requireSoundText(address: string, pageOrFile: string): void {
   const broken = findBrokenText(pageOrFile);
-  if (broken) throw new Error(`${address} has a broken value or a raw key: ${broken}`);
+  if (broken) throw new Error(`${address} has a broken value, a missing space or a raw key: ${broken}`);
 }

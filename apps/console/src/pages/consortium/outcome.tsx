@@ -7,8 +7,7 @@ export function Why({ result: { quorum, majority, ...count } }: { readonly resul
   const { t } = useVisit();
   return (
     <p>
-      {t('meeting.result.count', count)}
-      <br />
+      {t('meeting.result.count', count)} <br />
       {t('meeting.result.majority', count.outcome === 'NO_QUORUM' ? quorum : majority)}
     </p>
   );
