@@ -36,7 +36,7 @@ const needsPermitNotice = (visit: MemberVisit): boolean =>
 
 /** What became of the form that was sent: why it was refused, or what happened. */
 function Outcome() {
-  const { t, format, refused, done } = useVisit();
+  const { format, refused, done } = useVisit();
   if (!refused)
     return done ? (
       <Notice tone="good" role="status" id="done">
@@ -48,7 +48,7 @@ function Outcome() {
       {refused.reasons.map((reason) => (
         <p>
           {reason.about && `${reason.about}: `}
-          {format.withMoments(t.refusal(reason))}
+          {format.refusal(reason)}
         </p>
       ))}
     </Notice>

@@ -64,7 +64,7 @@ export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
     (one) => one.path && `${props.name}.`.startsWith(`${one.path}.`) && (shownAt.get(one) ?? props.name) === props.name,
   );
   if (reason) shownAt.set(reason, props.name);
-  const error = reason && format.withMoments(t.refusal(reason));
+  const error = reason && format.refusal(reason);
   const notes = (hint || error) && (
     <div id={`${id}-notes`}>
       {hint && <small>{hint}</small>}

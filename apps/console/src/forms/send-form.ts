@@ -67,7 +67,7 @@ async function sendFollowUp(sender: Sender, form: FormData): Promise<Outcome> {
   next.set('idempotencyKey', `${readText(form, 'idempotencyKey')}-next`);
   const declaration = findDeclaration(sender, next);
   const sent: Outcome = declaration ? await sendForm(sender, next, declaration) : { reasons: [] };
-  const why = sent.reasons.map((reason) => format.withMoments(t.refusal(reason))).join(' ');
+  const why = sent.reasons.map((reason) => format.refusal(reason)).join(' ');
   if (why) form.set('notice.done', t('frame.followUpRefused', { why }));
   else for (const name of ['do', 'then', 'notice.done']) if (next.has(name)) form.set(name, readText(next, name));
   return { ...sent, reasons: [] };

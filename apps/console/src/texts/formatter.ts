@@ -1,6 +1,6 @@
 import { Decimal } from 'decimal.js';
 import { currencyDigits, isCurrency, withUnit } from '@jointly/kernel';
-import type { Translate } from '@jointly/languages';
+import type { Refusal, Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
 import type { Expected, Unclear } from '@jointly/console-contract';
 import { cachedFormat } from './cached-format';
@@ -90,6 +90,17 @@ export class Formatter extends DateFormatter {
   /** "120 bags", "10 × 500 g" */
   quantity({ value, unit }: Quantity, options?: Intl.NumberFormatOptions): string {
     return withUnit(this.number(value, options), unitFor(Number(value), unit, this.language));
+  }
+
+  /** The sentence of a refusal, with its quantities and moments as people write them. */
+  refusal(refusal: Refusal): string {
+    const withPlural = (sentence: string, { text }: { readonly text: string }) => {
+      const [, figure, unit] = /^(\d+(?:\.\d+)?) (\D+)$/.exec(text) ?? [];
+      return unit
+        ? sentence.replace(text, () => `${figure} ${unitFor(Number(figure), unit, this.language)}`)
+        : sentence;
+    };
+    return this.withMoments((refusal.values ?? []).reduce(withPlural, this.t.refusal(refusal)));
   }
 
   /** A fraction as "12.5%". */

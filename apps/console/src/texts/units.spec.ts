@@ -13,8 +13,23 @@ it.each([
   ['fr', '3', 'sac', '3 sacs'],
   ['fr', '3', 'box', '3 boxes'],
   ['es', '2', 'quintal', '2 quintales'],
+  ['en', '40', 'Chair', '40 Chairs'],
+  ['en', '40', 'dining chair', '40 dining chairs'],
+  ['en', '4', 'bag of 25 kg', '4 bags of 25 kg'],
+  ['en', '4', 'shelf', '4 shelves'],
+  ['en', '40', 'lectern', '40 × lectern'],
+  ['en', '1', 'lectern', '1 lectern'],
+  ['en', '40', 'lecterns', '40 lecterns'],
+  ['en', '40', 'kWh', '40 kWh'],
+  ['en', '40', 'm³', '40 m³'],
 ])('In %s, a quantity of %s in the unit "%s" is written "%s"', (language, value, unit, text) => {
   expect(formatIn(language).quantity({ value, unit })).toBe(text);
+});
+
+it('A refusal has its quantities and moments as people write them', () => {
+  const values = [{ name: 'most', text: '40 chair' }];
+  const refusal = { code: 'NEW', message: 'Offer at most 40 chair before 2026-03-02T09:30:00.000Z.', values };
+  expect(formatIn('en').refusal(refusal)).toMatch(/^Offer at most 40 chairs before March 2, 9:30\sAM\.$/);
 });
 
 it.each([

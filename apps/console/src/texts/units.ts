@@ -18,9 +18,26 @@ function getUnits(language: string): Map<string, Inflect> {
 
 let unitsByLanguage: ReadonlyMap<string, ReadonlyMap<string, Inflect>> | undefined;
 
-/** The form of a unit that goes with this number. It stays in the language in which it was typed. */
-export function unitFor(count: number, unit: string, locale: string): string {
+/** The form of a known word that goes with this number, in the language and the letter case in which it was typed. */
+function inflect(count: number, word: string, locale: string): string | undefined {
   unitsByLanguage ??= new Map(languageTags().map((tag) => [tag, getUnits(tag)]));
   const languages = [unitsByLanguage.get(translatorFor(locale).language), ...unitsByLanguage.values()];
-  return languages.find((units) => units?.has(unit))?.get(unit)?.(count) ?? unit;
+  const known = word.toLowerCase();
+  const form = languages.find((units) => units?.has(known))?.get(known)?.(count);
+  if (!form || word === known) return form;
+  return word === word.toUpperCase() ? form.toUpperCase() : word.charAt(0) + form.slice(1);
+}
+
+/** The word that is counted: "bag" in "bag of 25 kg" and in "paper bag", "sac" in "sac de jute". */
+const countedWord = /\p{L}+(?= (?:of|de|en|à) | d[’']|,| \(|$)/u;
+
+/** A noun in the singular, as far as its spelling tells. Symbols such as "kg" and "kWh" are shorter. */
+const singularNoun = /^[a-zà-ÿ]{3,}[^sx\P{L}]$/iu;
+
+/** The form of a unit that goes with this number. The plural of an unknown word is not guessed: "40 × lectern". */
+export function unitFor(count: number, unit: string, locale: string): string {
+  if (/\p{N}/u.test(unit.charAt(0))) return unit;
+  const isUnknown = singularNoun.test(unit) && !inflect(count, unit, locale);
+  if (isUnknown) return count === 1 ? unit : `× ${unit}`;
+  return unit.replace(countedWord, (word) => inflect(count, word, locale) ?? word);
 }

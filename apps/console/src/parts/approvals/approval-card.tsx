@@ -75,7 +75,7 @@ export function ApprovalCard({ proposal, aside }: CardProps) {
     >
       {obstacle && (
         <Notice tone="bad" title={t('approval.impossible')}>
-          {format.withMoments(t.refusal(obstacle))}
+          {format.refusal(obstacle)}
         </Notice>
       )}
       <Warnings of={{ warnings }} />

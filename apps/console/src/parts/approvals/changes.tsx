@@ -65,7 +65,11 @@ export function ChangesInBrief({ of, stated = [] }: ChangesProps) {
     const value = oldAndNew(visit, earlier === 'change.agreed' ? withoutAgreedParts(visit, change) : change, earlier);
     if (!value || (stated.includes(change.field) && !isReplaced(visit, change))) return null;
     return (
-      <div>{speaksForItself(visit, change) ? value : visit.t.rich('change.line', { label: getLabel(visit, change), value })}</div>
+      <div>
+        {speaksForItself(visit, change)
+          ? value
+          : visit.t.rich('change.line', { label: getLabel(visit, change), value })}
+      </div>
     );
   });
 }

@@ -17,7 +17,7 @@ import { withHeader } from '../../../parts/page-content';
  * member can dispute: an item of its account, a booking or its part in a sale.
  */
 export const dispute: Page = async (visit, id) => {
-  const { t, linkTo, firm } = visit;
+  const { t, format, linkTo, firm } = visit;
   if (id === undefined) return disputes(visit);
   const isLine = !id.startsWith('dispute_') && firm !== undefined;
   // The query requires an id for the firm, and uses it only if `isLine` is true. `lineActions` says whether the member
@@ -50,7 +50,7 @@ export const dispute: Page = async (visit, id) => {
             <DisputeForm firm={firm} lineId={id} />
           )}
           {!found && lineActions?.length === 0 && <Notice>{t('dispute.nothingToDispute')}</Notice>}
-          {!found && lineActions?.map(({ refusal }) => refusal && <Notice>{t.refusal(refusal)}</Notice>)}
+          {!found && lineActions?.map(({ refusal }) => refusal && <Notice>{format.refusal(refusal)}</Notice>)}
         </Stack>
       </Columns>
     </>,

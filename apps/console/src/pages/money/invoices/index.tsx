@@ -4,7 +4,15 @@ import { EmptyState, FoldedForm, LinkButton, loadPage, Table } from '../../../co
 import type { PageContent } from '../../../frame';
 import type { Page } from '../../../page';
 import { lastMomentBefore } from '../../../texts/moments';
-import { firmShown, withParameter, isDownload, isOnlyAuditor, keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
+import {
+  firmShown,
+  withParameter,
+  isDownload,
+  isOnlyAuditor,
+  keepsBooks,
+  useMemberVisit,
+  type MemberVisit,
+} from '../../../visit';
 import { detailsPage } from './details';
 import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';

@@ -128,7 +128,7 @@ async function quoteDraft({ query, format, t }: MemberVisit, id: string, draft: 
   });
   if (lines.length > mostLines) return { errors, problem: t('round.basket.tooLong', { most: mostLines }) };
   const quote = (await query(quoteDocument, { id, lines })).orderRound!.basketQuote;
-  const problem = quote.refusal ? t.refusal(quote.refusal) : [...errors.values()][0];
+  const problem = quote.refusal ? format.refusal(quote.refusal) : [...errors.values()][0];
   const refusedLine = lines[Number(/^lines\.(\d+)/.exec(quote.refusal?.path ?? '')?.[1])];
   if (refusedLine) errors.set(refusedLine.article, problem!);
   return { errors, problem, quote };

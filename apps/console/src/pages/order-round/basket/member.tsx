@@ -164,14 +164,14 @@ function Standing({ round, changes }: Props) {
 }
 
 function Summary({ round, changes }: Props) {
-  const { t, linkTo } = useMemberVisit();
+  const { t, format, linkTo } = useMemberVisit();
   const { id, basket, phase, orderedAt, disclosure } = round;
   const refusal = phase === 'OPEN' && round.viewerActions.find(({ command }) => command === 'setBasket')?.refusal;
   if (isCalledOff(round)) return <Progress round={round} />;
   const isFilled = basket?.status === 'FILLED';
   return (
     <>
-      {refusal && <Notice>{t.refusal(refusal)}</Notice>}
+      {refusal && <Notice>{format.refusal(refusal)}</Notice>}
       <Standing round={round} changes={changes} />
       {phase !== 'BILLED' && <Progress round={round} />}
       {basket && (isFilled || basket.lines.some(({ taken }) => taken !== null)) && (

@@ -43,7 +43,7 @@ export function BillingCard({ round }: StaffProps) {
       {isDue && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
       {isDue && <SellerWarning missing={round.missingSellerDetails} />}
       {isLeftToOthers && !round.handOutsToConfirm?.length && <Notice tone="wait">{t('step.billRound.waits')}</Notice>}
-      {refusal && <Notice tone="bad">{t.refusal(refusal)}</Notice>}
+      {refusal && <Notice tone="bad">{format.refusal(refusal)}</Notice>}
       <Row>
         {isDue && !refusal && (
           <Form

@@ -57,7 +57,7 @@ export function PlaceOrder({ round: { id, order, terms }, leftOut = [] }: StaffP
       {names && <Notice>{t('round.place.without', { names })}</Notice>}
       <OrderSums order={order} />
       {order.refusal ? (
-        <Notice tone="bad">{format.withMoments(t.refusal(order.refusal))}</Notice>
+        <Notice tone="bad">{format.refusal(order.refusal)}</Notice>
       ) : (
         <Form
           mutation="placeRoundOrder"
