@@ -46,5 +46,6 @@ export async function expectSoundLog({ directory }: { directory: string }, assoc
   const file = join(directory, `${association}.ndjson`);
   rmSync(file, { force: true });
   await jointly(directory, ['audit', 'export', association, '--to', file]);
-  expect(await jointly(directory, ['audit', 'verify', file])).toMatchObject({ code: 0 });
+  const { code, out, err } = await jointly(directory, ['audit', 'verify', file]);
+  expect(code === 0 ? 'sound' : out + err).toBe('sound');
 }

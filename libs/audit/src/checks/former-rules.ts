@@ -28,6 +28,9 @@ export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, hist
   // Whoever corrected a round's receipt after an approved invoice could bill it too.
   if (code === 'SAME_PERSON' && metadata.command === 'BillRound')
     return isRecountOf(history.at(stream).state, metadata.actor);
+  // A delegate stood in where a consortium's officers could not yet confirm papers or do an inspector's work.
+  const stoodIn = code === 'NOT_PERMITTED' && metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE';
+  if (stoodIn && /^(purchase|asset)_\w+_consortium_/.test(parseStreamId(stream).id)) return true;
   if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
   // The coordinator of a cluster had a say about its members.
   const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };

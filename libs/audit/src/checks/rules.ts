@@ -1,9 +1,18 @@
 // Checks the rights of people, and everything that must always be true.
-import { allCommands, associationStream, factsIn, resultFactsIn, type ActiveAssociation } from '@jointly/domain';
+import {
+  allCommands,
+  associationBook,
+  associationStream,
+  bookOf,
+  factsIn,
+  resultFactsIn,
+  type ActiveAssociation,
+} from '@jointly/domain';
 import {
   foreseenRefusal,
   getOrAdd,
   indexBy,
+  parseStreamId,
   systemActor,
   type AssociationId,
   type Command,
@@ -146,7 +155,7 @@ async function refusalOf(event: RecordedEvent, history: History): Promise<Refusa
     id,
     now,
     occurredAt,
-    data: commandInput(event),
+    data: { ...bookOfStream(stream), ...commandInput(event) },
   } as Command;
   try {
     return await foreseenRefusal(definition, command, history.at(stream).state, async (other) => history.at(other));
@@ -154,6 +163,12 @@ async function refusalOf(event: RecordedEvent, history: History): Promise<Refusa
     // The rule needs hidden events, or input that the event does not contain.
     return undefined;
   }
+}
+
+/** Not every event names its joint action. But the stream's id says whether a consortium's officers decide there. */
+function bookOfStream(stream: StreamId): { readonly book?: string } {
+  const { category, id } = parseStreamId(stream);
+  return category === 'consortium' || bookOf(id) === associationBook ? {} : { book: bookOf(id) };
 }
 
 /** The input of the command, as far as the event contains it. A signed paper appears in it as consent. */

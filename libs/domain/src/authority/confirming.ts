@@ -13,7 +13,7 @@ import {
   type PersonLookups,
   type PolicyOn,
 } from './parties';
-import { placeOf, type ActorAndTime } from './roles';
+import { officeIn, placeOf, type ActorAndTime } from './roles';
 
 /** All roles except those that only allow reading. */
 export const offices: readonly Role[] = [
@@ -49,9 +49,9 @@ export const officerOrDelegateRefusal = (
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or a delegate of another member' });
 
-/** The actor must have one of these roles. */
-export const requiresOffice: PolicyOn<AssociationLookups> = (command, state, { association }) =>
-  holdsOffice(association.state, command, placeOf(state, command.data))
+/** The actor must have one of these roles, or an office in the consortium that owns the book. */
+export const requiresOffice: PolicyOn<AssociationLookups> = (command, state, { association, owner }) =>
+  holdsOffice(association.state, command, placeOf(state, command.data)) || officeIn(owner, command.actor)
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association' });
 
@@ -74,9 +74,9 @@ export const confirmingRefusal = (association: AssociationState, enterprise: Ent
     ? undefined
     : refusal('NOT_PERMITTED', { who: 'somebody with a role in the association, or by the enterprise’s own delegate' });
 
-/** The actor must be allowed to confirm what a coordinator recorded about the enterprise. */
+/** The actor must be allowed to confirm what was recorded about the enterprise. In a consortium's book, its officers are. */
 export const mayConfirmRecorded: Policy<ByEnterprise, unknown, MemberLookups> = (
   command,
   _state,
-  { association, enterprise },
-) => confirmingRefusal(association.state, enterprise.state, command);
+  { association, enterprise, owner },
+) => (officeIn(owner, command.actor) ? undefined : confirmingRefusal(association.state, enterprise.state, command));

@@ -7,7 +7,7 @@ import { requireExisting } from '../framework/existing';
 import { refusal, noSuch } from '../framework/refusals';
 import type { MandateScope } from '../parties/enterprise/events';
 import { enterpriseRefusal, type EnterpriseLookups, type MemberLookups } from './parties';
-import { isClusterAgent, placeOf, roleRefusal } from './roles';
+import { hasOfficeFor, isClusterAgent, placeOf, roleRefusal } from './roles';
 import { consentIn, type UnconfirmedCommand } from './unconfirmed-commands';
 
 /** The input of a command that may be recorded on an enterprise's behalf. */
@@ -23,17 +23,21 @@ export interface OnBehalf {
 /**
  * Checks that the actor may act for the enterprise: as its delegate with a valid mandate of that scope, as a
  * coordinator who records it on the enterprise's behalf with evidence, or as the person who confirms such a record. A
- * cluster development agent, who is impartial, may never act for a member.
+ * cluster development agent, who is impartial, may never act for a member. In a consortium's book, its chair and its
+ * manager can record papers too.
  */
 export const requiresMandate =
   (scope: MandateScope): Policy<OnBehalf, unknown, MemberLookups> =>
-  (command, state, { association, enterprise }) => {
+  (command, state, known) => {
+    const { association, enterprise } = known;
     if (association.state.status === 'ABSENT') return noSuch('association');
     const refused = enterpriseRefusal(enterprise.state);
     if (refused) return refused;
     const { actor, now, data } = command;
     const mandateOrConfirmation = data.confirmed ?? mandateFor(requireExisting(enterprise.state), actor, scope, now);
-    const isCoordinator = holdsRole(association.state.grants, actor, ['COORDINATOR'], now, placeOf(state, data));
+    const isCoordinator =
+      holdsRole(association.state.grants, actor, ['COORDINATOR'], now, placeOf(state, data)) ||
+      hasOfficeFor(known, command, ['COORDINATOR']);
     if (!mandateOrConfirmation && !isCoordinator) return noMandate(scope);
     if (isClusterAgent(association.state, command)) return refusal('CDA_IS_IMPARTIAL');
     return mandateOrConfirmation || data.evidence ? undefined : refusal('EVIDENCE_NEEDED');
@@ -45,13 +49,16 @@ export const requiresMandate =
  */
 export const witnessedBy =
   (...roles: readonly Role[]): Policy<OnBehalf, unknown, MemberLookups> =>
-  (command, state, { association, enterprise }) => {
+  (command, state, known) => {
+    const { association, enterprise } = known;
     const { actor, data } = command;
     // The confirming command has checked this person: see `mayConfirmRecorded`.
     if (data.confirmed) return undefined;
     const place = placeOf(state, data);
-    const refused =
-      roleRefusal(association.state, command, roles, undefined, place) ?? enterpriseRefusal(enterprise.state);
+    const lacksRole = hasOfficeFor(known, command, roles)
+      ? undefined
+      : roleRefusal(association.state, command, roles, undefined, place);
+    const refused = lacksRole ?? enterpriseRefusal(enterprise.state);
     if (refused) return refused;
     if (everMandated(enterprise.state, actor)) return refusal('OWN_MATTER');
     return data.evidence ? undefined : refusal('EVIDENCE_NEEDED');

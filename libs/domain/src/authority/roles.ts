@@ -1,10 +1,10 @@
 // Rules about the roles of the association's officers, and about the offices of consortia that replace them.
 import { systemActor, type Command, type StreamState, type PersonId, type Refusal } from '@jointly/kernel';
-import { doesWorkOf, holdsRole, type Place, type Role } from '../parties/association/roles';
+import { checkingRoles, doesWorkOf, holdsRole, isVacant, type Place, type Role } from '../parties/association/roles';
 import { grantsIn, type AssociationState } from '../parties/association/state';
 import type { PlatformState } from '../parties/platform/state';
 import { refusal, noSuch } from '../framework/refusals';
-import type { BookOwnerState } from '../book-owner/state';
+import type { BookOwnerState, Officer } from '../book-owner/state';
 import type { Office } from '../book-owner/schemas';
 import type { AssociationLookups, PolicyOn } from './parties';
 
@@ -52,6 +52,23 @@ export interface Governance {
 export const officeIn = (owner: Governance['owner'], person: PersonId): Office | undefined =>
   owner && 'officers' in owner.state ? owner.state.officers.get(person)?.office : undefined;
 
+/**
+ * Whether the person's office in the consortium that owns the book does the work of one of the roles. While nobody holds
+ * a role or an office that checks, those who run the consortium do its work for each other, as in the association.
+ */
+export function hasOfficeFor({ association, owner }: Governance, { actor, now }: ActorAndTime, roles: readonly Role[]) {
+  if (!owner || !('officers' in owner.state)) return false;
+  const { officers } = owner.state;
+  const replaces = (role: Role, officer?: Officer) => officer && officesByRole[role]?.includes(officer.office);
+  const hasNobody = (role: Role) =>
+    officesByRole[role]
+      ? !officers.some((officer) => replaces(role, officer) === true)
+      : isVacant(grantsIn(association.state), role, now);
+  const isTakenOver = checkingRoles.some((role) => roles.includes(role) && hasNobody(role));
+  const wanted: readonly Role[] = isTakenOver ? [...roles, 'COORDINATOR', 'TREASURER'] : roles;
+  return wanted.some((role) => replaces(role, officers.get(actor)));
+}
+
 /** Whether the person has one of the roles or, in the book of a consortium, the office that replaces it. */
 export function hasRoleOrOffice(
   { association, owner }: Governance,
@@ -59,13 +76,12 @@ export function hasRoleOrOffice(
   roles: readonly Role[],
   place?: Place,
 ): boolean {
-  const office = officeIn(owner, actor);
   // After the end of a consortium, the association's officers help to close its accounts, since the last members may
   // not handle payments to their own firm.
   const hasOfficers = owner && owner.state.status !== 'DISSOLVED';
   const applicableRoles = hasOfficers ? roles.filter((role) => !officesByRole[role]) : roles;
   const hasRole = doesWorkOf(grantsIn(association.state), actor, applicableRoles, now, place);
-  return hasRole || (office !== undefined && roles.some((role) => officesByRole[role]?.includes(office)));
+  return hasRole || hasOfficeFor({ association, owner }, { actor, now }, roles);
 }
 
 interface Located {

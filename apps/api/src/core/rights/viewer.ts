@@ -172,6 +172,14 @@ export class Viewer {
     return listOfficers({ association: { state: this.state }, owner: this.owner }, this.now);
   }
 
+  /** Those whom commands in this book accept in one of the roles. */
+  officersAs(roles: readonly Role[], place?: Place): PersonId[] {
+    const { state, owner, now } = this;
+    return this.officers.filter((actor) =>
+      hasRoleOrOffice({ association: { state }, owner }, { actor, now }, roles, place),
+    );
+  }
+
   /** The association's coordinators and treasurers. */
   get bookkeepers(): PersonId[] {
     return this.officers.filter((one) => holdsRole(this.state.grants, one, ['COORDINATOR', 'TREASURER'], this.now));

@@ -1,17 +1,6 @@
 // The hand-outs and empties that no treasurer can bill, and who can confirm them.
 import { Type } from '@sinclair/typebox';
-import { uniq } from 'es-toolkit';
-import {
-  articleSchema,
-  associationStream,
-  doesWorkOf,
-  entriesToConfirm,
-  grantsIn,
-  idSchema,
-  memberIdSchema,
-  mostLinesToConfirm,
-  type AssociationState,
-} from '@jointly/domain';
+import { articleSchema, entriesToConfirm, idSchema, memberIdSchema, mostLinesToConfirm } from '@jointly/domain';
 import { described, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
@@ -34,12 +23,9 @@ export const handOutsToConfirm = defineField(orderRoundShape, 'handOutsToConfirm
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     if (!round.receipt || !round.isUnbilled || !seesBaskets(viewer, round)) return [];
-    const { state } = await models.load(associationStream(viewer.association));
-    const [grants, now] = [grantsIn(state as AssociationState), models.clock.now()];
-    const confirmers = uniq(grants.map(({ personId }) => personId)).filter((person) =>
-      doesWorkOf(grants, person, ['COORDINATOR', 'INSPECTOR'], now, [round.clusterId, id]),
-    );
-    return entriesToConfirm(round, grants, now)
+    const inBook = await viewer.withRightsIn(id);
+    const confirmers = inBook.officersAs(['COORDINATOR', 'INSPECTOR'], [round.clusterId, id]);
+    return entriesToConfirm(round, new Set(inBook.officersAs(['TREASURER'])))
       .slice(0, mostLinesToConfirm)
       .map(({ article, by, ...entry }) => ({
         ...entry,

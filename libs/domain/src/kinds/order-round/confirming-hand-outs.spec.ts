@@ -1,5 +1,4 @@
-import { article, coordinator, memberId, morning, price, RoundStory, secondTreasurer, treasurer } from '../../testing';
-import type { RoleGrant } from '../../parties/association/roles';
+import { article, coordinator, memberId, price, RoundStory, secondTreasurer, treasurer } from '../../testing';
 import { BillRound, ConfirmRoundHandOuts, entriesToConfirm, RecordRoundEmpties } from '.';
 
 const [first, second] = [memberId(1), memberId(2)];
@@ -39,8 +38,7 @@ describe('Hand-outs and empties that a treasurer recorded', () => {
 
   it('are listed for confirmation only if no other treasurer can bill them', () => {
     const { round } = recordedByBoth();
-    const grants = [treasurer, secondTreasurer].map((personId): RoleGrant => ({ personId, role: 'TREASURER' }));
-    expect(entriesToConfirm(round, grants, morning)).toEqual([]);
-    expect(entriesToConfirm(round, grants.slice(0, 1), morning)).toMatchObject(entries);
+    expect(entriesToConfirm(round, new Set([treasurer, secondTreasurer]))).toEqual([]);
+    expect(entriesToConfirm(round, new Set([treasurer]))).toMatchObject(entries);
   });
 });

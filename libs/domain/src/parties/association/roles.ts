@@ -113,7 +113,10 @@ export const holdsRole = (
   );
 
 /** Roles that check what somebody else did. */
-const checkingRoles: readonly Role[] = ['INSPECTOR', 'VERIFIER', 'AWARD_COMMITTEE'];
+export const checkingRoles: readonly Role[] = ['INSPECTOR', 'VERIFIER', 'AWARD_COMMITTEE'];
+
+export const isVacant = (grants: readonly RoleGrant[], role: Role, now: Instant): boolean =>
+  !grants.some((grant) => grant.role === role && isInForce(grant, now));
 
 /**
  * Whether the person may do the work of one of the roles. While nobody holds a role that checks, coordinators and
@@ -126,8 +129,7 @@ export function doesWorkOf(
   now: Instant,
   place?: Place,
 ): boolean {
-  const isVacant = (role: Role) => !grants.some((grant) => grant.role === role && isInForce(grant, now));
-  const isTakenOver = checkingRoles.some((role) => wanted.includes(role) && isVacant(role));
+  const isTakenOver = checkingRoles.some((role) => wanted.includes(role) && isVacant(grants, role, now));
   return holdsRole(grants, person, isTakenOver ? [...wanted, 'COORDINATOR', 'TREASURER'] : wanted, now, place);
 }
 

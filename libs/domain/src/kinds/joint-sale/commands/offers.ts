@@ -98,7 +98,7 @@ export const RecordSaleOffer = saleCommand({
     ),
   },
   // Buyers are entered among the suppliers.
-  lookups: ({ association, data }) => withSupplier({ association, data: { supplierId: data.buyerId } }),
+  lookups: ({ association, data }) => withSupplier({ association, data: { ...data, supplierId: data.buyerId } }),
   allowed: mayRecordOffers,
   rules: [isInTheFuture, arePrices(), canCorrectOffer],
   decide: (command, sale) => {

@@ -1,11 +1,10 @@
 // A treasurer can't bill what they recorded. Another person can confirm it, and then counts as its recorder.
 import { Type, type Static } from '@sinclair/typebox';
-import { accept, described, groupBy, named, optional, type Instant, type PersonId } from '@jointly/kernel';
+import { accept, described, groupBy, named, optional, type PersonId } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { enterpriseIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
-import { holdsRole, type RoleGrant } from '../../../parties/association/roles';
 import { articleQuantitySchema } from '../events/billing';
 import { refusal } from '../refusals';
 import type { Round } from '../state';
@@ -35,9 +34,7 @@ const listUnbilled = ({ handOuts, empties }: Round) =>
   );
 
 /** The entries of treasurers, while every treasurer has some. Otherwise one of them can bill, and there are none. */
-export function entriesToConfirm(round: Round, grants: readonly RoleGrant[], now: Instant) {
-  const isTreasurer = (person: PersonId) => holdsRole(grants, person, ['TREASURER'], now);
-  const treasurers = new Set(grants.map(({ personId }) => personId).filter(isTreasurer));
+export function entriesToConfirm(round: Round, treasurers: ReadonlySet<PersonId>) {
   const entries = listUnbilled(round).filter(({ by }) => treasurers.has(by));
   return new Set(entries.map(({ by }) => by)).size === treasurers.size ? entries : [];
 }
