@@ -55,7 +55,7 @@ const shownAt = new WeakMap<object, string>();
 
 /** A field that is no part of a mutation's input, such as a search or a filter. All others are an `Input`. */
 export function Field({ label, hint, isLabelHidden, ...props }: FieldProps) {
-  const { refused, t, format } = useVisit();
+  const { refused, format } = useVisit();
   const id = useId();
   const typed = refused?.form.get(props.name);
   useFirstValueOf({ label, ...props });
