@@ -24,6 +24,12 @@ export const needsId =
   async (visit, ...path) =>
     path.length > 0 ? page(visit, ...path) : undefined;
 
+/** A page that, in a consortium's book, only its chair and manager have. */
+export const forOfficersOfBook =
+  (page: Page): Page =>
+  (visit, ...path) =>
+    !visit.book || isCoordinator(visit) ? page(visit, ...path) : undefined;
+
 /** A page that only coordinators have. */
 export const forCoordinators =
   (page: Page): Page =>

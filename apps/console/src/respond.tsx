@@ -24,6 +24,7 @@ import { bidPage } from './pages/bulk-purchase/tender/bid';
 import { chooseLanguage, getLocale } from './texts/language';
 import { Formatter } from './texts/formatter';
 import { withOwnEntries } from './parts/approvals/own-entries.query';
+import { withBookOfPage, withoutBook } from './parts/joint-actions/book';
 import { countOfTasks } from './parts/tasks/own';
 import { markingSent, readSentSheets } from './sent-sheets';
 import { sentTo } from './sent-to';
@@ -186,10 +187,10 @@ async function withNavigation(member: MemberVisit, request: Request, server: Ser
 
 /** @throws Withheld, Unavailable */
 async function pageAt(path: string[], member: MemberVisit, request: Request): Promise<Response> {
-  const [name = 'home', ...rest] = path;
+  const [name = 'home', ...rest] = withoutBook(path);
   const page = takesPart(member) && Object.hasOwn(pages, name) ? pages[name] : undefined;
-  const viewer = page ? await withOwnEntries(member, rest[0]) : member;
-  const content = (page && choiceOfFirm(member, path)) ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
+  const viewer = page ? await withOwnEntries(await withBookOfPage(member, path), rest[0]) : member;
+  const content = (page && choiceOfFirm(viewer, path)) ?? (await page?.(viewer, ...rest)) ?? notFoundPage(member);
   const { file, movedTo } = content;
   if (movedTo) return sentTo(movedTo);
   if (file) return fileResponse(file.name, file.extension, 'text/plain; charset=utf-8', Buffer.from(file.text));

@@ -30,6 +30,17 @@ export interface Firm {
   readonly name: string;
 }
 
+/** A consortium, as the owner of the book that a page is about. */
+export interface BookOwner {
+  readonly id: string;
+  readonly title: string;
+  /** Its own record among the enterprises. */
+  readonly enterpriseId: string | undefined;
+  /** The roles whose work the person does in its book. */
+  readonly roles: readonly string[];
+  readonly officers: readonly { readonly id: string; readonly name: string | null; readonly office: string }[];
+}
+
 /** A request for a page. */
 export interface Visit {
   readonly address: URL;
@@ -67,6 +78,8 @@ export interface MemberVisit extends Visit {
   readonly taskCount?: number | undefined;
   /** The sheets of sign-in codes that the person has marked as sent in this browser. */
   readonly sentSheets?: readonly string[];
+  /** Set on the pages of a joint action in a consortium's book, and on those that start one. */
+  readonly book?: BookOwner | undefined;
   /** The firm in the address. Without one, a person without a role acts for their first firm. */
   readonly firm: Firm | undefined;
   /** The path of a page in this association, with the same firm as this page. */
@@ -89,19 +102,30 @@ export const takesPart = (visit: Visit | MemberVisit): visit is MemberVisit =>
 export const isViewer = ({ me }: MemberVisit['who'], person: { readonly id: string } | null): boolean =>
   person?.id === me?.person?.id;
 
-/** People with a role see the page for officers, unless the address names a firm. */
-export const isStaff = ({ who, address }: MemberVisit): boolean =>
-  Boolean(who.me?.roles.length) && !address.searchParams.has('for');
+/** Whether the person has a role in the association, whichever book the page is about. */
+export const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length);
 
-export const isCoordinator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('COORDINATOR'));
+/** The roles that count on this page. In a consortium's book, its offices replace the association's roles. */
+const rolesHere = ({ who, book }: MemberVisit): readonly string[] => book?.roles ?? who.me?.roles ?? [];
+
+/** Whether the person has a role in the association, or an office in the consortium whose book the page is about. */
+export const hasRoleOrOffice = (visit: MemberVisit): boolean => hasRole(visit) || rolesHere(visit).length > 0;
+
+/** People with a role or an office see the page for officers, unless the address names a firm. */
+export const isStaff = (visit: MemberVisit): boolean => hasRoleOrOffice(visit) && !visit.address.searchParams.has('for');
+
+export const isCoordinator = (visit: MemberVisit): boolean => rolesHere(visit).includes('COORDINATOR');
 
 /** The commission proposes joint actions, and a coordinator carries them on. */
 export const mayPropose = (visit: MemberVisit): boolean =>
-  isCoordinator(visit) || Boolean(visit.who.me?.roles.includes('COMMISSION'));
+  isCoordinator(visit) || rolesHere(visit).includes('COMMISSION');
 
-/** People with one of these roles keep the accounts of the association. */
-export const keepsBooks = ({ who }: MemberVisit): boolean =>
-  Boolean(who.me?.roles.some((role) => role === 'COORDINATOR' || role === 'TREASURER'));
+/** People with one of these roles keep the accounts of the association, or of the consortium that the page is about. */
+export const keepsBooks = (visit: MemberVisit): boolean =>
+  rolesHere(visit).some((role) => role === 'COORDINATOR' || role === 'TREASURER');
+
+/** In whose name the page speaks to suppliers, buyers and members. */
+export const nameOfBook = ({ who, book }: MemberVisit): string => book?.title ?? who.association?.name ?? '';
 
 /** Auditors read the log under a permit. People who keep the accounts need none. */
 export const mayAudit = (visit: MemberVisit): boolean =>

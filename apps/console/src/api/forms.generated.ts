@@ -1685,6 +1685,7 @@ export const forms = {
     { name: 'sector', type: 'String' },
   ] as Fields,
   registerSupplier: [
+    { name: 'book', type: 'ID' },
     { name: 'email', type: 'String' },
     { name: 'institution', type: 'Stakeholder', codes: Stakeholder },
     { name: 'isBuyer', type: 'Boolean' },

@@ -1,7 +1,7 @@
 // What gives a page its order: header, tabs, cards and columns.
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { useVisit } from '../visit';
+import { useMemberVisit, useVisit } from '../visit';
 import { classes, Icon, type IconName } from './icon';
 
 export interface WithChildren {
@@ -26,6 +26,18 @@ function TitleExtra({ title, place }: Pick<PageHeaderProps, 'title'> & { readonl
   return <>{extras.title === title && extras[place]}</>;
 }
 
+/** Names the consortium on the pages of its joint actions. */
+function WhoseBook() {
+  const visit = useMemberVisit();
+  if (!visit?.book) return null;
+  const { id, title } = visit.book;
+  return (
+    <p>
+      <a href={visit.linkTo('consortia', id)}>{visit.t('book.of', { name: title })}</a>
+    </p>
+  );
+}
+
 export const PageHeader = ({ back, title, note, badge, actions, children }: PageHeaderProps) => (
   <header class="head">
     <div>
@@ -41,6 +53,7 @@ export const PageHeader = ({ back, title, note, badge, actions, children }: Page
         <TitleExtra title={title} place="beside" />
       </div>
       {note && <p>{note}</p>}
+      <WhoseBook />
       <TitleExtra title={title} place="below" />
       {children}
     </div>

@@ -1,11 +1,11 @@
 // Decides whether a person takes part in an association now. Only then do they read its data.
-import { consortiumStream, officeIn, type ConsortiumState } from '@jointly/domain';
 import { consortia, directory, sharedAssets } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { AssociationPerson } from '../auth/viewers.service';
 import { filterAsync } from '../queries/filter-async';
 import { loadAsset, loadPerson } from '../queries/states';
 import { findLeaving, limitOfAuditor, limitOfFormer, type Limit } from './limit';
+import { officesOf } from './offices';
 import { openingUnderPermit } from './permit';
 import { Viewer } from './viewer';
 
@@ -57,12 +57,11 @@ export async function findPart(viewer: Viewer, models: ReadModels): Promise<Read
 }
 
 /** Whether they have an office in a consortium, or the custody of an asset. */
-async function keepsSomething({ association, person }: Viewer, models: ReadModels): Promise<boolean> {
+async function keepsSomething(viewer: Viewer, models: ReadModels): Promise<boolean> {
+  const { person } = viewer;
   // Both are found in a read model and then confirmed by the log.
   const [offices, assets] = await Promise.all([
-    filterAsync(await models.consortia.naming(person), async ({ id }) =>
-      officeIn(await models.load<ConsortiumState>(consortiumStream(association, id)), person),
-    ),
+    officesOf(viewer, models),
     filterAsync(await models.sharedAssets.naming(person), async ({ id }) => {
       const asset = await loadAsset(id, models);
       return asset.status === 'SHARED' && asset.custodians.has(person);

@@ -16,6 +16,7 @@ import { flatMapAsync, union } from 'es-toolkit';
 import { idsOf } from '@jointly/kernel';
 import { refusalNow } from '../../core/queries/refusal';
 import { stateLoader } from '../../core/queries/states';
+import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
@@ -68,11 +69,13 @@ async function lacksInvoice(id: string, models: ReadModels): Promise<boolean> {
 
 export const findPurchaseSteps: FindTasks = async (search) => {
   const { viewer, models } = search;
-  if (!viewer.hasOfficeAnywhere) return [];
+  if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
+  const isInReach = await reachOfOffices(viewer, models);
   const phases = Object.keys(steps) as BulkPurchasePhase[];
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases });
   return flatMapAsync(entries, async (action) => {
     const { id, phase } = action;
+    if (!isInReach(id)) return [];
     // Invoices that are as agreed are shared among the members automatically. The server accepts `AbsorbExcessCost` only
     // for others. With `asLoss`, it does not matter how much is in the reserve.
     if (phase === 'SETTLING' && !(await refusalNow(AbsorbExcessCost, { purchaseId: id, asLoss: true }, viewer, models)))

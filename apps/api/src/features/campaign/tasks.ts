@@ -2,6 +2,7 @@
 import { campaign } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type CampaignDocument } from '@jointly/read-models';
+import { reachOfOffices } from '../../core/rights/offices';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import type { FindTasks } from '../joint-actions/tasks';
@@ -26,8 +27,9 @@ export async function listCampaignSteps(id: string, models: ReadModels, found: C
 /** Closing a funding is among the tasks of fundings. */
 export const findCampaignTasks: FindTasks = async (search) => {
   const { entries } = await search.models.campaigns.campaigns(wholeList);
+  const isInReach = await reachOfOffices(search.viewer, search.models);
   return findNextSteps(
-    entries.filter(({ isFunding }) => search.viewer.hasOfficeAnywhere && !isFunding),
+    entries.filter(({ id, isFunding }) => isInReach(id) && !isFunding),
     search,
   );
 };

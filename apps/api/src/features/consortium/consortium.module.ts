@@ -12,9 +12,10 @@ import * as booksFields from './books.fields';
 import * as consortiumFields from './consortium.fields';
 import { consortiaShownTo, meetingsShownTo } from './consortium.fields';
 import { consortiumKind } from './kind';
+import * as officesFields from './offices.fields';
 
 /** Members found a company together, and govern it in meetings. */
-@Module({ providers: [...consortiumMutations, ...collectFields(consortiumFields, booksFields)] })
+@Module({ providers: [...consortiumMutations, ...collectFields(consortiumFields, booksFields, officesFields)] })
 @RegisterCommands(consortium, returns)
 @RegisterKind(consortiumKind)
 @RegisterEntities(

@@ -14,7 +14,8 @@ export const listDueSteps = async (action: Listed, models: ReadModels): Promise<
 /** Those of the steps that the person may take now. */
 export async function keepOwnSteps(steps: readonly string[], id: string, person: Viewer, models: ReadModels) {
   // An inspector may send a lot, but does not see the members' deliveries to choose from, and so is not asked.
-  const asked = steps.filter((step) => step !== 'sendSaleLot' || person.seesMembers);
+  const seesDeliveries = steps.includes('sendSaleLot') && (await person.within(id)).seesMembers;
+  const asked = steps.filter((step) => step !== 'sendSaleLot' || seesDeliveries);
   // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
   const actions = await flatMapAsync(kindOf(id).targets, (target) =>
     actionsOn(target, { [target.id]: id }, person, models, steps),

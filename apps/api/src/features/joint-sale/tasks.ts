@@ -2,6 +2,7 @@
 import { AnswerSaleDate, jointSale, PromiseToSell } from '@jointly/domain';
 import { wholeList, type JointSaleDocument } from '@jointly/read-models';
 import { flatMapAsync } from 'es-toolkit';
+import { reachOfOffices } from '../../core/rights/offices';
 import type { CommandTarget } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { askToAnswer, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
@@ -19,7 +20,9 @@ export const findSaleTasks: FindTasks = async (search) => {
     return askToAnswer(own, parts, { definition: PromiseToSell, input: { saleId: id }, subjectId: id });
   });
   const ofMembers = [...toPromise, ...(await flatMapAsync(entries, (sale) => findDateToAgreeTo(sale, search)))];
-  return viewer.hasOfficeAnywhere ? [...ofMembers, ...(await findNextSteps(entries, search))] : ofMembers;
+  const isInReach = await reachOfOffices(viewer, models);
+  const toRun = entries.filter(({ id }) => isInReach(id));
+  return [...ofMembers, ...(await findNextSteps(toRun, search))];
 };
 
 /** Members answer again only if the deadline for handing over has become earlier. */

@@ -11,6 +11,7 @@ import { forbidden } from '../../core/http/fault';
 import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { orderByName, readToSort, sortedPage } from '../../core/lists/sorting';
+import { businessOfficesOf } from '../../core/rights/offices';
 import { enterpriseOrders } from './enterprise-list.fields';
 
 const SupplierOrder = enumType('SupplierOrder', 'An order of suppliers.', { NAME: enterpriseOrders.NAME });
@@ -36,14 +37,15 @@ async function suppliersByName(args: SuppliersArgs, models: ReadModels) {
   return sortedPage(found, await orderByName(entries, models), args);
 }
 
-/** For people whose role has to do with suppliers. @throws Fault FORBIDDEN */
+/** For people whose role has to do with suppliers, and for a consortium's officers. @throws Fault FORBIDDEN */
 export const suppliers = defineField('Query', 'suppliers', {
   description: 'The suppliers of an association.',
   type: connectionType(supplierShape),
   args: SuppliersArgs,
   waitsFor: [directory],
   async answer(viewer, args, models): Promise<Connection<SupplierDocument>> {
-    if (!viewer.seesTotals && !viewer.roles.some((role) => limitedRoles.includes(role)))
+    const hasRole = viewer.seesTotals || viewer.roles.some((role) => limitedRoles.includes(role));
+    if (!hasRole && (await businessOfficesOf(viewer, models)).length === 0)
       throw forbidden('Only people with a role in the association can see suppliers.');
     if (args.orderBy) return suppliersByName(args, models);
     const list = async (page: PageArgs) => connectionOf(await models.directory.suppliers(pageRequest(page)));
@@ -57,7 +59,9 @@ export const suppliers = defineField('Query', 'suppliers', {
 export const supplierContacts = defineFields(supplierShape, supplierContactsShape, {
   waitsFor: [directory],
   async answer(viewer, { id }, models) {
-    const found = viewer.isCoordinatorOrTreasurer ? await models.directory.suppliersById([id]) : [];
+    const sendsOrders =
+      viewer.isCoordinatorOrTreasurer || (await businessOfficesOf(viewer, models)).some((office) => office !== 'BOARD');
+    const found = sendsOrders ? await models.directory.suppliersById([id]) : [];
     const { phone = null, email = null } = found[0] ?? {};
     return { phone, email };
   },

@@ -12,6 +12,7 @@ import { defineField } from '../../core/fields/define-field';
 import { connectionOf, pageRequest, upToPage, withNodes, type ListPage } from '../../core/lists/paging';
 import { matchingPage } from '../../core/lists/search';
 import { filterAsync } from '../../core/queries/filter-async';
+import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
 import { Viewer } from '../../core/rights/viewer';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, maySee, withOwnInvolvement } from './rights';
@@ -59,7 +60,8 @@ export const proposalList = defineField('Query', 'proposals', {
     const isSearch = statuses ?? args.mine;
     // The database leaves out what can't be the viewer's, so that a short page does not read all proposals.
     const own = await viewer.ownEnterprises();
-    const naming = args.mine ? [viewer.person] : viewer.hasOfficeAnywhere ? undefined : [viewer.person, ...own];
+    const isOfficer = await hasRoleOrOfficeAnywhere(viewer, models);
+    const naming = args.mine ? [viewer.person] : isOfficer ? undefined : [viewer.person, ...own];
     const found: ProposalDocument[] = [];
     for (let after: number | undefined, hasMore = true; hasMore && found.length < upToPage(args).first;) {
       const page = { first: maxProposals, ...ifSet({ after }) };
@@ -91,14 +93,15 @@ async function findOfficersFirms(proposals: readonly ProposalDocument[], viewer:
 }
 
 async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Viewer, models: ReadModels) {
-  const [own, { hasOfficeAnywhere }] = [await viewer.ownEnterprises(), viewer];
+  const own = await viewer.ownEnterprises();
+  const isInReach = await reachOfOffices(viewer, models);
   const officersFirms = await findOfficersFirms(proposals, viewer, models);
   const mayNeedStandIn = ({ kind, enterpriseId, assetId, saleId }: ProposalDocument) =>
     assetId ?? saleId ?? (kind === 'WORD' && officersFirms.has(enterpriseId));
   // This is cheap to check, and leaves few proposals of a member for the full rules.
   const possible = proposals.filter(
     (one) =>
-      hasOfficeAnywhere || !kindsFromLists.includes(one.kind) || own.includes(one.enterpriseId!) || mayNeedStandIn(one),
+      isInReach(one.subjectId) || !kindsFromLists.includes(one.kind) || own.includes(one.enterpriseId!) || mayNeedStandIn(one),
   );
   return filterAsync(await withOwnInvolvement(possible, viewer, models), (one) => mayDecide(viewer, one, models));
 }
@@ -107,7 +110,7 @@ async function isListed(one: ProposalDocument, { mine }: ProposalsArgs, viewer: 
   if (mine) return one.proposedById === viewer.person;
   const own = await viewer.ownEnterprises();
   const isInvolved = [one.proposedById, one.decidedBy].includes(viewer.person) || own.includes(one.enterpriseId!);
-  return (isInvolved || viewer.hasOfficeAnywhere) && maySee(viewer, one, models);
+  return (isInvolved || (await hasRoleOrOfficeAnywhere(viewer, models))) && maySee(viewer, one, models);
 }
 
 export const allProposals = defineField('Query', 'allProposals', {

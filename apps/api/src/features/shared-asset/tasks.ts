@@ -3,6 +3,7 @@ import { ConfirmBooking, CorrectRunCost, RecordHandOver, RecordReturn, sharedAss
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type AssetDocument } from '@jointly/read-models';
 import { flatMapAsync, uniqBy } from 'es-toolkit';
+import { reachOfOffices } from '../../core/rights/offices';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
 import { findNextSteps } from '../joint-actions/next-step';
 import { searchLimit, type FindTasks, type PossibleTask, type TaskSearch } from '../joint-actions/tasks';
@@ -12,11 +13,12 @@ export const assetCommands: CommandTarget = { aggregate: sharedAsset, id: 'asset
 export const findAssetTasks: FindTasks = async (search) => {
   const { viewer, models } = search;
   const { entries } = await models.sharedAssets.assets(wholeList);
-  const kept = entries.filter(({ custodianIds }) => viewer.hasOfficeAnywhere || custodianIds.includes(viewer.person));
+  const isInReach = await reachOfOffices(viewer, models);
+  const kept = entries.filter(({ id, custodianIds }) => isInReach(id) || custodianIds.includes(viewer.person));
   return [
     ...(await findNextSteps(kept, search)),
     ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
-    ...(viewer.hasOfficeAnywhere ? await findMissingRunCosts(models) : []),
+    ...(entries.some(({ id }) => isInReach(id)) ? await findMissingRunCosts(models) : []),
   ];
 };
 
@@ -52,7 +54,7 @@ async function findHandOversAndReturns(
   { id: assetId, custodianIds }: AssetDocument,
   { viewer, models }: TaskSearch,
 ): Promise<PossibleTask[]> {
-  if (!custodianIds.includes(viewer.person) && !viewer.holds('COORDINATOR')) return [];
+  if (!custodianIds.includes(viewer.person) && !(await viewer.within(assetId)).holds('COORDINATOR')) return [];
   const only = { asset: assetId, statuses: ['CONFIRMED', 'IN_USE'] } as const;
   const { entries } = await models.bookings.bookings({ first: searchLimit }, only);
   const toRecord = entries.filter(

@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { Inject, Injectable } from '@nestjs/common';
 import {
+  bookOf,
   bulkPurchaseStream,
   checkedBid,
   demandPool,
@@ -60,14 +61,16 @@ export class Bidding {
     // Each visit sets the time of the supplier's file. Otherwise a new time would show that the supplier has bid.
     if (file) await this.models.bids.touch(file);
     const { name, timeZone } = (await this.models.of(association).directory.association())!;
-    const { title, item, currency, terms } = purchase;
+    const { title, item, currency, terms, purchaseId } = purchase;
+    // A consortium buys in its own name.
+    const [owner] = await this.models.of(association).consortia.consortiaById([bookOf(purchaseId)]);
     // Whether the supplier can still send a bid.
     const takes = latenessOf(purchase, tender, this.models.clock.now()) === undefined;
     // Suppliers see the members' quantity rounded to two digits.
     const about = demandPool(purchase).quantity.toSignificantDigits(2).toFixed();
     const wanted = { ...tender, title, item, currency, about, packSize: terms.packSize, takes };
     const restoredAt = restoredWhileSealed(tender, this.models.of(association));
-    return { association: name, timeZone, restoredAt, ...wanted, ...resultFor(purchase, supplierId) };
+    return { association: owner?.title ?? name, timeZone, restoredAt, ...wanted, ...resultFor(purchase, supplierId) };
   }
 
   /**

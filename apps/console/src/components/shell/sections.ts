@@ -2,7 +2,7 @@
 import type { Answer, Server } from '@jointly/console-contract';
 import { graphql, type ResultRow } from '../../api/graphql';
 import { unavailableBy } from '../../api/unavailable';
-import { isOnlyAuditor, keepsBooks, mayAudit, seesMoney, type MemberVisit } from '../../visit';
+import { hasRole, isOnlyAuditor, keepsBooks, mayAudit, seesMoney, type MemberVisit } from '../../visit';
 import type { Section } from './section';
 
 /** An entry with a field here is folded away until the association has the first of its kind. */
@@ -75,8 +75,6 @@ type Lists = Readonly<Record<string, { readonly nodes: readonly object[] } | nul
 interface Entry extends Section {
   readonly isFor?: (visit: MemberVisit, auditsBooks: boolean) => boolean;
 }
-
-const hasRole = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.length);
 
 const isMediator = ({ who }: MemberVisit): boolean => Boolean(who.me?.roles.includes('MEDIATOR'));
 

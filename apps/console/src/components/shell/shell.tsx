@@ -1,6 +1,6 @@
 // What surrounds the pages of an association: its name, the navigation, and the person's own menu.
 import { languageTags, translatorFor } from '@jointly/languages';
-import { takesPart, withParameter, useMemberVisit, useVisit } from '../../visit';
+import { hasRoleOrOffice, isViewer, takesPart, withParameter, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { Avatar } from '../approval';
 import { MutationForm } from '../form';
 import { Icon } from '../icon';
@@ -89,16 +89,27 @@ function Account() {
   );
 }
 
+/** The person's office in the consortium that the page is about, or else the first of their roles. */
+function nameRole({ t, who, book }: MemberVisit): string | undefined {
+  const office = book?.officers.find((one) => isViewer(who, one))?.office;
+  if (book && office) return t('book.officeIn', { office: t(`consortium.offices.${office as 'CHAIR'}`), name: book.title });
+  const [role] = who.me?.roles ?? [];
+  return role && t(`code.role.${role}`);
+}
+
 /** Lets a person with several roles or firms choose one. The choice is part of the address. */
 export function RoleSwitch() {
-  const { who, firm, t, format, linkAs, address } = useMemberVisit();
-  const { enterprises = [], roles = [] } = who.me ?? {};
+  const visit = useMemberVisit();
+  const { who, firm, t, format, linkAs, address } = visit;
+  // A consortium takes no part in its own joint actions.
+  const enterprises = (who.me?.enterprises ?? []).filter(({ id }) => id !== visit.book?.enterpriseId);
+  const role = nameRole(visit);
   const path = address.pathname.split('/').slice(2);
   // `for` in the address names the chosen firm. The choice without an id stands for all roles of the person, which
   // share their pages.
-  const chosenId = address.searchParams.has('for') || roles.length === 0 ? firm?.id : undefined;
+  const chosenId = address.searchParams.has('for') || !hasRoleOrOffice(visit) ? firm?.id : undefined;
   const choices = [
-    ...roles.slice(0, 1).map((role) => [undefined, t(`code.role.${role}`)] as const),
+    ...(role ? [[undefined, role] as const] : []),
     ...enterprises.map(({ id, name }) => [id, format.name(name)] as const),
   ];
   if (choices.length < 2) return null;

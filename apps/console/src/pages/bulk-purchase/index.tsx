@@ -6,7 +6,7 @@ import { openAgain, openPurchase } from './open';
 import { listToSign } from './paper/list-to-sign';
 import { staffPurchase } from './staff/staff';
 import { purchaseList } from './list';
-import { route } from '../../page';
+import { forOfficersOfBook, route } from '../../page';
 import { type PageContent } from '../../frame';
 import { correctInspection, correctRecord } from './mending/correct';
 import { correctOrder } from './mending/order';
@@ -30,7 +30,7 @@ const parts = new Map<string, Part>([
 ]);
 
 /** `/purchases`: all purchases, or one. */
-export const purchase = route({ '': purchaseList, new: openPurchase }, onePurchase);
+export const purchase = route({ '': purchaseList, new: forOfficersOfBook(openPurchase) }, onePurchase);
 
 function onePurchase(visit: MemberVisit, id: string, part?: string, recordId?: string) {
   if (part) return parts.get(part)?.(visit, id, recordId);

@@ -4,6 +4,7 @@ import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { TermsFields, presetTerms } from './terms-fields';
 import { loadClusters } from '../../parts/pickers/clusters';
+import { bookValue } from '../../parts/joint-actions/book';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
 import { formPage } from '../../parts/page-content';
 
@@ -17,7 +18,7 @@ export async function openPurchase(visit: MemberVisit): Promise<PageContent> {
     },
     <Form
       mutation="openBulkPurchase"
-      values={presetTerms}
+      values={{ ...presetTerms, ...bookValue(visit) }}
       submit={t('purchase.open.submit')}
       then={linkTo('purchases', '{id}')}
     >

@@ -21,12 +21,12 @@ import { startCampaign } from './start';
 import { CampaignSteps, needsMoney } from './steps';
 import { withHeader } from '../../parts/page-content';
 import { campaignList } from './list';
-import { route } from '../../page';
+import { forOfficersOfBook, route } from '../../page';
 import type { PageContent } from '../../frame';
 import { isAboveZero } from '../../parts/money/amounts';
 
 /** `/campaigns/…`: what the member pays, how the money is spent, who contributes, and what was saved. */
-export const campaign = route({ '': campaignList, new: startCampaign }, oneCampaign);
+export const campaign = route({ '': campaignList, new: forOfficersOfBook(startCampaign) }, oneCampaign);
 
 async function oneCampaign(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   // The member whose own part the page shows. Officers see only the campaign as a whole.

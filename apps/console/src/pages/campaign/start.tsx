@@ -3,6 +3,7 @@ import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { campaignProgress } from './stage';
+import { bookValue } from '../../parts/joint-actions/book';
 import { withHeader } from '../../parts/page-content';
 
 /** Starts a campaign. Its own page then asks for the budget, and for the money. */
@@ -19,7 +20,7 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
       <Steps steps={campaignProgress('PLANNED', visit).stages} current={0} />
       <Card>
         <Form
-          mutation="openCampaign"
+          mutation="openCampaign" values={bookValue(visit)}
           then={linkTo('campaigns', '{id}')}
           submit={t('campaign.start.submit')}
           cancel={linkTo('campaigns')}

@@ -3,9 +3,9 @@ import { memberSale } from './member';
 import { openSale } from './open';
 import { staffSale } from './staff';
 import { saleList } from './list';
-import { route } from '../../page';
+import { forOfficersOfBook, route } from '../../page';
 
 /** `/sales`: all joint sales, or one. */
-export const sale = route({ '': saleList, new: openSale }, (visit, id) =>
+export const sale = route({ '': saleList, new: forOfficersOfBook(openSale) }, (visit, id) =>
   isStaff(visit) ? staffSale(visit, id) : memberSale(visit, id),
 );

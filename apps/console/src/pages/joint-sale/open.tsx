@@ -3,6 +3,7 @@ import type { PageContent } from '../../frame';
 import type { MemberVisit } from '../../visit';
 import { loadClusters } from '../../parts/pickers/clusters';
 import { formPage } from '../../parts/page-content';
+import { bookValue } from '../../parts/joint-actions/book';
 import { ItemFields } from '../../parts/joint-actions/item-fields';
 
 /** Opens a joint sale. Fields that are not in the form have the defaults of the API. */
@@ -10,7 +11,7 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   return formPage(
     { back: [linkTo('sales'), t('navigation.to.sales')], title: t('jointActions.start.sales') },
-    <Form mutation="openJointSale" submit={t('sale.open.submit')} then={linkTo('sales', '{id}')}>
+    <Form mutation="openJointSale" values={bookValue(visit)} submit={t('sale.open.submit')} then={linkTo('sales', '{id}')}>
       <ItemFields clusters={await loadClusters(visit)} />
       <FieldGroup label={t('sale.open.grades')}>
         {[1, 2, 3].map((place) => (

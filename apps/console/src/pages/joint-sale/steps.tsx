@@ -2,6 +2,7 @@ import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Checkbox, Input, ReasonField } from '../../components';
 import { isViewer, keepsBooks, useMemberVisit, useVisit } from '../../visit';
+import { bookValue } from '../../parts/joint-actions/book';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { CostFields } from './costs';
@@ -144,7 +145,7 @@ export function Steps(data: StaffData) {
       steps={due}
       also={possible.filter((step) => mayTake(step) && !due.includes(step))}
       // A new cost has no id yet. The empty id tells its form from those that correct a cost.
-      values={{ saleId: sale.id, costId: '', isBuyer: 'true' }}
+      values={{ saleId: sale.id, costId: '', isBuyer: 'true', ...bookValue(visit) }}
       fieldsOf={(step) => {
         const Fields = fields[step];
         return <Fields {...data} />;

@@ -1,10 +1,11 @@
 import { graphql } from '../../api/graphql';
-import { CheckboxList, Form, Input, Stack } from '../../components';
+import { CheckboxList, Form, Hidden, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { isViewer, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { KindFields, OwnerFields } from './details';
 import { otherRules, RulesFields, usualRules } from './rules';
+import { bookValue } from '../../parts/joint-actions/book';
 import { formPage } from '../../parts/page-content';
 
 const document = graphql(`
@@ -21,11 +22,16 @@ const document = graphql(`
   }
 `);
 
+/** The officers of the consortium that will own the machine, or else those of the association. */
+async function loadOfficers({ book, query }: MemberVisit) {
+  if (book) return book.officers.map(({ office, ...person }) => ({ role: office, person }));
+  return (await query(document)).association?.roles ?? [];
+}
+
 /** Adds a machine that members will share. */
 export async function addMachine(visit: MemberVisit): Promise<PageContent> {
-  const { t, linkTo, who, query } = visit;
-  const { association } = await query(document);
-  const roles = association?.roles ?? [];
+  const { t, linkTo, who, book } = visit;
+  const roles = await loadOfficers(visit);
   const officers = roles.flatMap(({ person }) => person ?? []);
   // Nobody hands an asset over to their own firm. So an officer who is a member needs a second custodian.
   const custodians = roles.flatMap(({ role, person }) =>
@@ -36,7 +42,7 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
     { back: [linkTo('equipment'), t('equipment.title')], title, note: t('equipment.addHelp') },
     <Form
       mutation="registerAsset"
-      values={otherRules(usualRules)}
+      values={{ ...otherRules(usualRules), ...bookValue(visit) }}
       then={linkTo('equipment', '{id}')}
       submit={title}
       cancel={linkTo('equipment')}
@@ -51,10 +57,14 @@ export async function addMachine(visit: MemberVisit): Promise<PageContent> {
         options={officers}
         ticked={custodians}
       />
-      <details open={Boolean(visit.refused)}>
-        <summary>{t('equipment.moreOnOwner')}</summary>
-        <OwnerFields />
-      </details>
+      {book ? (
+        <Hidden values={{ 'owner.kind': 'CONSORTIUM' }} />
+      ) : (
+        <details open={Boolean(visit.refused)}>
+          <summary>{t('equipment.moreOnOwner')}</summary>
+          <OwnerFields />
+        </details>
+      )}
       <details open={Boolean(visit.refused)}>
         <summary>{t('equipment.bookingRules')}</summary>
         <Stack>

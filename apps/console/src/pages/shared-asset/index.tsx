@@ -1,11 +1,12 @@
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
-import { EmptyState, LinkButton, Table } from '../../components';
+import { EmptyState, Table } from '../../components';
 import { addMachine } from './add';
 import { asset } from './asset';
 import { PhaseBadge, getPhase, isCalledOff } from './header';
-import { isCoordinator, isStaff, type MemberVisit } from '../../visit';
+import { isCoordinator, type MemberVisit } from '../../visit';
 import { memberRateInWords } from './tariff';
+import { loadBooks, seesAsOfficer, startButtons, whoseBook } from '../../parts/joint-actions/books';
 import { withHeader } from '../../parts/page-content';
 import { route, forCoordinators } from '../../page';
 import type { PageContent } from '../../frame';
@@ -47,13 +48,10 @@ export const equipment = route({ '': assetList, new: forCoordinators(addMachine)
 async function assetList(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   const assets = await loadAll(async (after) => (await visit.query(document, { after })).sharedAssets);
-  const rows = assets.filter((listed) => isStaff(visit) || !isCalledOff(listed));
+  const books = await loadBooks(visit);
+  const rows = assets.filter((listed) => seesAsOfficer(visit, books, listed.id) || !isCalledOff(listed));
   const title = t('equipment.title');
-  const add = isCoordinator(visit) && (
-    <LinkButton href={linkTo('equipment', 'new')} look="primary" icon="add">
-      {t('equipment.add')}
-    </LinkButton>
-  );
+  const add = startButtons(visit, 'equipment', books, isCoordinator(visit));
 
   return withHeader(
     { title, actions: rows.length > 0 && add },
@@ -67,7 +65,7 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
         </EmptyState>
       }
       columns={{
-        name: { label: t('common.name'), value: 'title', href: (one) => linkTo('equipment', one.id) },
+        name: { label: t('common.name'), value: 'title', href: (one) => linkTo('equipment', one.id), note: (one) => whoseBook(visit, books, one.id) },
         price: { label: t('equipment.prices.member'), value: (one) => memberRateInWords(visit, one), place: 'full' },
         status: {
           label: t('funding.status'),

@@ -1,10 +1,12 @@
 // The lists of purchases, sales, campaigns and consortia.
 import type { TadaDocumentNode } from 'gql.tada';
 import { loadAll, type Connection } from '../../api/all';
-import { EmptyState, LinkButton, Table, type IconName } from '../../components';
+import { EmptyState, Table, type IconName } from '../../components';
 import type { PageContent } from '../../frame';
 import type { StageProgress } from './progress';
-import { mayPropose, type MemberVisit, isStaff } from '../../visit';
+import { mayPropose, type MemberVisit } from '../../visit';
+import { joinWithDots } from '../../texts/join';
+import { loadBooks, seesAsOfficer, startButtons, whoseBook, type Books } from './books';
 import { PeriodForm, readPeriod } from '../pickers/period';
 import { withHeader } from '../page-content';
 
@@ -42,23 +44,17 @@ export const jointActionList =
   ) =>
   async (visit: MemberVisit) => {
     const all = await loadAll(async (after) => (await visit.query(document, { after })).list);
-    return listPage(
-      visit,
-      kind,
-      icon,
-      all.map((one) => describe(one, visit)).filter(({ isCalledOff }) => !isCalledOff || isStaff(visit)),
-    );
+    const books = kind === 'consortia' ? [] : await loadBooks(visit);
+    const rows = all.map((one) => describe(one, visit));
+    const shown = rows.filter(({ id, isCalledOff }) => !isCalledOff || seesAsOfficer(visit, books, id));
+    return listPage(visit, kind, icon, shown, books);
   };
 
 /** Those that are running come first. */
-function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[]): PageContent {
+function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly Listed[], books: Books): PageContent {
   const { t, format, linkTo } = visit;
   const title = t(`navigation.to.${kind}`);
-  const start = mayPropose(visit) && (
-    <LinkButton href={linkTo(kind, 'new')} look="primary" icon="add">
-      {t(`jointActions.start.${kind}`)}
-    </LinkButton>
-  );
+  const start = startButtons(visit, kind, books, mayPropose(visit));
   const isLong = all.length > 8;
   const { start: from, end: until } = readPeriod(visit);
   const inPeriod = all.filter(
@@ -84,7 +80,7 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
             label: t('common.title'),
             value: 'title',
             href: (one) => linkTo(kind, one.id),
-            note: ({ dueAt }) => dueAt && dueAt > format.now && t('common.daysLeft', { days: format.daysLeft(dueAt) }),
+            note: ({ id, dueAt }) => joinWithDots(whoseBook(visit, books, id), dueAt && dueAt > format.now && t('common.daysLeft', { days: format.daysLeft(dueAt) })),
           },
           supplier: all.some(({ supplier }) => supplier) && {
             label: t('common.supplier'),

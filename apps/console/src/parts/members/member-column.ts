@@ -1,5 +1,5 @@
 import type { Column } from '../../components';
-import type { MemberVisit, Visit } from '../../visit';
+import { hasRole, type MemberVisit, type Visit } from '../../visit';
 import type { Named } from '../pickers/parties';
 
 interface OfMember {
@@ -12,8 +12,8 @@ export const nameColumn = ({ t, format }: Visit): Column<{ readonly enterprise: 
   value: ({ enterprise }) => format.name(enterprise),
 });
 
-/** The name of a row's member, which leads to the member's page. */
+/** The name of a row's member, which leads to the member's page. Only the association's officers have that page. */
 export const memberColumn = (visit: MemberVisit): Column<OfMember> => ({
   ...nameColumn(visit),
-  href: ({ enterprise }) => enterprise && visit.linkTo('members', enterprise.id),
+  href: ({ enterprise }) => (enterprise && hasRole(visit) ? visit.linkTo('members', enterprise.id) : undefined),
 });

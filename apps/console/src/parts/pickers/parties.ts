@@ -63,9 +63,9 @@ export const loadSuppliers = ({ query }: MemberVisit) =>
 export const loadActiveSuppliers = async (visit: MemberVisit): Promise<Named[]> =>
   (await loadSuppliers(visit)).filter(({ status }) => status === 'ACTIVE');
 
-/** Officers, and the people who act for members. */
+/** Officers, also of the consortium that the page is about, and the people who act for members. */
 export async function loadPeople(visit: MemberVisit): Promise<Named[]> {
-  const officers: (Named | null)[] = [];
+  const officers: (Named | null)[] = [...(visit.book?.officers ?? [])];
   const firms = await loadAll(async (after) => {
     const { association, enterprises } = await visit.query(peopleDocument, { after });
     officers.push(...(association?.roles.map(({ person }) => person) ?? []));

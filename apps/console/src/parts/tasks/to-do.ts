@@ -3,7 +3,7 @@ import { sumBy } from 'es-toolkit';
 import { groupBy } from '@jointly/kernel';
 import type { IconName } from '../../components';
 import type { MemberVisit } from '../../visit';
-import { describeTask, nameDebtor, type TaskWords } from './describe-task';
+import { describePayments, describeTask, nameDebtor, type TaskWords } from './describe-task';
 import type { Waiting } from './to-do.query';
 
 /** Something that the viewer has to do, with a link to its page. */
@@ -35,7 +35,6 @@ const groups = [
   { name: 'codes', title: 'people.confirm.kinds.SIGN_IN', path: ['tasks'], icon: 'phone' },
   { name: 'payments', title: 'task.confirmPayments', path: ['money', 'confirm'], icon: 'money' },
   { name: 'reversals', title: 'task.confirmReversals', path: ['money', 'confirm'], icon: 'money' },
-  { name: 'refunds', title: 'task.payRefunds', path: ['money', 'pay'], icon: 'money' },
 ] as const;
 
 const kindsAboutPeople = ['CONTACT', 'CORRECTION', 'LOGIN', 'MANDATE', 'ROLE'];
@@ -46,7 +45,7 @@ const findTerm = ({ subject }: Waiting, name: string): string | undefined =>
 /** How many people would get a code to sign in. */
 const countCodes = (task: Waiting): number => Number(findTerm(task, 'people'));
 
-function findGroup(task: Waiting): (typeof groups)[number]['name'] | undefined {
+function findGroup(task: Waiting): (typeof groups)[number]['name'] | 'refunds' | undefined {
   const { command, subject } = task;
   // Other payments to enter are for a supplier or for no named party, or were reported by a member.
   if (command === 'enterPayments' && subject?.__typename === 'AccountItem')
@@ -63,10 +62,22 @@ export function listToDos(visit: MemberVisit, all: readonly Waiting[]): ToDo[] {
   const groupEntries = groups.flatMap(({ name, title, path, icon }) => {
     const tasks = all.filter((task) => findGroup(task) === name);
     const count = name === 'codes' ? sumBy(tasks, countCodes) : tasks.length;
-    const about = name === 'refunds' ? nameDebtor(visit) : undefined;
-    return count > 0 ? { title: visit.t(title, { count }), about, href: visit.linkTo(...path), icon } : [];
+    return count > 0 ? { title: visit.t(title, { count }), href: visit.linkTo(...path), icon } : [];
   });
-  return [...withoutRepeats(singleEntries), ...groupEntries];
+  const refunds = all.filter((task) => findGroup(task) === 'refunds');
+  return [...withoutRepeats(singleEntries), ...groupEntries, ...listRefunds(visit, refunds)];
+}
+
+const bookOfItem = ({ subject }: Waiting) => (subject?.__typename === 'AccountItem' ? subject.book : null);
+
+/** What is owed to members, as one entry for each book. */
+function listRefunds(visit: MemberVisit, refunds: readonly Waiting[]): ToDo[] {
+  const byBook = groupBy(refunds.map(bookOfItem), (book) => book?.id ?? '');
+  return [...byBook.values()].map((books) => {
+    const [book = null] = books;
+    const href = visit.linkTo(...describePayments(visit, { isPayout: true, book }).path);
+    return { title: visit.t('task.payRefunds', { count: books.length }), about: nameDebtor(visit, book), href, icon: 'money' };
+  });
 }
 
 /** A task has an `enterprise` if the viewer acts for a member, and not as an officer. */

@@ -1,8 +1,8 @@
 // Enters suppliers and support institutions, and deactivates them.
 import { Type, type Static } from '@sinclair/typebox';
 import { accept, defineCommand, newIdOf, optional, described, type Aggregate, type Policy } from '@jointly/kernel';
-import { requiresRole, type AssociationLookups } from '../../authority';
-import { withAssociation } from '../../framework/lookups';
+import { bookOwnerCanAct, requiresRole, type AssociationLookups } from '../../authority';
+import { bookField, withAssociation } from '../../framework/lookups';
 import { noSuch } from '../../framework/refusals';
 import {
   emailSchema,
@@ -25,6 +25,7 @@ const registerSupplierInput = objectSchema({
     stakeholderSchema,
     'The kind of a support institution, such as a chamber, a bank, a university or a municipality. Absent for others.',
   ),
+  book: { ...bookField.book, description: 'The consortium whose officer enters it. The entry is for the whole association.' },
 });
 
 /** The id of the supplier that this command registers. */
@@ -42,9 +43,9 @@ export const RegisterSupplier = defineCommand<
   stream: ({ association, id }) => supplierStream(association, newSupplierId(id)),
   lookups: withAssociation,
   input: registerSupplierInput,
-  policies: [requiresRole('COORDINATOR', 'TREASURER')],
+  policies: [requiresRole('COORDINATOR', 'TREASURER'), bookOwnerCanAct],
   // The id is derived from the command, so an existing supplier with this id was registered by this very command.
-  decide: ({ id, data }, { status }) =>
+  decide: ({ id, data: { book: _book, ...data } }, { status }) =>
     status === 'ABSENT'
       ? accept({ type: 'SupplierRegistered', data: { supplierId: newSupplierId(id), ...data } })
       : accept(),

@@ -57,7 +57,7 @@ export function AfterOrder({ purchase, saving }: OfPurchase & { readonly saving:
       <ActionSavings
         of={saving}
         label={t('saving.membersSaved')}
-        href={keepsBooks(visit) ? linkTo('results') : undefined}
+        href={keepsBooks(visit) && !visit.book ? linkTo('results') : undefined}
       />
       <Stat label={t('purchase.figures.ordered')} value={format.quantity(quantity)} note={award?.supplier?.name} />
       {acceptedQuantity && <Stat label={t('purchase.figures.accepted')} value={format.quantity(acceptedQuantity)} />}

@@ -1,6 +1,7 @@
 // Which steps an officer can take in a purchase, and which of them is the next one.
 import { maySend } from '../../../api/mutations';
 import { isCoordinator, useMemberVisit, type MemberVisit } from '../../../visit';
+import { bookValue } from '../../../parts/joint-actions/book';
 import { NextSteps, type TitledStep as Step } from '../../../parts/tasks/next-steps';
 import { validInvoices } from './invoices';
 import type { Phase } from '../stage';
@@ -98,7 +99,7 @@ export function Steps({ data, areRare = false }: StepsProps) {
     <NextSteps
       steps={all.filter((step) => !comesLater(step, data))}
       also={all.filter((step) => comesLater(step, data))}
-      values={{ purchaseId: id }}
+      values={{ purchaseId: id, ...bookValue(visit) }}
       fieldsOf={(step) => {
         const Fields = fields[step];
         return Fields && <Fields {...data} />;

@@ -3,14 +3,15 @@ import { Notice, Task, TaskCard, FoldedForm, Input } from '../../../components';
 import type { OfPurchase } from '../staff/data';
 import { Send } from '../../../parts/members/send';
 import { Answers } from './bid';
-import { useMemberVisit } from '../../../visit';
+import { nameOfBook, useMemberVisit } from '../../../visit';
 
 /**
  * While bids are sealed: who is invited, and the viewer's half of each link to send. Another person sends the other
  * half, and suppliers need both to bid. Afterwards: who sent no bid.
  */
 export function Invited({ purchase }: OfPurchase) {
-  const { t, format, address, who } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format, address, who } = visit;
   const { tender, title } = purchase;
   if (!tender) return null;
   if (!tender.isSealed) {
@@ -24,7 +25,7 @@ export function Invited({ purchase }: OfPurchase) {
   }
   const otherSenders = tender.linksToBeSentBy.filter(({ id }) => id !== who.me?.person?.id);
   const closes = format.dayAndTime(tender.closesAt);
-  const about = { association: who.association?.name ?? '', title, time: closes };
+  const about = { association: nameOfBook(visit), title, time: closes };
   const canSendLinks = tender.closesAt > format.now && tender.invited.some(({ link }) => link);
   const message = maySend(purchase, 'remindSuppliers') ? 'tender.reminderMessage' : 'tender.invitationMessage';
   return (

@@ -13,9 +13,11 @@ import {
   useMemberVisit,
   type MemberVisit,
 } from '../../../visit';
+import { withQuery } from '../book';
 import { detailsPage } from './details';
 import { invoiceFields, InvoiceSheet, type Invoice } from './sheet';
 import { linkToNextPage } from '../../../api/all';
+import { withBook } from '../../../parts/joint-actions/book';
 import { withHeader, printPage } from '../../../parts/page-content';
 
 const listDocument = graphql(
@@ -48,7 +50,7 @@ const document = graphql(
   [invoiceFields],
 );
 
-function Replace({ invoice: { id, enterprise } }: { readonly invoice: Invoice }) {
+function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invoice }) {
   const { t, linkAs } = useMemberVisit();
   return (
     <div class="no-print">
@@ -57,10 +59,10 @@ function Replace({ invoice: { id, enterprise } }: { readonly invoice: Invoice })
         mutation="replaceMemberInvoice"
         values={{ invoiceId: id }}
         submit={t('invoices.replace.submit')}
-        then={`${linkAs(undefined, 'invoices')}?member=${enterprise?.id}`}
+        then={withQuery(linkAs(undefined, 'invoices'), { member: enterprise?.id, book: book?.id })}
       >
         <p>{t('invoices.replace.about')}</p>
-        <a href={`${linkAs(undefined, 'invoices', 'details')}?member=${enterprise?.id}`}>
+        <a href={withQuery(linkAs(undefined, 'invoices', 'details'), book ? { book: book.id } : { member: enterprise?.id })}>
           {t('invoices.details.title')}
         </a>
       </FoldedForm>
@@ -71,9 +73,10 @@ function Replace({ invoice: { id, enterprise } }: { readonly invoice: Invoice })
 function sheetsPage(visit: MemberVisit, title: string, all: readonly Invoice[], next?: string): PageContent {
   const { t, linkTo } = visit;
   const [only] = all.length === 1 && keepsBooks(visit) ? all : [];
+  const book = firmShown(visit) ? undefined : visit.book?.id;
   const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
   return printPage(
-    { title, back: [linkTo('invoices'), t('invoices.title')], actions },
+    { title, back: [withQuery(linkTo('invoices'), { book }), t('invoices.title')], actions },
     <>
       {only?.kind === 'INVOICE' && !only.replacedByNumber && <Replace invoice={only} />}
       {all.map((invoice) => (
@@ -86,8 +89,8 @@ function sheetsPage(visit: MemberVisit, title: string, all: readonly Invoice[], 
 /** The invoices of the viewer's firm, or all of a book. The address can name a consortium's book, or one member. */
 async function listPage(visit: MemberVisit, actionId: string | null): Promise<PageContent> {
   const { t, format, linkTo, linkAs, address, query } = visit;
-  const book = address.searchParams.get('book');
-  const firm = book ? undefined : firmShown(visit);
+  const firm = address.searchParams.get('book') ? undefined : firmShown(visit);
+  const book = address.searchParams.get('book') ?? (firm ? null : (visit.book?.id ?? null));
   const only = { actionId, book, enterpriseId: firm?.id ?? address.searchParams.get('member') };
   const rows = await loadPage(
     visit,
@@ -150,7 +153,6 @@ export const invoices: Page = async (visit, id, actionId) => {
   if (!id || id === 'for') return listPage(visit, actionId ?? visit.address.searchParams.get('action'));
   if (id === 'details') return detailsPage(visit);
   const { node } = await visit.query(document, { id });
-  return node?.__typename === 'MemberInvoice'
-    ? sheetsPage(visit, `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [node])
-    : undefined;
+  if (node?.__typename !== 'MemberInvoice') return undefined;
+  return sheetsPage(await withBook(visit, node.book?.id), `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [node]);
 };

@@ -1,0 +1,39 @@
+// The offices that a person holds in consortia.
+import { bookOf, consortiumStream, officeIn, type ConsortiumState, type Office } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { flatMapAsync } from 'es-toolkit';
+import type { Viewer } from './viewer';
+
+interface HeldOffice {
+  readonly consortiumId: string;
+  readonly office: Office;
+  /** Only a registered consortium that has not ended does business. */
+  readonly doesBusiness: boolean;
+}
+
+/** The offices are found in a read model and then confirmed by the log. */
+export const officesOf = (viewer: Viewer, models: ReadModels): Promise<HeldOffice[]> =>
+  viewer.once(officesOf, '', async () =>
+    flatMapAsync(await models.consortia.naming(viewer.person), async ({ id }) => {
+      const { state } = await models.load<ConsortiumState>(consortiumStream(viewer.association, id));
+      const office = officeIn({ state }, viewer.person);
+      if (!office || state.status === 'ABSENT') return [];
+      const doesBusiness = state.enterpriseId !== undefined && state.status !== 'DISSOLVED';
+      return [{ consortiumId: id, office, doesBusiness }];
+    }),
+  );
+
+/** The viewer's offices in consortia that do business. */
+export const businessOfficesOf = async (viewer: Viewer, models: ReadModels): Promise<Office[]> =>
+  (await officesOf(viewer, models)).flatMap(({ office, doesBusiness }) => (doesBusiness ? [office] : []));
+
+/** Like `Viewer.hasOfficeAnywhere`, with the offices in consortia. It is never a reason to show something. */
+export const hasRoleOrOfficeAnywhere = async (viewer: Viewer, models: ReadModels): Promise<boolean> =>
+  viewer.hasOfficeAnywhere || (await officesOf(viewer, models)).length > 0;
+
+/** Tells by its id whether a joint action can have a task for the viewer as an officer. */
+export async function reachOfOffices(viewer: Viewer, models: ReadModels): Promise<(actionId: string) => boolean> {
+  if (viewer.hasOfficeAnywhere) return () => true;
+  const offices = await officesOf(viewer, models);
+  return (actionId) => offices.some(({ consortiumId }) => consortiumId === bookOf(actionId));
+}

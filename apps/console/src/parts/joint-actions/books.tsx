@@ -1,0 +1,81 @@
+// What the lists of joint actions say about the books of consortia: whose each is, and where the viewer can start one.
+import { loadAll } from '../../api/all';
+import { graphql } from '../../api/graphql';
+import { unlessWithheld } from '../../api/withheld';
+import { LinkButton } from '../../components';
+import { uses } from '../../components/shell/sections';
+import { isStaff, type MemberVisit, type Visit } from '../../visit';
+import { consortiumOf } from './book';
+
+const document = graphql(`
+  query BookOwners($after: String) {
+    consortia(first: 100, after: $after) {
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        title
+        phase
+        viewerRoles
+      }
+    }
+  }
+`);
+
+export const loadBooks = async (visit: MemberVisit) =>
+  uses(visit, 'consortia')
+    ? loadAll(async (after) => {
+        const data = await visit.query(document, { after });
+        return unlessWithheld(() => data.consortia);
+      })
+    : [];
+
+export type Books = Awaited<ReturnType<typeof loadBooks>>;
+
+const findOwner = (books: Books, actionId: string) => books.find(({ id }) => id === consortiumOf(actionId));
+
+/** The note on a row of a list. Rows in the association's own book have none. */
+export function whoseBook({ t }: Visit, books: Books, actionId: string): string | undefined {
+  const owner = findOwner(books, actionId);
+  return owner && t('book.of', { name: owner.title });
+}
+
+/** Whether the row leads the viewer to the page for officers. */
+export const seesAsOfficer = (visit: MemberVisit, books: Books, actionId: string): boolean =>
+  isStaff(visit) || Boolean(findOwner(books, actionId)?.viewerRoles.length);
+
+/** Whether the viewer can start joint actions in this consortium's name. */
+export const mayStartIn = ({ phase, viewerRoles }: Books[number]): boolean =>
+  phase === 'ACTIVE' && viewerRoles.includes('COORDINATOR');
+
+/** The first page of each kind, and the text of the button that leads there. */
+export const starts = {
+  purchases: { page: 'new', text: 'jointActions.start.purchases' },
+  rounds: { page: 'prices', text: 'round.prices.title' },
+  equipment: { page: 'new', text: 'equipment.add' },
+  sales: { page: 'new', text: 'jointActions.start.sales' },
+  campaigns: { page: 'new', text: 'jointActions.start.campaigns' },
+} as const;
+
+/** A button for the association if `isOffered`, and one for each consortium that the viewer runs. False without any. */
+export function startButtons(visit: MemberVisit, kind: keyof typeof starts | 'consortia', books: Books, isOffered: boolean) {
+  const { t, linkTo, linkAs } = visit;
+  const { page, text } = kind === 'consortia' ? ({ page: 'new', text: 'jointActions.start.consortia' } as const) : starts[kind];
+  const links = [
+    ...(isOffered ? [{ href: linkTo(kind, page), label: t(text) }] : []),
+    ...books.filter(mayStartIn).map(({ id, title }) => ({
+      href: linkAs(undefined, kind, id, page),
+      label: t('book.startFor', { action: t(text), name: title }),
+    })),
+  ];
+  return (
+    links.length > 0 &&
+    links.map(({ href, label }, place) => (
+      <LinkButton href={href} look={place === 0 ? 'primary' : undefined} icon="add">
+        {label}
+      </LinkButton>
+    ))
+  );
+}
