@@ -116,6 +116,8 @@ export const isStaff = (visit: MemberVisit): boolean => hasRoleOrOffice(visit) &
 
 export const isCoordinator = (visit: MemberVisit): boolean => rolesHere(visit).includes('COORDINATOR');
 
+export const isTreasurer = (visit: MemberVisit): boolean => rolesHere(visit).includes('TREASURER');
+
 /** The commission proposes joint actions, and a coordinator carries them on. */
 export const mayPropose = (visit: MemberVisit): boolean =>
   isCoordinator(visit) || rolesHere(visit).includes('COMMISSION');
@@ -123,6 +125,9 @@ export const mayPropose = (visit: MemberVisit): boolean =>
 /** People with one of these roles keep the accounts of the association, or of the consortium that the page is about. */
 export const keepsBooks = (visit: MemberVisit): boolean =>
   rolesHere(visit).some((role) => role === 'COORDINATOR' || role === 'TREASURER');
+
+/** The book that the page is about, as the API's argument `book` names it. */
+export const idOfBook = ({ book }: MemberVisit): string => book?.id ?? 'association';
 
 /** In whose name the page speaks to suppliers, buyers and members. */
 export const nameOfBook = ({ who, book }: MemberVisit): string => book?.title ?? who.association?.name ?? '';

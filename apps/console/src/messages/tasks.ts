@@ -73,7 +73,7 @@ function writeStep(visit: MemberVisit, waiting: Waiting): Paragraph | undefined 
   const { t, format } = visit;
   const { command, subject, dueAt } = waiting;
   if (subject?.__typename !== 'BulkPurchase' && subject?.__typename !== 'OrderRound') return undefined;
-  const text = t.optional(`step.${command}.message`, { title: subject.title });
+  const text = t.optional(`step.${command}.message`, { title: nameSubject(waiting) ?? '' });
   if (!text) return undefined;
   // The other dates are those on which goods or payments are expected.
   const hasDeadline = command === 'placeRoundOrder' || command === 'confirmPurchase';

@@ -2,6 +2,7 @@
 import { orderRound, SetBasket, standingPapers } from '@jointly/domain';
 import { flatMapAsync } from 'es-toolkit';
 import { idsOf } from '@jointly/kernel';
+import { hasRoleOrOfficeAnywhere, reachOfOffices } from '../../core/rights/offices';
 import { actionsOn } from '../joint-actions/actions-on';
 import type { CommandTarget } from '../joint-actions/kind';
 import { askToAnswer, type FindTasks } from '../joint-actions/tasks';
@@ -21,12 +22,14 @@ export const roundCommands: CommandTarget = {
 
 /** The next steps that are the viewer's. A step is theirs also if they have to correct something before it. */
 export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
-  if (!viewer.hasOfficeAnywhere) return [];
+  if (!(await hasRoleOrOfficeAnywhere(viewer, models))) return [];
+  const isInReach = await reachOfOffices(viewer, models);
   const { entries } = await models.orderRounds.rounds(wholeList, { work: 'WAITS' });
   return flatMapAsync(entries, async ({ id }) => {
+    if (!isInReach(id)) return [];
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     if (!command) return [];
-    const toConfirm = command === 'billRound' ? await handOutsToConfirm.answer(viewer, { id }, models) : [];
+    const toConfirm = command === 'billRound' ? await handOutsToConfirm.answer(await viewer.within(id), { id }, models) : [];
     if (toConfirm.some(({ personIds }) => personIds.includes(viewer.person)))
       return [{ command: 'confirmRoundHandOuts', dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);

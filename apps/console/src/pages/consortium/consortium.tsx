@@ -24,6 +24,7 @@ import { Raised } from '../../parts/funding/raised';
 import { isOpen } from '../../parts/funding/steps';
 import { RejectedPapers } from '../../parts/approvals/rejected-papers';
 import { Books } from './books';
+import { businessOf } from './business';
 import { callMeeting, decideAsOfficer } from './call';
 import { consortiumDocument, type Consortium } from './consortium.query';
 import { FoundingStages, FoundingSteps, signersFor } from './founding';
@@ -71,6 +72,7 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           {firm && (await ownCapital(visit, firm, found))}
           <ChangedBills of={await loadBillChanges(visit, found.id, firm?.id)} />
           <ShareTransfers of={found} />
+          {await businessOf(visit, id)}
           <Meetings of={found} />
           <Officers of={found} />
           <OfficerDecisions of={found} />

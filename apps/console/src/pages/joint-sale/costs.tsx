@@ -4,7 +4,7 @@ import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
-import { useVisit } from '../../visit';
+import { useMemberVisit, useVisit } from '../../visit';
 import type { StaffData, StaffSale } from './staff.query';
 
 type CostProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly cost: NonNullable<StaffSale['costs']>[number] };
@@ -36,7 +36,7 @@ export function Costs({ sale, suppliers }: StaffData) {
 
 /** The fields of a new cost, or of the one that is corrected. */
 export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & Partial<CostProps>) {
-  const { t } = useVisit();
+  const { t, book } = useMemberVisit();
   const creditors = uniqBy([...(cost?.supplier ? [cost.supplier] : []), ...(suppliers?.nodes ?? [])], ({ id }) => id);
   return (
     <>
@@ -55,7 +55,7 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
         name="supplierId"
         label={t('sale.fields.creditor')}
         options={creditors}
-        blank={t('sale.fields.owedToUs')}
+        blank={book?.title ?? t('sale.fields.owedToUs')}
         value={cost?.supplier?.id ?? ''}
       />
       <Input

@@ -2,7 +2,7 @@
 import { Hidden, Input, Notice, type Column } from '../../components';
 import type { InputProps } from '../../components/input';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
-import { useMemberVisit, useVisit, type Visit } from '../../visit';
+import { isTreasurer, useMemberVisit, useVisit, type Visit } from '../../visit';
 import type { Article } from './fields.query';
 
 type LineWith<Field extends keyof Article> = { readonly article: Pick<Article, Field> };
@@ -46,8 +46,8 @@ export const LineInput = ({ at, code, isCorrection, ...input }: LineInputProps) 
 
 /** A treasurer can't bill a hand-out or empties that they recorded, unless another person confirms them. */
 export function TreasurerWarning() {
-  const { t, who } = useMemberVisit();
-  return who.me?.roles.includes('TREASURER') ? <Notice tone="wait">{t('round.handOut.byTreasurer')}</Notice> : null;
+  const visit = useMemberVisit();
+  return isTreasurer(visit) ? <Notice tone="wait">{visit.t('round.handOut.byTreasurer')}</Notice> : null;
 }
 
 export function SlipInput() {

@@ -1,5 +1,5 @@
 // The pages of order rounds. See docs/domain/order-round.md.
-import { route, type Page } from '../../page';
+import { forOfficersOfBook, route, type Page } from '../../page';
 import { isStaff } from '../../visit';
 import { memberPage } from './basket/member';
 import { roundList } from './list';
@@ -19,4 +19,4 @@ const byId: Page = (visit, id, ...rest) => {
   return id.startsWith('priceList_') ? priceListPage(visit, id, ...rest) : undefined;
 };
 
-export const rounds = route({ '': roundList, prices: pricesPage, import: importPage, compare: comparisonPage }, byId);
+export const rounds = route({ '': roundList, prices: pricesPage, import: forOfficersOfBook(importPage), compare: comparisonPage }, byId);

@@ -3,8 +3,9 @@ import { graphql } from '../../api/graphql';
 import { EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
-import { isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { isCoordinator as hasCoordinatorsRights, isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
+import { loadBooks, startButtons, whoseBook, type Books } from '../../parts/joint-actions/books';
 import { joinWithDots } from '../../texts/join';
 
 const document = graphql(`
@@ -34,7 +35,7 @@ const document = graphql(`
 `);
 
 export const isCoordinator = (visit: MemberVisit): boolean =>
-  isStaff(visit) && Boolean(visit.who.me?.roles.includes('COORDINATOR'));
+  isStaff(visit) && hasCoordinatorsRights(visit);
 
 const tones = {
   OPEN: 'good',
@@ -47,7 +48,7 @@ const tones = {
 } as const;
 
 /** The table of all rounds, or of those under one agreement. */
-export async function roundsTable(visit: MemberVisit, agreementId?: string) {
+export async function roundsTable(visit: MemberVisit, agreementId?: string, books: Books = []) {
   const { t, format, linkTo, query } = visit;
   // A round that was called off leaves members' list.
   const phases = isStaff(visit)
@@ -70,7 +71,7 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
           label: t('round.round'),
           value: 'title',
           href: (one) => linkTo('rounds', one.id),
-          note: (one) => joinWithDots(one.title !== one.reference && one.reference, format.name(one.supplier)),
+          note: (one) => joinWithDots(one.title !== one.reference && one.reference, format.name(one.supplier), whoseBook(visit, books, one.id)),
         },
         phase: {
           label: t('common.status'),
@@ -91,18 +92,19 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string) {
 }
 
 /** The header that the list of rounds and the list of prices share. */
-export function RoundsHeader({ isFirst }: { readonly isFirst?: boolean }) {
+export function RoundsHeader({ isFirst, books = [] }: { readonly isFirst?: boolean; readonly books?: Books }) {
   const visit = useMemberVisit();
   const { t, linkTo } = visit;
   const title = t('navigation.to.rounds');
   const actions = (
     <>
-      {(keepsBooks(visit) || visit.firm) && <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>}
+      {!visit.book && (keepsBooks(visit) || visit.firm) && <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>}
       {isCoordinator(visit) && (
         <LinkButton href={linkTo('rounds', 'import')} look={isFirst ? 'primary' : undefined} icon="add">
           {t('round.import.title')}
         </LinkButton>
       )}
+      {startButtons(visit, 'rounds', books, false)}
     </>
   );
   const tabs = [
@@ -119,11 +121,12 @@ export function RoundsHeader({ isFirst }: { readonly isFirst?: boolean }) {
 
 export async function roundList(visit: MemberVisit): Promise<PageContent> {
   const { next = [], hasAgreements } = isCoordinator(visit) ? await loadNextRounds(visit) : {};
+  const books = await loadBooks(visit);
   const body = (
     <>
-      <RoundsHeader isFirst={!hasAgreements} />
+      <RoundsHeader isFirst={!hasAgreements} books={books} />
       <NextRounds all={next} />
-      {await roundsTable(visit)}
+      {await roundsTable(visit, undefined, books)}
     </>
   );
   return { title: visit.t('navigation.to.rounds'), body };

@@ -8,7 +8,7 @@ import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { unclear } from '../../texts/typed';
 import type { Page } from '../../page';
-import { isStaff, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
+import { nameOfBook, isStaff, useMemberVisit, withParameter, type MemberVisit } from '../../visit';
 import { sumValues, writeValue } from '../../components/table/columns';
 import { isCalledOff } from './progress';
 import { subpage } from './staff/head';
@@ -101,7 +101,7 @@ const articleColumn = ({ t, format }: MemberVisit): Column<Shares> => ({
 
 function Printed({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
-  const { t, format, who } = visit;
+  const { t, format } = visit;
   const list = (shares: Shares) => (
     <ul class={shares[0]!.article.unitDecimals > 0 ? 'goods weighed' : 'goods'}>
       {shares.map(({ name, quantity }) => (
@@ -112,7 +112,7 @@ function Printed({ round, articles }: SheetProps) {
     </ul>
   );
   return (
-    <PrintSheet from={who.association?.name} title={round.title} details={round.pickUp}>
+    <PrintSheet from={nameOfBook(visit)} title={round.title} details={round.pickUp}>
       <Table
         name={t('round.sheet.title')}
         rows={articles}

@@ -1,4 +1,5 @@
 // Whose book a page is about. A consortium's officers use the same pages as the association's, with their rights there.
+import type { Translate } from '@jointly/languages';
 import { graphql } from '../../api/graphql';
 import { unlessWithheld } from '../../api/withheld';
 import type { BookOwner, MemberVisit } from '../../visit';
@@ -52,7 +53,14 @@ export async function withBook(visit: MemberVisit, consortiumId: string | undefi
   if (!book) return visit;
   const { linkTo, ...others } = visit.firm && visit.firm.id === book.enterpriseId ? asOfficer(visit) : visit;
   const inBook = ([kind = '', ...rest]: string[]) => (namesBook([kind, book.id, ...rest]) ? [kind, book.id, ...rest] : undefined);
-  return { ...others, book, linkTo: (...path) => linkTo(...(inBook(path) ?? path)) };
+  return { ...others, book, t: speakingOfConsortium(visit.t), linkTo: (...path) => linkTo(...(inBook(path) ?? path)) };
+}
+
+/** A text that says what the association pays or keeps has a twin, `inConsortium.<key>`, for a consortium's book. */
+function speakingOfConsortium(t: Translate): Translate {
+  const twin: Translate['optional'] = (key, values) => t.optional(`inConsortium.${key}`, values);
+  const optional: Translate['optional'] = (key, values) => twin(key, values) ?? t.optional(key, values);
+  return Object.assign((...text: Parameters<Translate>) => twin(...text) ?? t(...text), t, { optional });
 }
 
 /** Whoever acts for the consortium itself is its officer here, and no member. */

@@ -47,13 +47,13 @@ export const seesAsOfficer = (visit: MemberVisit, books: Books, actionId: string
   isStaff(visit) || Boolean(findOwner(books, actionId)?.viewerRoles.length);
 
 /** Whether the viewer can start joint actions in this consortium's name. */
-export const mayStartIn = ({ phase, viewerRoles }: Books[number]): boolean =>
+export const mayStartIn = ({ phase, viewerRoles }: Pick<Books[number], 'phase' | 'viewerRoles'>): boolean =>
   phase === 'ACTIVE' && viewerRoles.includes('COORDINATOR');
 
 /** The first page of each kind, and the text of the button that leads there. */
 export const starts = {
   purchases: { page: 'new', text: 'jointActions.start.purchases' },
-  rounds: { page: 'prices', text: 'round.prices.title' },
+  rounds: { page: 'prices', text: 'book.newRound' },
   equipment: { page: 'new', text: 'equipment.add' },
   sales: { page: 'new', text: 'jointActions.start.sales' },
   campaigns: { page: 'new', text: 'jointActions.start.campaigns' },

@@ -3,13 +3,12 @@ import { useMemberVisit } from '../../visit';
 
 interface SellerWarningProps {
   readonly missing: readonly string[];
-  readonly book?: string | undefined;
 }
 
 /** Says before the first billing what the members' invoices would lack. */
-export function SellerWarning({ missing, book }: SellerWarningProps) {
-  const { t, linkAs } = useMemberVisit();
-  const details = `${linkAs(undefined, 'invoices', 'details')}${book ? `?book=${book}` : ''}`;
+export function SellerWarning({ missing }: SellerWarningProps) {
+  const { t, linkAs, book } = useMemberVisit();
+  const details = `${linkAs(undefined, 'invoices', 'details')}${book ? `?book=${book.id}` : ''}`;
   if (missing.length === 0) return null;
   return (
     <Notice tone="wait">

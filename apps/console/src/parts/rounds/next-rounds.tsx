@@ -3,12 +3,13 @@ import { isNull, omitBy } from 'es-toolkit';
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { Form, Notice, Task, TaskCard } from '../../components';
+import { consortiumOf } from '../joint-actions/book';
 import { joinWithDots } from '../../texts/join';
-import { useMemberVisit, type MemberVisit } from '../../visit';
+import { idOfBook, useMemberVisit, type MemberVisit } from '../../visit';
 
 const document = graphql(`
-  query NextRounds($after: String) {
-    supplyAgreements(first: 25, after: $after) {
+  query NextRounds($book: ID, $after: String) {
+    supplyAgreements(book: $book, first: 25, after: $after) {
       pageInfo {
         hasNextPage
         endCursor
@@ -46,6 +47,7 @@ const openDocument = graphql(`
   query OpenRounds {
     orderRounds(first: 100, phases: [OPEN]) {
       nodes {
+        id
         reference
       }
     }
@@ -53,11 +55,13 @@ const openDocument = graphql(`
 `);
 
 /** While a supplier's round is open, a second one is seldom meant. It can be opened from the agreement. */
-export async function loadNextRounds({ query }: MemberVisit) {
-  const all = await loadAll(async (after) => (await query(document, { after })).supplyAgreements);
+export async function loadNextRounds(visit: MemberVisit) {
+  const { query } = visit;
+  const all = await loadAll(async (after) => (await query(document, { book: idOfBook(visit), after })).supplyAgreements);
   const ready = all.filter(({ nextRound }) => !nextRound.refusal);
   const open = ready.length > 0 ? (await query(openDocument)).orderRounds?.nodes : [];
-  const next = ready.filter(({ code }) => !open?.some(({ reference }) => reference.startsWith(`${code}-`)));
+  const inBook = open?.filter(({ id }) => consortiumOf(id) === visit.book?.id);
+  const next = ready.filter(({ code }) => !inBook?.some(({ reference }) => reference.startsWith(`${code}-`)));
   return { next, hasAgreements: all.length > 0 };
 }
 type Agreement = Awaited<ReturnType<typeof loadNextRounds>>['next'][number];

@@ -19,11 +19,12 @@ type Description = TaskWords & { readonly path: readonly string[] };
 type Item = Extract<Waiting['subject'], { __typename: 'AccountItem' }>;
 type Proposal = Extract<Waiting['subject'], { __typename: 'Proposal' }>;
 
-/** The title of the joint action, meeting, mark or cluster that a task is about. */
+/** The title of the joint action, meeting, mark or cluster that a task is about, with the consortium whose book it is in. */
 export function nameSubject({ subject }: Waiting): string | undefined {
   if (subject?.__typename === 'Booking') return subject.asset?.title;
   if (subject?.__typename === 'Cluster') return subject.name;
-  return subject && 'title' in subject ? subject.title : undefined;
+  if (!subject || !('title' in subject)) return undefined;
+  return 'book' in subject && subject.book ? `${subject.title} (${subject.book.title})` : subject.title;
 }
 
 const clusterTabs: Readonly<Record<string, readonly string[]>> = {

@@ -80,9 +80,15 @@ export const toDoFields = graphql(
         id
         ... on BulkPurchase {
           title
+          book {
+            title
+          }
         }
         ... on OrderRound {
           title
+          book {
+            title
+          }
         }
         ... on Booking {
           asset {
@@ -92,12 +98,18 @@ export const toDoFields = graphql(
         }
         ... on JointSale {
           title
+          book {
+            title
+          }
         }
         ... on Meeting {
           title
         }
         ... on SharedAsset {
           title
+          book {
+            title
+          }
         }
         ... on Consortium {
           title
@@ -107,6 +119,9 @@ export const toDoFields = graphql(
         }
         ... on Campaign {
           title
+          book {
+            title
+          }
         }
         ... on Cluster {
           name

@@ -24,7 +24,7 @@ export function NewInvoice({ purchase }: OfPurchase) {
     .map(({ id, number }) => [id, t('purchase.fields.creditsInvoice', { number })] as const);
   return (
     <>
-      <SellerWarning missing={purchase.missingSellerDetails} book={purchase.book?.id} />
+      <SellerWarning missing={purchase.missingSellerDetails} />
       <Hidden values={{ supplierId: award?.supplier?.id }} />
       <AgreedTotal of={sum(agreed.map(({ amount }) => amount))} />
       {quoted !== ownCurrency && <Currencies all={[quoted, ownCurrency]} named={currency} />}

@@ -11,6 +11,7 @@ import {
   isOnlyAuditor,
   keepsBooks,
   useMemberVisit,
+  VisitContext,
   type MemberVisit,
 } from '../../../visit';
 import { withQuery } from '../book';
@@ -77,12 +78,13 @@ function sheetsPage(visit: MemberVisit, title: string, all: readonly Invoice[], 
   const actions = next && <LinkButton href={next}>{t('invoices.next')}</LinkButton>;
   return printPage(
     { title, back: [withQuery(linkTo('invoices'), { book }), t('invoices.title')], actions },
-    <>
+    // The address of a single invoice does not name its book, so the frame's visit lacks it.
+    <VisitContext.Provider value={visit}>
       {only?.kind === 'INVOICE' && !only.replacedByNumber && <Replace invoice={only} />}
       {all.map((invoice) => (
         <InvoiceSheet invoice={invoice} />
       ))}
-    </>,
+    </VisitContext.Provider>,
   );
 }
 

@@ -38,6 +38,9 @@ export const invoiceFields = graphql(`
     action {
       title
     }
+    book {
+      id
+    }
     seller {
       name
       address

@@ -1,7 +1,7 @@
 import type { ResultOf } from 'gql.tada';
 import { loadAll } from '../../../api/all';
 import { graphql } from '../../../api/graphql';
-import type { MemberVisit } from '../../../visit';
+import { idOfBook, type MemberVisit } from '../../../visit';
 import { proposalFields } from '../../../parts/approvals/decisions';
 import { termsFields } from '../fields.query';
 
@@ -71,8 +71,8 @@ export type Agreement = ResultOf<typeof agreementFields>;
 
 const listDocument = graphql(
   `
-    query SupplyAgreements($after: String) {
-      supplyAgreements(first: 25, after: $after) {
+    query SupplyAgreements($book: ID, $after: String) {
+      supplyAgreements(book: $book, first: 25, after: $after) {
         pageInfo {
           hasNextPage
           endCursor
@@ -86,8 +86,8 @@ const listDocument = graphql(
   [agreementFields],
 );
 
-export const allAgreements = ({ query }: MemberVisit): Promise<Agreement[]> =>
-  loadAll(async (after) => (await query(listDocument, { after })).supplyAgreements);
+export const allAgreements = (visit: MemberVisit): Promise<Agreement[]> =>
+  loadAll(async (after) => (await visit.query(listDocument, { book: idOfBook(visit), after })).supplyAgreements);
 
 export const agreementDocument = graphql(
   `

@@ -1,9 +1,10 @@
 // Imports a supplier's price list from a file or from pasted cells.
 import { prices, type ListedArticle } from '@jointly/tables';
 import { Decimal } from 'decimal.js';
-import { Card, EmptyState, Field, FollowUpButton, LinkButton, Notice, type TableColumns } from '../../../components';
+import { Card, EmptyState, Field, FoldedForm, FollowUpButton, Input, LinkButton, Notice, type TableColumns } from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
+import { bookValue } from '../../../parts/joint-actions/book';
 import { ListForm } from '../../../parts/lists/list-form';
 import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
 import { choicesAsInput, loadList } from '../../../parts/lists/load-list';
@@ -77,7 +78,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const wanted = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
   const supplier = suppliers.find(({ id }) => id === wanted) ?? (suppliers.length === 1 ? suppliers[0] : undefined);
   const { currency } = who.association!;
-  const list = supplier && (await loadList(visit, prices, { currency, isPreview: true }, { owner: supplier.id }));
+  const list = supplier && (await loadList(visit, prices, { currency, isPreview: true }, { owner: supplier.id, book: visit.book?.id }));
   if (!supplier || typeof list !== 'object') {
     return (
       <ListForm
@@ -114,7 +115,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
     <ListPreview
       of={list}
       mutation="importPriceListFile"
-      values={{ supplierId: supplier.id, ...choicesAsInput(list) }}
+      values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(list) }}
       then={linkTo('rounds', '{id}')}
       columns={articleColumns(visit, currency)}
       title={t('round.prices.of', { supplier: format.name(supplier) })}
@@ -135,7 +136,11 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
 export const importPage: Page = async (visit) => {
   const { t, linkTo } = visit;
   const suppliers = await loadActiveSuppliers(visit);
-  const addSupplier = (
+  const addSupplier = visit.book ? (
+    <FoldedForm title={t('step.registerSupplier.title')} mutation="registerSupplier" values={bookValue(visit)} submit={t('step.registerSupplier.submit')} look="plain">
+      <Input name="name" label={t('common.name')} />
+    </FoldedForm>
+  ) : (
     <LinkButton href={linkTo('people', 'suppliers')} look="primary">
       {t('common.addSupplier')}
     </LinkButton>
@@ -152,7 +157,11 @@ export const importPage: Page = async (visit) => {
         <EmptyState icon="truck" title={t('round.import.noSupplier')} action={addSupplier} />
       </Card>
     ) : (
-      await importForm(visit, suppliers)
+      <>
+        {await importForm(visit, suppliers)}
+        {/* A consortium's officers don't have the page of suppliers. */}
+        {visit.book && !visit.form && addSupplier}
+      </>
     ),
   );
 };

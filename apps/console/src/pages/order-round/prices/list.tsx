@@ -3,14 +3,15 @@ import { graphql } from '../../../api/graphql';
 import { loadAll } from '../../../api/all';
 import { Badge, EmptyState, LinkButton, Table, type Column } from '../../../components';
 import type { Page } from '../../../page';
-import type { MemberVisit } from '../../../visit';
-import { RoundsHeader } from '../list';
+import { idOfBook, type MemberVisit } from '../../../visit';
+import { loadNextRounds, NextRounds } from '../../../parts/rounds/next-rounds';
+import { isCoordinator, RoundsHeader } from '../list';
 import { StatusBadge } from './agreement';
 import { allAgreements, versionWith, statusText } from './agreement.query';
 
 const document = graphql(`
-  query PriceLists($after: String) {
-    priceLists(first: 100, after: $after) {
+  query PriceLists($book: ID, $after: String) {
+    priceLists(book: $book, first: 100, after: $after) {
       pageInfo {
         hasNextPage
         endCursor
@@ -28,8 +29,8 @@ const document = graphql(`
   }
 `);
 
-export const allPriceLists = async ({ query }: MemberVisit) =>
-  (await loadAll(async (after) => (await query(document, { after })).priceLists)).filter((one) => one.isComplete);
+export const allPriceLists = async (visit: MemberVisit) =>
+  (await loadAll(async (after) => (await visit.query(document, { book: idOfBook(visit), after })).priceLists)).filter((one) => one.isComplete);
 
 export const pricesPage: Page = async (visit) => {
   const { t, format, linkTo } = visit;
@@ -41,9 +42,12 @@ export const pricesPage: Page = async (visit) => {
     value: (one) => format.name(one.supplier),
     href: (one) => linkTo('rounds', one.id),
   };
+  // The association's next rounds stand on the list of rounds.
+  const { next = [] } = visit.book && isCoordinator(visit) ? await loadNextRounds(visit) : {};
   const body = (
     <>
       <RoundsHeader isFirst />
+      <NextRounds all={next} />
       <Table
         id="agreements"
         title={t('round.agreement.list')}

@@ -14,7 +14,7 @@ import {
   type Column,
 } from '../../../components';
 import type { PageContent } from '../../../frame';
-import { withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
+import { nameOfBook, withParameter, useMemberVisit, type MemberVisit } from '../../../visit';
 import { articleFields, type Article } from '../fields.query';
 import { getListPrice, describePack } from '../words';
 import { subpage } from './head';
@@ -147,7 +147,8 @@ function Grid({ round: { id }, members, articles }: GridProps) {
 }
 
 function ListToSign({ round, members, articles }: GridProps) {
-  const { t, format, who } = useMemberVisit();
+  const visit = useMemberVisit();
+  const { t, format } = visit;
   const headings = [
     ...articles.map((one) => `${one.name}, ${format.exact(getListPrice(one))} / ${one.unit}`),
     t('round.signature'),
@@ -155,7 +156,7 @@ function ListToSign({ round, members, articles }: GridProps) {
   const blanks = Object.fromEntries(headings.map((label, place) => [`blank${place}`, { label }]));
   return (
     <PrintSheet
-      from={who.association?.name}
+      from={nameOfBook(visit)}
       title={round.title}
       footer={t('round.meeting.promise', { currency: round.currency })}
     >

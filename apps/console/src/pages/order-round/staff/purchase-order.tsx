@@ -2,7 +2,7 @@
 import { graphql } from '../../../api/graphql';
 import { unlessWithheld } from '../../../api/withheld';
 import { Facts, Notice, PrintSheet, Table } from '../../../components';
-import type { MemberVisit } from '../../../visit';
+import { nameOfBook, type MemberVisit } from '../../../visit';
 import { Party } from '../../../parts/print/party';
 import { Send } from '../../../parts/members/send';
 import { isCalledOff } from '../progress';
@@ -14,8 +14,8 @@ import type { OrderLine, StaffRound } from './query';
 import { articleColumn, quantityColumn } from '../article-lines';
 
 const sellerDocument = graphql(`
-  query BuyerOfOrder {
-    sellerDetails {
+  query BuyerOfOrder($book: ID) {
+    sellerDetails(book: $book) {
       name
       address
       taxNumber
@@ -24,12 +24,13 @@ const sellerDocument = graphql(`
 `);
 
 function orderAsText(
-  { t, format, who }: MemberVisit,
+  visit: MemberVisit,
   { reference, order, deliveryAt }: StaffRound,
   lines: readonly OrderLine[],
   place: string | null,
 ) {
-  const subject = t('round.purchaseOrder.subject', { reference, association: who.association!.name });
+  const { t, format } = visit;
+  const subject = t('round.purchaseOrder.subject', { reference, association: nameOfBook(visit) });
   const rows = lines.map(
     ({ article: { code, name, unit }, quantity, unitPrice }) =>
       `${code} ${name}: ${format.quantity({ value: quantity, unit })} @ ${format.exact(priced(unitPrice))}`,
@@ -44,12 +45,12 @@ function orderAsText(
 
 /** It goes to the supplier, so it has no members, shop prices or savings. */
 export const purchaseOrderPage: RoundPage = async (visit, round) => {
-  const { t, format, who } = visit;
+  const { t, format } = visit;
   const { order, orderedAt, deliveryAt, reference, supplier, terms } = round;
   if (!order || !orderedAt || isCalledOff(round)) return undefined;
-  const answer = await visit.query(sellerDocument);
+  const answer = await visit.query(sellerDocument, { book: visit.book?.id ?? null });
   const buyer = unlessWithheld(() => answer.sellerDetails) ?? {
-    name: who.association!.name,
+    name: nameOfBook(visit),
     address: null,
     taxNumber: null,
   };

@@ -1,6 +1,6 @@
 // The slips that are printed for a round, one for each member.
 import { LinkButton, PrintSheet, Table } from '../../../components';
-import { useMemberVisit } from '../../../visit';
+import { nameOfBook, useMemberVisit } from '../../../visit';
 import { basketFields, type Basket } from '../fields.query';
 import { isCalledOff } from '../progress';
 import { joinWithDots } from '../../../texts/join';
@@ -32,7 +32,7 @@ const slipsDocument = graphql(
 /** Each member signs a slip of its own, and so sees no other member's quantities. */
 function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   const visit = useMemberVisit();
-  const { t, format, who } = visit;
+  const { t, format } = visit;
   const name = format.name(basket.enterprise);
   const details = joinWithDots(
     round.reference,
@@ -41,7 +41,7 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   );
   return (
     <PrintSheet
-      from={who.association?.name}
+      from={nameOfBook(visit)}
       title={name}
       details={details}
       signatures={[t('round.slips.receivedBy'), t('round.slips.handedOutBy')]}

@@ -1,0 +1,55 @@
+// The joint actions in a consortium's book, and the links with which its officers start one.
+import { graphql } from '../../api/graphql';
+import { Badge, EmptyState, LinkButton, Row, Task, TaskCard } from '../../components';
+import { mayStartIn, starts } from '../../parts/joint-actions/books';
+import { folders } from '../../parts/joint-actions/folders';
+import type { MemberVisit } from '../../visit';
+
+/** The consortium is in its own book, so the list has one more. */
+const document = graphql(`
+  query BusinessOfConsortium($id: ID!) {
+    consortium(id: $id) {
+      phase
+      viewerRoles
+    }
+    jointActions(book: $id, first: 51) {
+      pageInfo {
+        hasNextPage
+      }
+      nodes {
+        __typename
+        id
+        title
+        stage
+      }
+    }
+  }
+`);
+
+export async function businessOf(visit: MemberVisit, consortiumId: string) {
+  const { t, linkTo, linkAs } = visit;
+  const { consortium, jointActions } = await visit.query(document, { id: consortiumId });
+  const actions = jointActions?.nodes.filter(({ id }) => id !== consortiumId) ?? [];
+  const links = consortium && mayStartIn(consortium) && (
+    <Row>
+      {Object.entries(starts).map(([kind, { page, text }]) => (
+        <LinkButton href={linkAs(undefined, kind, consortiumId, page)} icon="add">
+          {t(text)}
+        </LinkButton>
+      ))}
+    </Row>
+  );
+  if (!links && actions.length === 0) return null;
+  return (
+    <>
+      <TaskCard title={t('book.business')} note={jointActions?.pageInfo.hasNextPage && t('book.onlyNewest')} empty={<EmptyState icon="building" title={t('book.noBusiness')} />}>
+        {actions.map(({ __typename: kind, id, title, stage }) => (
+          <Task title={title} href={linkTo(folders[kind], id)} note={t(`navigation.to.${folders[kind]}`)}>
+            <Badge>{t.optional(`home.stages.${stage}`) ?? t(`purchase.ended.${stage as 'CLOSED'}`)}</Badge>
+          </Task>
+        ))}
+      </TaskCard>
+      {links}
+    </>
+  );
+}
