@@ -112,7 +112,8 @@ const rolesHere = ({ who, book }: MemberVisit): readonly string[] => book?.roles
 export const hasRoleOrOffice = (visit: MemberVisit): boolean => hasRole(visit) || rolesHere(visit).length > 0;
 
 /** People with a role or an office see the page for officers, unless the address names a firm. */
-export const isStaff = (visit: MemberVisit): boolean => hasRoleOrOffice(visit) && !visit.address.searchParams.has('for');
+export const isStaff = (visit: MemberVisit): boolean =>
+  hasRoleOrOffice(visit) && !visit.address.searchParams.has('for');
 
 export const isCoordinator = (visit: MemberVisit): boolean => rolesHere(visit).includes('COORDINATOR');
 

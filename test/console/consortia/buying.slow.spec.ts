@@ -1,7 +1,22 @@
 import { caughtUp } from '../../harness/caught-up';
 import { step } from '../../harness/story';
-import { openTask, send, type Page } from '../driver';
+import { newPage, openTask, send, type Page } from '../driver';
 import { actForFirm, findBrokenLinks, openOffice, payAll, textOf } from './office';
+
+const goods = { Name: 'Oilseed', Product: 'Niger seed', 'Unit, such as': 'kg' };
+const shopPrice = {
+  'From quantity (kg)': '0',
+  'ETB per kg': '12',
+  'Shop or source': 'Merkato',
+  'Date of the price': '2026-01-04',
+};
+
+async function request(page: Page): Promise<void> {
+  await page.getByLabel('Quantity (kg)').fill('100');
+  await page.getByLabel('Quantity (kg)').press('Enter');
+  await page.getByRole('button', { name: /^Request this/ }).click();
+  await page.getByText('You requested 100 kg.').waitFor();
+}
 
 test('A consortium’s chair and treasurer buy in its name, with the association’s pages', async () => {
   let purchase: string;
@@ -24,43 +39,39 @@ test('A consortium’s chair and treasurer buy in its name, with the association
   await step('only the chair is offered a purchase in its name', async () => {
     for (const page of [association.coordinator, treasurer, third]) {
       await page.goto(`${home}/purchases`);
-      expect(await textOf(page)).not.toContain('for Export Ltd');
+      expect(await textOf(page)).not.toContain('for Export plc');
       expect((await page.goto(`${home}/purchases/${office.consortiumId}/new`))?.status()).toBe(404);
     }
     await chair.goto(`${home}/purchases`);
-    await chair.getByRole('link', { name: 'New purchase for Export Ltd' }).click();
-    expect(await textOf(chair)).toContain('In the books of Export Ltd');
-    const goods = { Name: 'Oilseed', Product: 'Niger seed', 'Unit, such as': 'kg' };
+    await chair.getByRole('link', { name: 'New purchase for Export plc' }).click();
+    expect(await textOf(chair)).toContain('In the books of Export plc');
     await send(chair, 'Create purchase', { ...goods, 'Total quantity': '300', 'Number of members': '2' });
     purchase = chair.url();
   });
 
   await step('its next step is her task, and not the association’s', async () => {
     await association.coordinator.goto(purchase);
-    expect(await textOf(association.coordinator)).toContain('In the books of Export Ltd');
+    expect(await textOf(association.coordinator)).toContain('In the books of Export plc');
     expect(await association.coordinator.locator('main form').count()).toBe(0);
     await openTask(chair, 'Oilseed');
     await send(chair, 'Invite members');
     await third.goto(`${home}/purchases`);
-    expect(await textOf(third)).toMatch(/Oilseed\s*In the books of Export Ltd/);
+    expect(await textOf(third)).toMatch(/Oilseed\s*In the books of Export plc/);
   });
 
   await step('members request, and so does the chair for her own firm', async () => {
-    await asMembers(async (page) => {
-      await page.getByLabel('Quantity (kg)').fill('100');
-      await page.getByLabel('Quantity (kg)').press('Enter');
-      await page.getByRole('button', { name: /^Request this/ }).click();
-      await page.getByText('You requested 100 kg.').waitFor();
-    });
+    await asMembers(request);
     await association.coordinator.goto(purchase);
     expect(await association.coordinator.getByRole('link', { name: /paper/i }).count()).toBe(0);
   });
 
   await step('she adds a supplier and its offer, which the treasurer approves', async () => {
+    await sendAt(chair, 'Save shop price', shopPrice);
+    await sendAt(treasurer, 'Approve');
     await sendAt(chair, 'Close requests');
     await send(chair, 'Add supplier', { Supplier: 'Gojam Traders' });
     await chair.getByLabel('Supplier', { exact: true }).first().selectOption({ label: 'Gojam Traders' });
-    await send(chair, 'Add offer', { 'From quantity (kg)': '1', 'ETB per kg': '80', 'Valid until': '2026-03-30' });
+    await send(chair, 'Add offer', { 'From quantity (kg)': '1', 'ETB per kg': '10', 'Valid until': '2026-03-30' });
     await send(chair, 'Propose this offer');
     await openTask(treasurer, 'Oilseed');
     await send(treasurer, 'Approve');
@@ -69,18 +80,21 @@ test('A consortium’s chair and treasurer buy in its name, with the association
   await step('the order is in the consortium’s name', async () => {
     await asMembers((page) => page.getByRole('button', { name: /^Order/ }).click());
     await sendAt(chair, 'Confirm purchase');
-    expect(await textOf(chair)).toContain('Hello Gojam Traders, Export Ltd orders');
+    expect(await chair.getByLabel('The order').inputValue()).toContain('Hello Gojam Traders, Export plc orders');
     expect(await findBrokenLinks(chair, purchase)).toEqual([]);
   });
 
   await step('it is delivered, inspected and billed', async () => {
     await sendAt(chair, 'Record delivery');
     await sendAt(treasurer, 'Save inspection');
-    await sendAt(treasurer, 'Record invoice', { 'Invoice number': 'G-1', 'Goods (ETB)': '24,000' });
+    await sendAt(treasurer, 'Record invoice', { 'Invoice number': 'G-1', 'Goods (ETB)': '3,000' });
     await caughtUp(server);
     for (const page of [chair, treasurer, third]) expect(await findBrokenLinks(page, purchase)).toEqual([]);
     await treasurer.goto(purchase);
-    await treasurer.getByRole('link', { name: /invoices/i }).last().click();
+    await treasurer
+      .getByRole('link', { name: /invoices/i })
+      .last()
+      .click();
     expect(await treasurer.getByRole('table').innerText()).toMatch(/(?=[^]*Presser 0)(?=[^]*Presser 2)[^]*Presser 3/);
   });
 
@@ -88,7 +102,46 @@ test('A consortium’s chair and treasurer buy in its name, with the association
     await payAll(office, 'receive');
     await payAll(office, 'pay');
     await caughtUp(server);
-    const { bulkPurchases } = await village.by.coordinator.ask('{ bulkPurchases(first: 1) { nodes { phase book { title } } } }');
-    expect(bulkPurchases.nodes).toEqual([{ phase: 'CLOSED', book: { title: 'Export Ltd' } }]);
+    const { bulkPurchases } = await village.by.coordinator.ask(
+      '{ bulkPurchases(first: 1) { nodes { phase book { title } } } }',
+    );
+    expect(bulkPurchases.nodes).toEqual([{ phase: 'CLOSED', book: { title: 'Export plc' } }]);
   });
+});
+
+test('A consortium’s chair and treasurer ask for sealed bids in its name', async () => {
+  const { home, consortiumId, chair, treasurer, third, fourth } = await openOffice();
+  await chair.goto(`${home}/consortia/${consortiumId}`);
+  await chair.getByRole('link', { name: 'New purchase' }).click();
+  await send(chair, 'Create purchase', { ...goods, 'Total quantity': '200', 'Number of members': '2' });
+  const purchase = chair.url();
+  await send(chair, 'Invite members');
+  await send(chair, 'Save shop price', shopPrice);
+  await treasurer.goto(purchase);
+  await send(treasurer, 'Approve');
+  for (const page of [third, fourth]) {
+    await page.goto(purchase);
+    await request(page);
+  }
+  await chair.goto(purchase);
+  await send(chair, 'Close requests');
+  for (const name of ['Gojam Traders', 'Wollo Seed']) await send(chair, 'Add supplier', { Supplier: name });
+  await chair.getByText('Ask suppliers for sealed bids').click();
+  for (const box of await chair.locator('[name=supplierIds]').all()) await box.check();
+  await send(chair, 'Prepare invitation', {
+    'Where and when to deliver': 'Our store',
+    'Deadline for bids': '2026-02-10T18:00',
+  });
+  await openTask(treasurer, 'Oilseed');
+  await send(treasurer, 'Approve');
+
+  const supplier = newPage();
+  for (const officer of [chair, treasurer]) {
+    await openTask(officer, 'Send the suppliers their links');
+    const href = await officer.getByRole('link', { name: 'WhatsApp' }).first().getAttribute('href');
+    const message = new URL(href ?? '').searchParams.get('text') ?? '';
+    expect(message).toMatch(/^Export plc asks for your price/);
+    await supplier.goto(message.slice(message.indexOf('http')));
+  }
+  expect(await textOf(supplier)).toContain('Export plc asks for your price.');
 });

@@ -2,36 +2,22 @@
 import { caughtUp } from '../../harness/caught-up';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest } from '../../harness/story';
-import { decide, foundCompany, paysShares, registerCompany } from '../../scenes/company';
-import { statutes } from '../../scenes/statutes';
-import { birr, found } from '../../scenes/village';
+import { foundExportCompany } from '../../scenes/export-company';
 import { send, signIn, type Page } from '../driver';
 
-/** The scene ends on 14 January 2026. */
+/** The scene ends on 2 February 2026. */
 export async function openOffice() {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
-  const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
-  const { by, clusterId, members } = village;
-  const rules = statutes({ OFFICERS_UP_TO: '100000' });
-  const proposal = { clusterId, title: 'Export Ltd', registrationDueAt: '2027-01-01T00:00:00Z', rules };
-  const { consortiumId } = await by.coordinator.does('proposeConsortium', proposal, 'consortiumId');
-  await foundCompany(village, consortiumId);
-  await paysShares(village, birr(20_000));
-  await registerCompany(village, consortiumId);
-  const agenda = ['CHAIR', 'TREASURER'].map((office, place) => ({
-    subject: 'ELECT',
-    personId: members[place]?.personId,
-    office,
-  }));
-  await decide(server, village, { consortiumId, agenda, startsAt: '2026-01-14T08:00:00Z', endsAt: '2026-01-14T10:00:00Z' });
+  const village = await foundExportCompany(server);
+  const { by, members, book: consortiumId } = village;
   await caughtUp(server);
-  const people = [by.coordinator, by.treasurer, ...members.map((member) => member.by)];
+  const people = [by.coordinator, by.treasurer, ...members.slice(0, 4).map((member) => member.by)];
   const pages = await signIn(server, village, people);
   const [coordinator, cashier, chair, treasurer, third, fourth] = pages as [Page, Page, Page, Page, Page, Page];
   const home = `${server.url}/village`;
   const association = { coordinator, cashier };
-  return { server, village, home, consortiumId: consortiumId as string, association, chair, treasurer, third, fourth };
+  return { server, village, home, consortiumId, association, chair, treasurer, third, fourth };
 }
 
 export type Office = Awaited<ReturnType<typeof openOffice>>;
@@ -66,13 +52,13 @@ export async function payAll(office: Office, list: string): Promise<void> {
     const links = await page.getByRole('link', { name: 'Record payment' }).all();
     for (const target of await Promise.all(links.map((link) => link.getAttribute('href')))) {
       await page.goto(new URL(target ?? '', home).href);
-      if (/The association holds|Village/.test(await page.locator('h1, .head').first().innerText())) continue;
       if ((await page.getByRole('button', { name: 'Record payment' }).count()) > 0)
         await send(page, 'Record payment', { Reference: target?.slice(-8) ?? '' });
     }
   }
   for (const page of people) {
     await page.goto(`${home}/money/confirm`);
-    if ((await page.getByRole('button', { name: 'Approve selected' }).count()) > 0) await send(page, 'Approve selected');
+    if ((await page.getByRole('button', { name: 'Approve selected' }).count()) > 0)
+      await send(page, 'Approve selected');
   }
 }

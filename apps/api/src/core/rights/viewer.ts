@@ -192,12 +192,6 @@ export class Viewer {
     return isOfficer || doesWorkOf(state.grants, actor, roles, now, place);
   }
 
-  /** Whether commands here accept them in this role. In a consortium's book, its officers replace the association's. */
-  actsAs(role: Role): boolean {
-    const { state, owner, person: actor, now, place } = this;
-    return hasRoleOrOffice({ association: { state }, owner }, { actor, now }, [role], place);
-  }
-
   get isCoordinatorOrTreasurer(): boolean {
     return this.holds('COORDINATOR', 'TREASURER');
   }

@@ -12,6 +12,6 @@ export const viewerRoles = defineField(consortiumShape, 'viewerRoles', {
   waitsFor: [],
   async answer(person, { id }): Promise<Role[]> {
     const viewer = await person.withRightsIn(id);
-    return replacedRoles.filter((role) => viewer.actsAs(role));
+    return replacedRoles.filter((role) => viewer.officersAs([role]).includes(viewer.person));
   },
 });

@@ -1,5 +1,6 @@
 import { uniq } from 'es-toolkit';
 import {
+  bookOf,
   ClaimMessage,
   isOpen,
   isTimeForMessage,
@@ -56,8 +57,9 @@ export async function remindSuppliers(settings: AssociationDocument, parts: Part
     const state = await loadPurchase(purchaseId, models);
     if (state.status !== 'UNDERWAY' || !state.tender) continue;
     const { tenderId, closesAt, supplierIds } = state.tender;
+    const [owner] = await models.consortia.consortiaById([bookOf(purchaseId)]);
     const letterWith = (more: object) => () =>
-      letters.bidReminder(locale ?? 'en', { association: name, title, closesAt, timeZone, ...more });
+      letters.bidReminder(locale ?? 'en', { association: owner?.title ?? name, title, closesAt, timeZone, ...more });
     const restoredAt = restoredWhileSealed(state.tender, models);
     if (restoredAt && models.clock.now() < closesAt)
       await sendToAll(supplierIds, { key: `${tenderId} ${restoredAt}`, letter: letterWith({ restoredAt }) });

@@ -29,7 +29,8 @@ export const findRoundSteps: FindTasks = async ({ viewer, models }) => {
     if (!isInReach(id)) return [];
     const { command, dueAt = null } = (await nextStep.answer(viewer, { id }, models)) ?? {};
     if (!command) return [];
-    const toConfirm = command === 'billRound' ? await handOutsToConfirm.answer(await viewer.within(id), { id }, models) : [];
+    const toConfirm =
+      command === 'billRound' ? await handOutsToConfirm.answer(await viewer.within(id), { id }, models) : [];
     if (toConfirm.some(({ personIds }) => personIds.includes(viewer.person)))
       return [{ command: 'confirmRoundHandOuts', dueAt, subjectId: id }];
     const [action] = await actionsOn(roundCommands, { roundId: id }, viewer, models, [command]);

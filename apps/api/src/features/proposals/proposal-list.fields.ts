@@ -101,7 +101,10 @@ async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Vie
   // This is cheap to check, and leaves few proposals of a member for the full rules.
   const possible = proposals.filter(
     (one) =>
-      isInReach(one.subjectId) || !kindsFromLists.includes(one.kind) || own.includes(one.enterpriseId!) || mayNeedStandIn(one),
+      isInReach(one.subjectId) ||
+      !kindsFromLists.includes(one.kind) ||
+      own.includes(one.enterpriseId!) ||
+      mayNeedStandIn(one),
   );
   return filterAsync(await withOwnInvolvement(possible, viewer, models), (one) => mayDecide(viewer, one, models));
 }

@@ -1,6 +1,14 @@
 // What surrounds the pages of an association: its name, the navigation, and the person's own menu.
 import { languageTags, translatorFor } from '@jointly/languages';
-import { hasRoleOrOffice, isViewer, takesPart, withParameter, useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import {
+  hasRoleOrOffice,
+  isViewer,
+  takesPart,
+  withParameter,
+  useMemberVisit,
+  useVisit,
+  type MemberVisit,
+} from '../../visit';
 import { Avatar } from '../approval';
 import { MutationForm } from '../form';
 import { Icon } from '../icon';
@@ -92,7 +100,8 @@ function Account() {
 /** The person's office in the consortium that the page is about, or else the first of their roles. */
 function nameRole({ t, who, book }: MemberVisit): string | undefined {
   const office = book?.officers.find((one) => isViewer(who, one))?.office;
-  if (book && office) return t('book.officeIn', { office: t(`consortium.offices.${office as 'CHAIR'}`), name: book.title });
+  if (book && office)
+    return t('book.officeIn', { office: t(`consortium.offices.${office as 'CHAIR'}`), name: book.title });
   const [role] = who.me?.roles ?? [];
   return role && t(`code.role.${role}`);
 }

@@ -20,7 +20,8 @@ export async function startCampaign(visit: MemberVisit): Promise<PageContent> {
       <Steps steps={campaignProgress('PLANNED', visit).stages} current={0} />
       <Card>
         <Form
-          mutation="openCampaign" values={bookValue(visit)}
+          mutation="openCampaign"
+          values={bookValue(visit)}
           then={linkTo('campaigns', '{id}')}
           submit={t('campaign.start.submit')}
           cancel={linkTo('campaigns')}

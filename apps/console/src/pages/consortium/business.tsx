@@ -42,7 +42,11 @@ export async function businessOf(visit: MemberVisit, consortiumId: string) {
   if (!links && actions.length === 0) return null;
   return (
     <>
-      <TaskCard title={t('book.business')} note={jointActions?.pageInfo.hasNextPage && t('book.onlyNewest')} empty={<EmptyState icon="building" title={t('book.noBusiness')} />}>
+      <TaskCard
+        title={t('book.business')}
+        note={jointActions?.pageInfo.hasNextPage && t('book.onlyNewest')}
+        empty={<EmptyState icon="building" title={t('book.noBusiness')} />}
+      >
         {actions.map(({ __typename: kind, id, title, stage }) => (
           <Task title={title} href={linkTo(folders[kind], id)} note={t(`navigation.to.${folders[kind]}`)}>
             <Badge>{t.optional(`home.stages.${stage}`) ?? t(`purchase.ended.${stage as 'CLOSED'}`)}</Badge>

@@ -11,7 +11,12 @@ export async function openSale(visit: MemberVisit): Promise<PageContent> {
   const { t, linkTo } = visit;
   return formPage(
     { back: [linkTo('sales'), t('navigation.to.sales')], title: t('jointActions.start.sales') },
-    <Form mutation="openJointSale" values={bookValue(visit)} submit={t('sale.open.submit')} then={linkTo('sales', '{id}')}>
+    <Form
+      mutation="openJointSale"
+      values={bookValue(visit)}
+      submit={t('sale.open.submit')}
+      then={linkTo('sales', '{id}')}
+    >
       <ItemFields clusters={await loadClusters(visit)} />
       <FieldGroup label={t('sale.open.grades')}>
         {[1, 2, 3].map((place) => (

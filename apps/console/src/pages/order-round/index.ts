@@ -19,4 +19,7 @@ const byId: Page = (visit, id, ...rest) => {
   return id.startsWith('priceList_') ? priceListPage(visit, id, ...rest) : undefined;
 };
 
-export const rounds = route({ '': roundList, prices: pricesPage, import: forOfficersOfBook(importPage), compare: comparisonPage }, byId);
+export const rounds = route(
+  { '': roundList, prices: pricesPage, import: forOfficersOfBook(importPage), compare: comparisonPage },
+  byId,
+);

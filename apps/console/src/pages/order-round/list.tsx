@@ -3,7 +3,13 @@ import { graphql } from '../../api/graphql';
 import { EmptyState, LinkButton, PageHeader, loadPage, Table, Tabs } from '../../components';
 import { unlessWithheld } from '../../api/withheld';
 import type { PageContent } from '../../frame';
-import { isCoordinator as hasCoordinatorsRights, isStaff, keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import {
+  isCoordinator as hasCoordinatorsRights,
+  isStaff,
+  keepsBooks,
+  useMemberVisit,
+  type MemberVisit,
+} from '../../visit';
 import { loadNextRounds, NextRounds } from '../../parts/rounds/next-rounds';
 import { loadBooks, startButtons, whoseBook, type Books } from '../../parts/joint-actions/books';
 import { joinWithDots } from '../../texts/join';
@@ -34,8 +40,7 @@ const document = graphql(`
   }
 `);
 
-export const isCoordinator = (visit: MemberVisit): boolean =>
-  isStaff(visit) && hasCoordinatorsRights(visit);
+export const isCoordinator = (visit: MemberVisit): boolean => isStaff(visit) && hasCoordinatorsRights(visit);
 
 const tones = {
   OPEN: 'good',
@@ -71,7 +76,12 @@ export async function roundsTable(visit: MemberVisit, agreementId?: string, book
           label: t('round.round'),
           value: 'title',
           href: (one) => linkTo('rounds', one.id),
-          note: (one) => joinWithDots(one.title !== one.reference && one.reference, format.name(one.supplier), whoseBook(visit, books, one.id)),
+          note: (one) =>
+            joinWithDots(
+              one.title !== one.reference && one.reference,
+              format.name(one.supplier),
+              whoseBook(visit, books, one.id),
+            ),
         },
         phase: {
           label: t('common.status'),
@@ -98,7 +108,9 @@ export function RoundsHeader({ isFirst, books = [] }: { readonly isFirst?: boole
   const title = t('navigation.to.rounds');
   const actions = (
     <>
-      {!visit.book && (keepsBooks(visit) || visit.firm) && <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>}
+      {!visit.book && (keepsBooks(visit) || visit.firm) && (
+        <LinkButton href={linkTo('invoices')}>{t('invoices.title')}</LinkButton>
+      )}
       {isCoordinator(visit) && (
         <LinkButton href={linkTo('rounds', 'import')} look={isFirst ? 'primary' : undefined} icon="add">
           {t('round.import.title')}

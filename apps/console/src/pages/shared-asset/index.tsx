@@ -65,7 +65,12 @@ async function assetList(visit: MemberVisit): Promise<PageContent> {
         </EmptyState>
       }
       columns={{
-        name: { label: t('common.name'), value: 'title', href: (one) => linkTo('equipment', one.id), note: (one) => whoseBook(visit, books, one.id) },
+        name: {
+          label: t('common.name'),
+          value: 'title',
+          href: (one) => linkTo('equipment', one.id),
+          note: (one) => whoseBook(visit, books, one.id),
+        },
         price: { label: t('equipment.prices.member'), value: (one) => memberRateInWords(visit, one), place: 'full' },
         status: {
           label: t('funding.status'),

@@ -52,7 +52,8 @@ export async function withBook(visit: MemberVisit, consortiumId: string | undefi
   const book = consortiumId && (await loadOwner(visit, consortiumId));
   if (!book) return visit;
   const { linkTo, ...others } = visit.firm && visit.firm.id === book.enterpriseId ? asOfficer(visit) : visit;
-  const inBook = ([kind = '', ...rest]: string[]) => (namesBook([kind, book.id, ...rest]) ? [kind, book.id, ...rest] : undefined);
+  const inBook = ([kind = '', ...rest]: string[]) =>
+    namesBook([kind, book.id, ...rest]) ? [kind, book.id, ...rest] : undefined;
   return { ...others, book, t: speakingOfConsortium(visit.t), linkTo: (...path) => linkTo(...(inBook(path) ?? path)) };
 }
 

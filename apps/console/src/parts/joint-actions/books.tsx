@@ -60,9 +60,15 @@ export const starts = {
 } as const;
 
 /** A button for the association if `isOffered`, and one for each consortium that the viewer runs. False without any. */
-export function startButtons(visit: MemberVisit, kind: keyof typeof starts | 'consortia', books: Books, isOffered: boolean) {
+export function startButtons(
+  visit: MemberVisit,
+  kind: keyof typeof starts | 'consortia',
+  books: Books,
+  isOffered: boolean,
+) {
   const { t, linkTo, linkAs } = visit;
-  const { page, text } = kind === 'consortia' ? ({ page: 'new', text: 'jointActions.start.consortia' } as const) : starts[kind];
+  const { page, text } =
+    kind === 'consortia' ? ({ page: 'new', text: 'jointActions.start.consortia' } as const) : starts[kind];
   const links = [
     ...(isOffered ? [{ href: linkTo(kind, page), label: t(text) }] : []),
     ...books.filter(mayStartIn).map(({ id, title }) => ({

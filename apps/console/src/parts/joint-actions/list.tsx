@@ -80,7 +80,11 @@ function listPage(visit: MemberVisit, kind: Kind, icon: IconName, all: readonly 
             label: t('common.title'),
             value: 'title',
             href: (one) => linkTo(kind, one.id),
-            note: ({ id, dueAt }) => joinWithDots(whoseBook(visit, books, id), dueAt && dueAt > format.now && t('common.daysLeft', { days: format.daysLeft(dueAt) })),
+            note: ({ id, dueAt }) =>
+              joinWithDots(
+                whoseBook(visit, books, id),
+                dueAt && dueAt > format.now && t('common.daysLeft', { days: format.daysLeft(dueAt) }),
+              ),
           },
           supplier: all.some(({ supplier }) => supplier) && {
             label: t('common.supplier'),

@@ -57,7 +57,9 @@ const openDocument = graphql(`
 /** While a supplier's round is open, a second one is seldom meant. It can be opened from the agreement. */
 export async function loadNextRounds(visit: MemberVisit) {
   const { query } = visit;
-  const all = await loadAll(async (after) => (await query(document, { book: idOfBook(visit), after })).supplyAgreements);
+  const all = await loadAll(
+    async (after) => (await query(document, { book: idOfBook(visit), after })).supplyAgreements,
+  );
   const ready = all.filter(({ nextRound }) => !nextRound.refusal);
   const open = ready.length > 0 ? (await query(openDocument)).orderRounds?.nodes : [];
   const inBook = open?.filter(({ id }) => consortiumOf(id) === visit.book?.id);

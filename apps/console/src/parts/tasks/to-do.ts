@@ -76,7 +76,12 @@ function listRefunds(visit: MemberVisit, refunds: readonly Waiting[]): ToDo[] {
   return [...byBook.values()].map((books) => {
     const [book = null] = books;
     const href = visit.linkTo(...describePayments(visit, { isPayout: true, book }).path);
-    return { title: visit.t('task.payRefunds', { count: books.length }), about: nameDebtor(visit, book), href, icon: 'money' };
+    return {
+      title: visit.t('task.payRefunds', { count: books.length }),
+      about: nameDebtor(visit, book),
+      href,
+      icon: 'money',
+    };
   });
 }
 

@@ -25,7 +25,10 @@ const registerSupplierInput = objectSchema({
     stakeholderSchema,
     'The kind of a support institution, such as a chamber, a bank, a university or a municipality. Absent for others.',
   ),
-  book: { ...bookField.book, description: 'The consortium whose officer enters it. The entry is for the whole association.' },
+  book: {
+    ...bookField.book,
+    description: 'The consortium whose officer enters it. The entry is for the whole association.',
+  },
 });
 
 /** The id of the supplier that this command registers. */

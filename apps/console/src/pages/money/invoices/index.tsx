@@ -63,7 +63,12 @@ function Replace({ invoice: { id, enterprise, book } }: { readonly invoice: Invo
         then={withQuery(linkAs(undefined, 'invoices'), { member: enterprise?.id, book: book?.id })}
       >
         <p>{t('invoices.replace.about')}</p>
-        <a href={withQuery(linkAs(undefined, 'invoices', 'details'), book ? { book: book.id } : { member: enterprise?.id })}>
+        <a
+          href={withQuery(
+            linkAs(undefined, 'invoices', 'details'),
+            book ? { book: book.id } : { member: enterprise?.id },
+          )}
+        >
           {t('invoices.details.title')}
         </a>
       </FoldedForm>
@@ -156,5 +161,7 @@ export const invoices: Page = async (visit, id, actionId) => {
   if (id === 'details') return detailsPage(visit);
   const { node } = await visit.query(document, { id });
   if (node?.__typename !== 'MemberInvoice') return undefined;
-  return sheetsPage(await withBook(visit, node.book?.id), `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [node]);
+  return sheetsPage(await withBook(visit, node.book?.id), `${visit.t(`invoices.kind.${node.kind}`)} ${node.number}`, [
+    node,
+  ]);
 };

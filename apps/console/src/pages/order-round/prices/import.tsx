@@ -1,7 +1,17 @@
 // Imports a supplier's price list from a file or from pasted cells.
 import { prices, type ListedArticle } from '@jointly/tables';
 import { Decimal } from 'decimal.js';
-import { Card, EmptyState, Field, FoldedForm, FollowUpButton, Input, LinkButton, Notice, type TableColumns } from '../../../components';
+import {
+  Card,
+  EmptyState,
+  Field,
+  FoldedForm,
+  FollowUpButton,
+  Input,
+  LinkButton,
+  Notice,
+  type TableColumns,
+} from '../../../components';
 import { readText } from '../../../forms/form-text';
 import type { Page } from '../../../page';
 import { bookValue } from '../../../parts/joint-actions/book';
@@ -78,7 +88,9 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const wanted = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
   const supplier = suppliers.find(({ id }) => id === wanted) ?? (suppliers.length === 1 ? suppliers[0] : undefined);
   const { currency } = who.association!;
-  const list = supplier && (await loadList(visit, prices, { currency, isPreview: true }, { owner: supplier.id, book: visit.book?.id }));
+  const list =
+    supplier &&
+    (await loadList(visit, prices, { currency, isPreview: true }, { owner: supplier.id, book: visit.book?.id }));
   if (!supplier || typeof list !== 'object') {
     return (
       <ListForm
@@ -137,7 +149,13 @@ export const importPage: Page = async (visit) => {
   const { t, linkTo } = visit;
   const suppliers = await loadActiveSuppliers(visit);
   const addSupplier = visit.book ? (
-    <FoldedForm title={t('step.registerSupplier.title')} mutation="registerSupplier" values={bookValue(visit)} submit={t('step.registerSupplier.submit')} look="plain">
+    <FoldedForm
+      title={t('step.registerSupplier.title')}
+      mutation="registerSupplier"
+      values={bookValue(visit)}
+      submit={t('step.registerSupplier.submit')}
+      look="plain"
+    >
       <Input name="name" label={t('common.name')} />
     </FoldedForm>
   ) : (

@@ -30,7 +30,9 @@ const document = graphql(`
 `);
 
 export const allPriceLists = async (visit: MemberVisit) =>
-  (await loadAll(async (after) => (await visit.query(document, { book: idOfBook(visit), after })).priceLists)).filter((one) => one.isComplete);
+  (await loadAll(async (after) => (await visit.query(document, { book: idOfBook(visit), after })).priceLists)).filter(
+    (one) => one.isComplete,
+  );
 
 export const pricesPage: Page = async (visit) => {
   const { t, format, linkTo } = visit;
