@@ -71,6 +71,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     priceListId,
     partyId: enterpriseId,
     memberId: enterpriseId,
+    fromEnterpriseId: enterpriseId,
     // Of a part that there is not, its whole stands for it: so much is known of where it would belong.
     costId: assetId,
     figureId: village.clusterId,

@@ -1,6 +1,7 @@
 import * as domain from '@jointly/domain';
-import { basketLines, etb, kg, price } from '@jointly/domain/testing';
+import { basketLines, etb, kg, paper, price } from '@jointly/domain/testing';
 import { addMoney, daysAfter, type Money, type Quantity } from '@jointly/kernel';
+import { members } from '../founding';
 import { billMembers } from '../moves/entering-again';
 import { purchase } from '../moves/purchase';
 import { round } from '../moves/round';
@@ -71,6 +72,12 @@ export const purchaseMistakes: Mistakes = {
     spoil: wrongQuantity,
     isReliedOn: true,
   }),
+  'a commitment is entered for a member that did not order': mistakeIn(domain.MakeCommitment, {
+    episode: inPurchase(),
+    spoil: ({ enterpriseId }) => ({ enterpriseId: members.at(-1) ?? enterpriseId }),
+    correct: ({ play, wrong }, right) =>
+      play.officer(domain.MovePurchaseOrder, { ...right, fromEnterpriseId: wrong.enterpriseId, evidence: paper }),
+  }),
   'an inspection rejects good goods': mistakeIn(domain.InspectDelivery, {
     episode: inPurchase(),
     spoil: rejectTenMore,
@@ -96,8 +103,8 @@ export const purchaseMistakes: Mistakes = {
   }),
   'a hand-out has wrong quantities': mistakeIn(domain.RecordHandOut, {
     episode: inPurchase('members took other quantities'),
-    spoil: ({ members }, factor) => ({
-      members: members.map((taken) => ({ ...taken, ...wrongQuantity(taken, factor) })),
+    spoil: (right, factor) => ({
+      members: right.members.map((taken) => ({ ...taken, ...wrongQuantity(taken, factor) })),
     }),
   }),
 };
@@ -114,6 +121,12 @@ export const roundMistakes: Mistakes = {
     withdraw: ({ play, wrong }) => play.member(domain.SetBasket, { ...wrong, lines: [] }),
     isReliedOn: true,
     isOnePerMember: true,
+  }),
+  'a basket is filled for a member that did not order': mistakeIn(domain.SetBasket, {
+    episode: inRound(),
+    spoil: ({ enterpriseId }) => ({ enterpriseId: members.at(-1) ?? enterpriseId }),
+    correct: ({ play, wrong: { enterpriseId: fromEnterpriseId } }, { roundId, enterpriseId }) =>
+      play.officer(domain.MoveRoundBasket, { roundId, fromEnterpriseId, enterpriseId, evidence: paper }),
   }),
   'a receipt has a wrong count': mistakeIn(domain.RecordRoundReceipt, {
     episode: inRound(),

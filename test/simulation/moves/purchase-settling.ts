@@ -45,8 +45,11 @@ function invoice(play: Play, purchaseId: string, kind: domain.CostKind, birr: nu
 export const invoiceGoods = (play: Play, purchaseId: string): void =>
   invoice(play, purchaseId, 'GOODS', play.dice.typed(8 * orderedKg(play, purchaseId)));
 
+const listBuyers = (play: Play, purchaseId: string) =>
+  members.filter((id) => purchaseOf(play, purchaseId).confirmation?.shares.has(id));
+
 function handOut(play: Play, purchaseId: string): void {
-  const takers = members.filter((id) => purchaseOf(play, purchaseId).commitments.has(id));
+  const takers = listBuyers(play, purchaseId);
   const taken = takers.map((enterpriseId) => ({ enterpriseId, quantity: kg(play.dice.pick([30, 50, 0, 55])) }));
   play.officer(domain.RecordHandOut, { purchaseId, members: taken, evidence: paper });
 }
@@ -74,11 +77,18 @@ function correctBaseline(play: Play, purchaseId: string): void {
 }
 
 function correctCommitment(play: Play, purchaseId: string): void {
-  const enterpriseId = play.dice.pick(
-    members.filter((id) => purchaseOf(play, purchaseId).commitments.has(id)).toReversed(),
-  );
-  const quantity = kg(play.dice.pick([45, 20, 70]));
+  const enterpriseId = play.dice.pick(listBuyers(play, purchaseId).toReversed());
+  const quantity = kg(play.dice.pick([45, 20, 70, 0]));
   play.officer(domain.CorrectCommitment, { purchaseId, enterpriseId, quantity, evidence: paper });
+}
+
+function moveOrder(play: Play, purchaseId: string): void {
+  const { termsVersion } = purchaseOf(play, purchaseId);
+  const buyers = listBuyers(play, purchaseId).toReversed();
+  const others = members.filter((id) => !buyers.includes(id));
+  const pair = { fromEnterpriseId: play.dice.pick(buyers), enterpriseId: play.dice.pick(others) };
+  const terms = { termsVersion, maximumLandedUnitPrice: price('11'), ...play.dice.maybe({ quantity: kg(10) }) };
+  play.officer(domain.MovePurchaseOrder, { purchaseId, ...pair, ...terms, evidence: paper });
 }
 
 export const afterOrder: Detours = {
@@ -89,6 +99,7 @@ export const afterOrder: Detours = {
     invoice(play, purchaseId, 'GOODS', 240);
   }),
   'a member’s order is corrected': correctCommitment,
+  'an order is moved to another member': moveOrder,
   'a part arrives early': (play, purchaseId) => receive(play, purchaseId, 30),
 };
 
@@ -106,6 +117,7 @@ export const afterInvoice: Detours = {
   },
   'a member’s order is corrected after the bills': correctCommitment,
   'members took other quantities': handOut,
+  'an order is moved after the bills': moveOrder,
   'the supplier sends a credit note': (play, purchaseId) =>
     invoice(play, purchaseId, 'GOODS', play.dice.typed(100), { credits: play.anyId(purchaseId, 'invoiceId') }),
   'freight is invoiced later': (play, purchaseId) => invoice(play, purchaseId, 'FREIGHT', play.dice.pick([900, 35])),

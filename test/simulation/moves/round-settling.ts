@@ -104,15 +104,24 @@ function confirmHandOut(play: Play, roundId: string): void {
   if (entries.length > 0) play.officer(domain.ConfirmRoundHandOuts, { roundId, entries: entries.slice(0, 1) });
 }
 
+function moveBasket(play: Play, roundId: string): void {
+  const buyers = domain.basketsIn(roundOf(play, roundId)).map(({ enterpriseId }) => enterpriseId);
+  const enterpriseId = play.dice.pick(members.filter((id) => !buyers.includes(id)).toReversed());
+  const fromEnterpriseId = play.dice.pick(buyers.toReversed());
+  play.officer(domain.MoveRoundBasket, { roundId, fromEnterpriseId, enterpriseId, evidence: paper });
+}
+
 export const afterReceipt: Detours = {
   'members take other quantities': handOut,
   'another person confirms a hand-out': confirmHandOut,
+  'a basket is moved to another member': moveBasket,
   'members are billed before the invoice': bill,
 };
 
 export const afterBilling: Detours = {
   'an invoice is voided and entered again': enterAgain,
   'a hand-out is corrected': billing(handOut),
+  'a basket is moved after the bills': billing(moveBasket),
   'the receipt is corrected': billing(receive),
   'a member returns empties': billing(returnEmpties),
   'the supplier sends a credit note': billing((play, roundId) =>

@@ -1215,9 +1215,24 @@ export const forms = {
     { name: 'demandClosesAt', type: 'DateTime' },
     { name: 'purchaseId', type: 'ID', isRequired: true },
   ] as Fields,
+  movePurchaseOrder: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'fromEnterpriseId', type: 'ID', isRequired: true },
+    { name: 'maximumLandedUnitPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'QuantityInput', fields: QuantityInput },
+    { name: 'termsVersion', type: 'Int', isRequired: true },
+  ] as Fields,
   moveRegistrationDate: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'registrationDueAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
+  moveRoundBasket: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'fromEnterpriseId', type: 'ID', isRequired: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   moveRun: [
     { name: 'end', type: 'DateTime', isRequired: true },

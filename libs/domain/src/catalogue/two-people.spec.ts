@@ -44,7 +44,7 @@ function paperWaits(definition: AnyCommandDefinition): boolean {
     data: { enterpriseId, evidence: paper },
   };
   try {
-    const decision = definition.decide(command as never, { demandClosed: true }, { enterprise });
+    const decision = definition.decide(command as never, { demandClosed: true, words: [] }, { enterprise });
     return decision.events.some(({ type }) => type === 'WordRecorded');
   } catch {
     // It went on to decide, and needs a real state for that.

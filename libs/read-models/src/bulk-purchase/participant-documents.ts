@@ -17,6 +17,7 @@ import {
   described,
   enumSchema,
   type EnterpriseId,
+  type Instant,
 } from '@jointly/kernel';
 import { defineDocument, type ListedDocumentOf } from '../document';
 import { consentFields } from '../consent';
@@ -33,7 +34,7 @@ export const commitmentShape = defineDocument('Commitment', 'What a member commi
   status: described(
     enumSchema('CommitmentStatus', 'The status of a commitment.', {
       BINDING: 'It binds the member at any price up to its maximum. `counts` says whether the price is that low now.',
-      WITHDRAWN: 'The member withdrew it, or left the association, before the deadline.',
+      WITHDRAWN: 'The member withdrew it or left the association before the deadline, or it was entered by mistake.',
       RELEASED:
         'The member was released, because the price exceeded its maximum or it had not paid what was asked before the order.',
     }),
@@ -83,4 +84,6 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
 /** One member's part in one purchase. Other members don't see it, unless the association's rule allows it. */
 export interface ParticipantDocument extends ListedDocumentOf<typeof participantShape> {
   readonly purchaseId: string;
+  /** The last time that officers changed its order, of which the member is told. */
+  readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED'; readonly at: Instant };
 }

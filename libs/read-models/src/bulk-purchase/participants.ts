@@ -52,6 +52,8 @@ const withConsent = <Declared extends { readonly consent: Consent }>({
 
 const joinedFields = { response: 'JOINED', declineReason: null } as const;
 
+const withoutGoods = { confirmedCost: null, acceptedQuantity: null, isHandedOut: false } as const;
+
 const withStatus = ({ commitment }: ParticipantDocument, status: 'WITHDRAWN' | 'RELEASED') => ({
   commitment: commitment && { ...commitment, status },
 });
@@ -93,6 +95,18 @@ export function updateHandOut(
   updateParticipant(event, tables, { isHandedOut });
 }
 
+/** A member for which nothing is entered any more has not answered. */
+export function updateWrongMember(
+  { data, occurredAt: at }: RecordedOfType<BulkPurchaseEvent, 'PurchasePartMoved'>,
+  { participants }: BulkPurchaseTables,
+): void {
+  participants.update([data.purchaseId, data.fromEnterpriseId], ({ demand, commitment }) =>
+    demand || commitment?.status === 'BINDING'
+      ? {}
+      : { response: 'NONE', commitment: null, mended: { how: 'REMOVED', at } },
+  );
+}
+
 /** The events that change a member's own part of a purchase. */
 export const participantFolds = changeFolds(updateParticipant)({
   EnterpriseInvited: () => ({ invited: true }),
@@ -101,9 +115,14 @@ export const participantFolds = changeFolds(updateParticipant)({
   DemandRevised: (event) => ({ ...joinedFields, demand: withConsent(event) }),
   DemandWithdrawn: () => ({ demand: null }),
   CommitmentMade: (event) => ({ ...joinedFields, commitment: { ...withConsent(event), status: 'BINDING' } }),
-  CommitmentCorrected: ({ data: { quantity, estimatedCost } }, { commitment }) => ({
-    commitment: commitment && { ...commitment, quantity, estimatedCost },
-  }),
+  CommitmentCorrected: ({ data: { quantity, estimatedCost }, occurredAt: at }, part) =>
+    Number(quantity.value) === 0
+      ? { ...withStatus(part, 'WITHDRAWN'), ...withoutGoods, mended: { how: 'REMOVED', at } }
+      : {
+          commitment: part.commitment && { ...part.commitment, quantity, estimatedCost },
+          mended: { how: 'CORRECTED', at },
+        },
+  PurchasePartMoved: ({ occurredAt: at }) => ({ mended: { how: 'ADDED', at } }),
   CommitmentWithdrawn: (_event, part) => withStatus(part, 'WITHDRAWN'),
   PurchasePartLapsed: (_event, part) => ({
     ...withStatus(part, 'WITHDRAWN'),

@@ -10,7 +10,13 @@ import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, type Recorded, type StreamStates } from '@jointly/projections';
 import { documentsUnchanged, applyFold, type FoldsInto } from '../documents';
 import { toAction } from './action';
-import { changesPrepayment, participantFolds, updateHandOut, updatePrepayment } from './participants';
+import {
+  changesPrepayment,
+  participantFolds,
+  updateHandOut,
+  updatePrepayment,
+  updateWrongMember,
+} from './participants';
 import { purchaseFolds } from './purchase';
 import { tables, type BulkPurchaseTables } from './tables';
 
@@ -43,7 +49,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
 export const bulkPurchases = defineProjection({
   // The database file has this name. With another name, every server would fold all purchases again.
   name: 'action-board',
-  foldVersion: 11,
+  foldVersion: 12,
   categories: [bulkPurchase.category],
   aggregates: [bulkPurchase],
   tables,
@@ -58,6 +64,7 @@ export const bulkPurchases = defineProjection({
     const purchase = tables.purchases.getOrThrow(key);
     tables.actions.putLazily(key, () => toAction(event.association, after, purchase));
     if (event.type === 'MemberDeliveryShared') updateHandOut(event, tables, after);
+    if (event.type === 'PurchasePartMoved') updateWrongMember(event, tables);
     if (changesPrepayment(event)) updatePrepayment(event, tables, after);
   },
 });

@@ -45,6 +45,11 @@ export class BulkPurchaseQueries {
     return this.reader.oldestFirst('participants', page, { purchase });
   }
 
+  /** A member's parts in all purchases, the newest first. */
+  partsOf(enterprise: EnterpriseId, page: PageRequest): Promise<Page<ParticipantDocument>> {
+    return this.reader.newestFirst('participants', page, { enterprise });
+  }
+
   /** A member's parts in these purchases. Lists of joint actions use them to show the member's own status. */
   memberParts(enterprise: EnterpriseId, purchases: readonly string[]): Promise<ParticipantDocument[]> {
     const parts = purchases.map((purchase) => [purchase, enterprise]);

@@ -22,7 +22,7 @@ const update = ({ stream }: Recorded<RoundEvent>, { rounds }: RoundTables, chang
 function storeAnswer(
   event: Recorded<RoundEvent> & { readonly data: { readonly enterpriseId: EnterpriseId } },
   { rounds, answers }: RoundTables,
-  answer: Pick<AnswerDocument, 'status' | 'leftOutReason'>,
+  answer: Pick<AnswerDocument, 'status' | 'leftOutReason' | 'mended'>,
 ): void {
   const { id: roundId, agreementId, since } = rounds.getOrThrow(parseStreamId(event.stream).id);
   const { enterpriseId } = event.data;
@@ -33,6 +33,15 @@ function storeAnswer(
     since,
     ...answer,
   });
+}
+
+function moveBasket(event: Event<'BasketMoved'>, tables: RoundTables): void {
+  const { roundId, fromEnterpriseId } = event.data;
+  const status = tables.answers.get([roundId, fromEnterpriseId])?.status === 'FILLED' ? 'FILLED' : 'EMPTY';
+  const ofWrongMember = { ...event, data: { ...event.data, enterpriseId: fromEnterpriseId } };
+  storeAnswer(event, tables, { status, mended: { how: 'ADDED', at: event.occurredAt } });
+  storeAnswer(ofWrongMember, tables, { status: 'EMPTY', mended: { how: 'REMOVED', at: event.occurredAt } });
+  tables.rounds.update(roundId, ({ billedAt, work }) => ({ work: billedAt ? 'WAITS' : work }));
 }
 
 function openRound(event: Event<'OrderRoundOpened'>, { rounds, agreements }: RoundTables): void {
@@ -98,6 +107,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   BasketDropped: (event, tables) => storeAnswer(event, tables, { status: 'EMPTY' }),
   BasketLeftOut: (event, tables) =>
     storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: dataWithSealPlaces(event).reason }),
+  BasketMoved: moveBasket,
   ArticleAllotted: documentsUnchanged,
   RoundGoodsHandedOut: ({ data: { roundId, enterpriseId }, sequence, occurredAt }, { rounds, handOuts }) => {
     rounds.update(roundId, { work: 'WAITS' });

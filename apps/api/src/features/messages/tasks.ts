@@ -16,8 +16,15 @@ import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from '../joint-actions/news';
 import { newsOfFundings, newsOfFundingDeadlines, newsOfFundingTargets } from './news/fundings';
-import { newsOfMovedDates, newsOfPurchases } from './news/purchases';
-import { newsOfCollection, newsOfHandOuts, newsOfOrders, newsOfRoundDeadlines, newsOfRounds } from './news/rounds';
+import { newsOfMendedOrders, newsOfMovedDates, newsOfPurchases } from './news/purchases';
+import {
+  newsOfCollection,
+  newsOfHandOuts,
+  newsOfMovedBaskets,
+  newsOfOrders,
+  newsOfRoundDeadlines,
+  newsOfRounds,
+} from './news/rounds';
 import { newsOfMeetings, newsOfEditedQuestions, newsOfMovedMeetings } from './news/meetings';
 import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia';
 import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms } from './news/sales';
@@ -49,6 +56,8 @@ const joinKey = (...parts: readonly (string | false | null | undefined)[]): stri
 /** Orders by phone come first, since silence makes them binding and a short message names only the first things. */
 const newsFinders = [
   newsOfPhoneOrders,
+  newsOfMendedOrders,
+  newsOfMovedBaskets,
   newsOfPurchases,
   newsOfMovedDates,
   newsOfOrders,

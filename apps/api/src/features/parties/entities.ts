@@ -34,7 +34,7 @@ export const partyEntities: readonly Entity[] = [
     shape: enterpriseShape,
     is: Party,
     idPrefix: 'enterprise',
-    linkedAs: ['enterprise', 'electedEnterprise', 'proxy', 'seller', 'related'],
+    linkedAs: ['enterprise', 'electedEnterprise', 'fromEnterprise', 'proxy', 'seller', 'related'],
     query: enterprises,
     description: 'The enterprise with this id. Null if there is none that the viewer may see.',
   },

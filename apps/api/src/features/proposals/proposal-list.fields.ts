@@ -96,8 +96,10 @@ async function keepDecidable(proposals: readonly ProposalDocument[], viewer: Vie
   const own = await viewer.ownEnterprises();
   const isInReach = await reachOfOffices(viewer, models);
   const officersFirms = await findOfficersFirms(proposals, viewer, models);
-  const mayNeedStandIn = ({ kind, enterpriseId, assetId, saleId }: ProposalDocument) =>
-    assetId ?? saleId ?? (kind === 'WORD' && officersFirms.has(enterpriseId));
+  const mayNeedStandIn = ({ kind, enterpriseId, assetId, saleId, terms }: ProposalDocument) =>
+    assetId ??
+    saleId ??
+    (kind === 'WORD' && [enterpriseId, ...terms.map(({ value }) => value)].some((id) => officersFirms.has(id)));
   // This is cheap to check, and leaves few proposals of a member for the full rules.
   const possible = proposals.filter(
     (one) =>

@@ -27,6 +27,7 @@ export const bulkPurchaseForms = [
   defineForm('makeCommitment', { checks: [requireShownQuantity], questions: [askAboutQuantities] }),
   defineForm('moveBidDeadline'),
   defineForm('movePurchaseDates', { replacesRecord: true }),
+  defineForm('movePurchaseOrder'),
   defineForm('openBids'),
   defineForm('openBulkPurchase', { questions: [askAboutSecondAction('BulkPurchase')] }),
   defineForm('openBulkPurchaseAgain'),

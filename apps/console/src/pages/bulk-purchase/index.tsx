@@ -9,6 +9,7 @@ import { purchaseList } from './list';
 import { forOfficersOfBook, route } from '../../page';
 import { type PageContent } from '../../frame';
 import { correctInspection, correctRecord } from './mending/correct';
+import { moveOrder } from './mending/move';
 import { correctOrder } from './mending/order';
 import { editTerms } from './mending/terms';
 import { withdrawInspection, withdrawRecord } from './mending/withdraw';
@@ -24,6 +25,7 @@ const parts = new Map<string, Part>([
   ['terms', editTerms],
   ['correct', correctRecord],
   ['order', correctOrder],
+  ['move', moveOrder],
   ['inspection', correctInspection],
   ['withdraw', withdrawRecord],
   ['withdraw-inspection', withdrawInspection],

@@ -19,6 +19,7 @@ export const orderRoundForms = [
   defineForm('endSupplierInterest'),
   defineForm('endSupplyAgreement'),
   defineForm('importPriceListFile', { checks: [requireShown] }),
+  defineForm('moveRoundBasket'),
   defineForm('openOrderRound'),
   defineForm('placeRoundOrder'),
   defineForm('proposePriceChange', { questions: [askAboutArticlePrices], replacesRecord: true }),

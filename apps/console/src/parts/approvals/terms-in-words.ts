@@ -5,11 +5,11 @@ type Terms = readonly { readonly field: string; readonly value: string }[];
 
 /**
  * One term of a proposal in words. Its `value` is a text, a code or a date. The version of the terms is left out, since
- * its number says nothing to people. So are ids of bookings, and `declines`, since the sentence already says that the
+ * its number says nothing to people. So are ids of bookings and members, and `declines`, since the sentence already says that the
  * member withdraws.
  */
 function termInWords({ t, format }: MemberVisit, { field, value }: Terms[number], all: Terms): string {
-  if (field === 'termsVersion' || field === 'bookingId' || field === 'declines') return '';
+  if (['termsVersion', 'bookingId', 'fromEnterpriseId', 'declines'].includes(field)) return '';
   if (field === 'scopes') return joinWithCommas(...value.split(', ').map((scope) => t(`code.${scope as 'BOOK'}`)));
   if (field === 'most') return t('approval.maximumPrice', { price: value });
   const [start, end] = ['start', 'end'].map((name) => all.find((term) => term.field === name)?.value);

@@ -56,6 +56,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
       commands.MakeCommitment,
       commands.WithdrawFromPurchase,
       commands.CorrectCommitment,
+      commands.MovePurchaseOrder,
     ]),
   ],
   deadlines: purchaseDeadlines,

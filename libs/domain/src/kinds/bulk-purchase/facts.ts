@@ -86,6 +86,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'CommitmentsClosed',
     'PrepaymentChanged',
     'PurchaseConfirmed',
+    'PurchasePartMoved',
     'DeliveryRecorded',
     'DeliveryInspected',
     'InspectionWithdrawn',
@@ -140,9 +141,11 @@ function committedFacts(purchase: Purchase, { data, eventId }: RecordedBulkPurch
 function correctedFacts(purchase: Purchase, { data, eventId }: RecordedBulkPurchaseEvent<'CommitmentCorrected'>) {
   const { enterpriseId: enterprise } = data;
   const earlier = getOrThrow(purchase.commitments, enterprise);
+  const contracted = purchase.confirmation ? zeroSavingFacts(purchase, enterprise, 'CONTRACTED') : [];
+  if (Number(data.quantity.value) === 0) return [...endedCommitmentFacts(purchase, { data, eventId }), ...contracted];
   return [
     ...zeroSavingFacts(purchase, enterprise, 'ESTIMATED'),
-    ...(purchase.confirmation ? zeroSavingFacts(purchase, enterprise, 'CONTRACTED') : []),
+    ...contracted,
     ...boundFacts(purchase, enterprise, { ...earlier, ...data, madeBy: eventId }, earlier),
   ];
 }

@@ -86,6 +86,24 @@ export const purchaseRefusals = {
   COMMITMENTS_CLOSED: 'Commitments are closed. Nobody can join, commit or withdraw any more.',
   COMMITMENTS_STILL_OPEN: 'Commitments are still open. Record a new commitment, which replaces this one.',
   GOODS_HANDED_OUT: 'A hand-out says what members took, and their bills follow it. Correct the hand-out instead.',
+  TAKES_PART_ALREADY: [
+    'This member has a request or an order of its own. Correct the quantities of both members instead.',
+    'enterpriseId',
+  ],
+  MORE_THAN_ORDERED: ['At most {most} can be moved. Move that much, and then correct the quantity.', 'quantity'],
+  ONLY_WHOLE_ORDER_MOVES: ['Until the goods are ordered, only the whole quantity can be moved.', 'quantity'],
+  MAXIMUM_BELOW_ORDER_PRICE: [
+    'The goods were ordered at a higher price than this. The member has to agree to at least that price, with all charges.',
+    'maximumLandedUnitPrice',
+  ],
+  HANDED_OUT_TO_OTHERS: [
+    'Members would then take more than {most} together. First correct the hand-out to what the other members really took.',
+    'quantity',
+  ],
+  LAST_ORDER: [
+    'This is the only order in the purchase. Move it to the right member, or call off the purchase.',
+    'quantity',
+  ],
   PREPAYMENT_OUT_OF_TIME: [
     'Members have to pay after commitments close, and more than {days} days before the last day of the order. Choose another day, or allow more days for the order.',
     'terms.prepayment.dueAt',

@@ -39,6 +39,9 @@ export const bulkPurchaseResults: ResultTable<Purchase, BulkPurchaseEvent> = {
     return [tookPart, compareBill(purchase, enterprise, billedQuantity(purchase, enterprise), occurredAt)];
   },
 
+  CommitmentCorrected: (_before, { data: { enterpriseId: enterprise, quantity } }, purchase) =>
+    Number(quantity.value) === 0 ? [{ fact: 'tookPart', action: actionOf(purchase), enterprise, times: [] }] : [],
+
   MemberCostAllocated: (_before, { data, occurredAt }, purchase) => [
     compareBill(purchase, data.enterpriseId, data.acceptedQuantity, occurredAt),
     ...(data.prepaid ? [prepaidFact(purchase, data.enterpriseId)] : []),

@@ -51,6 +51,7 @@ export const settlementProcess = defineProcessManager<BulkPurchaseEvent | Accoun
       return [...postDebt(memberParty(enterpriseId), change), ...(goesOn ? continuePurchase({ purchaseId }) : [])];
     },
     CommitmentMade: (event) => (event.data.waiver ? updateWaiver(event) : []),
+    CommitmentCorrected: (event) => (Number(event.data.quantity.value) === 0 ? updateWaiver(event) : []),
     CommitmentWithdrawn: updateWaiver,
     CommitmentReleased: updateWaiver,
     PurchasePartLapsed: updateWaiver,

@@ -60,7 +60,10 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
       'BillRound',
       'CancelOrderRound',
     ]),
-    ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [commands.SetBasket]),
+    ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [
+      commands.SetBasket,
+      commands.MoveRoundBasket,
+    ]),
   ],
   deadlines,
   passDeadline,

@@ -17,6 +17,7 @@ import { noProgress, withChangedPart, withToldProgress } from '../../parts/progr
 import type { RoundData, RoundEvent } from './events';
 import { isPlanFixed } from './rules/allotment';
 import { afterCorrection } from './rules/correction';
+import { withMovedBasket } from './rules/moved-basket';
 import {
   withLeftOut,
   withPaper,
@@ -169,6 +170,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   },
   BasketDropped: (round, { data: { enterpriseId }, eventId }) =>
     withBasket(withWaiver(round, enterpriseId, 0), { enterpriseId, lines: [], goods: 0, limit: 0 }, eventId),
+  BasketMoved: (round, { data, eventId }) => withMovedBasket(round, data, eventId),
   PoolProgressTold: withToldProgress,
   BasketsClosed: (round) => ({ ...round, status: 'CLOSED' }),
   BasketLeftOut: (round, { data }) => withLeftOut(round, [data.enterpriseId]),

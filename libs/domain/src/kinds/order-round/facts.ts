@@ -45,6 +45,10 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketSet: committedFacts,
   BasketDropped: committedFacts,
   BasketLeftOut: committedFacts,
+  BasketMoved: (before, event, after) => {
+    const ended = { data: { enterpriseId: event.data.fromEnterpriseId }, eventId: `${event.eventId}/from` };
+    return [...committedFacts(before, ended, after), ...committedFacts(before, event, after)];
+  },
   // A tie connects the members that took goods. It is stated once, with the first invoices.
   RoundBilled: (_before, { data: { members } }, round) =>
     round.bills.isEmpty() && members.length > 0

@@ -11,6 +11,7 @@ export * from './commands/empties';
 export * from './commands/goods';
 export * from './commands/hand-out';
 export * from './commands/invoice';
+export * from './commands/move-basket';
 export * from './commands/open';
 export { orderRefusal, PlaceRoundOrder } from './commands/order';
 export { isByPhone, NotePhoneOrderTold, RecordPhoneOrder } from './commands/phone-order';

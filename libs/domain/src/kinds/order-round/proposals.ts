@@ -2,9 +2,11 @@
 import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import type { Values } from '../../framework/changes';
 import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
+import type { MovedBetween } from '../../joint-action/moving';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type Agreement } from './agreement/state';
 import type { RoundEvent } from './events';
+import { describeMovedBasket } from './rules/moved-basket';
 import { receivedOf } from './rules/quantities';
 import { netAmountOf } from './rules/invoice';
 import type { Round } from './state';
@@ -109,6 +111,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
   },
   changesOfPapers: {
     SetBasket: savedBasket,
+    MoveRoundBasket: { effects: (said, round) => describeMovedBasket(said as unknown as MovedBetween, round) },
     VoidRoundInvoice: { effects: voidedPaper },
   },
   approved: { RoundInvoiceApproved: 'invoiceId' },

@@ -94,6 +94,10 @@ export const roundRefusals = {
   ROUND_RECEIVED: 'The goods have arrived, so the round can’t be cancelled. Correct the receipt instead.',
   ROUND_NOT_RECEIVED: ['The goods have not arrived yet. Record the receipt first.', 'WAIT'],
   ROUND_BUSY: ['The members’ parts are still being recorded. Try again in a few seconds.', 'WAIT'],
+  HAS_OWN_BASKET: [
+    'This member has a basket or goods of its own in this round. Once the goods have arrived, record what each of the two members took instead.',
+    'enterpriseId',
+  ],
   HAND_OUT_CHANGED: [
     'An entry was changed or billed meanwhile. Load the entries again, and confirm what they say now.',
     'entries',

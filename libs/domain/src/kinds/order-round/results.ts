@@ -11,6 +11,8 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
   RoundReceiptRecorded: (_before, _event, round) => receiptFacts(round),
   ArticleAllotted: (_before, _event, round) => receiptFacts(round),
   RoundGoodsHandedOut: (_before, { data }, round) => [takingFact(round, getOrThrow(round.baskets, data.enterpriseId))],
+  BasketMoved: (_before, { data }, round) =>
+    [data.fromEnterpriseId, data.enterpriseId].map((id) => takingFact(round, getOrThrow(round.baskets, id))),
 
   RoundMemberBilled: (_before, { data: { enterpriseId: enterprise }, occurredAt: at }, round) => {
     const { basis } = round;

@@ -23,6 +23,16 @@ export const newsOfPurchases: FindNews = async (member, models) => {
   });
 };
 
+/** Officers corrected the member's order, or moved one to it or away from it. The purchase may be long closed. */
+export const newsOfMendedOrders: FindNews = async (member, models) => {
+  const { entries } = await models.bulkPurchases.partsOf(member, wholeList);
+  return flatMapAsync(entries, async ({ purchaseId: subjectId, mended }): Promise<FoundNews[]> => {
+    if (!mended || !isRecent(mended.at, models)) return [];
+    const title = (await models.bulkPurchases.action(subjectId))?.title ?? '';
+    return [{ subjectId, title, became: `ORDER_${mended.how}`, version: mended.at }];
+  });
+};
+
 /** Members that have yet to answer learn a moved deadline from their task. The others are told here. */
 export const newsOfMovedDates: FindNews = async (member, models) => {
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: movablePhases });

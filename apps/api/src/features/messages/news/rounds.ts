@@ -1,6 +1,6 @@
 // Tells the members in an order round of a new day or place to collect, that their goods have arrived, of
 // which articles they get less, and what they took.
-import { flatMapAsync, mapAsync, sortBy } from 'es-toolkit';
+import { flatMapAsync, sortBy } from 'es-toolkit';
 import { allottedTo, isWeighed, lightestFor, plannedFor } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, ifSet, indexBy, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
@@ -27,6 +27,15 @@ export const newsOfOrders: FindNews = async (member, models) => {
     if (!answer || answer.status === 'EMPTY') return [];
     const ordered = answer.status === 'FILLED' ? 'GOES_AHEAD' : 'LEFT_OUT';
     return [{ subjectId, title, became: phase === 'FAILED' || phase === 'CANCELLED' ? phase : ordered }];
+  });
+};
+
+export const newsOfMovedBaskets: FindNews = async (member, models) => {
+  const { entries } = await models.orderRounds.memberAnswers(member, newest);
+  return flatMapAsync(entries, async ({ roundId: subjectId, mended }): Promise<FoundNews[]> => {
+    if (!mended || !isRecent(mended.at, models)) return [];
+    const [round] = await models.orderRounds.roundsById([subjectId]);
+    return [{ subjectId, title: round?.title ?? '', became: `ORDER_${mended.how}`, version: mended.at }];
   });
 };
 
@@ -94,15 +103,16 @@ async function newsFor(
 export const newsOfHandOuts: FindNews = async (enterpriseId, models) => {
   const { entries } = await models.orderRounds.memberHandOuts(enterpriseId, newest);
   const recent = entries.filter(({ at }) => isRecent(at, models));
-  return mapAsync(recent, async ({ roundId: subjectId, since }): Promise<FoundNews> => {
+  return flatMapAsync(recent, async ({ roundId: subjectId, since }): Promise<FoundNews[]> => {
     const { round, articles } = await loadRound(subjectId, models);
     const wanted = indexBy(round.baskets.get(enterpriseId)!.lines, 'article');
-    const lines = [...round.handOuts.get(enterpriseId)!].map(([code, { quantity }]) => {
+    const lines = [...(round.handOuts.get(enterpriseId) ?? [])].map(([code, { quantity }]) => {
       const { name, unit } = articles.get(code)!;
       return { name, ordered: { value: wanted.get(code)?.quantity ?? '0', unit }, gets: { value: quantity, unit } };
     });
     // A text message has room for the first line only, so what is more than was ordered comes first.
     const cuts = sortBy(lines, [({ ordered, gets }) => new Decimal(ordered.value).cmp(gets.value)]);
-    return { subjectId, title: round.title, became: 'TOOK', version: String(since), cuts };
+    // Nothing is left of a hand-out that was moved to another member with its basket.
+    return cuts.length > 0 ? [{ subjectId, title: round.title, became: 'TOOK', version: String(since), cuts }] : [];
   });
 };

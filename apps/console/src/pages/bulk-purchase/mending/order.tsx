@@ -66,7 +66,14 @@ export async function correctOrder(visit: MemberVisit, id: string, enterpriseId 
     purchase,
     { ...words, mutation: 'correctCommitment', values: { enterpriseId } },
     <>
-      <Input name="quantity" label={t('common.quantity')} unit={unit} value={ordered} expected={null} />
+      <Input
+        name="quantity"
+        label={t('common.quantity')}
+        hint={t('purchase.correct.zeroHint')}
+        unit={unit}
+        value={ordered}
+        expected={null}
+      />
       <RecordedFigure path="quantity.value" of={ordered} unit={unit} />
       <SignedPaperInput />
     </>,

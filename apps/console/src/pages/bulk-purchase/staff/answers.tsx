@@ -8,6 +8,7 @@ import { isBound, type OfPurchase, type Participant, type StaffPurchase } from '
 import { useMemberVisit } from '../../../visit';
 import { sumValues } from '../../../components/table/columns';
 import { memberColumn } from '../../../parts/members/member-column';
+import { mayMoveOrder, MoveOrder } from '../mending/move';
 import { CorrectQuantity, findQuantityForm } from '../mending/order';
 
 /** Whether the member has asked for goods, and has neither ordered nor declined. */
@@ -61,7 +62,7 @@ const getQuantity = (one: Participant) =>
 function buildRows(purchase: StaffPurchase) {
   const isOrdered = ['ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED'].includes(purchase.phase);
   return purchase.participants
-    .filter((one) => !isOrdered || isBound(one) || one.allocations.length > 0)
+    .filter((one) => !isOrdered || isBound(one) || hasBill(one.allocations))
     .map((one) => ({ ...one, status: getStatus(one, purchase), quantity: getQuantity(one), due: dueFrom(one) }))
     .sort(
       (a, b) =>
@@ -125,9 +126,13 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
           total: true,
           place: 'brief',
         },
-        correct: rows.some((row) => findQuantityForm(visit, purchase, row)) && {
+        correct: rows.some((row) => findQuantityForm(visit, purchase, row) ?? mayMoveOrder(purchase, row)) && {
           label: t('mend.correct'),
-          cell: (row) => <CorrectQuantity purchase={purchase} member={row} />,
+          cell: (row) => (
+            <>
+              <CorrectQuantity purchase={purchase} member={row} /> <MoveOrder purchase={purchase} member={row} />
+            </>
+          ),
           place: 'end',
         },
       }}

@@ -38,6 +38,7 @@ export async function handOut(visit: MemberVisit, id: string): Promise<PageConte
         cancel={back}
       >
         <Taken purchase={purchase} />
+        <small>{t('purchase.handOut.otherMember')}</small>
         <Input name="evidence" label={t('purchase.onPaper.photo')} hint={t('purchase.onPaper.photoHint')} />
       </Form>
     </KeepingTyped>,

@@ -10,6 +10,7 @@ import { loadAnswers, loadRound, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
 import { nameColumn } from '../../../parts/members/member-column';
 import { CorrectLink } from './correct-link';
+import { mayMoveBaskets, MoveBasket } from './move';
 
 type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
 
@@ -99,6 +100,11 @@ export const basketsPage: RoundPage = async (visit, round) => {
                 name={visit.format.name(enterprise)}
               />
             ),
+          place: 'end',
+        },
+        move: mayMoveBaskets(visit, round) && {
+          label: t('purchase.move.link'),
+          cell: (answer) => <MoveBasket round={round} answer={answer} />,
           place: 'end',
         },
       }}

@@ -7,6 +7,7 @@ import { invoicePage } from './invoice';
 import { leftoversPage } from './leftovers';
 import { meetingPage } from './meeting';
 import { memberPage } from './member';
+import { movePage } from './move';
 import { overviewPage } from './overview';
 import { slipsPage } from './slips';
 import { purchaseOrderPage } from './purchase-order';
@@ -21,6 +22,7 @@ const parts: Record<string, RoundPage> = {
   'no-answer': silentPage,
   meeting: meetingPage,
   members: memberPage,
+  move: movePage,
   order: purchaseOrderPage,
   receipt: receiptPage,
   slips: slipsPage,

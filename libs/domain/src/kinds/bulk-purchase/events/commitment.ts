@@ -118,7 +118,7 @@ export const MemberShareConfirmed = defineEvent(
 
 export const CommitmentCorrected = defineEvent(
   'CommitmentCorrected',
-  'A member’s quantity was corrected after commitments had closed. Its maximum price stays.',
+  'A member’s quantity was corrected from a signed paper. Its maximum price stays. With zero, it has no order any more.',
   {
     ...memberInPurchase,
     was: quantitySchema,
@@ -127,6 +127,12 @@ export const CommitmentCorrected = defineEvent(
     baselines: listSchema(frozenBaselineSchema, 10),
     estimatedCost: moneySchema,
   },
+);
+
+export const PurchasePartMoved = defineEvent(
+  'PurchasePartMoved',
+  'A demand or an order that was entered for another member was moved to this one. A hand-out moves with the whole order, and costs are shared again. Events of their own state both members’ new quantities.',
+  { ...memberInPurchase, fromEnterpriseId: enterpriseIdSchema, quantity: quantitySchema, consent: consentSchema },
 );
 
 export const PurchaseOrderCorrected = defineEvent(

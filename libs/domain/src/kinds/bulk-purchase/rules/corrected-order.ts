@@ -4,12 +4,12 @@ import { Decimal, quantityOf, sumDecimalsBy, type EnterpriseId, type Money, type
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountRoundedDown } from '../../../framework/price';
-import { withCorrectedOrder, withQuantity } from '../state/evolve/commitment';
+import { findOrder, withCorrectedOrder, withQuantity } from '../state/evolve/commitment';
 import { withCostsToShareAgain } from '../state/evolve/hand-out';
 import type { Purchase } from '../state/purchase';
 import { allocateInvoices, invoicesToShareAgain } from './allocation';
 import { toMoney } from './bounds';
-import { awardedOffer } from './pool';
+import { awardedOffer, committedPool } from './pool';
 import { estimatedUnitPrice, landedTotal, sortedById, sumQuantities, toPool } from './pricing';
 import { contractedCosts, memberQuantities, surplusGoods, totalAccepted } from './sharing';
 
@@ -24,11 +24,11 @@ function keptQuantity({ deliveries, confirmation }: Purchase): Decimal {
   return Decimal.min(sumQuantities(kept), confirmation?.quantity.value ?? 0);
 }
 
-/** The order with the corrected quantity, at the tier that it reaches. Undefined before the order. */
-export function correctedOrder(purchase: Purchase, correction: CorrectedQuantity) {
+/** The order that follows from changed commitments, at the tier that it reaches. Undefined before the order. */
+export function followingOrder(purchase: Purchase) {
   const offer = awardedOffer(purchase);
   if (!offer || !purchase.confirmation) return undefined;
-  const parts = new Map(withQuantity(purchase, correction).commitments.filter(({ released }) => !released));
+  const parts = new Map(purchase.commitments.filter(({ released }) => !released));
   const ordered = Decimal.max(toPool(parts).quantity, keptQuantity(purchase));
   const costOf = contractedCosts(purchase, parts, ordered);
   return {
@@ -40,10 +40,10 @@ export function correctedOrder(purchase: Purchase, correction: CorrectedQuantity
   };
 }
 
-/** The purchase as it would be with this correction, before goods and costs are shared again. */
-export function afterCorrection(purchase: Purchase, correction: CorrectedQuantity): Purchase {
-  const [order, corrected] = [correctedOrder(purchase, correction), withQuantity(purchase, correction)];
-  return order ? withCorrectedOrder(corrected, order) : corrected;
+/** The purchase once its order has followed the commitments, before goods and costs are shared again. */
+export function withFollowingOrder(purchase: Purchase): Purchase {
+  const order = followingOrder(purchase);
+  return order ? withCorrectedOrder(purchase, order) : purchase;
 }
 
 /** The cost of the order that no member pays: goods that nobody takes, and what exceeds maximum prices. */
@@ -59,7 +59,7 @@ function uncoveredCost(purchase: Purchase, { landedCost, shares }: NonNullable<P
 export function describeCommitment(purchase: Purchase, member: EnterpriseId): Values {
   const { commitments, confirmation } = purchase;
   const [offer, quantity] = [awardedOffer(purchase), commitments.get(member)?.quantity];
-  if (!offer || !confirmation) return { quantity };
+  if (!offer || !confirmation) return { quantity: quantity ?? quantityOf(new Decimal(0), purchase.item.unit) };
   return {
     quantity,
     unitPrice: estimatedUnitPrice(offer.tiers, new Decimal(confirmation.quantity.value)),
@@ -69,7 +69,7 @@ export function describeCommitment(purchase: Purchase, member: EnterpriseId): Va
 }
 
 /** Once the delivery is complete: the goods that nobody takes, and how the bills change without tax. */
-function describeSharing(purchase: Purchase, member: EnterpriseId): Values {
+export function describeSharing(purchase: Purchase, member: EnterpriseId): Values {
   const total = totalAccepted(purchase);
   const goods = { accepted: ImmutableMap(memberQuantities(purchase, total)), surplus: surplusGoods(purchase, total) };
   const sharedAgain = { ...withCostsToShareAgain(purchase), ...goods };
@@ -82,8 +82,9 @@ function describeSharing(purchase: Purchase, member: EnterpriseId): Values {
 
 export function correctionEffects(correction: CorrectedQuantity, purchase: Purchase): Values {
   const { enterpriseId: member } = correction;
-  const commitment = purchase.commitments.get(member);
-  if (!commitment || commitment.released || purchase.sharing) return {};
-  const corrected = afterCorrection(purchase, correction);
+  if (!findOrder(purchase, member) || purchase.sharing) return {};
+  const changed = withQuantity(purchase, correction);
+  if (committedPool(changed).members === 0) return {};
+  const corrected = withFollowingOrder(changed);
   return { ...describeCommitment(corrected, member), ...(corrected.accepted && describeSharing(corrected, member)) };
 }

@@ -31,8 +31,13 @@ export const prepaymentFor = ({ terms: { prepayment } }: Purchase, { estimatedCo
     : 0;
 
 /** Asks the member for its part, or for the difference if it had another commitment before. */
-export const prepaymentRequestEvents = (purchase: Purchase, id: string, member: EnterpriseId, commitment: Estimated) =>
-  prepaymentChangedEvents(purchase, id, [[member, prepaymentFor(purchase, commitment)]]);
+export const prepaymentRequestEvents = (
+  purchase: Purchase,
+  id: string,
+  member: EnterpriseId,
+  commitment: Estimated,
+  dueAt?: Instant,
+) => prepaymentChangedEvents(purchase, id, [[member, prepaymentFor(purchase, commitment)]], dueAt);
 
 /** Asks these members for nothing any more. What they paid is owed to them. */
 export const prepaymentReturnEvents = (purchase: Purchase, id: string, members: readonly EnterpriseId[]) =>
@@ -50,12 +55,13 @@ function prepaymentChangedEvents(
   { purchaseId, currency, prepayments, terms }: Purchase,
   id: string,
   asked: readonly (readonly [EnterpriseId, number])[],
+  dueAt = terms.prepayment?.dueAt,
 ): BulkPurchaseEvent[] {
   return asked.flatMap(([enterpriseId, minor]) => {
     const difference = minor - prepayments.get(enterpriseId, 0);
     if (difference === 0) return [];
     const itemId = partId(prepaymentPrefix, id, enterpriseId);
-    const due = difference > 0 && terms.prepayment && { dueAt: terms.prepayment.dueAt };
+    const due = difference > 0 && dueAt !== undefined && { dueAt };
     return [
       {
         type: 'PrepaymentChanged',

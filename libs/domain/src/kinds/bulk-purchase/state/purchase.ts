@@ -66,7 +66,7 @@ export interface Commitment {
   readonly maximumLandedUnitPrice: UnitPrice;
   readonly baselines: readonly FrozenBaseline[];
   readonly estimatedCost: Money;
-  /** Set if the price exceeded the member's maximum, so that it is no longer committed. */
+  /** Set if the price exceeded the member's maximum, or its order was corrected to zero. It is no longer committed. */
   readonly released?: true;
   /** The event that made the commitment. */
   readonly madeBy: EventId;

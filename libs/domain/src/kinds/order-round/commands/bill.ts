@@ -5,11 +5,10 @@ import { freeReserve } from '../../../accounts/state/balances';
 import { isNotClusterAgent, requiresRole, getRules, type AccountLookups } from '../../../authority';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { bookOf, ownAccountStream } from '../../../framework/streams';
-import type { RoundEvent } from '../events';
 import { articlesOf } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { takenInAll } from '../rules/quantities';
-import { billingOf, memberBillEvents } from '../rules/billing';
+import { billingEvents } from '../rules/billing';
 import { awaitsInvoice } from '../rules/invoice';
 import { exceedsAgreed } from '../rules/invoice-approval';
 import { noInvoiceWaits } from './invoice';
@@ -83,10 +82,6 @@ export const BillRound = roundCommand<RoundLookups & AccountLookups, typeof bill
   decide: ({ id, now }, round, known) => {
     const reserve = freeReserve(known.account.state, { kind: 'orderRound', id: round.roundId });
     const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
-    const billed = { ...billingOf(round, articlesOf(known), reserve), billingId: newBillingId(id), dueAt };
-    return accept<RoundEvent>(
-      { type: 'RoundBilled', data: billed },
-      ...memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articlesOf(known)),
-    );
+    return accept(...billingEvents(round, articlesOf(known), reserve, { billingId: newBillingId(id), dueAt }));
   },
 });

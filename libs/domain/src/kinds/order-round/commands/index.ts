@@ -6,6 +6,7 @@ export * from './empties';
 export * from './goods';
 export * from './hand-out';
 export * from './invoice';
+export * from './move-basket';
 export * from './open';
 export * from './order';
 export * from './phone-order';

@@ -129,6 +129,12 @@ export const BasketDropped = defineEvent(
   ofMember,
 );
 
+export const BasketMoved = defineEvent(
+  'BasketMoved',
+  'A basket that was entered for another member was moved to this one, with its goods and its part of the freight.',
+  { ...ofMember, fromEnterpriseId: enterpriseIdSchema, consent: consentSchema },
+);
+
 export const BasketsClosed = defineEvent('BasketsClosed', 'The deadline passed, and the baskets are binding.', ofRound);
 
 export const BasketLeftOut = defineEvent('BasketLeftOut', 'A basket was left out of the order.', {

@@ -117,6 +117,18 @@ export function billingOf(round: Round, articles: Articles, reserve: number): Om
   return { roundId, weights, members, sums, ...totals, change, ...ifAny };
 }
 
+/** A billing, with the documents of its first members. */
+export function billingEvents(
+  round: Round,
+  articles: Articles,
+  reserve: number,
+  named: Pick<Billed, 'billingId' | 'dueAt'>,
+): RoundEvent[] {
+  const billed = { ...billingOf(round, articles, reserve), ...named };
+  const documents = memberBillEvents({ ...round, billing: { ...billed, done: 0 } }, articles);
+  return [{ type: 'RoundBilled', data: billed }, ...documents];
+}
+
 /**
  * The invoices or credit notes of as many waiting members as fit in one append. The round can't change until all of
  * them are recorded.

@@ -1,15 +1,16 @@
 // Members commit to a quantity after the award.
-import { accept, quantityToDecimal, type EnterpriseId, type Money, type Quantity } from '@jointly/kernel';
+import { accept, quantityToDecimal } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
 import { requiresMembership } from '../../../../authority';
 import { amountRoundedDown, exactAmount } from '../../../../framework/price';
 import { frozenBaselines } from '../../state/baseline';
-import { amountRefusal, highestCostAlone, highestTotal, toMoney } from '../../rules/bounds';
+import { amountRefusal, highestCostAlone, highestTotal } from '../../rules/bounds';
+import { estimatedCost } from '../../rules/estimate';
 import { commitmentFields, type BulkPurchaseEvent } from '../../events';
 import { memberQuantityRefusal } from '../../rules/packs';
 import { prepaymentRequestEvents } from '../../rules/prepayment';
-import { awardedOffer, isBanded, quotedPool } from '../../rules/pool';
-import { highestShare, landedTotal, poolCost } from '../../rules/pricing';
+import { awardedOffer } from '../../rules/pool';
+import { landedTotal } from '../../rules/pricing';
 import { refusal } from '../../refusals';
 import {
   commitmentsAreOpen,
@@ -113,13 +114,3 @@ export const MakeCommitment = memberPurchaseCommand({
     );
   },
 });
-
-/**
- * The most that the member would pay for this quantity. If members may not see each other's quantities, it is
- * calculated for the last published step of the pool (see `quotedPool`) and not for the exact quantity.
- */
-export function estimatedCost(purchase: Purchase, enterprise: EnterpriseId, quantity: Quantity): Money {
-  const wanted = quantityToDecimal(quantity);
-  const pool = quotedPool(purchase, enterprise, wanted, isBanded(purchase));
-  return toMoney(highestShare(poolCost(awardedOffer(purchase)!, purchase, pool.quantity), pool, wanted), purchase);
-}

@@ -1,23 +1,26 @@
 // Corrects a member's quantity once the member can no longer change it. The order, the parts and the bills follow.
-import { accept, described, inputRefusal, quantitySchema, quantityToDecimal } from '@jointly/kernel';
+import { accept, described, inputRefusal, money, quantitySchema, quantityToDecimal } from '@jointly/kernel';
 import type { MemberLookups } from '../../../../authority';
 import { spendingRefusal } from '../../../../book-owner/spending';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { exactAmount } from '../../../../framework/price';
 import { notInOwnMatter } from '../../../../parts/another-person';
+import type { Consent } from '../../../../parts/evidence';
+import { quantityRefusal } from '../../../../parts/item';
 import type { BulkPurchaseEvent } from '../../events';
 import { refusal } from '../../refusals';
 import { amountRefusal, highestCostAlone, highestTotal } from '../../rules/bounds';
-import { afterCorrection, correctedOrder, type CorrectedQuantity } from '../../rules/corrected-order';
+import { followingOrder, withFollowingOrder, type CorrectedQuantity } from '../../rules/corrected-order';
+import { estimatedCost } from '../../rules/estimate';
 import { memberQuantityRefusal } from '../../rules/packs';
-import { awardedOffer } from '../../rules/pool';
+import { awardedOffer, committedPool } from '../../rules/pool';
 import { prepaymentFor, prepaymentRequestEvents } from '../../rules/prepayment';
 import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../../rules/purchase';
 import { frozenBaselines } from '../../state/baseline';
+import { withQuantity } from '../../state/evolve/commitment';
 import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand } from '../purchase-command';
 import { deliveryCompletedEvents, isAllInspected } from '../settling/delivery';
-import { estimatedCost } from './commitment';
 
 type CorrectionRule = PurchaseRule<CorrectedQuantity, MemberLookups>;
 
@@ -38,6 +41,11 @@ const isAnotherQuantity: CorrectionRule = (purchase, { data: { enterpriseId, qua
   const [offer, commitment] = [awardedOffer(purchase), getOrThrow(purchase.commitments, enterpriseId)];
   if (!offer) return refusal('NOT_AWARDED');
   const wanted = quantityToDecimal(quantity);
+  if (wanted.isZero())
+    return (
+      quantityRefusal(purchase, quantity, 'quantity', { zero: true }) ??
+      (committedPool(purchase).members === 1 ? refusal('LAST_ORDER') : undefined)
+    );
   return (
     memberQuantityRefusal(purchase, quantity, 'quantity') ??
     (wanted.eq(commitment.quantity.value) ? inputRefusal('quantity', 'must differ from the present one') : undefined) ??
@@ -49,7 +57,7 @@ const isAnotherQuantity: CorrectionRule = (purchase, { data: { enterpriseId, qua
 
 /** A dearer order stays within what its award allows. Before the order, the confirmation checks this. */
 const isWithinAward: CorrectionRule = (purchase, { data }, known) => {
-  const total = correctedOrder(purchase, data)?.landedCost;
+  const total = followingOrder(withQuantity(purchase, data))?.landedCost;
   if (!total || total.minor <= (purchase.confirmation?.landedCost.minor ?? 0)) return undefined;
   const limit = purchase.award?.limit;
   if (limit && total.minor > limit.minor) return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
@@ -62,11 +70,40 @@ function sharingEvents(corrected: Purchase): BulkPurchaseEvent[] {
   return isAllInspected(corrected) ? deliveryCompletedEvents(corrected, 'LAST_INSPECTION') : [];
 }
 
+/** The order, the members' parts and the bills follow the commitments of this purchase. */
+export function followingEvents(changed: Purchase): BulkPurchaseEvent[] {
+  const order = followingOrder(changed);
+  return order ? [{ type: 'PurchaseOrderCorrected', data: order }, ...sharingEvents(withFollowingOrder(changed))] : [];
+}
+
+/** A member that has paid too much ahead gets it back. One that has paid too little pays the rest with its bill. */
+export function correctedQuantityEvents(
+  purchase: Purchase,
+  commandId: string,
+  data: CorrectedQuantity & { readonly purchaseId: string; readonly consent: Consent },
+): BulkPurchaseEvent[] {
+  const { enterpriseId: member, quantity } = data;
+  const { quantity: was, baselines } = getOrThrow(purchase.commitments, member);
+  const figures = quantityToDecimal(quantity).isZero()
+    ? { estimatedCost: money(0, purchase.currency), baselines: [...baselines] }
+    : {
+        estimatedCost: estimatedCost(purchase, member, quantity),
+        baselines: frozenBaselines(purchase, member, quantity),
+      };
+  const paysLessAhead = prepaymentFor(purchase, figures) < purchase.prepayments.get(member, 0);
+  return [
+    { type: 'CommitmentCorrected', data: { ...data, was, ...figures } },
+    ...(paysLessAhead ? prepaymentRequestEvents(purchase, commandId, member, figures) : []),
+  ];
+}
+
 export const CorrectCommitment = memberPurchaseCommand({
   type: 'CorrectCommitment',
   description:
     'A coordinator or treasurer corrects a member’s quantity after commitments have closed, with a signed paper as evidence. The order follows at the tier that it then reaches, and so do members’ parts and bills. Goods that have arrived stay ordered. Nobody pays more than their maximum price. It takes two people.',
-  fields: { quantity: described(quantitySchema, 'What the member really meant to buy.') },
+  fields: {
+    quantity: described(quantitySchema, 'What the member really meant to buy. Zero takes it out of the order.'),
+  },
   mandate: 'COMMIT',
   binds: true,
   witnesses: ['COORDINATOR', 'TREASURER'],
@@ -81,21 +118,6 @@ export const CorrectCommitment = memberPurchaseCommand({
     isWithinAward,
   ],
   allowedWhenClosed: true,
-  decide: ({ id, data }, purchase) => {
-    const { enterpriseId: member, quantity } = data;
-    const estimate = { estimatedCost: estimatedCost(purchase, member, quantity) };
-    const was = getOrThrow(purchase.commitments, member).quantity;
-    const order = correctedOrder(purchase, data);
-    // A member that has paid too much ahead gets it back. One that has paid too little pays the rest with its bill.
-    const paysLessAhead = prepaymentFor(purchase, estimate) < purchase.prepayments.get(member, 0);
-    return accept<BulkPurchaseEvent>(
-      {
-        type: 'CommitmentCorrected',
-        data: { ...data, was, ...estimate, baselines: frozenBaselines(purchase, member, quantity) },
-      },
-      ...(paysLessAhead ? prepaymentRequestEvents(purchase, id, member, estimate) : []),
-      ...(order ? [{ type: 'PurchaseOrderCorrected' as const, data: order }] : []),
-      ...sharingEvents(afterCorrection(purchase, data)),
-    );
-  },
+  decide: ({ id, data }, purchase) =>
+    accept(...correctedQuantityEvents(purchase, id, data), ...followingEvents(withQuantity(purchase, data))),
 });

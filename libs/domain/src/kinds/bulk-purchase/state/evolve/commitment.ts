@@ -4,21 +4,19 @@ import { money, quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, 
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { withWaiver } from '../../../../accounts/rules/waiver';
 import type { FoldTable } from '../../../../framework/fold-table';
-import type { BulkPurchaseState, Purchase, Share } from '../purchase';
+import type { MovedBetween } from '../../../../joint-action/moving';
+import type { BulkPurchaseState, Commitment, Purchase, Share } from '../purchase';
 import type * as commitmentEvents from '../../events/commitment';
 import { withResponse } from './demand';
+import { withCostsToShareAgain } from './hand-out';
 import { withoutOnePending, withPendingEvents } from './sharing';
 
 export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commitmentEvents>> = {
   CommitmentMade: (purchase, { data, eventId }) => {
     const { enterpriseId, quantity, maximumLandedUnitPrice, baselines, estimatedCost, waiver } = data;
     const commitment = { quantity, maximumLandedUnitPrice, baselines, estimatedCost, madeBy: eventId };
-    const joined = withResponse(withoutCommitment(purchase, enterpriseId), enterpriseId, 'JOINED');
-    return {
-      ...(waiver ? withWaiver(joined, enterpriseId, waiver.amount.minor) : joined),
-      commitments: joined.commitments.set(enterpriseId, commitment),
-      committedQuantity: plus(joined.committedQuantity, quantity),
-    };
+    const joined = withCommitment(purchase, enterpriseId, commitment);
+    return waiver ? withWaiver(joined, enterpriseId, waiver.amount.minor) : joined;
   },
   CommitmentWithdrawn: (purchase, { data }) => withoutCommitment(purchase, data.enterpriseId),
   PurchasePartLapsed: (purchase, { data: { enterpriseId } }) => ({
@@ -58,21 +56,60 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
   CommitmentCorrected: (purchase, { data, eventId: madeBy }) => {
     const { enterpriseId, baselines, estimatedCost } = data;
     const corrected = withQuantity(purchase, data);
+    if (!corrected.commitments.has(enterpriseId)) return corrected;
     const commitments = updateOrThrow(corrected.commitments, enterpriseId, { baselines, estimatedCost, madeBy });
     return { ...corrected, commitments };
   },
+  PurchasePartMoved: (purchase, { data }) => withMovedPart(purchase, data),
   PurchaseOrderCorrected: (purchase, { data }) => withCorrectedOrder(purchase, data),
   // `thresholdMet` stays as it is if commitments were closed before.
   PurchaseFailed: (purchase) => ({ thresholdMet: false, ...purchase, status: 'FAILED' }),
 };
 
+/** The member's commitment, unless it was released. */
+export function findOrder({ commitments }: Purchase, member: EnterpriseId): Commitment | undefined {
+  const commitment = commitments.get(member);
+  return commitment?.released ? undefined : commitment;
+}
+
+export function withCommitment(purchase: Purchase, member: EnterpriseId, commitment: Commitment): Purchase {
+  const joined = withResponse(withoutCommitment(purchase, member), member, 'JOINED');
+  return {
+    ...joined,
+    commitments: joined.commitments.set(member, commitment),
+    committedQuantity: plus(joined.committedQuantity, commitment.quantity),
+  };
+}
+
+/** The wrong member's part has ended or is smaller by now. The right member's new one replaces a released commitment. */
+export function withMovedPart(
+  purchase: Purchase,
+  { fromEnterpriseId: wrong, enterpriseId: right }: MovedBetween,
+): Purchase {
+  const moved = { ...withCostsToShareAgain(purchase), commitments: purchase.commitments.delete(right) };
+  if (findOrder(purchase, wrong)) return moved;
+  const { handOut, demands } = purchase;
+  return {
+    ...(demands.has(wrong) ? moved : withResponse(moved, wrong, 'NONE')),
+    ...(handOut && { handOut: { ...handOut, taken: handOut.taken.mapKeys((id) => (id === wrong ? right : id)) } }),
+  };
+}
+
+/** After the order, a commitment of zero is kept as released, since taking back the member's bills needs its prices. */
 export function withQuantity(
   purchase: Purchase,
   { enterpriseId, quantity }: { readonly enterpriseId: EnterpriseId; readonly quantity: Quantity },
 ): Purchase {
   const others = minus(purchase.committedQuantity, getOrThrow(purchase.commitments, enterpriseId).quantity);
   const commitments = updateOrThrow(purchase.commitments, enterpriseId, { quantity });
-  return { ...purchase, commitments, committedQuantity: plus(others, quantity) };
+  const changed = { ...purchase, commitments, committedQuantity: plus(others, quantity) };
+  if (!quantityToDecimal(quantity).isZero()) return changed;
+  return {
+    ...withCostsToShareAgain(withWaiver(changed, enterpriseId, 0)),
+    commitments: purchase.confirmation
+      ? updateOrThrow(commitments, enterpriseId, { released: true })
+      : commitments.delete(enterpriseId),
+  };
 }
 
 export function withCorrectedOrder(

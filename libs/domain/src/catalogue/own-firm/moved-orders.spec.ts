@@ -1,0 +1,30 @@
+import { MovePurchaseOrder } from '../../kinds/bulk-purchase';
+import {
+  coordinator,
+  delegateOf,
+  memberId,
+  paper,
+  price,
+  PurchaseStory,
+  secondTreasurer,
+  treasurer,
+} from '../../testing';
+import { appoint, decides } from './officers.fixture';
+
+const [third, wrong, right] = [memberId(1), memberId(2), memberId(3)];
+const move = {
+  ...{ fromEnterpriseId: wrong, enterpriseId: right },
+  ...{ termsVersion: 1, maximumLandedUnitPrice: price('99'), evidence: paper },
+};
+
+describe('Moving the order of an officer’s firm', () => {
+  it.each([wrong, right])('is left to other officers if she acts for %s', (firm) => {
+    const story = new PurchaseStory({ wants: ['100', '200'] }).order();
+    appoint(story, treasurer, firm);
+    expect(story.tries(MovePurchaseOrder, move, treasurer).refusal?.code).toBe('OWN_MATTER');
+    const recorded = story.does(MovePurchaseOrder, move, coordinator);
+    expect(decides(story, recorded, treasurer)).toBe('OWN_MATTER');
+    expect(decides(story, recorded, delegateOf(third), third)).toBe('NOT_PERMITTED');
+    expect(decides(story, recorded, secondTreasurer)).toBeUndefined();
+  });
+});

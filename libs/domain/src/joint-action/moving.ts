@@ -1,0 +1,82 @@
+// Moving an entry from the wrong member to the right one. An officer records the right member's signed paper, and
+// another person confirms it. List such a command in the kind's `confirmationCommands`.
+import { omit } from 'es-toolkit';
+import {
+  accept,
+  described,
+  inputRefusal,
+  lookUpFurther,
+  type Command,
+  type PersonId,
+  type Policy,
+} from '@jointly/kernel';
+import {
+  isNotClusterAgent,
+  listOfficers,
+  paperRecordedEvent,
+  rejectReplacedPapers,
+  requiresMembership,
+  requiresRole,
+  type MemberLookups,
+  type OnBehalf,
+  type UnconfirmedCommands,
+} from '../authority';
+import { consentIn } from '../authority/unconfirmed-commands';
+import { refusal } from '../framework/refusals';
+import { enterpriseIdSchema, type FieldValues } from '../framework/schemas';
+import { enterpriseStream } from '../framework/streams';
+import { everMandated, type EnterpriseState } from '../parties/enterprise/state';
+import { evidenceSchema, type Consent } from '../parts/evidence';
+
+export const moveFields = {
+  fromEnterpriseId: described(enterpriseIdSchema, 'The member for which it was entered by mistake.'),
+  enterpriseId: described(enterpriseIdSchema, 'The right member, which takes no part so far.'),
+  evidence: described(evidenceSchema, 'The paper on which the right member agreed to it.'),
+};
+
+type Recorded = FieldValues<typeof moveFields>;
+export type MovedBetween = Omit<Recorded, 'evidence'>;
+
+const mayRecord = requiresRole('COORDINATOR', 'TREASURER');
+
+type MovePolicy = Policy<MovedBetween & OnBehalf, unknown, MemberLookups>;
+
+/**
+ * Whoever confirms acts for neither member. A third member's delegate stands in if no such officer is left. Whoever
+ * records the move may act for one of them only if all coordinators and treasurers do.
+ */
+const isImpartialOfficer: MovePolicy = (command, state, known) => {
+  const { association, actor, now, data } = command;
+  const refused = data.confirmed ? undefined : mayRecord(command, state, known);
+  if (refused) return refused;
+  const wrongMember = enterpriseStream(association, data.fromEnterpriseId);
+  const firms = [known.enterprise, ...Object.values(lookUpFurther<EnterpriseState>(known, { wrongMember }))];
+  const actsForEither = (person: PersonId) => firms.some((firm) => everMandated(firm.state, person));
+  if (!actsForEither(actor)) return undefined;
+  const couldRecord = (officer: PersonId) =>
+    !actsForEither(officer) && !mayRecord({ ...command, actor: officer }, state, known);
+  return data.confirmed || listOfficers(known, now).some(couldRecord) ? refusal('OWN_MATTER') : undefined;
+};
+
+const namesTwoMembers: MovePolicy = ({ data }) =>
+  data.enterpriseId === data.fromEnterpriseId ? inputRefusal('enterpriseId', 'must be another member') : undefined;
+
+export const mayMove: readonly MovePolicy[] = [
+  isImpartialOfficer,
+  isNotClusterAgent,
+  requiresMembership,
+  namesTwoMembers,
+];
+
+/** The right member's consent, once another person confirms the move. */
+export function findConsent({ confirmed }: OnBehalf): Consent | undefined {
+  return confirmed && consentIn(confirmed);
+}
+
+/** A move takes the place of an earlier one of the same entry that still waits. */
+export function recordMove(command: Command<Recorded>, action: { readonly words: UnconfirmedCommands }) {
+  const said = omit(command.data, ['evidence']);
+  const earlier = action.words.find((paper) => paper.said['fromEnterpriseId'] === said.fromEnterpriseId);
+  const replaced = earlier ? rejectReplacedPapers(action, earlier.enterpriseId, (paper) => paper === earlier) : [];
+  return accept(...replaced, paperRecordedEvent(command, said, command.data.evidence));
+}

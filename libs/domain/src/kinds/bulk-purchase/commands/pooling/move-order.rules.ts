@@ -1,0 +1,72 @@
+// When a member's order can be moved.
+import { Decimal, inputRefusal, quantityOf } from '@jointly/kernel';
+import { amountRoundedDown, exactAmount } from '../../../../framework/price';
+import { noSuch } from '../../../../framework/refusals';
+import { mostToHandOut } from '../../hand-out/rules';
+import { refusal } from '../../refusals';
+import { amountRefusal, mostMembers } from '../../rules/bounds';
+import { withFollowingOrder } from '../../rules/corrected-order';
+import { withMovedOrder, type Move } from '../../rules/moved-order';
+import { memberQuantityRefusal } from '../../rules/packs';
+import { awardedOffer } from '../../rules/pool';
+import { sumQuantities } from '../../rules/pricing';
+import { currencyRefusal, type PurchaseRule } from '../../rules/purchase';
+import { memberQuantities, totalAccepted } from '../../rules/sharing';
+import { findOrder } from '../../state/evolve/commitment';
+
+type MoveRule = PurchaseRule<Move>;
+
+/** A demand counts only until commitments close. */
+const hasPartToMove: MoveRule = (purchase, { data: { fromEnterpriseId } }) =>
+  (findOrder(purchase, fromEnterpriseId) ??
+  (purchase.thresholdMet === undefined && purchase.demands.has(fromEnterpriseId)))
+    ? undefined
+    : noSuch('order or demand of this member', 'fromEnterpriseId');
+
+const rightMemberHasNone: MoveRule = (purchase, { data: { fromEnterpriseId, enterpriseId } }) => {
+  const { demands, invitations } = purchase;
+  const hasSecondDemand = !findOrder(purchase, fromEnterpriseId) && demands.has(enterpriseId);
+  if (findOrder(purchase, enterpriseId) ?? hasSecondDemand) return refusal('TAKES_PART_ALREADY');
+  return invitations.has(enterpriseId) || invitations.size < mostMembers
+    ? undefined
+    : refusal('TOO_MANY_INVITED', { most: mostMembers });
+};
+
+const noHandOutWaits: MoveRule = ({ recordedHandOut }) => recordedHandOut && refusal('HAND_OUT_WAITS');
+
+/** Until the goods are ordered, both members can still commit to what they want. So only the whole is moved. */
+const isWithinOrder: MoveRule = (purchase, { data: { fromEnterpriseId, quantity } }) => {
+  if (purchase.confirmation && !awardedOffer(purchase)) return refusal('NOT_AWARDED');
+  const whole = (findOrder(purchase, fromEnterpriseId) ?? purchase.demands.get(fromEnterpriseId))?.quantity;
+  if (!quantity || !whole) return undefined;
+  const excess = new Decimal(quantity.value).minus(whole.value);
+  return (
+    memberQuantityRefusal(purchase, quantity, 'quantity') ??
+    (excess.gt(0) ? refusal('MORE_THAN_ORDERED', { most: whole }) : undefined) ??
+    (excess.lt(0) && !purchase.confirmation ? refusal('ONLY_WHOLE_ORDER_MOVES') : undefined)
+  );
+};
+
+/** A member with a lower maximum would have been released from the order, unless the price has risen since. */
+const coversPrice: MoveRule = (purchase, { data: { fromEnterpriseId, maximumLandedUnitPrice: maximum } }) => {
+  const [field, order] = ['maximumLandedUnitPrice', findOrder(purchase, fromEnterpriseId)];
+  if (!order) return maximum && inputRefusal(field, 'must be left out, since a demand binds nobody');
+  if (!maximum) return inputRefusal(field, 'must be given for an order');
+  const refused =
+    currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, order.quantity), field);
+  const cost = purchase.confirmation?.shares.get(fromEnterpriseId)?.cost;
+  if (refused || !cost) return refused;
+  const least = Decimal.min(cost.minor, amountRoundedDown(order.maximumLandedUnitPrice, order.quantity));
+  return amountRoundedDown(maximum, order.quantity).lt(least) ? refusal('MAXIMUM_BELOW_ORDER_PRICE') : undefined;
+};
+
+/** If only a part is moved, a hand-out may still state that the other member took these goods. */
+const fitsHandOut: MoveRule = (purchase, { data }) => {
+  if (!purchase.accepted || !purchase.handOut) return undefined;
+  const after = withFollowingOrder(withMovedOrder(purchase, data));
+  const taken = sumQuantities(memberQuantities(after, totalAccepted(after)).map(([, quantity]) => quantity));
+  const most = mostToHandOut(purchase);
+  return taken.lte(most) ? undefined : refusal('HANDED_OUT_TO_OTHERS', { most: quantityOf(most, purchase.item.unit) });
+};
+
+export const canBeMoved = [hasPartToMove, rightMemberHasNone, noHandOutWaits, isWithinOrder, coversPrice, fitsHandOut];

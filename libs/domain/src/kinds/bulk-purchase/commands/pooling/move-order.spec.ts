@@ -1,0 +1,131 @@
+import { indexBy, later, days, type PersonId } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import {
+  approvalsIn,
+  delegateOf,
+  etb,
+  idIn,
+  kg,
+  memberId,
+  morning,
+  paper,
+  price,
+  PurchaseStory,
+  treasurer,
+} from '../../../../testing';
+import { bulkPurchase } from '../../aggregate';
+import { ApproveHandOut, CorrectCommitment, MovePurchaseOrder, RecordHandOut } from '..';
+
+const [first, wrong, right] = [memberId(1), memberId(2), memberId(3)];
+const confirmPaper = getOrThrow(indexBy(bulkPurchase.commands, 'type'), 'ConfirmBulkPurchaseWord');
+const ofDemand = { fromEnterpriseId: wrong, enterpriseId: right, termsVersion: 1, evidence: paper };
+const ofOrder = { ...ofDemand, maximumLandedUnitPrice: price('99') };
+
+function moves(story: PurchaseStory, move: object = ofOrder, by: PersonId = treasurer): PurchaseStory {
+  const wordId = idIn(story.does(MovePurchaseOrder, move as typeof ofOrder), 'wordId');
+  story.does(confirmPaper, { wordId, enterpriseId: (move as typeof ofOrder).enterpriseId }, by);
+  return story;
+}
+
+function handsOut(story: PurchaseStory, kilograms: number): PurchaseStory {
+  story.does(RecordHandOut, { members: [{ enterpriseId: wrong, quantity: kg(kilograms) }] });
+  story.does(ApproveHandOut, { handOutId: story.purchase.recordedHandOut?.handOutId ?? '' }, treasurer);
+  return story;
+}
+
+const refusalOf = (story: PurchaseStory, changes: object) =>
+  story.tries(MovePurchaseOrder, { ...ofOrder, ...changes }).refusal?.code;
+const debts = (story: PurchaseStory) => story.members.map((id) => story.balance(`party:${id}`) / 100);
+
+/** The second of three members has 200 kg at 95, which the third one ordered. */
+const mistaken = (terms = {}) => new PurchaseStory({ wants: ['100', '200'], terms });
+
+describe('An order that was entered for the wrong member', () => {
+  it('moves while it is only a demand', () => {
+    const { purchase } = moves(mistaken().demand(), ofDemand);
+    expect(purchase.demands.map(({ quantity }) => quantity.value).toObject()).toEqual({
+      [first]: '100',
+      [right]: '200',
+    });
+    expect(purchase.invitations.get(wrong)).toEqual({ response: 'NONE' });
+  });
+
+  it.each(['commit', 'order', 'charge'] as const)('is billed to the right member if it moves after "%s"', (stage) => {
+    const story = moves(mistaken()[stage]());
+    if (stage !== 'charge') story.charge();
+    expect(debts(story)).toEqual([9_500, 0, 19_000]);
+    expect(story.purchase.committedQuantity).toEqual(kg(300));
+    expect(story.purchase.commitments.get(right)?.maximumLandedUnitPrice).toEqual(price('99'));
+  });
+
+  it('takes its prepayment along', () => {
+    const story = mistaken({ prepayment: { share: '0.5', dueAt: later(morning, days(65)) } }).commit();
+    expect(debts(story)).toEqual([4_750, 9_500, 0]);
+    expect(debts(moves(story))).toEqual([4_750, 0, 9_500]);
+  });
+
+  it('takes its hand-out along, and can be moved back', () => {
+    const story = moves(handsOut(mistaken().charge(), 190));
+    expect(debts(story)).toEqual([9_500, 0, 18_050]);
+    moves(story, { ...ofOrder, fromEnterpriseId: right, enterpriseId: wrong });
+    expect(debts(story)).toEqual([9_500, 18_050, 0]);
+    expect(story.purchase.committedQuantity).toEqual(kg(300));
+  });
+
+  it('moves in part, if a member without an order took some of the goods', () => {
+    const story = handsOut(mistaken().charge(), 150);
+    expect(refusalOf(story, { quantity: kg(100) })).toBe('HANDED_OUT_TO_OTHERS');
+    expect(debts(moves(story, { ...ofOrder, quantity: kg(50) }))).toEqual([9_500, 14_250, 4_750]);
+  });
+
+  it('shows its approver both members and the new bill', () => {
+    const changes = approvalsIn(moves(mistaken().charge()).world).at(-1)?.changes ?? [];
+    expect(Object.fromEntries(changes.map(({ field, after }) => [field, after[0]?.value]))).toMatchObject({
+      fromEnterpriseId: wrong,
+      quantity: kg(200),
+      maximumLandedUnitPrice: price('99'),
+      difference: etb(19_000),
+      borneByAssociation: etb(0),
+    });
+  });
+
+  it('needs a member without an order, its maximum price, and no more than was ordered', () => {
+    const story = mistaken().commit();
+    expect(refusalOf(story, { quantity: kg(50) })).toBe('ONLY_WHOLE_ORDER_MOVES');
+    story.order();
+    expect(refusalOf(story, { enterpriseId: first })).toBe('TAKES_PART_ALREADY');
+    expect(refusalOf(story, { maximumLandedUnitPrice: price('94') })).toBe('MAXIMUM_BELOW_ORDER_PRICE');
+    expect(refusalOf(story, { quantity: kg(201) })).toBe('MORE_THAN_ORDERED');
+    expect(story.tries(MovePurchaseOrder, ofDemand).refusal?.field).toBe('maximumLandedUnitPrice');
+  });
+
+  it('is not up to the right member, and replaces a move that still waits', () => {
+    const story = mistaken().order();
+    expect(story.tries(MovePurchaseOrder, ofOrder, delegateOf(right)).refusal?.code).toBe('NOT_PERMITTED');
+    story.does(MovePurchaseOrder, { ...ofOrder, quantity: kg(20) });
+    const wordId = idIn(story.does(MovePurchaseOrder, ofOrder), 'wordId');
+    expect([...story.purchase.words.keys()]).toEqual([wordId]);
+    const confirmed = story.tries(confirmPaper, { wordId, enterpriseId: right }, delegateOf(right));
+    expect(confirmed.refusal?.code).toBe('OWN_MATTER');
+  });
+});
+
+describe('An order that is corrected to zero', () => {
+  function removes(story: PurchaseStory): PurchaseStory {
+    const recorded = story.does(CorrectCommitment, { enterpriseId: wrong, quantity: kg(0), evidence: paper });
+    story.does(confirmPaper, { wordId: idIn(recorded, 'wordId'), enterpriseId: wrong }, treasurer);
+    return story;
+  }
+
+  it('leaves the order, unless it is the last one', () => {
+    const story = removes(mistaken().order());
+    expect(story.purchase.confirmation?.quantity).toEqual(kg(100));
+    const last = story.tries(CorrectCommitment, { enterpriseId: first, quantity: kg(0), evidence: paper });
+    expect(last.refusal?.code).toBe('LAST_ORDER');
+    expect(debts(story.charge())).toEqual([9_500, 0, 0]);
+  });
+
+  it('is credited after the bill', () => {
+    expect(debts(removes(mistaken().charge()))).toEqual([9_500, 0, 0]);
+  });
+});

@@ -1,0 +1,107 @@
+// Moves an order that was entered for the wrong member. One member's part ends, and the other's is recorded as usual.
+import { omit } from 'es-toolkit';
+import { accept, daysAfter, optional, quantitySchema, lookUpFurther, type Command } from '@jointly/kernel';
+import { waiverFields, withAccount } from '../../../../accounts/member-record/allowance';
+import type { AccountState } from '../../../../accounts/state/account';
+import { getRules, type MemberLookups } from '../../../../authority';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { withEnterprise } from '../../../../framework/lookups';
+import { unitPriceSchema } from '../../../../framework/price';
+import { findConsent, mayMove, moveFields, recordMove } from '../../../../joint-action/moving';
+import type { Consent } from '../../../../parts/evidence';
+import { commitmentFields, type BulkPurchaseEvent } from '../../events';
+import { findMovedDemand, isBilledAlready, splitOrder, withMovedOrder, type Move } from '../../rules/moved-order';
+import { prepaymentRequestEvents } from '../../rules/prepayment';
+import { everyMemberIsRecorded, isAboutTermsInForce, isNotCalledOff } from '../../rules/purchase';
+import { frozenBaselines } from '../../state/baseline';
+import type { Commitment, Purchase } from '../../state/purchase';
+import { purchaseCommand } from '../purchase-command';
+import { correctedQuantityEvents, followingEvents } from './correct-commitment';
+import { canBeMoved } from './move-order.rules';
+
+const fields = {
+  ...moveFields,
+  quantity: optional(quantitySchema, 'Once the goods are ordered: the part that is moved. All of it by default.'),
+  maximumLandedUnitPrice: optional(
+    unitPriceSchema,
+    'The most that the right member pays per unit, with all costs. Required unless there is only a demand.',
+  ),
+  termsVersion: commitmentFields.termsVersion,
+};
+
+type Confirmed = Move & { readonly purchaseId: string; readonly termsVersion: number; readonly consent: Consent };
+
+/** The right member's own record decides what it need not pay ahead. */
+function lookUpAccount({ association, data }: Command<Confirmed>, purchase: Purchase, known: MemberLookups) {
+  if (!purchase.terms.prepayment?.waivedForGoodRecord || isBilledAlready(purchase)) return {};
+  const streams = withAccount(association, data.purchaseId, { enterpriseId: data.enterpriseId });
+  return lookUpFurther<AccountState>(known, streams);
+}
+
+function endingEvents({ id, data }: Command<Confirmed>, purchase: Purchase): BulkPurchaseEvent[] {
+  const { purchaseId, fromEnterpriseId: enterpriseId, consent } = data;
+  const [ofMember, split] = [{ purchaseId, enterpriseId, consent }, splitOrder(purchase, data)];
+  const withdrawn = { ...ofMember, reason: 'It was entered for the wrong member.' };
+  return [
+    ...(findMovedDemand(purchase, data) ? [{ type: 'DemandWithdrawn' as const, data: withdrawn }] : []),
+    ...(split ? correctedQuantityEvents(purchase, id, { ...ofMember, quantity: split.rest }) : []),
+  ];
+}
+
+function demandEvents(move: Confirmed, purchase: Purchase): BulkPurchaseEvent[] {
+  const { purchaseId, enterpriseId, termsVersion, consent } = move;
+  const demand = findMovedDemand(purchase, move);
+  if (!demand) return [];
+  const data = { ...omit(demand, ['statedBy']), purchaseId, enterpriseId, termsVersion, consent };
+  return [{ type: 'DemandRegistered', data }];
+}
+
+/** If the day to pay ahead has passed, the right member has the usual time to pay. */
+function commitmentEvents(command: Command<Confirmed>, purchase: Purchase, moved: Commitment, known: MemberLookups) {
+  const { id, now, data } = command;
+  const { purchaseId, enterpriseId, termsVersion, consent } = data;
+  const { quantity, maximumLandedUnitPrice, estimatedCost } = moved;
+  const commitment = {
+    ...{ purchaseId, enterpriseId, quantity, maximumLandedUnitPrice, termsVersion, consent, estimatedCost },
+    baselines: frozenBaselines(purchase, enterpriseId, quantity),
+    ...waiverFields(estimatedCost, purchaseId, now, { ...known, ...lookUpAccount(command, purchase, known) }),
+  };
+  const { prepayment } = purchase.terms;
+  const isLate = prepayment && prepayment.dueAt <= now;
+  const dueAt = isLate ? daysAfter(now, getRules(known.association).paymentDueDays) : undefined;
+  return [
+    { type: 'CommitmentMade' as const, data: commitment },
+    ...(isBilledAlready(purchase) ? [] : prepaymentRequestEvents(purchase, id, enterpriseId, commitment, dueAt)),
+    ...followingEvents(withMovedOrder(purchase, data)),
+  ];
+}
+
+function carryOut(command: Command<Confirmed>, purchase: Purchase, known: MemberLookups) {
+  const { purchaseId, enterpriseId, fromEnterpriseId, consent } = command.data;
+  const moved = splitOrder(purchase, command.data)?.moved;
+  const { quantity } = moved ?? getOrThrow(purchase.demands, fromEnterpriseId);
+  const invitation = { type: 'EnterpriseInvited' as const, data: { purchaseId, enterpriseId } };
+  return accept<BulkPurchaseEvent>(
+    ...(purchase.invitations.has(enterpriseId) ? [] : [invitation]),
+    ...endingEvents(command, purchase),
+    { type: 'PurchasePartMoved', data: { purchaseId, enterpriseId, fromEnterpriseId, quantity, consent } },
+    ...demandEvents(command.data, purchase),
+    ...(moved ? commitmentEvents(command, purchase, moved, known) : []),
+  );
+}
+
+export const MovePurchaseOrder = purchaseCommand<MemberLookups, typeof fields>({
+  type: 'MovePurchaseOrder',
+  description:
+    'A coordinator or treasurer moves a demand or an order that was entered for the wrong member, with the right member’s signed paper. The hand-out, prepayments and bills follow, also after the closing. Somebody who acts for neither member confirms it. It takes two people.',
+  fields,
+  lookups: withEnterprise,
+  allowed: mayMove,
+  rules: [isNotCalledOff, everyMemberIsRecorded, isAboutTermsInForce, ...canBeMoved],
+  allowedWhenClosed: true,
+  decide(command, purchase, known) {
+    const consent = findConsent(command.data);
+    if (!consent) return recordMove(command, purchase);
+    return carryOut({ ...command, data: { ...command.data, consent } }, purchase, known);
+  },
+});

@@ -1,0 +1,62 @@
+// What changes if a member's order was entered for another member, and is moved to the right one.
+import { Decimal, money, quantityOf, type Quantity } from '@jointly/kernel';
+import type { Values } from '../../../framework/changes';
+import type { UnitPrice } from '../../../framework/price';
+import type { MovedBetween } from '../../../joint-action/moving';
+import { findOrder, withCommitment, withMovedPart, withQuantity } from '../state/evolve/commitment';
+import type { Commitment, Purchase } from '../state/purchase';
+import { describeCommitment, describeSharing, withFollowingOrder } from './corrected-order';
+import { estimatedCost } from './estimate';
+import { prepaymentFor } from './prepayment';
+
+export interface Move extends MovedBetween {
+  readonly quantity?: Quantity;
+  readonly maximumLandedUnitPrice?: UnitPrice;
+}
+
+/** The right member's commitment, and the quantity that stays with the other one. Undefined if there is only a demand. */
+export function splitOrder(purchase: Purchase, move: Move) {
+  const order = findOrder(purchase, move.fromEnterpriseId);
+  if (!order) return undefined;
+  const { enterpriseId, quantity = order.quantity, maximumLandedUnitPrice = order.maximumLandedUnitPrice } = move;
+  const left = new Decimal(order.quantity.value).minus(quantity.value);
+  const cost = left.isZero() ? order.estimatedCost : estimatedCost(purchase, enterpriseId, quantity);
+  const moved: Commitment = { ...order, quantity, maximumLandedUnitPrice, estimatedCost: cost };
+  return { moved, rest: quantityOf(left, quantity.unit) };
+}
+
+/** A demand goes along with the whole order, unless one of the two members has really asked for goods. */
+export function findMovedDemand(purchase: Purchase, move: Move) {
+  const { demands, delegates } = purchase;
+  const split = splitOrder(purchase, move);
+  const isOwn = delegates.has(move.fromEnterpriseId) || demands.has(move.enterpriseId);
+  return split && (isOwn || split.rest.value !== '0') ? undefined : demands.get(move.fromEnterpriseId);
+}
+
+/** The purchase with the two members' new commitments, before the order follows them. */
+export function withMovedOrder(purchase: Purchase, move: Move): Purchase {
+  const split = splitOrder(purchase, move);
+  if (!split) return purchase;
+  const lowered = withQuantity(purchase, { enterpriseId: move.fromEnterpriseId, quantity: split.rest });
+  return withCommitment(withMovedPart(lowered, move), move.enterpriseId, split.moved);
+}
+
+/** A member that is billed at once pays nothing ahead. */
+export const isBilledAlready = ({ memberCosts }: Purchase): boolean => !memberCosts.isEmpty();
+
+/** For whoever confirms: what the right member gets and pays, and what is taken off the other member's bill. */
+export function moveEffects(move: Move, purchase: Purchase): Values {
+  const { enterpriseId, fromEnterpriseId } = move;
+  const ordered = findOrder(purchase, fromEnterpriseId)?.quantity.value;
+  if (ordered === undefined) return { quantity: purchase.demands.get(fromEnterpriseId)?.quantity };
+  const isOutdated = findOrder(purchase, enterpriseId) ?? new Decimal(ordered).lt(move.quantity?.value ?? 0);
+  const split = isOutdated || purchase.sharing ? undefined : splitOrder(purchase, move);
+  if (!split) return {};
+  const after = withFollowingOrder(withMovedOrder(purchase, move));
+  const ahead = isBilledAlready(purchase) ? 0 : prepaymentFor(purchase, split.moved);
+  return {
+    ...describeCommitment(after, enterpriseId),
+    ...(ahead > 0 && { mostPaidAhead: money(ahead, purchase.currency) }),
+    ...(after.accepted && describeSharing(after, enterpriseId)),
+  };
+}

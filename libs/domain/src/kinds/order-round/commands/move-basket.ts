@@ -1,0 +1,50 @@
+// Moves a basket that was entered for the wrong member, with its goods and its part of the freight.
+import { accept, daysAfter, newIdOf, type Command } from '@jointly/kernel';
+import { getRules, type MemberLookups } from '../../../authority';
+import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from '../../../joint-action/moving';
+import { noSuch } from '../../../framework/refusals';
+import { articlesOf } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { billingEvents } from '../rules/billing';
+import { takesPart, withMovedBasket } from '../rules/moved-basket';
+import type { Round } from '../state';
+import {
+  isNotBusy,
+  roomRefusal,
+  roundCommand,
+  withRoundMember,
+  type RoundLookups,
+  type RoundRule,
+} from './round-command';
+
+const onlyWrongMemberTakesPart: RoundRule<MovedBetween> = (round, { data }) => {
+  if (!takesPart(round, data.fromEnterpriseId)) return noSuch('basket of this member', 'fromEnterpriseId');
+  return takesPart(round, data.enterpriseId) ? refusal('HAS_OWN_BASKET') : roomRefusal(round, [data]);
+};
+
+/** If other changes wait to be billed, a treasurer bills the move with them. The reserve pays no more than it did. */
+function billsAgain({ id, now, data }: Command<MovedBetween>, round: Round, known: RoundLookups) {
+  if (!round.billing || round.isUnbilled) return [];
+  const dueAt = daysAfter(now, getRules(known.association).paymentDueDays);
+  return billingEvents(withMovedBasket(round, data), articlesOf(known), 0, {
+    billingId: newIdOf('billing')(id),
+    dueAt,
+  });
+}
+
+export const MoveRoundBasket = roundCommand<RoundLookups & MemberLookups, typeof moveFields>({
+  type: 'MoveRoundBasket',
+  description:
+    'A coordinator or treasurer moves a basket that was entered for the wrong member, with the right member’s signed paper. Its goods, freight and bill follow. Somebody who acts for neither member confirms it. It takes two people.',
+  fields: moveFields,
+  lookups: withRoundMember,
+  allowed: mayMove,
+  rules: [isNotBusy, onlyWrongMemberTakesPart],
+  decide(command, round, known) {
+    const { roundId, enterpriseId, fromEnterpriseId } = command.data;
+    const consent = findConsent(command.data);
+    if (!consent) return recordMove(command, round);
+    const moved = { type: 'BasketMoved' as const, data: { roundId, enterpriseId, fromEnterpriseId, consent } };
+    return accept(moved, ...billsAgain(command, round, known));
+  },
+});

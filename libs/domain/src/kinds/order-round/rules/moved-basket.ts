@@ -1,0 +1,58 @@
+// What changes if a basket was entered for the wrong member, and is moved to the right one.
+import { Map } from 'immutable';
+import { money, type EnterpriseId, type EventId } from '@jointly/kernel';
+import { withWaiver } from '../../../accounts/rules/waiver';
+import type { Values } from '../../../framework/changes';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import type { MovedBetween } from '../../../joint-action/moving';
+import { isInOrder, type Basket, type Round } from '../state';
+import { takenBy } from './quantities';
+
+/** Whether the member has a basket in the order, or takes leftovers. */
+export const takesPart = ({ baskets, handOuts }: Round, member: EnterpriseId): boolean =>
+  isInOrder(baskets.get(member)) || handOuts.get(member)?.some(({ quantity }) => quantity !== '0') === true;
+
+const noLines = { lines: [], goods: 0, limit: 0 };
+
+/** The basket keeps its number, so ties and shared lines come out as before. The wrong member gets an empty one. */
+function moveBaskets({ baskets, numbered }: Round, move: MovedBetween, statedIn?: EventId) {
+  const { fromEnterpriseId: wrong, enterpriseId: right } = move;
+  const basket = getOrThrow(baskets, wrong);
+  const { lines, goods, limit } = isInOrder({ ...basket }) ? basket : noLines;
+  const moved: Basket = { enterpriseId: right, number: basket.number, lines, goods, limit, statedIn };
+  const number = baskets.get(right)?.number || numbered + 1;
+  return {
+    baskets: baskets.set(right, moved).set(wrong, { enterpriseId: wrong, number, ...noLines }),
+    numbered: Math.max(number, numbered),
+  };
+}
+
+/** A wrong member that was billed keeps an empty hand-out, so that the next billing credits it. */
+export function withMovedBasket(round: Round, move: MovedBetween, eventId?: EventId): Round {
+  const { fromEnterpriseId: wrong, enterpriseId: right } = move;
+  const swap = (id: EnterpriseId) => (id === wrong ? right : id === right ? wrong : id);
+  const moveEntry = <Value>(entries: Map<EnterpriseId, Value>) => entries.delete(right).mapKeys(swap);
+  const { allotted, replanned, handOuts, bills, billing } = round;
+  const credited = [wrong, right].filter((id) => bills.has(id)).map((id) => [id, Map<string, never>()] as const);
+  const weights = billing?.weights.map((share) => ({ ...share, enterpriseId: swap(share.enterpriseId) })) ?? [];
+  return {
+    ...withWaiver(round, wrong, 0),
+    ...moveBaskets(round, move, eventId),
+    allotted: allotted.map(moveEntry),
+    replanned: replanned.map(moveEntry),
+    handOuts: (Map(credited) as Round['handOuts']).merge(moveEntry(handOuts)),
+    ...(billing && { billing: { ...billing, weights } }),
+    isUnbilled: true,
+  };
+}
+
+/** For whoever confirms: the goods that the right member gets, and what was billed for them. */
+export function describeMovedBasket({ fromEnterpriseId: wrong }: MovedBetween, round: Round): Values {
+  const [basket, bill] = [round.baskets.get(wrong), round.bills.get(wrong)];
+  if (!basket) return {};
+  const taken = [...takenBy(round, basket)].map(([article, quantity]) => ({ article, quantity }));
+  return {
+    lines: round.order ? taken : basket.lines,
+    ...(bill ? { total: money(bill.sums.total, round.currency) } : { limit: money(basket.limit, round.currency) }),
+  };
+}

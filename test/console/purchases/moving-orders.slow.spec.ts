@@ -1,0 +1,76 @@
+import { proposals, verdict } from '../../harness/client';
+import { jointly } from '../../harness/command-line';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { cheeseDelivered } from '../../scenes/cheese';
+import { agreed, opened } from '../../scenes/mill';
+import { birr, evidence, found, type Village } from '../../scenes/village';
+import { paper, send, signIn, type Page } from '../driver';
+import { shows } from '../kinds/mending';
+
+/** The treasurer acts for the first member, and the coordinator for the last. */
+async function appointOfficers({ by: { coordinator, treasurer }, members }: Village): Promise<void> {
+  for (const [officer, member] of [
+    [treasurer, members[0]],
+    [coordinator, members.at(-1)],
+  ] as const) {
+    const { id: personId } = (await officer.ask('{ me { person { id } } }')).me.person;
+    const mandate = { enterpriseId: member?.enterpriseId, personId, scopes: ['COMMIT'], evidence };
+    await treasurer.does('decide', verdict(await coordinator.does('appointDelegate', mandate, proposals)));
+  }
+}
+
+async function move(page: Page, url: string, wrong: string, right: string): Promise<void> {
+  await page.goto(url);
+  await page.getByRole('link', { name: `Wrong member? ${wrong}` }).click();
+  await page.getByLabel('Right member').selectOption({ label: right });
+  await page.getByLabel('Photo of what the member signed').setInputFiles(paper);
+  await send(page, 'Move to this member');
+}
+
+test('Two officers whose firms were mixed up in a purchase, and a round for the wrong member', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 4, ['coordinator', 'treasurer']);
+  const { coordinator, treasurer } = village.by;
+  await appointOfficers(village);
+  const by = { ...village.by, verifier: treasurer, approver: treasurer, inspector: treasurer };
+  const purchaseId = await cheeseDelivered(server, { ...village, by, members: village.members.slice(0, 3) });
+  const lines = [{ kind: 'GOODS', amount: birr(150) }];
+  await treasurer.does('recordInvoice', { purchaseId, supplierId: village.supplierId, number: 'A', lines, evidence });
+  const [, second, third] = village.members;
+  const [hisPage, herPage, delegatesPage] = await signIn(server, village, [
+    coordinator,
+    treasurer,
+    third?.by ?? treasurer,
+  ]);
+  const [url, tasks] = [`${server.url}/village/purchases/${purchaseId}`, `${server.url}/village/tasks`];
+
+  await step('have a third member’s delegate approve the move of the billed order', async () => {
+    await move(hisPage, url, 'Presser 0', 'Presser 3');
+    expect((await treasurer.ask('{ proposals { id } }')).proposals).toEqual([]);
+    await shows(delegatesPage, tasks, /Presser 3[^]*Entered by mistake for\s+Presser 0[^]*50\.00/);
+    await send(delegatesPage, 'Approve');
+    await shows(hisPage, url, /Presser 3[^]{0,80}\s5 kg\s+50\.00/);
+    expect(await hisPage.getByRole('row', { name: 'Presser 0' }).count()).toBe(0);
+  });
+
+  await step('bill a round’s basket to the right member, with its freight', async () => {
+    const roundId = await opened(village, (await agreed({ ...village, by })).agreementId, 1);
+    const basket = { roundId, enterpriseId: second?.enterpriseId, lines: [{ article: 'S1', quantity: '100' }] };
+    await second?.by.does('setBasket', basket);
+    for (const mutation of ['changeRoundDeadline', 'placeRoundOrder']) await coordinator.does(mutation, { roundId });
+    await coordinator.does('recordRoundReceipt', { roundId, lines: [] });
+    await treasurer.does('recordRoundInvoice', { roundId, number: 'B', total: birr(530), evidence });
+    await treasurer.does('billRound', { roundId });
+    await move(hisPage, `${server.url}/village/rounds/${roundId}/baskets`, 'Presser 1', 'Presser 2');
+    await shows(herPage, tasks, /Presser 2[^]*Presser 1[^]*530\.00/);
+    await send(herPage, 'Approve');
+    await shows(delegatesPage, `${server.url}/village/rounds/${roundId}`, /Your bill\s+530\.00/);
+  });
+
+  await step('leave a log that verifies', async () => {
+    const { out } = await jointly(server.directory, ['audit', 'verify', server.directory]);
+    expect(out).toContain('No fault was found');
+  });
+});
