@@ -101,6 +101,17 @@ const businessDetours: Detours = {
     });
     play.officer(domain.WithdrawOfficerDecision, { consortiumId, decisionId: play.anyId(consortiumId, 'decisionId') });
   },
+  'it gets a budget, and spends more': (play, book) => {
+    resolve(play, book, { subject: 'BUDGET', amount: etb(1500), endsAt: play.inDays(play.dice.pick([20, 200])) });
+    const bill = { book, account: 'expense:rent', paidAt: play.now, reason: 'Rent.', reference: 'Lease' };
+    play.officer(domain.EnterIncomeOrExpense, { ...bill, amount: etb(700), isUnpaid: true, supplierId });
+    const motion = { subject: 'SPEND', amount: etb(600), purpose: 'A stand', payee: 'The fair' } as const;
+    play.officer(domain.MakeOfficerDecision, { consortiumId: book, motion });
+    const fee = { book, category: 'BANK_FEES', paidAt: play.now, reason: 'Fee.', evidence: paper } as const;
+    play.officer(domain.EnterExpense, { ...fee, amount: etb(play.dice.pick([520, 5])) });
+    resolve(play, book, { subject: 'SPEND', amount: etb(90), purpose: 'Advice', supplierId, dueAt: play.inDays(30) });
+    if (!play.dice.oneIn(2)) settleAction(play, book);
+  },
   'it borrows': (play, consortiumId) =>
     resolve(play, consortiumId, { subject: 'BORROW', supplierId, amount: etb(500), dueAt: play.inDays(90) }),
   'it calls for capital': (play, consortiumId) => {

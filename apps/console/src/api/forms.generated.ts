@@ -47,7 +47,7 @@ const LoginInput: Fields = [
 const MandateScope = ['BOOK', 'COMMIT', 'PLEDGE', 'VOTE'];
 const Office = ['BOARD', 'CHAIR', 'MANAGER', 'TREASURER'];
 const StatutesRuleName = ['BOARD_SEATS', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS', 'FEWEST_MEMBERS', 'GUARANTEES_UP_TO', 'LARGEST_HOLDING', 'LEAST_CAPITAL', 'MAJORITY', 'MOST_MEMBERS', 'NOTICE_DAYS', 'OFFICERS_UP_TO', 'OUTSIDERS_HOLDING', 'PROXIES', 'QUORUM', 'RESERVED_SURPLUS', 'RESERVES_UP_TO', 'SECOND_QUORUM', 'SHARE_PRICE', 'VOTES_BY_SHARES'];
-const DecisionSubject = ['ADMIT', 'APPROVE_ACCOUNTS', 'AWARD', 'BORROW', 'CALL_CAPITAL', 'CHANGE_STATUTES', 'DISMISS', 'DISSOLVE', 'ELECT', 'EXCLUDE', 'GUARANTEE', 'INVEST', 'PAY_OUT', 'RESOLUTION', 'SPEND', 'TRANSFER'];
+const DecisionSubject = ['ADMIT', 'APPROVE_ACCOUNTS', 'APPROVE_COSTS', 'APPROVE_EXCESS', 'AWARD', 'BORROW', 'BUDGET', 'CALL_CAPITAL', 'CHANGE_STATUTES', 'DISMISS', 'DISSOLVE', 'ELECT', 'EXCLUDE', 'GUARANTEE', 'INVEST', 'PAY_OUT', 'RESOLUTION', 'SPEND', 'TRANSFER'];
 const StatutesRuleInput: Fields = [
   { name: 'clause', type: 'String', isRequired: true },
   { name: 'rule', type: 'StatutesRuleName', isRequired: true, codes: StatutesRuleName },
@@ -55,15 +55,19 @@ const StatutesRuleInput: Fields = [
   { name: 'value', type: 'String', isRequired: true },
 ];
 const MotionInput: Fields = [
+  { name: 'actionId', type: 'ID' },
   { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
   { name: 'assetId', type: 'ID' },
   { name: 'closesAt', type: 'DateTime' },
   { name: 'dueAt', type: 'DateTime' },
+  { name: 'endsAt', type: 'DateTime' },
   { name: 'enterpriseId', type: 'ID' },
   { name: 'office', type: 'Office', codes: Office },
   { name: 'part', type: 'String' },
+  { name: 'payee', type: 'String' },
   { name: 'personId', type: 'ID' },
   { name: 'purchaseId', type: 'ID' },
+  { name: 'purpose', type: 'String' },
   { name: 'rules', type: 'StatutesRuleInput', isList: true, fields: StatutesRuleInput },
   { name: 'subject', type: 'DecisionSubject', isRequired: true, codes: DecisionSubject },
   { name: 'supplierId', type: 'ID' },

@@ -49,6 +49,10 @@ export const bookOwnerCanAct: PolicyOn<AssociationLookups> = (_command, _state, 
     : noSuch('registered consortium', 'book');
 };
 
+/** Whether the enterprise is the consortium that owns the book. Acting for it is no conflict of interest there. */
+export const ownsBook = ({ owner }: Pick<AssociationLookups, 'owner'>, enterpriseId: string): boolean =>
+  owner !== undefined && owner.state.status !== 'ABSENT' && owner.state.enterpriseId === enterpriseId;
+
 /** The enterprise must be a member now. */
 export const requiresMembership: PolicyOn<EnterpriseLookups> = (_command, _state, { enterprise }) =>
   enterpriseRefusal(enterprise.state) ?? (isMember(enterprise.state) ? undefined : refusal('NOT_A_MEMBER'));

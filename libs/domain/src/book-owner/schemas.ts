@@ -35,6 +35,10 @@ export const subjectSchema = enumSchema('DecisionSubject', 'A kind of decision o
   GUARANTEE: 'Guarantee a part of a member’s debt.',
   DISSOLVE: 'Dissolve the consortium. What is left is shared once the last accounts are approved.',
   RESOLUTION: 'Answer any other question, given in `text`. The result is recorded, and the system changes nothing.',
+  BUDGET:
+    'Let officers spend an amount in total until `endsAt`, on expenses and joint actions. It replaces what is left of an earlier budget.',
+  APPROVE_COSTS: 'Approve an amount for the costs of a joint sale, a campaign or an order round in its book.',
+  APPROVE_EXCESS: 'Approve what the bank took above the officers’ limit. The system adds this item to the next agenda.',
 });
 export type Subject = Static<typeof subjectSchema>;
 

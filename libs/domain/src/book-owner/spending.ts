@@ -3,30 +3,47 @@ import { money, type Money } from '@jointly/kernel';
 import type { AssociationLookups } from '../authority';
 import { requireExisting } from '../framework/existing';
 import { refusal } from '../framework/refusals';
+import { coveredByBudgets, leftOfBudget } from './budget';
 import type { Subject } from './schemas';
+import type { BookOwner } from './state';
 import { amountIn, ruleOn } from './statutes';
 
 interface Spending {
-  /** The id of the joint action that the money is for; absent if there is none. */
+  /** The id of the joint action or the own expense that the money is for; absent if there is none. */
   readonly on?: string | undefined;
   /** Including everything that was spent on the same thing before. */
   readonly total: Money;
 }
 
 /**
- * The refusal if the owner of the book may not spend this: it is more than a consortium's members decided on, and more
- * than its statutes allow its officers to spend alone. Everything that makes a consortium owe or pay money uses this
+ * The refusal if the owner of the book may not spend this. Everything that makes a consortium owe or pay money uses this
  * rule. Associations have no such limit.
  */
 export function spendingRefusal({ owner }: Pick<AssociationLookups, 'owner'>, { on, total }: Spending) {
   if (!owner) return undefined;
-  const consortium = requireExisting(owner.state);
-  // Amounts that were approved for no joint action are credits on accounts. `total` does not include them.
-  const approved = consortium.approved.get(on ?? '') ?? money(0, consortium.currency);
-  const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subjectOf(on));
-  const officersLimit = limit ? amountIn(limit, consortium).minor : 0;
-  return total.minor <= approved.minor + officersLimit ? undefined : refusal('NOT_APPROVED_BY_OWNER', { approved });
+  const allowed = mostToSpend(requireExisting(owner.state), on);
+  return total.minor <= allowed.minor ? undefined : refusal('NOT_APPROVED_BY_OWNER', { approved: allowed });
 }
 
-const subjectOf = (on?: string): Subject =>
-  on === undefined ? 'SPEND' : on.startsWith('purchase_') ? 'AWARD' : 'INVEST';
+/** What members approved for this thing, plus what the budget or the statutes leave to officers, whichever is more. */
+export function mostToSpend(consortium: BookOwner, on?: string): Money {
+  // Amounts that were approved for no joint action are credits on accounts, so they are not added here.
+  const approved = consortium.approved.get(on ?? '')?.minor ?? 0;
+  const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subjectOf(on));
+  const byStatutes = limit ? amountIn(limit, consortium).minor : 0;
+  // The budget covers only what is counted against it. A loan to a member has the consortium's own id.
+  const isCounted = on !== undefined && !on.startsWith('consortium_');
+  const byBudget = isCounted ? coveredByBudgets(consortium, on) + leftOfBudget(consortium).minor : 0;
+  return money(approved + Math.max(byStatutes, byBudget), consortium.currency);
+}
+
+const subjectsByPrefix: Readonly<Partial<Record<string, Subject>>> = {
+  purchase: 'AWARD',
+  round: 'AWARD',
+  sale: 'APPROVE_COSTS',
+  campaign: 'APPROVE_COSTS',
+  asset: 'INVEST',
+  consortium: 'INVEST',
+};
+
+const subjectOf = (on = ''): Subject => subjectsByPrefix[on.split('_', 1).join()] ?? 'SPEND';

@@ -1,6 +1,6 @@
 // A registered consortium owns a book. Commands in that book, of any kind, know this much of the consortium's state.
-import type { Map, OrderedMap } from 'immutable';
-import type { Currency, EnterpriseId, Money, PersonId } from '@jointly/kernel';
+import type { Map, OrderedMap, Set } from 'immutable';
+import type { Currency, EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { ForeignCurrency } from '../parts/exchange';
 import type { Office, Rule } from './schemas';
 import type { Absent } from '../framework/existing';
@@ -16,6 +16,20 @@ export interface Statutes {
   readonly rules: readonly Rule[];
 }
 
+/** What was spent on a joint action or an own expense, in minor units. */
+export interface Spent {
+  /** The value of its order, or of an entry that waits for approval. */
+  readonly ordered: number;
+  readonly advanced: number;
+  readonly billed: number;
+  /** The amount that was approved for an asset before the counting began. It stands for its price. */
+  readonly assumed: number;
+  /** What earlier budgets covered. */
+  readonly before: number;
+  /** The part of an own expense that was above the officers' limit when it was entered. */
+  readonly excess?: number;
+}
+
 export interface BookOwner extends Statutes {
   readonly status: 'PROPOSED' | 'FOUNDED' | 'DISSOLVING' | 'DISSOLVED' | 'ABANDONED';
   readonly currency: Currency;
@@ -26,10 +40,14 @@ export interface BookOwner extends Statutes {
   /** The members, each with its number of shares. */
   readonly shares: OrderedMap<EnterpriseId, number>;
   /**
-   * The amounts that members approved for assets or purchases, by their ids. The consortium's own id has the total of
+   * The amounts that members approved for joint actions, by their ids. The consortium's own id has the total of
    * the loans that it received and can lend to members.
    */
   readonly approved: Map<string, Money>;
+  /** What officers may spend in total until a time. */
+  readonly budget?: { readonly amount: Money; readonly endsAt: Instant } | undefined;
+  /** What was spent since the counting began. `causes` are the events that were counted. */
+  readonly spending?: { readonly since: Instant; readonly causes: Set<string>; readonly byThing: Map<string, Spent> };
   readonly officers: Map<PersonId, Officer>;
 }
 

@@ -21,6 +21,7 @@ import { legalIdentity } from '../parties/legal-identity/commands';
 import { legalIdentityEvents } from '../parties/legal-identity/state';
 import { messages } from '../parties/messages/commands';
 import { network } from '../parties/network/commands';
+import { spendingProcess } from '../kinds/consortium/spending-process';
 import { networkMandatesProcess } from '../parties/network/mandates';
 import { correctionEvents } from '../parties/entry/corrections';
 import { entryEvents, TextEdited, TitleCorrected } from '../parties/entry/events';
@@ -108,7 +109,12 @@ export const allAggregates: readonly AnyAggregate[] = [
 }));
 
 /** All rules by which an event of one stream leads to commands on others. */
-export const allProcesses = [...kinds.flatMap(({ process = [] }) => process), networkMandatesProcess, loginProcess];
+export const allProcesses = [
+  ...kinds.flatMap(({ process = [] }) => process),
+  networkMandatesProcess,
+  loginProcess,
+  spendingProcess,
+];
 
 /** What a second person decides on: the events that open it, the commands that decide, the events that end it. */
 export const allProposals = mergeProposals([

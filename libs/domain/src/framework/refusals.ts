@@ -35,7 +35,7 @@ export const commonRefusals = {
     'ASK_SOMEBODY',
   ],
   NOT_APPROVED_BY_OWNER: [
-    'The consortium’s members have approved only {approved} for this. Put the whole amount on the agenda of a members’ meeting first.',
+    'The consortium’s officers may spend at most {approved} on this. Call a members’ meeting, which can approve this spending, a budget or a higher limit for officers. If the bank has already taken the money, record it as an expense and attach the bank statement.',
     'ASK_SOMEBODY',
   ],
   DECIDED_BY_CONSORTIUM: [

@@ -143,7 +143,14 @@ export const itemShape = defineDocument(
       idSchema,
       'The run of dues or the opening list that it is from. Null for other items, and for people who do not keep the book.',
     ),
-    purpose: optional(Type.String(), 'For a line of a batch: its title. Null for other items.'),
+    purpose: optional(
+      Type.String(),
+      'For a line of a batch: its title. For a consortium’s decision to spend: what it is for. Null for other items.',
+    ),
+    aboveLimit: optional(
+      moneySchema,
+      'The part of a consortium’s expense that its officers were not allowed to spend.',
+    ),
     categoryAccount: optional(
       Type.String(),
       'For income, an expense, a bill or a claim of the book itself: its category, as `categories` lists it.',

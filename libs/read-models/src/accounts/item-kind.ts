@@ -49,6 +49,7 @@ type OwnFields = Pick<
 /** What an item is for if it comes from no joint action: a run of dues, an opening list, an income, an expense or a transfer. */
 export function describeOwnBusiness({ kind, action, purpose, amount, against, to }: ItemData): OwnFields {
   if (action && !isJointAction(action)) return { batchId: action.id, ...(purpose && { purpose }) };
+  if (action?.kind === 'consortium' && purpose) return { purpose };
   const categoryAccount = kind === 'OBLIGATION' ? against : to;
   const category = categoryOfAccount(categoryAccount);
   if (!categoryAccount || !category)

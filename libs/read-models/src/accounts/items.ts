@@ -27,7 +27,7 @@ function newItem(event: EventOfType<'ItemEntered' | 'ItemPosted'>, tables: Accou
     ...describeMovement(event, tables),
     // The other parts of joint actions, such as joint runs, are not shown.
     ...(action?.part?.startsWith('booking_') && { bookingId: action.part }),
-    ...ifSet({ payerId: event.data.payer?.id }),
+    ...ifSet({ payerId: event.data.payer?.id, aboveLimit: event.data.aboveLimit }),
     ...(event.data.payer?.kind === 'BOOK' && { payingBook: event.data.payer.id }),
     disputeId: null,
     undoesId: undoes ?? null,

@@ -75,6 +75,8 @@ const officerDecision = defineDocument(
     subject: motionSchema.properties.subject,
     amount: described(moneySchema, 'What is spent or borrowed.'),
     supplierId: optional(idSchema, 'The supplier who is paid, or the lender.'),
+    purpose: optional(Type.String(), 'What the money is for.'),
+    payee: optional(Type.String(), 'Who is paid, if that is no registered supplier.'),
   },
 );
 

@@ -128,8 +128,8 @@ function toCorrectableShares({ status, charges, shares }: Consortium) {
 
 const toDecisions = (consortium: Consortium) =>
   [...withdrawableDecisions(consortium)]
-    .flatMap(([id, { subject, amount, supplierId }]) =>
-      amount ? { id, subject, amount, ...ifSet({ supplierId }) } : [],
+    .flatMap(([id, { subject, amount, supplierId, purpose, payee }]) =>
+      amount ? { id, subject, amount, ...ifSet({ supplierId, purpose, payee }) } : [],
     )
     .toReversed();
 

@@ -75,8 +75,7 @@ const payment = named(
 const enterPayment: MutationHandler = async (work, data) => {
   const paid = data as JsonObject & Paid;
   // The command refuses what is no id of a book, and names the field.
-  const party =
-    paid.party.kind === 'BOOK' && Value.Check(idSchema, paid.book) ? await work.ask(partyOfBill, paid) : paid.party;
+  const party = Value.Check(idSchema, paid.book) ? await work.ask(partyOfBill, paid) : paid.party;
   const { counterpart, waitingId: itemId } = (await work.ask(otherBook, { ...paid, party })) ?? {};
   const entry = await withFormerParty(work, { ...data, party, ...ifSet({ counterpart }) }, party.id);
   if (!itemId) return work.send(EnterPayment, entry);

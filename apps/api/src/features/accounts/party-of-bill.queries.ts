@@ -1,7 +1,9 @@
 // In a consortium's book, two accounts show no party: its own, and that of the association. A client can't tell on
-// which of them an item is, so the bill that a payment names decides.
+// which of them an item is, so the bill that a payment names decides. Earlier releases showed the consortium's
+// enterprise as the party of its own account, so a client may still name that.
 import { accountStream, associationBook, type AccountState } from '@jointly/domain';
 import { defineQuery } from '../../core/queries/query';
+import { loadConsortium } from '../../core/queries/states';
 
 export interface PaymentOfBill {
   readonly party: { readonly kind: string; readonly id: string };
@@ -13,11 +15,14 @@ export interface PaymentOfBill {
 export const partyOfBill = defineQuery({
   waitsFor: [],
   async answer({ association }, { party, book = associationBook, obligationId }: PaymentOfBill, models) {
-    const bookParties = [book, associationBook];
-    if (party.kind !== 'BOOK' || obligationId === undefined || !bookParties.includes(party.id)) return party;
-    for (const id of new Set([party.id, ...bookParties])) {
-      const { state } = await models.load<AccountState>(accountStream(association, id, book));
-      if (state.status !== 'ABSENT' && state.items.has(obligationId)) return { ...party, id };
+    if (obligationId === undefined) return party;
+    const owner = await loadConsortium(book, models);
+    const bookParties = [book, associationBook].map((id) => ({ kind: 'BOOK', id }));
+    const isOwner = party.kind === 'MEMBER' && owner.status !== 'ABSENT' && owner.enterpriseId === party.id;
+    if (!isOwner && !bookParties.some((one) => one.kind === party.kind && one.id === party.id)) return party;
+    for (const candidate of [party, ...bookParties]) {
+      const { state } = await models.load<AccountState>(accountStream(association, candidate.id, book));
+      if (state.status !== 'ABSENT' && state.items.has(obligationId)) return candidate;
     }
     return party;
   },

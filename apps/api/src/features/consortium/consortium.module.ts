@@ -11,11 +11,18 @@ import { consortiumMutations, returns } from './consortium.mutations';
 import * as booksFields from './books.fields';
 import * as consortiumFields from './consortium.fields';
 import { consortiaShownTo, meetingsShownTo } from './consortium.fields';
+import * as resultsFields from './results.fields';
+import * as spendingFields from './spending.fields';
 import { consortiumKind } from './kind';
 import * as officesFields from './offices.fields';
 
 /** Members found a company together, and govern it in meetings. */
-@Module({ providers: [...consortiumMutations, ...collectFields(consortiumFields, booksFields, officesFields)] })
+@Module({
+  providers: [
+    ...consortiumMutations,
+    ...collectFields(consortiumFields, booksFields, officesFields, spendingFields, resultsFields),
+  ],
+})
 @RegisterCommands(consortium, returns)
 @RegisterKind(consortiumKind)
 @RegisterEntities(

@@ -1,7 +1,6 @@
 // How the parties of an association are found by their ids.
-import { compact } from 'es-toolkit';
 import { indexBy } from '@jointly/kernel';
-import { clusterShape, consortia, directory, enterpriseShape, personShape, supplierShape } from '@jointly/read-models';
+import { clusterShape, directory, enterpriseShape, personShape, supplierShape } from '@jointly/read-models';
 import { Party } from '../../core/graphql/types/interfaces';
 import { entityQuery, typeOfId, type Entity, type EntityQuery } from '../../core/entities/entity-registry';
 import { nodesShownTo } from '../../core/entities/node.fields';
@@ -17,15 +16,13 @@ const people: EntityQuery = {
   isAboutViewer: ({ person }, ids) => ids.every((id) => id === person),
 };
 
-/** Enterprises and suppliers. A consortium pays and is paid as an enterprise, so its id leads to that enterprise. */
+/** Enterprises and suppliers. The id of a consortium names the own account of its book, which has no party. */
 const parties: EntityQuery = {
-  waitsFor: [directory, consortia],
+  waitsFor: [directory],
   async answer(viewer, ids, models) {
-    const isConsortium = (id: string): boolean => typeOfId(id) === 'Consortium';
-    const consortiaById = indexBy(await models.consortia.consortiaById(ids.filter(isConsortium)), 'id');
-    const partyIds = ids.map((id) => (isConsortium(id) ? consortiaById.get(id)?.enterpriseId : id));
-    const partiesById = indexBy(await nodesShownTo(viewer, compact(partyIds), models), 'id');
-    return partyIds.map((id) => (id && partiesById.get(id)) || null);
+    const partyIds = ids.filter((id) => typeOfId(id) !== 'Consortium');
+    const partiesById = indexBy(await nodesShownTo(viewer, partyIds, models), 'id');
+    return ids.map((id) => partiesById.get(id) ?? null);
   },
 };
 

@@ -1,5 +1,5 @@
 // The agenda of a new meeting. `splitIntoRequests` makes it from the rows named `each.agenda.…` that are chosen.
-import { Card, Checkbox, CheckboxWithFields, Hidden, Input, showsNextRow, Stack } from '../../components';
+import { Card, Checkbox, CheckboxWithFields, Hidden, Input, Notice, showsNextRow, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 import { MotionField, listMotions } from './motion-fields';
@@ -26,6 +26,7 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
   const { t, format } = visit;
   const motions = listMotions(visit, of);
   const delegates = of.consortium!.delegates.toSorted((one, other) => format.compare(one.name ?? '', other.name ?? ''));
+  const excess = of.consortium?.spending?.waitingExcess;
   const afterElections = motions.length + offices.length * delegates.length;
   return (
     <>
@@ -38,6 +39,7 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
             </CheckboxWithFields>
           ))}
         </div>
+        {excess && <Notice>{t('meeting.call.excessAdded', { amount: format.money(excess) })}</Notice>}
       </Card>
       <Card title={t('meeting.call.elections')} note={t('meeting.call.electionsHelp')}>
         <Stack isTight>

@@ -22,6 +22,18 @@ export const callDocument = graphql(`
           currency
         }
       }
+      years {
+        endsAt
+      }
+      spending {
+        budget {
+          endsAt
+        }
+        waitingExcess {
+          amount
+          currency
+        }
+      }
       rules {
         rule
         subject
@@ -81,6 +93,18 @@ export const callDocument = graphql(`
         book {
           id
         }
+      }
+    }
+    jointActions(
+      first: 100
+      book: $id
+      types: ["JointSale", "Campaign", "OrderRound"]
+      orderBy: OPENED
+      descending: true
+    ) {
+      nodes {
+        id
+        title
       }
     }
     suppliers(first: 100, search: $supplier) {

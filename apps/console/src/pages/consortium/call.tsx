@@ -82,8 +82,11 @@ export async function decideAsOfficer(visit: MemberVisit, id: string): Promise<P
   const limits = data.consortium.rules.filter(({ rule }) => rule === 'OFFICERS_UP_TO');
   const limitOf = (subject: string) =>
     limits.find((one) => one.subject === subject) ?? limits.find((one) => !one.subject);
+  const hasBudget = Boolean(data.consortium.spending?.budget);
   const motions = listMotions(visit, data).filter(
-    ({ values: { subject } }) => delegableSubjects.includes(subject) && Number(limitOf(subject)?.value) > 0,
+    ({ values: { subject } }) =>
+      (delegableSubjects.includes(subject) && Number(limitOf(subject)?.value) > 0) ||
+      (subject === 'SPEND' && hasBudget),
   );
   const [title, back] = [t('consortium.decide.title'), linkTo('consortia', id)];
   return withHeader(

@@ -5,6 +5,8 @@ import { rejectedPaperFields } from '../../parts/approvals/rejected-papers';
 import { booksFields } from './books';
 import { foundingFields } from './founding.query';
 import { guaranteeFields } from './guarantees';
+import { resultFields } from './results';
+import { spendingFields } from './spending';
 
 // `$firm` is used in `FoundingFields`.
 export const consortiumDocument = graphql(
@@ -48,6 +50,8 @@ export const consortiumDocument = graphql(
         withdrawableDecisions {
           id
           subject
+          purpose
+          payee
           supplier {
             name
           }
@@ -85,6 +89,12 @@ export const consortiumDocument = graphql(
         fundings {
           ...FundingFields
         }
+        years {
+          ...ConsortiumResultFields
+        }
+        spending {
+          ...SpendingFields
+        }
         ...FoundingFields
         ...RejectedPapers
       }
@@ -93,7 +103,16 @@ export const consortiumDocument = graphql(
       }
     }
   `,
-  [booksFields, fundingFields, foundingFields, guaranteeFields, proposalFields, rejectedPaperFields],
+  [
+    booksFields,
+    fundingFields,
+    foundingFields,
+    guaranteeFields,
+    proposalFields,
+    rejectedPaperFields,
+    resultFields,
+    spendingFields,
+  ],
 );
 
 export type Consortium = ResultField<typeof consortiumDocument, 'consortium'>;

@@ -38,7 +38,9 @@ import { loadAdvancers } from '../../parts/funding/mending';
 import { Guarantees } from './guarantees';
 import { OfficerDecisions } from './officer-decisions';
 import { CallOff, Registration } from './registration';
+import { Results } from './results';
 import { Shares, ShareTransfers } from './shares';
+import { Excesses, Spending } from './spending';
 
 /** `/consortia/…`: the meetings, shares, officers and money of a consortium, or the form to propose one. */
 export const consortium = route({ '': consortiumList, new: proposeConsortium }, oneConsortium);
@@ -72,6 +74,8 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           {firm && (await ownCapital(visit, firm, found))}
           <ChangedBills of={await loadBillChanges(visit, found.id, firm?.id)} />
           <ShareTransfers of={found} />
+          <Results of={found.years ?? []} />
+          {found.spending && <Excesses of={found.spending} />}
           {await businessOf(visit, id)}
           <Meetings of={found} />
           <Officers of={found} />
@@ -85,6 +89,7 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
           />
         </Stack>
         <Stack>
+          {found.spending && <Spending of={found.spending} />}
           {found.books && (
             <Card title={t('consortium.books.title')}>
               <Books of={found.books} />
@@ -114,7 +119,8 @@ function Header({ of }: Parts) {
   const { id, title, phase, officers, rules } = of;
   const office = officers.find(({ person }) => isViewer(who, person))?.office;
   const seesBooks = of.shares > 0 && (office ? office !== 'BOARD' : keepsBooks(visit));
-  const mayDecide = office && rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
+  const hasLimit = rules.some(({ rule, value }) => rule === 'OFFICERS_UP_TO' && Number(value) > 0);
+  const mayDecide = office && (hasLimit || Boolean(of.spending?.budget));
   return (
     <PageHeader
       back={[linkTo('consortia'), t('navigation.to.consortia')]}

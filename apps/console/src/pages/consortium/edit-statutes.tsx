@@ -9,10 +9,17 @@ interface RuleFieldProps {
   readonly currency: string;
 }
 
+export const amountRules: readonly RuleFieldProps['rule']['rule'][] = [
+  'SHARE_PRICE',
+  'LEAST_CAPITAL',
+  'OFFICERS_UP_TO',
+];
+
 export function RuleField({ rule: { rule, subject, value, clause }, place, currency }: RuleFieldProps) {
   const { t } = useVisit();
   const label = t(`consortium.statutes.rules.${rule}`);
   const row = `rules.${place}`;
+  const hint = subject ? clause : rule === 'OFFICERS_UP_TO' && t('consortium.statutes.officersHelp');
   const field = { name: `${row}.value`, value, required: true };
   return (
     <>
@@ -25,7 +32,7 @@ export function RuleField({ rule: { rule, subject, value, clause }, place, curre
           options={{ 0: t('consortium.votes.byMember'), 1: t('consortium.votes.byShare') }}
         />
       ) : (
-        <Input {...field} label={rule === 'SHARE_PRICE' ? `${label} (${currency})` : label} hint={subject && clause} />
+        <Input {...field} label={amountRules.includes(rule) ? `${label} (${currency})` : label} hint={hint} />
       )}
     </>
   );

@@ -2,11 +2,12 @@ import { defineForm } from '../../forms/define-form';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { chooseWrittenItems } from './agenda';
+import { requirePurposes } from './spending-fields';
 
 export const consortiumForms = [
   defineForm('agreeToShareTransfer'),
   defineForm('callGuarantee'),
-  defineForm('callMeeting', { checks: [chooseWrittenItems] }),
+  defineForm('callMeeting', { checks: [chooseWrittenItems, requirePurposes] }),
   defineForm('callOffConsortium'),
   defineForm('cancelMeeting'),
   defineForm('castBallot'),
@@ -17,7 +18,7 @@ export const consortiumForms = [
   defineForm('foundConsortium'),
   defineForm('giveProxy'),
   defineForm('leaveConsortium'),
-  defineForm('makeOfficerDecision'),
+  defineForm('makeOfficerDecision', { checks: [requirePurposes] }),
   defineForm('moveMeeting', { replacesRecord: true }),
   defineForm('moveRegistrationDate'),
   defineForm('proposeConsortium', { questions: [askAboutSecondAction('Consortium')] }),

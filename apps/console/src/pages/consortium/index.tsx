@@ -126,6 +126,9 @@ function AgendaItem({ meeting, item, place, proposals, mayEdit }: OnAgendaProps)
       {item.motion.subject === 'GUARANTEE' && item.motion.enterprise && (
         <a href={linkTo('records', item.motion.enterprise.id)}>{t('record.lender.open')}</a>
       )}
+      {item.motion.subject === 'APPROVE_EXCESS' && meeting.consortium && (
+        <a href={`${linkTo('consortia', meeting.consortium.id)}#excesses`}>{t('consortium.excess.see')}</a>
+      )}
       {!result && <Accounts meeting={meeting} item={item} />}
       {waitsForOthers(item) && <p>{t('meeting.countAwaitingOthers')}</p>}
       {firm && <Ballot meeting={meeting} item={item} firm={firm} />}

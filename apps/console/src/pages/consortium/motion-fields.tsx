@@ -4,6 +4,7 @@ import { isAboveZero } from '../../parts/money/amounts';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit, type Visit } from '../../visit';
 import type { MeetingCallData } from './call.query';
+import { BudgetEnd, daysToPay, PayeeFields } from './spending-fields';
 import { ruleValue } from './statutes';
 
 /** For each kind of motion, the fields to fill in: what its question does not name already. */
@@ -13,10 +14,12 @@ const fieldsOf = {
   DISMISS: [],
   APPROVE_ACCOUNTS: [],
   PAY_OUT: ['payout'],
-  SPEND: ['amount'],
+  BUDGET: ['amount', 'endsAt'],
+  SPEND: ['purpose', 'payee', 'amount', 'billDueAt'],
   CALL_CAPITAL: ['amount', 'closesAt'],
   INVEST: ['assetId', 'amount'],
   AWARD: ['purchaseId', 'amount'],
+  APPROVE_COSTS: ['actionId', 'amount'],
   BORROW: ['supplierId', 'amount', 'dueAt'],
   GUARANTEE: ['enterpriseId', 'supplierId', 'amount', 'part'],
   CHANGE_STATUTES: ['rules'],
@@ -38,6 +41,7 @@ function listChoices({
   consortium,
   sharedAssets,
   bulkPurchases,
+  jointActions,
   suppliers,
 }: MeetingCallData): Partial<Record<FieldName, readonly Named[]>> {
   const ownThings = (things: MeetingCallData['sharedAssets']) =>
@@ -47,6 +51,7 @@ function listChoices({
     supplierId: suppliers?.nodes ?? [],
     assetId: ownThings(sharedAssets),
     purchaseId: ownThings(bulkPurchases),
+    actionId: (jointActions?.nodes ?? []).map(({ id, title }) => ({ id, name: title })),
   };
 }
 
@@ -111,6 +116,14 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
     case 'closesAt':
     case 'dueAt':
       return <Input name={name} day="end" label={t(field === 'dueAt' ? 'meeting.call.until' : 'funding.lastDay')} />;
+    case 'endsAt':
+      return <BudgetEnd name={name} of={of} />;
+    case 'purpose':
+      return <Input name={name} label={t('meeting.call.purpose')} hint={t('meeting.call.purposeHelp')} />;
+    case 'payee':
+      return <PayeeFields row={row} suppliers={listChoices(of).supplierId ?? []} />;
+    case 'billDueAt':
+      return <Input name={`${row}dueAt`} day="end" label={t('money.own.dueAt')} text={format.fieldInDays(daysToPay)} />;
     case 'part':
       return <Input name={name} label={t('meeting.call.guaranteedPart')} size={6} />;
     case 'rules':
@@ -120,11 +133,19 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
   }
 }
 
+type Rules = NonNullable<MeetingCallData['consortium']>['rules'];
+
+/** Statutes without a limit for officers can get one, as their last clause. */
+const withOfficersLimit = (rules: Rules): Rules =>
+  rules.some(({ rule, subject }) => rule === 'OFFICERS_UP_TO' && !subject)
+    ? rules
+    : [...rules, { rule: 'OFFICERS_UP_TO', subject: null, value: '0', clause: `art. ${rules.length + 1}` }];
+
 /** A clause and its new value. Each option contains the other fields of its rule, which `splitIntoRequests` reads from `with`. */
 function AmendmentFields({ row, of }: Omit<MotionFieldProps, 'field'>) {
   const visit = useVisit();
   const { t } = visit;
-  const options = of.consortium!.rules.map(({ rule, subject, value, clause }) => {
+  const options = withOfficersLimit(of.consortium?.rules ?? []).map(({ rule, subject, value, clause }) => {
     const fields = { 'rules.0.rule': rule, 'rules.0.clause': clause, ...(subject && { 'rules.0.subject': subject }) };
     const text = `${clause}, ${t(`consortium.statutes.rules.${rule}`)}: ${ruleValue(visit, { rule, value })}`;
     return [new URLSearchParams(fields).toString(), text] as const;

@@ -17,8 +17,9 @@ export function OfficerDecisions({ of }: { readonly of: Consortium }) {
       columns={{
         decision: {
           label: t('consortium.decisions.decision'),
-          cell: ({ subject }) => t(subject === 'BORROW' ? 'meeting.subjects.BORROW' : 'meeting.subjects.SPEND'),
-          note: ({ supplier }) => supplier?.name,
+          cell: ({ subject, purpose }) =>
+            purpose ?? t(subject === 'BORROW' ? 'meeting.subjects.BORROW' : 'meeting.subjects.SPEND'),
+          note: ({ supplier, payee }) => supplier?.name ?? payee,
         },
         amount: { label: t('common.amount'), value: 'amount', place: 'key' },
         mend: {

@@ -9,6 +9,13 @@ import { RuleField } from './edit-statutes';
 
 const document = graphql(`
   query Laws {
+    association {
+      rules {
+        costLimit {
+          amount
+        }
+      }
+    }
     rulePacks {
       id
       name
@@ -28,6 +35,7 @@ const usualRules = {
   FEWEST_MEMBERS: '2',
   // Each member has one vote.
   VOTES_BY_SHARES: '0',
+  OFFICERS_UP_TO: '',
   NOTICE_DAYS: '7',
   QUORUM: '1/2',
   SECOND_QUORUM: '0',
@@ -45,7 +53,9 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
   const { t, format, linkTo, query, address, who } = visit;
   const ownCurrency = who.association?.currency ?? '';
   const currency = address.searchParams.get('currency') ?? ownCurrency;
-  const { rulePacks } = await query(document);
+  const { association, rulePacks } = await query(document);
+  // The association's own limit for costs suits its currency.
+  const costLimit = currency === ownCurrency ? association?.rules.costLimit?.amount : undefined;
   const law = rulePacks?.find(({ id }) => id === address.searchParams.get('law'));
   return withHeader(
     {
@@ -77,7 +87,7 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
             label={t('consortium.propose.due')}
             text={format.fieldInDays(daysToRegister)}
           />
-          <StatutesFields law={law} currency={currency} />
+          <StatutesFields law={law} currency={currency} officersLimit={costLimit ? `${Number(costLimit)}` : ''} />
         </Form>
       </Card>
     </>,
@@ -102,24 +112,27 @@ function LawLinks({ laws, chosen }: { readonly laws: Laws; readonly chosen: stri
 interface StatutesProps {
   readonly law: Laws[number] | undefined;
   readonly currency: string;
+  /** What the form proposes that officers may spend alone. */
+  readonly officersLimit: string;
 }
 
 /**
- * The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. The first three are
+ * The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. The first four are
  * shown, and the others are folded.
  */
-function StatutesFields({ law, currency }: StatutesProps) {
+function StatutesFields({ law, currency, officersLimit }: StatutesProps) {
   const { t, refused } = useVisit();
+  const proposed = { ...usualRules, OFFICERS_UP_TO: officersLimit };
   const fields = (Object.keys(usualRules) as (keyof typeof usualRules)[]).map((rule, index) => {
-    const value = law?.rules.find((one) => one.rule === rule)?.value ?? usualRules[rule];
+    const value = law?.rules.find((one) => one.rule === rule)?.value ?? proposed[rule];
     return <RuleField rule={{ rule, value, clause: `art. ${index + 1}` }} place={index} currency={currency} />;
   });
   return (
     <>
-      {fields.slice(0, 3)}
+      {fields.slice(0, 4)}
       <details open={refused !== undefined}>
         <summary>{t('consortium.statutes.more')}</summary>
-        <Stack>{fields.slice(3)}</Stack>
+        <Stack>{fields.slice(4)}</Stack>
       </details>
     </>
   );

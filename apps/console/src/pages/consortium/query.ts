@@ -44,6 +44,12 @@ export const meetingDocument = graphql(
               office
               part
               text
+              purpose
+              payee
+              endsAt
+              action {
+                title
+              }
               enterprise {
                 id
                 name

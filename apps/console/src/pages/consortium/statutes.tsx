@@ -2,18 +2,16 @@ import { maySend } from '../../api/mutations';
 import { Card, Facts, FoldedForm } from '../../components';
 import { useVisit, type Visit } from '../../visit';
 import { Rate, describeRate } from '../../parts/money/exchange';
-import { EditStatutes } from './edit-statutes';
+import { amountRules, EditStatutes } from './edit-statutes';
 import type { Founding } from './founding.query';
 
 type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;
-
-const amounts: readonly Rule['rule'][] = ['SHARE_PRICE', 'LEAST_CAPITAL', 'OFFICERS_UP_TO'];
 
 /** The value of a rule as people say it. */
 export function ruleValue({ t, format }: Visit, { rule, value }: Rule, currency = ''): string {
   if (rule === 'VOTES_BY_SHARES')
     return t(Number(value) === 0 ? 'consortium.votes.byMember' : 'consortium.votes.byShare');
-  return amounts.includes(rule) && !value.includes('/') ? `${format.number(value)} ${currency}`.trim() : value;
+  return amountRules.includes(rule) && !value.includes('/') ? `${format.number(value)} ${currency}`.trim() : value;
 }
 
 /**

@@ -12,6 +12,15 @@ const document = graphql(`
       ... on Consortium {
         title
         phase
+        enterprise {
+          id
+        }
+        spending {
+          mostForExpense {
+            amount
+            currency
+          }
+        }
         officers {
           office
           person {
@@ -42,7 +51,7 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     book: id,
     isConsortium: Boolean(consortium),
   });
-  const { title = '', phase, officers = [] } = owner && 'title' in owner ? owner : {};
+  const { title = '', phase, enterprise, spending, officers = [] } = owner && 'title' in owner ? owner : {};
   const keepers = officers.filter(({ office }) => office !== 'BOARD').map(({ person }) => person?.id);
   const back = [linkTo(), t('money.title')] as const;
   return {
@@ -50,6 +59,10 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
     /** Absent for the association's own book. */
     consortium,
     name: title,
+    /** The consortium's own record among the enterprises. */
+    ownerId: enterprise?.id,
+    /** The largest expense that a consortium's officers may make now. */
+    mostForExpense: spending?.mostForExpense,
     currency: visit.who.association?.currency ?? '',
     categories: categories ?? [],
     nameCategory: (account: string) =>

@@ -3,7 +3,7 @@ import type { MemberVisit } from '../../visit';
 
 export interface Bill {
   readonly action: { readonly title?: string | null; readonly timeZone?: string } | null;
-  /** For dues: the title of their run. */
+  /** For dues: the title of their run. For a consortium's decision to spend: what it is for. */
   readonly purpose?: string | null;
   readonly invoiceNumber?: string | null;
   readonly memberInvoice?: { readonly id: string; readonly kind?: 'INVOICE' | 'CREDIT_NOTE' } | null;
@@ -22,7 +22,7 @@ export function billFor(
   // An asset can have a time zone of its own.
   const local = action?.timeZone ? format.inZone(action.timeZone) : format;
   return joinWithCommas(
-    action?.title ?? purpose,
+    purpose ?? action?.title,
     booking && `${local.day(booking.start)}, ${local.span(booking)}`,
     invoiceNumber &&
       (memberInvoice?.kind === 'CREDIT_NOTE'

@@ -11,7 +11,7 @@ import {
   type StreamId,
   type PersonId,
 } from '@jointly/kernel';
-import { isBookkeeper, isNotClusterAgent, type AssociationLookups, listOfficers } from '../../authority';
+import { isBookkeeper, isNotClusterAgent, type AssociationLookups, listOfficers, ownsBook } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { bookOfCommand, bookField, withAssociation } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
@@ -107,9 +107,9 @@ const partyExists: Policy<OfParty, unknown, PartyLookups> = ({ data }, _state, {
   return isKnown ? undefined : noSuch('member or supplier', 'party');
 };
 
-/** Whether the person acts or ever acted for the party. */
-export const hasInterest = ({ party }: PartyLookups, person: PersonId): boolean =>
-  'mandates' in party.state && everMandated(party.state, person);
+/** Whether the person acts or ever acted for the party, unless that is the owner of the book. */
+export const hasInterest = ({ party, ...known }: PartyLookups, person: PersonId): boolean =>
+  'mandates' in party.state && !ownsBook(known, party.state.enterpriseId) && everMandated(party.state, person);
 
 /**
  * Nobody handles the payments of their own enterprise, whatever roles they have. Only if there are no two others to do

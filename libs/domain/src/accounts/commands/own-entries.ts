@@ -6,18 +6,23 @@ import {
   accept,
   daysAfter,
   described,
+  ifSet,
   inputRefusal,
   money,
   moneySchema,
   optional,
   refuse,
+  subtractMoney,
   type Command,
+  type Money,
   type Policy,
+  type Refusal,
   type StreamState,
 } from '@jointly/kernel';
 import { getRules, mayKeepBooks } from '../../authority';
-import { spendingRefusal } from '../../book-owner/spending';
+import { mostToSpend, spendingRefusal } from '../../book-owner/spending';
 import { commandsIn } from '../../framework/commands-in';
+import { requireExisting } from '../../framework/existing';
 import { bookField, bookOfCommand } from '../../framework/lookups';
 import { noSuch, refusal } from '../../framework/refusals';
 import {
@@ -100,10 +105,21 @@ const { command: entryCommand } = commandsIn<AccountState, AccountEvent, Lookups
   allowed: [...mayKeepBooks, isValidAmount, isPaidAlready, hasPaper, fitsItsParty],
 });
 
-function decideEntry({ id, data }: Command<Entry>, known: Lookups, account: string) {
+/** A consortium's books must agree with its bank. So an expense that the statement shows is marked, and not refused. */
+function checkLimit({ id, data }: Command<Entry>, { owner }: Lookups): { overspent?: Refusal; aboveLimit?: Money } {
+  const { through = 'BANK', amount, isUnpaid, evidence, replaces: on = newItemId(id) } = data;
+  const overspent = owner && spendingRefusal({ owner }, { on, total: amount });
+  if (!overspent) return {};
+  const isTakenByBank = through === 'BANK' && !isUnpaid && evidence !== undefined;
+  const aboveLimit = subtractMoney(amount, mostToSpend(requireExisting(owner.state), on));
+  return isTakenByBank ? { aboveLimit } : { overspent };
+}
+
+function decideEntry(command: Command<Entry>, known: Lookups, account: string) {
+  const { id, data } = command;
   const { through = 'BANK', amount, paidAt, supplierId, isRefund = false, isUnpaid = false, ...entry } = data;
   const goesOut = account.startsWith('expense') !== isRefund;
-  const overspent = goesOut && spendingRefusal(known, { total: amount });
+  const { overspent, aboveLimit } = goesOut ? checkLimit(command, known) : {};
   if (overspent) return refuse(overspent);
   const dueAt = data.dueAt ?? daysAfter(paidAt, getRules(known.association).paymentDueDays);
   const booked = isUnpaid
@@ -114,7 +130,7 @@ function decideEntry({ id, data }: Command<Entry>, known: Lookups, account: stri
   const signed = money(goesOut === isUnpaid ? -amount.minor : amount.minor, amount.currency);
   const item = { party, partyId: party.id, itemId: newItemId(id), amount: signed, ...booked };
   const given = { ...omit(entry, ['account', 'category']), ...categoryNameField(account, known) };
-  return accept<AccountEvent>({ type: 'ItemEntered', data: { ...given, ...item } });
+  return accept<AccountEvent>({ type: 'ItemEntered', data: { ...given, ...item, ...ifSet({ aboveLimit }) } });
 }
 
 export const EnterIncomeOrExpense = entryCommand({

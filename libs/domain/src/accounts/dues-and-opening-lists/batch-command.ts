@@ -10,7 +10,7 @@ import {
   type Policy,
   type StreamState,
 } from '@jointly/kernel';
-import { mayKeepBooks, type AssociationLookups } from '../../authority';
+import { mayKeepBooks, ownsBook, type AssociationLookups } from '../../authority';
 import { commandsIn } from '../../framework/commands-in';
 import { getOrThrow } from '../../framework/get-or-throw';
 import { bookField, bookOfCommand, withAssociation } from '../../framework/lookups';
@@ -34,10 +34,10 @@ export const withMembers = ({ association }: Pick<Command, 'association'>, ids: 
   );
 
 /** Nobody decides on a batch that singles out their own enterprise. A stand-in's own member is not singled out. */
-export const isNotOwnAccount: BatchRule = ({ actor }, _state, known: object) =>
-  Object.entries(known).some(
+export const isNotOwnAccount: BatchRule = ({ actor }, _state, known) =>
+  Object.entries(known as object).some(
     ([name, { state }]: [string, StreamState<EnterpriseState>]) =>
-      name.startsWith('enterprise_') && everMandated(state, actor),
+      name.startsWith('enterprise_') && !ownsBook(known, name) && everMandated(state, actor),
   )
     ? refusal('OWN_PAYMENT')
     : undefined;

@@ -75,6 +75,10 @@ const item = {
     'The payment on another party’s account that this one corrects. It is reversed once this one is posted.',
   ),
   foreignAmount: optional(moneySchema, 'For a bill or a payment in another currency: its amount in that currency.'),
+  aboveLimit: optional(
+    moneySchema,
+    'For an expense that the bank has taken from a consortium: the part that its officers were not allowed to spend.',
+  ),
   paidAt: optional(instantSchema, 'When the payment was made.'),
   countsFrom: optional(
     instantSchema,

@@ -13,14 +13,16 @@ interface Due extends Deadline {
 
 /**
  * Everything that happens at a fixed time without a command: a meeting begins, its votes are counted, a member leaves,
- * or the time to register ends.
+ * a budget ends, or the time to register ends.
  */
 function listDeadlines(consortium: Consortium): Due[] {
-  const { status, enterpriseId, registrationDueAt, meetings, leaving } = consortium;
+  const { consortiumId, status, enterpriseId, registrationDueAt, meetings, leaving, budget } = consortium;
   if (status === 'DISSOLVED' || status === 'ABANDONED') return [];
   const registration = { name: 'registration', due: registrationDueAt, passed: () => [abandonedEvent(consortium)] };
+  const budgetEnded: ConsortiumEvent = { type: 'BudgetEnded', data: { consortiumId } };
   return [
     ...(enterpriseId === undefined ? [registration] : []),
+    ...(budget ? [{ name: 'budget', due: budget.endsAt, passed: () => [budgetEnded] }] : []),
     ...[...meetings].flatMap(([meetingId, { opened, startsAt, endsAt, byTellers, items }]): Due[] => {
       if (!opened)
         return [{ name: meetingId, due: startsAt, passed: () => [meetingOpenedEvent(consortium, meetingId)] }];

@@ -10,6 +10,7 @@ export { leverageRefusal } from './rules/guarantees';
 export { afterAccounts, freeSurplus, redemptionValue } from './state/share-value';
 export { ballotsOn, isCounted, turnoutOf } from './rules/votes';
 export { withdrawableClaim, withdrawableDecisions } from './state/withdrawing';
+export { listExcesses } from './state/excesses';
 export { compareWithRule } from './state/statutes';
 export {
   consortiumPhase,

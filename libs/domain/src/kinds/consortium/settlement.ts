@@ -12,9 +12,10 @@ import {
 } from '../../accounts/settlement/postings';
 import { cancellationId } from '../../accounts/state/item-ids';
 import { defineProcessManager, type Reaction } from '../../framework/process-manager';
+import { nameSchema } from '../../framework/schemas';
 import { associationBook } from '../../framework/streams';
 import type { FundingEvent } from '../../funding/events';
-import type { ConsortiumEvent, RecordedConsortiumEvent } from './events';
+import type { ConsortiumEvent, Motion, RecordedConsortiumEvent } from './events';
 import { claimItemId } from './rules/guarantees';
 import { loanItemId } from './state/withdrawing';
 
@@ -103,6 +104,7 @@ export const consortiumProcess = defineProcessManager<ConsortiumEvent | FundingE
           action: consortiumAction(data),
           against: 'cost',
           amount: amount!,
+          ...ifSet({ purpose: purposeOfBill(motion), dueAt: motion.dueAt }),
         });
       // The lender owes the loan until it pays it out. From then on the consortium owes it, see `LoanReceived`.
       if (subject === 'BORROW')
@@ -208,6 +210,12 @@ function cancelCalledGuarantee(claim: RecordedConsortiumEvent<'GuaranteeClaimWit
 /** Cancels an item that was posted by mistake. */
 const voidItem = (party: Party, undoes: string, place: { readonly action: Action; readonly book?: string }) =>
   postCancellation(party, { ...place, itemId: cancellationId(undoes), undoes, isVoid: true });
+
+/** A payee who is no registered supplier has no account, so the bill's purpose names it. */
+function purposeOfBill({ payee, purpose }: Motion): string | undefined {
+  const both = [payee, purpose].filter(Boolean).join(': ');
+  return both.length > (nameSchema.maxLength ?? 0) ? payee : both || undefined;
+}
 
 const spentItemId = (decisionId: string, payeeId: string): string => partId('spent', decisionId, payeeId);
 

@@ -80,5 +80,11 @@ export function describeEntry(event: Recorded, opened: Proposal | undefined, { e
   const lacksPaper = !entry.paper && !firstOf('runId') && (entry.kind === 'EXPENSE' || entry.kind === 'SHORTFALL');
   const isBackdated = daysAfter(entry.datedAt, backdatedAfterDays) < entry.at;
   const mayBeOld = opened?.kind === 'OPENING_LIST' || opened?.kind === 'PAYMENT_EVIDENCE';
-  return { ...entry, marks: compact([lacksPaper && 'NO_PAPER', isBackdated && !mayBeOld && 'BACKDATED'] as const) };
+  const isAboveLimit = 'aboveLimit' in event.data;
+  const marks = [
+    lacksPaper && 'NO_PAPER',
+    isBackdated && !mayBeOld && 'BACKDATED',
+    isAboveLimit && 'ABOVE_LIMIT',
+  ] as const;
+  return { ...entry, marks: compact(marks) };
 }

@@ -5,9 +5,9 @@ import type { Book } from '../book';
 import { findFlaw } from '../items/item-words';
 import type { Item } from '../items/items.query';
 
-/** Nobody changes the account of their own enterprise. */
+/** Nobody changes the account of their own enterprise. In its own book, a consortium is not its officers' enterprise. */
 export const mayChangeAccount = ({ who }: MemberVisit, book: Book, party: { readonly id: string } | null): boolean =>
-  book.mayRecord && !who.me?.enterprises.some(({ id }) => id === party?.id);
+  book.mayRecord && !who.me?.enterprises.some(({ id }) => id === party?.id && id !== book.ownerId);
 
 /** The form that corrects an item. Undefined for loans, reversals, differences, and what a joint action has posted. */
 export function findCorrection({ kind, action, batch, categoryAccount, undoes, id }: Item) {

@@ -34,6 +34,8 @@ export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const note = category && item.dueAt ? item.reason : item.note;
   const purpose = joinWithCommas(billFor(visit, item), item.dueAt && category, note);
   if (party) return { name: party, details: purpose, purpose, kind };
+  if (item.action?.__typename === 'Consortium' && item.kind === 'ADVANCED')
+    return { name: item.purpose ?? visit.t('money.decidedSpending'), details: '', purpose, kind };
   const details = joinWithCommas(billFor(visit, { ...item, action: null }), note);
   return { name: item.action?.title ?? category ?? kind, details, purpose, kind };
 }

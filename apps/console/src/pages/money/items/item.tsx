@@ -35,6 +35,10 @@ const document = graphql(
             }
           }
           paymentReference
+          aboveLimit {
+            amount
+            currency
+          }
           countedAt
           fromAccount
           toAccount
@@ -125,6 +129,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
               !item.isWithdrawn && personOf(node.decidedBy),
             ],
             [t('common.amount'), item.amount],
+            [t('change.field.aboveLimit'), node.aboveLimit],
             ...factsOfDifference(visit, node),
           ]}
           total={[t('money.columns.open'), isOpen && item.open]}

@@ -24,6 +24,7 @@ export const ownEntry =
     const title = t(`money.forms.${kind}.title`);
     const options = listCategories(visit, book, prefix);
     const isCount = prefix?.includes(':');
+    const limit = book.mostForExpense && t('money.own.limit', { amount: format.money(book.mostForExpense) });
     return withHeader(
       { back: book.back, title, note: t('money.forms.entry.help'), isNarrow: true },
       <Card footer={book.link('categories', 'money.categories.change')}>
@@ -36,7 +37,7 @@ export const ownEntry =
           done={t('money.forms.entry.done')}
         >
           <Input name="account" label={t('money.category')} options={options} blank="" value={prefix} required />
-          <Input name="amount" currency={book.currency} size={14} />
+          <Input name="amount" currency={book.currency} size={14} hint={limit} />
           <Input name="reason" label={t(isCount ? 'money.reason' : 'money.own.purpose')} />
           <Input name="paidAt" day="start" label={t('common.date')} value={format.now} />
           <TillField name="through" label={t('money.transfer.account')} value={isCount ? 'CASH' : 'BANK'} />

@@ -14,7 +14,8 @@ import { ApprovalCard } from '../../../parts/approvals/approval-card';
 import { Changes } from '../../../parts/approvals/changes';
 import { proposalFields, RejectForm } from '../../../parts/approvals/decisions';
 import { withQuery, type Book, type InBook } from '../book';
-import { linkToYear, nameOfYear, loadYears, type Year } from './years';
+import { linkToYear, loadYears, type Year } from './years';
+import { nameOfYear } from '../../../parts/money/year-name';
 import { withHeader } from '../../../parts/page-content';
 
 const document = graphql(`

@@ -2,7 +2,7 @@
 import { lastMomentBefore, shift } from '../../../texts/moments';
 import { useVisit, type Visit } from '../../../visit';
 import { buildParts, type Line, type Part, type Statement } from './statement.query';
-import { nameOfYear } from './years';
+import { nameOfYear } from '../../../parts/money/year-name';
 import { isZero } from '../../../parts/money/amounts';
 
 /** The names of the year and of the one before. */

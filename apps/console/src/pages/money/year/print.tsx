@@ -8,7 +8,8 @@ import { Seal, sealFields } from '../../../parts/print/seal';
 import type { Book } from '../book';
 import { balanceDay, CashCount, PartTables, stateInWords, yearNames } from './figures';
 import { buildParts, loadStatement, type Part, type Statement } from './statement.query';
-import { linkToYear, nameOfYear, loadYears } from './years';
+import { linkToYear, loadYears } from './years';
+import { nameOfYear } from '../../../parts/money/year-name';
 import { printPage } from '../../../parts/page-content';
 import { listHeadings } from '../../../download-columns';
 

@@ -18,7 +18,8 @@ import { BookHeader, type Book } from '../book';
 import { linkToAgeing } from '../open-items/ageing';
 import { balanceDay, CashCount, PartTables, stateInWords } from './figures';
 import { loadStatement, type Statement } from './statement.query';
-import { linkToJournal, linkToYear, nameOfYear, loadYears, type Year } from './years';
+import { linkToJournal, linkToYear, loadYears, type Year } from './years';
+import { nameOfYear } from '../../../parts/money/year-name';
 
 interface InYear {
   readonly book: Book;

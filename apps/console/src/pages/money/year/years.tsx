@@ -39,12 +39,6 @@ export async function loadYears(visit: MemberVisit, book: Book) {
   return { all, year: asked ? all.find((year) => getLastDay(visit, year) === asked) : all[0] };
 }
 
-/** "2026", or "2026/27" for a year that does not end in the calendar year in which it begins. */
-export function nameOfYear({ format }: Visit, { startsAt, endsAt }: Pick<Year, 'startsAt' | 'endsAt'>): string {
-  const [first = '', last = ''] = [startsAt, lastMomentBefore(endsAt)].map((at) => format.field(at).slice(0, 4));
-  return first === last ? first : `${first}/${last.slice(2)}`;
-}
-
 export const linkToYear = (visit: Visit, book: Book, page: string, year: Year, number?: number): string =>
   withQuery(book.linkTo(page), { year: getLastDay(visit, year), number: number?.toString() });
 

@@ -7,5 +7,6 @@ export * from './mending';
 export * from './move-meeting';
 export { MakeOfficerDecision } from './officers';
 export * from './relation';
+export * from './spending';
 export * from './vote';
 export * from './withdrawing';

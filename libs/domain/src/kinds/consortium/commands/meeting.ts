@@ -10,6 +10,7 @@ import { calledFields, motionSchema, NetAssetsNoted, type Motion } from '../even
 import { refusal } from '../refusals';
 import { motionRefusal } from '../rules/motions';
 import { afterAccounts, shareCapital } from '../state/share-value';
+import { excessMotions } from '../state/excesses';
 import { freeSeats } from '../rules/votes';
 import { amendedRules, neededRule } from '../state/statutes';
 import type { Consortium } from '../state/consortium';
@@ -40,10 +41,18 @@ const wholeAgenda = (consortium: Consortium, { agenda, secondCallOf }: Calling):
   return [...withNetAssets(consortium, agenda), ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
 };
 
+/** What officers spent above their limit comes last on every agenda, as it stands when the meeting is called. */
+const withExcesses = (consortium: Consortium, agenda: readonly Motion[]): Motion[] => [
+  ...agenda.filter(({ subject }) => subject !== 'APPROVE_EXCESS'),
+  ...excessMotions(consortium),
+];
+
 const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
   const [hasItems, isSecondCall] = [data.agenda !== undefined, data.secondCallOf !== undefined];
   if (hasItems === isSecondCall) return refusal('NO_AGENDA');
-  if (wholeAgenda(consortium, data).length === 0) return refusal('NO_SECOND_CALL');
+  const agenda = wholeAgenda(consortium, data);
+  if (agenda.length === 0) return refusal('NO_SECOND_CALL');
+  if (withExcesses(consortium, agenda).length === 0) return refusal(isSecondCall ? 'NO_SECOND_CALL' : 'NO_AGENDA');
   // Otherwise the same payment could pass at two meetings.
   const isCalledAgain = isSecondCall && consortium.meetings.some((one) => one.secondCallOf === data.secondCallOf);
   return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
@@ -51,7 +60,7 @@ const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
 
 /** A payout can rest on accounts that an earlier item of the same meeting approves. */
 const canBeDecided: ConsortiumRule<Calling> = (consortium, { data, now }) => {
-  const agenda = withNetAssets(consortium, data.agenda);
+  const agenda = withNetAssets(consortium, data.agenda).filter(({ subject }) => subject !== 'APPROVE_EXCESS');
   return firstRefusalIn(agenda, (motion) => {
     const refused = motionRefusal(consortium, motion, now);
     const accounts = agenda.slice(0, agenda.indexOf(motion)).findLast(({ subject }) => subject === 'APPROVE_ACCOUNTS');
@@ -102,7 +111,8 @@ export const CallMeeting = consortiumCommand({
   ],
   decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
     const meetingId = newMeetingId(id);
-    const items = wholeAgenda(consortium, { ...called, ...ifSet({ agenda }) }).map((motion, place) => ({
+    const motions = withExcesses(consortium, wholeAgenda(consortium, { ...called, ...ifSet({ agenda }) }));
+    const items = motions.map((motion, place) => ({
       itemId: `${meetingId}_${String(place + 1).padStart(2, '0')}`,
       motion,
     }));

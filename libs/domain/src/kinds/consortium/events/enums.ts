@@ -28,6 +28,14 @@ export const outcomeSchema = enumSchema('VoteOutcome', 'The outcome of a vote.',
 });
 export type Outcome = Static<typeof outcomeSchema>;
 
+export const excessStatusSchema = enumSchema('ExcessStatus', 'What members said about spending above the limit.', {
+  WAITING: 'It goes onto the next agenda.',
+  ON_AGENDA: 'A meeting will vote on it.',
+  APPROVED: 'A meeting approved it.',
+  NOT_APPROVED: 'A meeting did not approve it. The expense stays in the books.',
+});
+export type ExcessStatus = Static<typeof excessStatusSchema>;
+
 export const consortiumPhases = enumSchema(
   'ConsortiumPhase',
   'The phase of a consortium. It follows from what happened and is never set.',

@@ -33,7 +33,7 @@ export const motionSchema = named(
     rules: optional(statutesRulesSchema, 'CHANGE_STATUTES: the rules that change. All others stay.'),
     amount: optional(
       amountSchema,
-      'APPROVE_ACCOUNTS: the net assets, including capital and reserves; leave it out for those in the books. CALL_CAPITAL, INVEST, AWARD, SPEND, BORROW, PAY_OUT: the amount. GUARANTEE: the debt.',
+      'APPROVE_ACCOUNTS: the net assets, including capital and reserves; leave it out for those in the books. CALL_CAPITAL, INVEST, AWARD, SPEND, BORROW, PAY_OUT, BUDGET, APPROVE_COSTS, APPROVE_EXCESS: the amount. GUARANTEE: the debt.',
     ),
     assetId: optional(idSchema, 'INVEST: the asset, which has to be in the consortium’s book.'),
     purchaseId: optional(idSchema, 'AWARD: the purchase, which has to be in the consortium’s book.'),
@@ -42,9 +42,22 @@ export const motionSchema = named(
       'GUARANTEE: the creditor, which is a bank or another supplier. Absent for the association itself. SPEND: the supplier who is paid. Absent for anybody else, who is paid through the consortium’s own account. BORROW: the lender.',
     ),
     part: optional(fractionSchema, 'GUARANTEE: the part of the outstanding debt that is covered, such as "7/10".'),
-    dueAt: optional(instantSchema, 'BORROW: when the loan is paid back.'),
+    dueAt: optional(
+      instantSchema,
+      'BORROW: when the loan is paid back. SPEND: when the bill is due; absent for at once.',
+    ),
     closesAt: optional(instantSchema, 'CALL_CAPITAL: the deadline for pledges.'),
     text: optional(nameSchema, 'RESOLUTION: the question, to be answered with yes or no. It can’t be erased.'),
+    purpose: optional(
+      nameSchema,
+      'SPEND: what the money is for. It needs `supplierId` or `payee`, and can’t be erased.',
+    ),
+    payee: optional(nameSchema, 'SPEND: who is paid, if that is no registered supplier. It can’t be erased.'),
+    actionId: optional(
+      idSchema,
+      'APPROVE_COSTS: the sale, campaign or round, which has to be in the consortium’s book.',
+    ),
+    endsAt: optional(instantSchema, 'BUDGET: when it ends, usually with the financial year.'),
   }),
 );
 export type Motion = Static<typeof motionSchema>;
@@ -66,7 +79,7 @@ export const MeetingCalled = defineEvent('MeetingCalled', 'The members were call
   ...calledFields,
   /** The earlier meeting that lacked a quorum for these items. */
   secondCallOf: optional(idSchema),
-  items: nonEmptyListSchema(objectSchema({ itemId: idSchema, motion: motionSchema }), 50),
+  items: nonEmptyListSchema(objectSchema({ itemId: idSchema, motion: motionSchema }), 51),
 });
 
 export const MeetingCancelled = defineEvent('MeetingCancelled', 'A meeting was cancelled.', ofMeeting);

@@ -188,6 +188,9 @@ const effects: Readonly<Record<Subject, Effect>> = {
   SPEND: () => [],
   BORROW: () => [],
   RESOLUTION: () => [],
+  BUDGET: () => [],
+  APPROVE_COSTS: () => [],
+  APPROVE_EXCESS: () => [],
   PAY_OUT: dividendEvents,
   GUARANTEE: guaranteeIssuedEvents,
   // A registered consortium is dissolved once its last accounts are approved. One that is not registered is given up.

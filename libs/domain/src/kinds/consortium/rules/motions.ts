@@ -1,5 +1,6 @@
 // Which fields each kind of motion needs, and when it is possible.
-import { money, type Instant, type Refusal } from '@jointly/kernel';
+import { inputRefusal, money, type Instant, type Refusal } from '@jointly/kernel';
+import { leftOfBudget } from '../../../book-owner/budget';
 import type { Subject } from '../../../book-owner/schemas';
 import { amountIn, ruleOn } from '../../../book-owner/statutes';
 import { moneyRefusal } from '../../../parts/amounts';
@@ -15,10 +16,10 @@ import { firstRefusalIn } from '../../../framework/first-refusal';
 type Field = Exclude<keyof Motion, 'subject'>;
 /**
  * The supplier can be left out in two kinds of motion. Without one, a guaranteed debt is owed to the association, and
- * money is spent on somebody who is not registered here.
+ * money is spent on somebody who is not registered here. Earlier releases knew no purpose and no payee.
  */
 const isOptional = (subject: Subject, field: Field): boolean =>
-  field === 'supplierId' && (subject === 'GUARANTEE' || subject === 'SPEND');
+  (subject === 'GUARANTEE' && field === 'supplierId') || (subject === 'SPEND' && field !== 'amount');
 
 /** A check is named after what must be true. It returns a refusal if this is not true. */
 type Check = (consortium: Consortium, motion: Motion, now: Instant) => Refusal | undefined;
@@ -96,6 +97,14 @@ const canBeCalled: Check = ({ status, calledUntil }, { closesAt }, now) => {
 const isDueLater: Check = (_consortium, { dueAt }, now) =>
   dueAt! > now ? undefined : refusal('DEADLINE_PASSED', { field: 'dueAt' });
 
+const endsLater: Check = (_consortium, { endsAt }, now) =>
+  endsAt && endsAt > now ? undefined : refusal('DEADLINE_PASSED', { field: 'endsAt' });
+
+const namesOnePayee: Check = (_consortium, { purpose, supplierId, payee }) => {
+  if (supplierId && payee) return inputRefusal('payee', 'must be left out if a supplier is chosen');
+  return purpose && !supplierId && !payee ? inputRefusal('payee', 'must be given if no supplier is chosen') : undefined;
+};
+
 /** The last accounts of a consortium that is wound up are paid out, so they can't show more than its books. */
 const canBeApproved: Check = (consortium, { amount }) => {
   const { status, bookSurplus = Infinity, currency } = consortium;
@@ -128,7 +137,10 @@ const kinds: Readonly<Record<Subject, Kind>> = {
   CALL_CAPITAL: { takes: ['amount', 'closesAt'], checks: [isAboveZero, canBeCalled, isInItsCurrency] },
   INVEST: { takes: ['assetId', 'amount'], checks: hasValidAmount },
   AWARD: { takes: ['purchaseId', 'amount'], checks: hasValidAmount },
-  SPEND: { takes: ['supplierId', 'amount'], checks: hasValidAmount },
+  SPEND: { takes: ['supplierId', 'amount', 'purpose', 'payee', 'dueAt'], checks: [...hasValidAmount, namesOnePayee] },
+  BUDGET: { takes: ['amount', 'endsAt'], checks: [isInItsCurrency, endsLater], byMeetingOnly: true },
+  APPROVE_COSTS: { takes: ['actionId', 'amount'], checks: hasValidAmount, byMeetingOnly: true },
+  APPROVE_EXCESS: { takes: ['amount'], byMeetingOnly: true },
   BORROW: { takes: ['supplierId', 'amount', 'dueAt'], checks: [isDueLater, ...hasValidAmount] },
   PAY_OUT: { takes: ['amount'], checks: [...hasValidAmount, isCoveredBySurplus], byMeetingOnly: true },
   GUARANTEE: {
@@ -156,5 +168,7 @@ export function reservedRefusal(consortium: Consortium, { subject, amount }: Mot
   const limit = kinds[subject].byMeetingOnly ? undefined : ruleOn(consortium, 'OFFICERS_UP_TO', subject);
   const officersLimit = limit ? amountIn(limit, consortium).minor : 0;
   if (officersLimit > 0 && (amount?.minor ?? 0) <= officersLimit) return undefined;
+  if (subject === 'SPEND' && amount && consortium.budget && amount.minor <= leftOfBudget(consortium).minor)
+    return undefined;
   return refusal('RESERVED', { clause: (limit ?? neededRule(consortium, 'MAJORITY', subject)).clause });
 }

@@ -120,6 +120,16 @@ interface Relation {
   readonly outsiders?: Outsiders;
 }
 
+/** The part of an expense that was above the officers' limit. */
+export interface Excess {
+  readonly amount: Money;
+  readonly spentAt: Instant;
+  /** The meeting that it was last put before. */
+  readonly meetingId?: string;
+  /** Set if the expense was reversed. */
+  readonly isWithdrawn?: true;
+}
+
 export interface AnnualAccounts {
   readonly netAssets: Money;
   /** The part of the net assets that nobody can withdraw. */
@@ -159,6 +169,8 @@ export interface Consortium extends BookOwner {
   readonly forfeit?: Forfeit | undefined;
   /** What officers decided to borrow, or to spend since the last accounts, by the id of the decision. */
   readonly officerDecisions?: Map<string, Motion>;
+  /** By the id of the expense. */
+  readonly excesses?: OrderedMap<string, Excess>;
   readonly loans: Map<string, Loan>;
   readonly relations: Map<EnterpriseId, Relation>;
   /** The end of the time in which members may pledge towards the last call for capital. */

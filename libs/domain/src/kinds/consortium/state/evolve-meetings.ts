@@ -5,6 +5,7 @@ import { unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { TextEdited } from '../../../parties/entry/events';
 import type { Consortium, Item, Meeting } from './consortium';
+import { withExcessesOnAgenda } from './excesses';
 
 type MeetingEvent = EventOf<typeof import('../events/meeting')>;
 type MeetingFolds = {
@@ -28,7 +29,7 @@ export const meetingFolds: MeetingFolds = {
       proxies,
       items: OrderedMap(agenda),
     };
-    return { ...consortium, meetings: consortium.meetings.set(meetingId, meeting) };
+    return { ...withExcessesOnAgenda(consortium, data), meetings: consortium.meetings.set(meetingId, meeting) };
   },
   MeetingCancelled: (consortium, { data }) => ({
     ...consortium,

@@ -9,6 +9,8 @@ import { redemptionValue, shareCapital, withApprovedAccounts } from './share-val
 import { sharesWithValue, type AnnualAccounts, type Consortium, type ConsortiumState, type Loan } from './consortium';
 import { withCorrectedShares, withCorrectedVotes, withFinalShares } from './corrected-shares';
 import { meetingFolds, withEditedMeeting } from './evolve-meetings';
+import { withExcess, withoutExcess } from './excesses';
+import { withNotedSpending, withoutSpendingDecision, withSpendingDecision } from './spending';
 import { sharePrice, multiplyMoney } from './statutes';
 import { loanItemId, withoutDecision, withoutLastClaim } from './withdrawing';
 import { withCorrectedTitle } from '../../../parts/title';
@@ -66,8 +68,8 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
 
   ...meetingFolds,
 
-  DecisionTaken: (consortium, { data: { decisionId, by, motion } }) => ({
-    ...consortium,
+  DecisionTaken: (consortium, { data: { decisionId, by, motion }, recordedAt }) => ({
+    ...withSpendingDecision(consortium, { decisionId, by, motion }, recordedAt),
     // Officers spend within a limit of their own, so their decisions approve nothing more.
     ...(by === 'MEETING' && { approved: withApproved(consortium.approved, motion) }),
     ...(motion.subject === 'BORROW' && { loans: consortium.loans.set(loanItemId(decisionId), loanFrom(motion)) }),
@@ -80,7 +82,13 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
         officerDecisions: (consortium.officerDecisions ?? OrderedMap<string, Motion>()).set(decisionId, motion),
       }),
   }),
-  OfficerDecisionWithdrawn: (consortium, { data }) => withoutDecision(consortium, data),
+  OfficerDecisionWithdrawn: (consortium, { data }) =>
+    withoutDecision(withoutSpendingDecision(consortium, data.decisionId), data),
+  SpendingNoted: (consortium, { data }) => withNotedSpending(consortium, data),
+  BudgetEnded: (consortium) => ({ ...consortium, budget: undefined }),
+  ExcessNoted: (consortium, { data: { itemId, amount, spentAt } }) =>
+    withExcess(consortium, itemId, { amount, spentAt }),
+  ExcessWithdrawn: (consortium, { data }) => withoutExcess(consortium, data.itemId),
   SharesIssued: (consortium, { data }) => {
     const {
       enterpriseId,
@@ -213,8 +221,8 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
 export const evolveConsortium = withUnconfirmedCommands(evolveConsortiumEvents);
 
 /** A smaller amount does not replace a larger one that was approved before, since the money may be spent already. */
-function withApproved(approved: Consortium['approved'], { assetId, purchaseId, amount }: Motion) {
-  const spentOn = assetId ?? purchaseId;
+function withApproved(approved: Consortium['approved'], { assetId, purchaseId, actionId, amount }: Motion) {
+  const spentOn = assetId ?? purchaseId ?? actionId;
   const isMore = spentOn !== undefined && amount && amount.minor > (approved.get(spentOn)?.minor ?? 0);
   return isMore ? approved.set(spentOn, amount) : approved;
 }

@@ -1,0 +1,77 @@
+// What a consortium earned in a year, and what it did for its members.
+import { bookOf, instantSchema, momentBefore, type FinancialYear } from '@jointly/domain';
+import { addUpResults, type ResultLine } from '@jointly/indicators';
+import type { ReadModels } from '@jointly/installation';
+import { described, groupBy, idsOf, money, moneySchema, nullable, type Currency } from '@jointly/kernel';
+import { consortia, consortiumShape, cutsOfYear, defineDocument, facts } from '@jointly/read-models';
+import { mapAsync } from 'es-toolkit';
+import { defineField } from '../../core/fields/define-field';
+import { loadConsortium } from '../../core/queries/states';
+import { keepsBook } from '../accounts/book-rights';
+import { balancesBetween, buildSections } from '../financial-years/annual-statement.fields';
+import { readBook, waitsFor, type Book } from '../financial-years/book-years';
+import { consortiumVisibility } from './consortium.fields';
+
+const ofMembers = (sentence: string) =>
+  nullable(
+    moneySchema,
+    `${sentence} Those who don’t keep the book get null until the year has ended, and if a joint action had only one or two members.`,
+  );
+
+const yearShape = defineDocument('ConsortiumYear', 'The results of a consortium in one financial year.', {
+  startsAt: described(instantSchema, 'The first moment of the year.'),
+  endsAt: described(instantSchema, 'The first moment after the year.'),
+  income: described(moneySchema, 'The total of its income, as in the annual statement.'),
+  costs: described(moneySchema, 'The total of its expenses, as in the annual statement.'),
+  profit: described(moneySchema, 'The income less the costs. Below zero for a loss.'),
+  bought: ofMembers('What members were billed in its purchases and order rounds.'),
+  sold: ofMembers('What members earned in its joint sales.'),
+  membersSaved: ofMembers('What members saved or gained in its joint actions, as in `results`.'),
+});
+
+function addUpForMembers(lines: readonly ResultLine[], currency: Currency) {
+  const accountIn = (...kinds: string[]) =>
+    addUpResults(
+      lines.filter(({ action }) => kinds.includes(action.kind)),
+      currency,
+    ).account;
+  return {
+    bought: accountIn('bulkPurchase', 'orderRound')?.billed ?? money(0, currency),
+    sold: accountIn('jointSale')?.earned ?? money(0, currency),
+    membersSaved: addUpResults(lines, currency).membersSaved,
+  };
+}
+
+/** A total of two members tells each of them the other's part. */
+const hidesParts = (lines: readonly ResultLine[]): boolean =>
+  [...groupBy(lines, ({ action }) => action.id).values()].every(
+    (ofAction) => new Set(ofAction.flatMap(({ enterprise }) => enterprise ?? [])).size > 2,
+  );
+
+async function readYear(book: Book, year: FinancialYear, isKeeper: boolean, { results }: ReadModels) {
+  const { income, expenses, surplus } = buildSections(book, await balancesBetween(book, cutsOfYear(year, book.years)));
+  const action = idsOf(await results.actions()).filter((id) => id !== book.id && bookOf(id) === book.id);
+  const lines = await results.lines({ action }, { period: { from: year.startsAt, until: year.endsAt } });
+  const isShown = isKeeper || (year.endsAt <= book.now && hidesParts(lines));
+  const forMembers = isShown ? addUpForMembers(lines, book.currency) : { bought: null, sold: null, membersSaved: null };
+  const { startsAt, endsAt } = year;
+  return { startsAt, endsAt, income: income.total, costs: expenses.total, profit: surplus, ...forMembers };
+}
+
+export const consortiumYears = defineField(consortiumShape, 'years', {
+  description:
+    'Its results in the present financial year, and then in the year before if it kept books then. Empty before its registration, and for those who may not see the shareholders.',
+  type: [yearShape],
+  cost: 500,
+  waitsFor: [...waitsFor, consortia, facts],
+  async answer(viewer, { id }, models) {
+    const state = await loadConsortium(id, models);
+    if (state.status === 'ABSENT' || !state.enterpriseId) return [];
+    if (!(await consortiumVisibility(viewer, id, models)).all) return [];
+    const [book, isKeeper] = [await readBook(id, models), await keepsBook(viewer, id)];
+    const present = book.yearAt(book.now);
+    const before =
+      book.firstDate && book.firstDate < present.startsAt ? [book.yearAt(momentBefore(present.startsAt))] : [];
+    return mapAsync([present, ...before], (year) => readYear(book, year, isKeeper, models));
+  },
+});

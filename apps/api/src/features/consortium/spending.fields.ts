@@ -1,0 +1,76 @@
+// What a consortium's officers may still spend, and where they spent more.
+import { Type } from '@sinclair/typebox';
+import {
+  excessStatusSchema,
+  instantSchema,
+  leftOfBudget,
+  listExcesses,
+  mostToSpend,
+  spentOfBudget,
+  type Consortium,
+} from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described, indexBy, moneySchema, nullable, sumMoney } from '@jointly/kernel';
+import { accounts, consortia, consortiumShape, defineDocument, directory, sealedText } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { loadConsortium } from '../../core/queries/states';
+import { consortiumVisibility } from './consortium.fields';
+
+const budgetShape = defineDocument('ConsortiumBudget', 'What a meeting lets officers spend in total.', {
+  amount: described(moneySchema, 'What the meeting approved.'),
+  endsAt: described(instantSchema, 'When what is left lapses.'),
+  spent: described(
+    moneySchema,
+    'Expenses, orders and costs of joint actions since its approval, without what a meeting approved separately. Expenses that wait for a second person count too.',
+  ),
+  left: described(moneySchema, 'What officers can still spend of it. Never below zero.'),
+});
+
+const excessShape = defineDocument('SpendingExcess', 'An expense that was above the officers’ limit.', {
+  reason: nullable(sealedText, 'What it was for.'),
+  spentAt: described(instantSchema, 'The date of the expense.'),
+  amount: described(moneySchema, 'The part that was above the limit.'),
+  status: described(excessStatusSchema, 'What members said about it.'),
+});
+
+const spendingShape = defineDocument('ConsortiumSpending', 'The limits within which a consortium’s officers spend.', {
+  budget: nullable(budgetShape, 'Null if none is in force.'),
+  officersLimit: described(moneySchema, 'What the statutes let officers spend on one expense, also without a budget.'),
+  mostForExpense: described(moneySchema, 'The largest expense now: the rest of the budget, or `officersLimit`.'),
+  excesses: described(Type.Array(excessShape), 'The latest 100 expenses above the limit, newest first.'),
+  waitingExcess: nullable(moneySchema, 'The total that goes onto the next agenda. Null if there is none.'),
+});
+
+async function readExcesses(consortium: Consortium, models: ReadModels) {
+  const all = listExcesses(consortium);
+  const latest = all.slice(-100).toReversed();
+  const items = indexBy(await models.accounts.itemsById(latest.map(({ itemId }) => itemId)), 'id');
+  const waiting = all.flatMap(({ status, amount }) => (status === 'WAITING' ? amount : []));
+  return {
+    excesses: latest.map(({ itemId, spentAt, amount, status }) => ({
+      spentAt,
+      amount,
+      status,
+      reason: items.get(itemId)?.reason ?? null,
+    })),
+    waitingExcess: waiting.length > 0 ? sumMoney(waiting, consortium.currency) : null,
+  };
+}
+
+export const consortiumSpending = defineField(consortiumShape, 'spending', {
+  description: 'Its budget and limits. Only for those who may see the shareholders, and null before its registration.',
+  type: spendingShape,
+  nullable: true,
+  waitsFor: [accounts, consortia, directory],
+  async answer(viewer, { id }, models) {
+    const state = await loadConsortium(id, models);
+    if (state.status === 'ABSENT' || !state.enterpriseId) return null;
+    if (!(await consortiumVisibility(viewer, id, models)).all) return null;
+    return {
+      budget: state.budget ? { ...state.budget, spent: spentOfBudget(state), left: leftOfBudget(state) } : null,
+      officersLimit: mostToSpend(state),
+      mostForExpense: mostToSpend(state, 'item_new'),
+      ...(await readExcesses(state, models)),
+    };
+  },
+});

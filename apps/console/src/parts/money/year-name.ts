@@ -1,0 +1,10 @@
+import { lastMomentBefore } from '../../texts/moments';
+import type { Visit } from '../../visit';
+
+/** "2026", or "2026/27" for a year that does not end in the calendar year in which it begins. */
+export function nameOfYear({ format }: Visit, year: { readonly startsAt: string; readonly endsAt: string }): string {
+  const [first = '', last = ''] = [year.startsAt, lastMomentBefore(year.endsAt)].map((at) =>
+    format.field(at).slice(0, 4),
+  );
+  return first === last ? first : `${first}/${last.slice(2)}`;
+}

@@ -1,0 +1,141 @@
+import { days, later } from '@jointly/kernel';
+import { ConfirmItem, EnterIncomeOrExpense, RejectItem, ReverseItem } from '../../accounts';
+import { leftOfBudget } from '../../book-owner/budget';
+import { spendingRefusal } from '../../book-owner/spending';
+import { ConsortiumStory, coordinator, etb, idIn, paper, rulesWith, supplierId, treasurer } from '../../testing';
+import { CancelMeeting, MakeOfficerDecision, WithdrawOfficerDecision } from './commands';
+import { listExcesses } from './state/excesses';
+
+function withBudget(amount: number, story = new ConsortiumStory().seats()) {
+  story.decides({ subject: 'BUDGET', amount: etb(amount), endsAt: later(story.world.now, days(300)) });
+  return story;
+}
+
+const left = ({ consortium }: ConsortiumStory) => leftOfBudget(consortium).minor / 100;
+const ofBook = ({ id }: ConsortiumStory) => ({ book: id, party: { kind: 'BOOK', id } as const });
+
+function enters({ id: book, world }: ConsortiumStory, amount: number, more: object = {}) {
+  const expense = {
+    account: 'expense:rent',
+    amount: etb(amount),
+    paidAt: world.now,
+    reason: 'Rent.',
+    reference: 'Lease',
+  };
+  return world.ask(EnterIncomeOrExpense, { book, ...expense, ...more }, treasurer);
+}
+
+function confirms(story: ConsortiumStory, entered: ReturnType<typeof enters>): string {
+  const itemId = idIn(entered, 'itemId');
+  expect(story.world.ask(ConfirmItem, { ...ofBook(story), itemId }, coordinator).refusal).toBeUndefined();
+  return itemId;
+}
+
+const reverses = (story: ConsortiumStory, itemId: string) =>
+  confirms(story, story.world.ask(ReverseItem, { ...ofBook(story), itemId, reason: 'Wrong.' }, treasurer));
+
+const refusalFor = (story: ConsortiumStory, on: string, total: number) =>
+  spendingRefusal({ owner: { stream: story.stream, state: story.consortium, revision: 0 } }, { on, total: etb(total) })
+    ?.code;
+
+describe('A budget', () => {
+  it('is one sum for all expenses, including those that wait', () => {
+    const story = withBudget(1_000);
+    const waiting = enters(story, 600);
+    expect([left(story), enters(story, 401).refusal?.code]).toEqual([400, 'NOT_APPROVED_BY_OWNER']);
+    confirms(story, waiting);
+    expect([left(story), enters(story, 400, { isUnpaid: true }).refusal, left(story)]).toEqual([400, undefined, 0]);
+    expect(story.world.startOver()).toEqual([]);
+  });
+
+  it('gets back what is rejected, reversed or withdrawn', () => {
+    const story = withBudget(1_000);
+    const itemId = idIn(enters(story, 600), 'itemId');
+    story.world.ask(RejectItem, { ...ofBook(story), itemId, reason: 'Wrong.' }, coordinator);
+    reverses(story, confirms(story, enters(story, 700)));
+    const motion = { subject: 'SPEND', amount: etb(900), purpose: 'A stand', payee: 'The fair' } as const;
+    const decided = story.does(MakeOfficerDecision, { motion });
+    expect([left(story), story.tries(MakeOfficerDecision, { motion }).refusal?.code]).toEqual([100, 'RESERVED']);
+    story.does(WithdrawOfficerDecision, { decisionId: idIn(decided, 'decisionId') });
+    expect(left(story)).toBe(1_000);
+  });
+
+  it('lets an expense be corrected with what it used', () => {
+    const story = withBudget(1_000);
+    confirms(story, enters(story, 900, { replaces: confirms(story, enters(story, 800)) }));
+    expect([left(story), listExcesses(story.consortium)]).toEqual([100, []]);
+  });
+
+  it.each([
+    ['bulkPurchase', 'purchase', undefined],
+    ['orderRound', 'round', undefined],
+    ['sharedAsset', 'asset', 'asset'],
+    ['jointSale', 'sale', undefined],
+    ['campaign', 'campaign', 'cost'],
+  ])('is used up by the bills of a %s, which can still be paid after its end', (kind, prefix, against) => {
+    const story = withBudget(1_000);
+    const [id = '', other = ''] = ['one', 'other'].map((name) => `${prefix}_${name}_${story.id}`);
+    const bill = { party: { kind: 'SUPPLIER', id: supplierId }, itemId: 'bill_1', amount: etb(-700) } as const;
+    story.posts({ ...bill, action: { kind, id }, ...(against && { against }) });
+    const refused = 'NOT_APPROVED_BY_OWNER';
+    expect([refusalFor(story, other, 300), refusalFor(story, other, 301)]).toEqual([undefined, refused]);
+    expect([refusalFor(story, id, 1_000), refusalFor(story, id, 1_001)]).toEqual([undefined, refused]);
+    story.wait(300);
+    expect([refusalFor(story, id, 700), refusalFor(story, other, 1)]).toEqual([undefined, refused]);
+    expect(left(withBudget(500, story))).toBe(500);
+  });
+
+  it('leaves officers what the statutes allow them once it is used up', () => {
+    const story = withBudget(1_000, new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '50' }) }).seats());
+    expect([1_001, 1_000, 51, 50].map((amount) => !enters(story, amount).refusal)).toEqual([false, true, false, true]);
+  });
+
+  it('is for a meeting to approve', () => {
+    const story = new ConsortiumStory({ rules: rulesWith({ OFFICERS_UP_TO: '5000' }) }).seats();
+    const motion = { subject: 'BUDGET', amount: etb(10), endsAt: later(story.world.now, days(30)) } as const;
+    expect(story.tries(MakeOfficerDecision, { motion }).refusal?.code).toBe('RESERVED');
+  });
+});
+
+describe('What the bank has taken above the limit', () => {
+  const statuses = ({ consortium }: ConsortiumStory) => listExcesses(consortium).map(({ status }) => status);
+  const question = { subject: 'RESOLUTION', text: 'Open on Sundays?' } as const;
+
+  it('is recorded only with the statement, and only if it went through the bank', () => {
+    const story = new ConsortiumStory().seats();
+    const tried = [{}, { evidence: paper, through: 'CASH' }, { evidence: paper, isUnpaid: true }];
+    for (const more of tried) expect(enters(story, 5, more).refusal?.code).toBe('NOT_APPROVED_BY_OWNER');
+    expect(enters(story, 5, { evidence: paper }).events[0]?.data).toMatchObject({ aboveLimit: etb(5) });
+  });
+
+  it('goes onto each agenda until a meeting has voted on it', () => {
+    const story = withBudget(100);
+    for (const amount of [130, 5]) confirms(story, enters(story, amount, { evidence: paper }));
+    const called = story.calls([question]);
+    const motions = [question, { subject: 'APPROVE_EXCESS', amount: etb(35) }];
+    expect(called.events.at(-1)?.data).toMatchObject({ items: motions.map((motion) => ({ motion })) });
+    expect(statuses(story)).toEqual(['ON_AGENDA', 'ON_AGENDA']);
+    story.does(CancelMeeting, { meetingId: idIn(called, 'meetingId') });
+    expect(story.ends(story.begins(story.calls([question]))[0] ?? '')).toEqual(['NO_QUORUM', 'NO_QUORUM']);
+    expect([story.decides(question), statuses(story)]).toEqual([
+      ['PASSED', 'PASSED'],
+      ['APPROVED', 'APPROVED'],
+    ]);
+    expect(story.decides(question)).toEqual(['PASSED']);
+  });
+
+  it('needs no vote once it is reversed', () => {
+    const story = new ConsortiumStory().seats();
+    reverses(story, confirms(story, enters(story, 5, { evidence: paper })));
+    expect([story.decides(question), story.world.startOver()]).toEqual([['PASSED'], []]);
+  });
+});
+
+it('A motion with a purpose names one payee', () => {
+  const story = new ConsortiumStory().seats();
+  const motion = { subject: 'SPEND', amount: etb(10), purpose: 'Advice' } as const;
+  const agendas = [{}, { payee: 'A lawyer', supplierId }, { payee: 'A lawyer' }].map((more) => [
+    { ...motion, ...more },
+  ]);
+  expect(agendas.map((agenda) => story.calls(agenda).refusal?.field)).toEqual(['payee', 'payee', undefined]);
+});

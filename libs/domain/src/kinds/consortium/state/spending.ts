@@ -1,0 +1,73 @@
+// The folds of a consortium's budget, and of what is counted against it.
+import { Set } from 'immutable';
+import type { Instant } from '@jointly/kernel';
+import { coveredByBudgets } from '../../../book-owner/budget';
+import type { Spent } from '../../../book-owner/state';
+import type { RecordedConsortiumEvent } from '../events';
+import type { Consortium } from './consortium';
+
+const nothingSpent: Spent = { ordered: 0, advanced: 0, billed: 0, assumed: 0, before: 0 };
+
+/** Whether the id is that of an own expense, and not of a joint action. */
+export const isOwnExpense = (on: string): boolean => /^(item|decision)_/.test(on);
+
+/** Spending is counted from the first decision that needs it. Assets that were approved before count as bought. */
+function withCounting(consortium: Consortium, since: Instant) {
+  const byThing = consortium.approved
+    .filter((_amount, on) => on.startsWith('asset_'))
+    .map(({ minor }): Spent => ({ ...nothingSpent, assumed: minor }));
+  return { ...consortium, spending: consortium.spending ?? { since, causes: Set<string>(), byThing } };
+}
+
+function withSpent(consortium: Consortium, on: string, change: (spent: Spent) => Partial<Spent>): Consortium {
+  const { spending } = consortium;
+  if (!spending) return consortium;
+  const byThing = spending.byThing.update(on, nothingSpent, (spent) => ({ ...spent, ...change(spent) }));
+  return { ...consortium, spending: { ...spending, byThing } };
+}
+
+/** A new budget replaces what is left of the last one. Own expenses that are posted are no longer needed. */
+function withBudget(former: Consortium, budget: NonNullable<Consortium['budget']>, now: Instant): Consortium {
+  const consortium = withCounting(former, now);
+  const byThing = consortium.spending.byThing
+    .filter(({ ordered }, on) => !isOwnExpense(on) || ordered > 0)
+    .map((spent, on) => ({ ...spent, before: coveredByBudgets(consortium, on) }));
+  return { ...consortium, budget, spending: { ...consortium.spending, byThing } };
+}
+
+export function withSpendingDecision(
+  consortium: Consortium,
+  { decisionId, by, motion }: Pick<RecordedConsortiumEvent<'DecisionTaken'>['data'], 'decisionId' | 'by' | 'motion'>,
+  recordedAt: Instant,
+): Consortium {
+  const { subject, amount, endsAt } = motion;
+  if (!amount) return consortium;
+  if (subject === 'BUDGET' && endsAt) return withBudget(consortium, { amount, endsAt }, recordedAt);
+  if (subject === 'APPROVE_COSTS') return withCounting(consortium, recordedAt);
+  const isByOfficers = subject === 'SPEND' && by === 'OFFICERS';
+  return isByOfficers ? withSpent(consortium, decisionId, () => ({ billed: amount.minor })) : consortium;
+}
+
+export const withoutSpendingDecision = (consortium: Consortium, decisionId: string): Consortium =>
+  withSpent(consortium, decisionId, () => ({ billed: 0 }));
+
+type Noted = RecordedConsortiumEvent<'SpendingNoted'>['data'];
+
+function changeOf({ on, stage, amount: { minor } }: Noted, spent: Spent): Partial<Spent> {
+  if (stage === 'ADVANCED') return { advanced: spent.advanced + minor };
+  if (stage === 'ACQUIRED') return { billed: spent.billed + minor, assumed: 0 };
+  // The bill of an own expense takes the place of its waiting entry.
+  if (stage === 'BILLED') return { billed: spent.billed + minor, ...(isOwnExpense(on) && { ordered: 0 }) };
+  return { ordered: minor };
+}
+
+export function withNotedSpending(consortium: Consortium, noted: Noted): Consortium {
+  const { spending } = consortium;
+  const { on, causeId, aboveLimit } = noted;
+  if (!spending) return consortium;
+  const counted = { ...consortium, spending: { ...spending, causes: spending.causes.add(causeId) } };
+  return withSpent(counted, on, (spent) => ({
+    ...changeOf(noted, spent),
+    ...(aboveLimit && { excess: aboveLimit.minor }),
+  }));
+}
