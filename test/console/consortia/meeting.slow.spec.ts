@@ -164,7 +164,8 @@ test('A meeting', async () => {
     const [chair] = members as [Page];
     await chair.goto(`${server.url}/village/consortia/${consortiumId}`);
     await chair.getByRole('link', { name: 'Decide as an officer' }).click();
-    await expect(send(chair, 'Record decision', { Amount: '5,001' })).rejects.toThrow('art. 11');
+    const bill = { 'What it is for': 'A stand', 'not on the list': 'The fair' };
+    await expect(send(chair, 'Record decision', { ...bill, Amount: '5,001' })).rejects.toThrow('art. 11');
     await send(chair, 'Record decision', { Amount: '5,000' });
     await chair.getByText('Decision recorded.').waitFor();
   });

@@ -51,7 +51,7 @@ it('Everything that a thing, a page or a payload holds has an id, except what is
       'Records that are only added to': 'CashBookLine GatePrices JournalEntry LogEntry ReadingCorrection StatementLine',
       'Lists that are replaced as a whole': 'BidderAnswer LawRule StatutesRule',
       'Figures that are computed':
-        'ActionResult AgedDebt ClusterMonth DeclineCount MemberParticipation Participation Readiness Reliability ResultRow Stake Savings TargetResult UninvoicedCost',
+        'ActionResult AgedDebt ClusterMonth ConsortiumYear DeclineCount MemberParticipation Participation Readiness Reliability ResultRow Stake Savings TargetResult UninvoicedCost',
       'Views of things that have ids':
         'ApprovalWarning CalendarDay CalendarEntry FindingPart ProposalChange ProposalTerm ReviewLine SearchHit ToDo ViewerAction',
     }),

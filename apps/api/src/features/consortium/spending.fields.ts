@@ -27,7 +27,7 @@ const budgetShape = defineDocument('ConsortiumBudget', 'What a meeting lets offi
 });
 
 const excessShape = defineDocument('SpendingExcess', 'An expense that was above the officers’ limit.', {
-  reason: nullable(sealedText, 'What it was for.'),
+  reason: nullable(sealedText, 'The text with which officers recorded the expense.'),
   spentAt: described(instantSchema, 'The date of the expense.'),
   amount: described(moneySchema, 'The part that was above the limit.'),
   status: described(excessStatusSchema, 'What members said about it.'),

@@ -7,7 +7,6 @@ import {
   idIn,
   itemsOfBatch,
   memberId,
-  paper,
   rulesWith,
   supplierId,
   testAssociation,
@@ -75,7 +74,7 @@ describe('In a consortium’s book', () => {
     const rent = (birr: number) =>
       story.tries(
         EnterExpense,
-        { ...paid(birr), category: 'RENT', paidAt: story.world.now, evidence: paper },
+        { ...paid(birr), category: 'RENT', paidAt: story.world.now, reference: 'Lease' },
         treasurer,
       );
     const repayment = story.tries(EnterTransfer, { ...paid(501), from: 'BANK', to: 'LOAN' }, treasurer);

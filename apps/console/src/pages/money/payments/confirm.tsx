@@ -144,8 +144,12 @@ export async function confirm(visit: MemberVisit): Promise<PageContent> {
   );
 }
 
-const getPartyName = ({ format, who }: MemberVisit, { enterprise, supplier }: Payment): string =>
-  format.name(enterprise ?? supplier ?? who.association);
+/** An entry without a party is the book's own. Only a payment into a consortium's book is from the association. */
+function getPartyName({ format, who }: MemberVisit, one: Payment): string {
+  const party = one.enterprise ?? one.supplier;
+  const isPaidIn = getKind(one) === 'PAYMENT' && !isPaidOut(one);
+  return (!party && !isPaidIn && getCode(one, 'book')) || format.name(party ?? who.association);
+}
 
 function describeKind({ t }: MemberVisit, one: Payment): string {
   const kind = getKind(one);
@@ -215,6 +219,7 @@ function compareWithOwed(one: Payment) {
 /** Only these are ticked beforehand. A warning, a write-off or a reversal needs a look. */
 const isRoutine = (one: Payment): boolean =>
   !['WRITE_OFF', 'REVERSAL'].includes(getKind(one)) &&
+  !hasField(one, 'aboveLimit') &&
   !Object.values(one.doubts ?? {}).some(Boolean) &&
   !isAboveZero(compareWithOwed(one)?.more);
 
