@@ -51,7 +51,11 @@ function prefixesIn(node: ts.Node): RegExp[] {
 const literals = new Set(nodes.filter(ts.isStringLiteralLike).map(({ text }) => text));
 const patterns = [...nodes.filter(ts.isTemplateExpression).flatMap(patternsOf), ...nodes.flatMap(prefixesIn)];
 
-export const isUsed = (key: string): boolean => literals.has(key) || patterns.some((pattern) => pattern.test(key));
+/** The twin of a text for a consortium's book is used wherever that text is. */
+export function isUsed(keyOrTwin: string): boolean {
+  const key = keyOrTwin.replace(/^inConsortium\./, '');
+  return literals.has(key) || patterns.some((pattern) => pattern.test(key));
+}
 
 export const calls: readonly Call[] = nodes.flatMap((node) => {
   if (!isCallOf(node, /\bt(\.rich)?$/)) return [];

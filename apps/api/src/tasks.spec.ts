@@ -37,6 +37,7 @@ const own = memberId(1);
 async function viewing({ world }: Story, person: PersonId, files: object) {
   const load = (stream: never) => Promise.resolve({ stream, state: world.state(stream), revision: 0 });
   const models = {
+    consortia: { naming: () => Promise.resolve([]) },
     ...files,
     association: testAssociation,
     load,

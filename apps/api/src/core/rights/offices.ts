@@ -1,5 +1,12 @@
 // The offices that a person holds in consortia.
-import { bookOf, consortiumStream, officeIn, type ConsortiumState, type Office } from '@jointly/domain';
+import {
+  associationBook,
+  bookOf,
+  consortiumStream,
+  officeIn,
+  type ConsortiumState,
+  type Office,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { flatMapAsync } from 'es-toolkit';
 import type { Viewer } from './viewer';
@@ -22,6 +29,10 @@ export const officesOf = (viewer: Viewer, models: ReadModels): Promise<HeldOffic
       return [{ consortiumId: id, office, doesBusiness }];
     }),
   );
+
+/** The viewer with the rights of their office, if the joint action is in a consortium's book. */
+export const withOfficeIn = async (viewer: Viewer, actionId: string): Promise<Viewer> =>
+  bookOf(actionId) === associationBook ? viewer : viewer.within(actionId);
 
 /** The viewer's offices in consortia that do business. */
 export const businessOfficesOf = async (viewer: Viewer, models: ReadModels): Promise<Office[]> =>

@@ -1,6 +1,7 @@
 // Finds the next step of a joint action for its officers.
 import { compact, flatMapAsync } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
+import { withOfficeIn } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionsOn } from './actions-on';
 import type { Listed } from './kind';
@@ -12,10 +13,10 @@ export const listDueSteps = async (action: Listed, models: ReadModels): Promise<
   compact((await kindOf(action.id).steps?.(action.id, models, action as never)) ?? []);
 
 /** Those of the steps that the person may take now. */
-export async function keepOwnSteps(steps: readonly string[], id: string, person: Viewer, models: ReadModels) {
+export async function keepOwnSteps(steps: readonly string[], id: string, viewer: Viewer, models: ReadModels) {
+  const person = await withOfficeIn(viewer, id);
   // An inspector may send a lot, but does not see the members' deliveries to choose from, and so is not asked.
-  const seesDeliveries = steps.includes('sendSaleLot') && (await person.within(id)).seesMembers;
-  const asked = steps.filter((step) => step !== 'sendSaleLot' || seesDeliveries);
+  const asked = steps.filter((step) => step !== 'sendSaleLot' || person.seesMembers);
   // `target.id` is the name of the field that contains the joint action's id, such as `saleId`.
   const actions = await flatMapAsync(kindOf(id).targets, (target) =>
     actionsOn(target, { [target.id]: id }, person, models, steps),

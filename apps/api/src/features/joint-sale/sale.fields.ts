@@ -22,6 +22,7 @@ import { connectionOf, pageRequest } from '../../core/lists/paging';
 import { visiblePart, withVisibleTotals } from '../../core/rights/visibility';
 import type { Viewer } from '../../core/rights/viewer';
 import { pageAmong } from '../../core/lists/sorting';
+import { withOfficeIn } from '../../core/rights/offices';
 import { stateLoader } from '../../core/queries/states';
 
 const waitsFor = [jointSales, directory];
@@ -44,7 +45,8 @@ export const saleList = defineField('Query', 'jointSales', {
 /** @throws Fault NOT_FOUND */
 export const saleDetails = defineFields(jointSaleShape, saleDetailsShape, {
   waitsFor,
-  async answer(viewer, { id }, models): Promise<SaleDetails> {
+  async answer(person, { id }, models): Promise<SaleDetails> {
+    const viewer = await withOfficeIn(person, id);
     const details = await models.jointSales.details(id);
     if (!details) throw notFound('joint sale');
     const own = await viewer.ownEnterprises();
