@@ -33,7 +33,9 @@ export function mostToSpend(consortium: BookOwner, on?: string): Money {
   const byStatutes = limit ? amountIn(limit, consortium).minor : 0;
   // The budget covers only what is counted against it. A loan to a member has the consortium's own id.
   const isCounted = on !== undefined && !on.startsWith('consortium_');
-  const byBudget = isCounted ? coveredByBudgets(consortium, on) + leftOfBudget(consortium).minor : 0;
+  // Correcting an expense must not make its excess disappear.
+  const excess = consortium.spending?.byThing.get(on ?? '')?.excess ?? 0;
+  const byBudget = isCounted ? coveredByBudgets(consortium, on) - excess + leftOfBudget(consortium).minor : 0;
   return money(approved + Math.max(byStatutes, byBudget), consortium.currency);
 }
 

@@ -1,8 +1,8 @@
 import { days, later } from '@jointly/kernel';
-import { ConfirmItem, EnterIncomeOrExpense, RejectItem, ReverseItem } from '../../accounts';
+import { ConfirmItem, EnterIncomeOrExpense, EnterPayment, RejectItem, ReverseItem } from '../../accounts';
 import { leftOfBudget } from '../../book-owner/budget';
 import { spendingRefusal } from '../../book-owner/spending';
-import { ConsortiumStory, coordinator, etb, idIn, paper, rulesWith, supplierId, treasurer } from '../../testing';
+import { ConsortiumStory, coordinator, etb, idIn, paper, rulesWith, supplierId, theCompany, treasurer } from '../../testing';
 import { CancelMeeting, MakeOfficerDecision, WithdrawOfficerDecision } from './commands';
 import { listExcesses } from './state/excesses';
 
@@ -124,11 +124,28 @@ describe('What the bank has taken above the limit', () => {
     expect(story.decides(question)).toEqual(['PASSED']);
   });
 
+  it('stays marked when the expense is corrected', () => {
+    const story = withBudget(100);
+    const replaces = confirms(story, enters(story, 130, { evidence: paper }));
+    confirms(story, enters(story, 120, { evidence: paper, replaces }));
+    expect(listExcesses(story.consortium).map(({ amount }) => amount)).toEqual([etb(20)]);
+  });
+
   it('needs no vote once it is reversed', () => {
     const story = new ConsortiumStory().seats();
     reverses(story, confirms(story, enters(story, 5, { evidence: paper })));
     expect([story.decides(question), story.world.startOver()]).toEqual([['PASSED'], []]);
   });
+});
+
+it('Officers handle the account of their consortium in its own book, but not in the association’s', () => {
+  const story = new ConsortiumStory().seats();
+  const paid = { direction: 'IN', amount: etb(10), paidAt: story.world.now, reference: 'Refund' } as const;
+  const payment = { ...paid, party: { kind: 'MEMBER', id: theCompany } } as const;
+  const codes = [{ book: story.id }, {}].map(
+    (book) => story.world.ask(EnterPayment, { ...payment, ...book }, treasurer).refusal?.code,
+  );
+  expect(codes).toEqual([undefined, 'OWN_PAYMENT']);
 });
 
 it('A motion with a purpose names one payee', () => {

@@ -1,4 +1,5 @@
 import { days, later } from '@jointly/kernel';
+import { leftOfBudget } from '../../book-owner/budget';
 import {
   ApproveAward,
   ApproveInvoice,
@@ -153,6 +154,18 @@ describe('A purchase that a company opens', () => {
       purchase.pay(member, (place + 1) * 8_400_00, { book: story.id });
     purchase.pay('supplier_adama', 84_000_00, { book: story.id });
     expect(purchase.purchase.status).toBe('CLOSED');
+  });
+
+  it('uses up the budget with its order, and not again with its invoice', () => {
+    const story = new ConsortiumStory().seats();
+    story.decides({ subject: 'BUDGET', amount: etb(100_000), endsAt: later(story.world.now, days(300)) });
+    const purchase = opened(story).close().baseline();
+    purchase.does(AwardDirectly, { offerId: purchase.offer(), reason: 'The only one.' });
+    purchase.does(ApproveAward, {}, committee);
+    purchase.commit().order();
+    expect(leftOfBudget(story.consortium)).toEqual(etb(16_000));
+    purchase.charge();
+    expect(leftOfBudget(story.consortium)).toEqual(etb(16_000));
   });
 
   it('refuses an order or an invoice above the amount that members approved', () => {
