@@ -112,6 +112,13 @@ const businessDetours: Detours = {
     resolve(play, book, { subject: 'SPEND', amount: etb(90), purpose: 'Advice', supplierId, dueAt: play.inDays(30) });
     if (!play.dice.oneIn(2)) settleAction(play, book);
   },
+  'its members approve the costs of a fair': (play, book) => {
+    const fair = { book, clusterId: oilCluster, title: 'Fair', purpose: 'To find buyers.', salesRule: 'Ordered there.' };
+    const campaignId = created(play.officer(domain.OpenCampaign, fair), 'campaignId');
+    resolve(play, book, { subject: 'APPROVE_COSTS', actionId: campaignId, amount: etb(1300) });
+    const lines = [{ name: 'Stands', amount: etb(1300) }];
+    play.officer(domain.ProposeCampaignBudget, { campaignId, lines, assetIds: [], evidence: paper });
+  },
   'it borrows': (play, consortiumId) =>
     resolve(play, consortiumId, { subject: 'BORROW', supplierId, amount: etb(500), dueAt: play.inDays(90) }),
   'it calls for capital': (play, consortiumId) => {

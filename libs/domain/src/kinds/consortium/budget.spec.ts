@@ -2,7 +2,8 @@ import { days, later } from '@jointly/kernel';
 import { ConfirmItem, EnterIncomeOrExpense, EnterPayment, RejectItem, ReverseItem } from '../../accounts';
 import { leftOfBudget } from '../../book-owner/budget';
 import { spendingRefusal } from '../../book-owner/spending';
-import { ConsortiumStory, coordinator, etb, idIn, paper, rulesWith, supplierId, theCompany, treasurer } from '../../testing';
+import { ConsortiumStory, coordinator, etb, idIn, oilCluster, paper, rulesWith, supplierId, theCompany, treasurer } from '../../testing';
+import { OpenCampaign } from '../campaign';
 import { CancelMeeting, MakeOfficerDecision, WithdrawOfficerDecision } from './commands';
 import { listExcesses } from './state/excesses';
 
@@ -146,6 +147,18 @@ it('Officers handle the account of their consortium in its own book, but not in 
     (book) => story.world.ask(EnterPayment, { ...payment, ...book }, treasurer).refusal?.code,
   );
   expect(codes).toEqual([undefined, 'OWN_PAYMENT']);
+});
+
+it('A meeting approves the costs of a campaign only if it is in the consortium’s book', () => {
+  const story = new ConsortiumStory().seats();
+  const fair = { clusterId: oilCluster, title: 'Fair', purpose: 'To find buyers.', salesRule: 'Ordered there.' };
+  const [own = '', other = ''] = [{ book: story.id }, {}].map((book) =>
+    idIn(story.world.ask(OpenCampaign, { ...fair, ...book }, coordinator), 'campaignId'),
+  );
+  const motion = { subject: 'APPROVE_COSTS', amount: etb(700) } as const;
+  expect(story.calls([{ ...motion, actionId: other }]).refusal?.code).toBe('NOT_ITS_OWN');
+  story.decides({ ...motion, actionId: own });
+  expect([refusalFor(story, own, 700), refusalFor(story, own, 701)]).toEqual([undefined, 'NOT_APPROVED_BY_OWNER']);
 });
 
 it('A motion with a purpose names one payee', () => {

@@ -25,6 +25,12 @@ export function getPartyName({ format, who }: MemberVisit, book: Book, item: Ite
   return isOfAssociation(book, item) ? who.association?.name : undefined;
 }
 
+/** A consortium's bills for capital and its payouts differ only in their ids. */
+function nameOfShareItem({ t }: MemberVisit, { id, action }: Item): string | undefined {
+  const [, kind] = /^(charge|dividend|redemption)_/.exec(id) ?? [];
+  return kind && action?.__typename === 'Consortium' ? t('consortium.own.item', { kind }) : undefined;
+}
+
 /** The two lines that name an item. Without a party, the first is its joint action, its category or its kind. */
 export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const party = getPartyName(visit, book, item);
@@ -32,7 +38,7 @@ export function getItemWords(visit: MemberVisit, book: Book, item: Item) {
   const category = item.categoryAccount ? book.nameCategory(item.categoryAccount) : undefined;
   // Lists of payments show the reason themselves.
   const note = category && item.dueAt ? item.reason : item.note;
-  const purpose = joinWithCommas(billFor(visit, item), item.dueAt && category, note);
+  const purpose = joinWithCommas(nameOfShareItem(visit, item), billFor(visit, item), item.dueAt && category, note);
   if (party) return { name: party, details: purpose, purpose, kind };
   if (item.action?.__typename === 'Consortium' && item.kind === 'ADVANCED')
     return { name: item.purpose ?? visit.t('money.decidedSpending'), details: '', purpose, kind };
