@@ -28,17 +28,31 @@ export async function eightWorkshops(server: SpawnedServer) {
   const { coordinator, treasurer } = by;
   const cluster = { name: 'Joiners', sector: 'Furniture', territory: 'Paredes', stage: 'UNDERPERFORMING' };
   const { clusterId } = await coordinator.does('createCluster', cluster, 'clusterId');
-  const firm = (number: number) => ({ name: `Workshop ${number}`, kind: 'FIRM', size: 'MICRO', clusterId, isMember: true });
+  const firm = (number: number) => ({
+    name: `Workshop ${number}`,
+    kind: 'FIRM',
+    size: 'MICRO',
+    clusterId,
+    isMember: true,
+  });
   const delegates = [coordinator, treasurer];
   for (const [place, officer] of delegates.entries()) {
-    const { enterpriseId } = await coordinator.does('registerEnterprise', { ...firm(place + 1), sector: 'Wood' }, 'enterpriseId');
+    const { enterpriseId } = await coordinator.does(
+      'registerEnterprise',
+      { ...firm(place + 1), sector: 'Wood' },
+      'enterpriseId',
+    );
     const mandate = { enterpriseId, personId: await personOf(officer), scopes, evidence };
     await treasurer.does('decide', verdict(await coordinator.does('appointDelegate', mandate, proposals)));
   }
   for (const number of [3, 4, 5, 6, 7, 8]) {
     const login = { subject: `joiner${number}` };
     const delegate = { person: { name: `Joiner ${number}`, login }, scopes, evidence };
-    const entered = await coordinator.does('registerEnterprise', { ...firm(number), sector: 'Wood', delegate }, proposals);
+    const entered = await coordinator.does(
+      'registerEnterprise',
+      { ...firm(number), sector: 'Wood', delegate },
+      proposals,
+    );
     await treasurer.does('decide', verdict(entered, 'FOR', undefined, login));
     delegates.push(await Client.of(server, login.subject, association));
   }

@@ -36,7 +36,11 @@ test('A year of an export company, whose two officers are members', async () => 
     await bruno.goto(book('entry'));
     await bruno.getByLabel('Category').selectOption(category);
     if (hasStatement) await bruno.getByLabel('Receipt or invoice').setInputFiles(paper);
-    await send(bruno, 'Record income or an expense', { Amount: amount, 'What it was for': `Entry of ${amount}`, Voucher: amount });
+    await send(bruno, 'Record income or an expense', {
+      Amount: amount,
+      'What it was for': `Entry of ${amount}`,
+      Voucher: amount,
+    });
     await approveAll(ana);
   }
   async function addToAgenda(label: string, fields: Record<string, string> = {}): Promise<void> {
@@ -77,7 +81,10 @@ test('A year of an export company, whose two officers are members', async () => 
 
   await step('elects its officers, and approves a budget and a bill', async () => {
     await ana.goto(`${address}/call`);
-    for (const [office, name] of [['chair', 'Ana'], ['treasurer', 'Bruno']] as const) {
+    for (const [office, name] of [
+      ['chair', 'Ana'],
+      ['treasurer', 'Bruno'],
+    ] as const) {
       const candidates = ana.locator('details', { hasText: `Candidates for ${office}` });
       await candidates.locator('summary').click();
       await candidates.getByLabel(name).check();
@@ -87,7 +94,9 @@ test('A year of an export company, whose two officers are members', async () => 
     await expect(send(ana, 'Call meeting')).rejects.toThrow('Say what the money is for');
     await addToAgenda('Approve other spending', { 'What it is for': 'A stand' });
     await holdMeeting('2026-01-20');
-    expect(await textOf(joiner)).toMatch(/budget of 5,000.00 EUR until .*31.*2026[^]*1,500.00 EUR to Milan Fair for “A stand”/);
+    expect(await textOf(joiner)).toMatch(
+      /budget of 5,000.00 EUR until .*31.*2026[^]*1,500.00 EUR to Milan Fair for “A stand”/,
+    );
   });
 
   await step('pays a bank fee and the bill, and counts only the fee against the budget', async () => {
@@ -99,7 +108,9 @@ test('A year of an export company, whose two officers are members', async () => 
 
   await step('records what the bank took beyond the budget only with the statement', async () => {
     await recordEntry('expense:rent', '4000', false);
-    await expect(recordEntry('expense:interest', '1200', false)).rejects.toThrow(/at most 1,?000.00 EUR[^]*bank statement/);
+    await expect(recordEntry('expense:interest', '1200', false)).rejects.toThrow(
+      /at most 1,?000.00 EUR[^]*bank statement/,
+    );
     await recordEntry('expense:interest', '1200');
     await recordEntry('revenue:services', '9105');
     await shows(joiner, address, /Profit\s+2,400.00 EUR[^]*Entry of 1200[^]*200.00[^]*For the next meeting/);
@@ -115,9 +126,16 @@ test('A year of an export company, whose two officers are members', async () => 
     await send(bruno, 'Close 2026', { 'Cash counted': '0' });
     await ana.goto(book('statement'));
     await ana.getByRole('link', { name: 'The closing of 2026 is waiting' }).click();
-    await ana.getByRole('button', { name: /^Approve|^Close/ }).first().click();
+    await ana
+      .getByRole('button', { name: /^Approve|^Close/ })
+      .first()
+      .click();
     await shows(ana, book('statement?year=2026-12-31'), /Closed on/);
-    await shows(joiner, address, /Results of 2026\s+Income\s+9,105.00 EUR\s+Costs\s+6,705.00 EUR[^]*a meeting approves a budget/);
+    await shows(
+      joiner,
+      address,
+      /Results of 2026\s+Income\s+9,105.00 EUR\s+Costs\s+6,705.00 EUR[^]*a meeting approves a budget/,
+    );
   });
 
   await step('approves the accounts, the excess and a dividend', async () => {

@@ -113,7 +113,13 @@ const businessDetours: Detours = {
     if (!play.dice.oneIn(2)) settleAction(play, book);
   },
   'its members approve the costs of a fair': (play, book) => {
-    const fair = { book, clusterId: oilCluster, title: 'Fair', purpose: 'To find buyers.', salesRule: 'Ordered there.' };
+    const fair = {
+      book,
+      clusterId: oilCluster,
+      title: 'Fair',
+      purpose: 'To find buyers.',
+      salesRule: 'Ordered there.',
+    };
     const campaignId = created(play.officer(domain.OpenCampaign, fair), 'campaignId');
     resolve(play, book, { subject: 'APPROVE_COSTS', actionId: campaignId, amount: etb(1300) });
     const lines = [{ name: 'Stands', amount: etb(1300) }];

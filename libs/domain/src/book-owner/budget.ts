@@ -1,4 +1,5 @@
 // A budget is one sum. Own expenses and joint actions use it up, as far as no meeting approved them separately.
+import { sumBy } from 'es-toolkit';
 import { money, type Money } from '@jointly/kernel';
 import type { BookOwner, Spent } from './state';
 
@@ -13,11 +14,9 @@ const largestOf = ({ ordered, advanced, billed, assumed }: Spent): number =>
 
 /** What was spent since the present budget was approved. It can be more than the budget. */
 export function spentOfBudget(owner: BookOwner): Money {
-  const minor = owner.spending?.byThing.reduce(
-    (sum, { before }, on) => sum + Math.max(0, coveredByBudgets(owner, on) - before),
-    0,
-  );
-  return money(minor ?? 0, owner.currency);
+  const things = [...(owner.spending?.byThing ?? [])];
+  const minor = sumBy(things, ([on, { before }]) => Math.max(0, coveredByBudgets(owner, on) - before));
+  return money(minor, owner.currency);
 }
 
 /** Zero if there is no budget. */

@@ -2,7 +2,18 @@ import { days, later } from '@jointly/kernel';
 import { ConfirmItem, EnterIncomeOrExpense, EnterPayment, RejectItem, ReverseItem } from '../../accounts';
 import { leftOfBudget } from '../../book-owner/budget';
 import { spendingRefusal } from '../../book-owner/spending';
-import { ConsortiumStory, coordinator, etb, idIn, oilCluster, paper, rulesWith, supplierId, theCompany, treasurer } from '../../testing';
+import {
+  ConsortiumStory,
+  coordinator,
+  etb,
+  idIn,
+  oilCluster,
+  paper,
+  rulesWith,
+  supplierId,
+  theCompany,
+  treasurer,
+} from '../../testing';
 import { OpenCampaign } from '../campaign';
 import { CancelMeeting, MakeOfficerDecision, WithdrawOfficerDecision } from './commands';
 import { listExcesses } from './state/excesses';
