@@ -11,6 +11,7 @@ import type { Played } from './guests';
 import { eventually } from './play/questions';
 import { foundConsortia } from './play/consortium/story';
 import { shareEquipment } from './play/equipment/story';
+import { foundExportCompany } from './play/export-company/story';
 import { goToFair } from './play/fair';
 import { markShoes } from './play/mark';
 import { electLeader, inviteAuditor } from './play/people';
@@ -83,6 +84,7 @@ async function playOn(url: string, directory: string, progress: Progress): Promi
   const playScene = scenePlayer(casting, clock, progress);
   const consortia = await foundConsortia(playScene);
   const mark = await markShoes(consortia.guarantees.cast, clock, progress);
+  const exporters = await foundExportCompany(playScene);
   await clock.passTo(sharingBegins);
   const equipment = await shareEquipment(playScene, clock);
   const saleId = await sellCocoa(equipment.nursery.cast, clock, progress);
@@ -106,6 +108,7 @@ async function playOn(url: string, directory: string, progress: Progress): Promi
     leader,
     auditor,
     consortia,
+    exporters,
     equipment,
     saleId,
     campaignId,

@@ -4,6 +4,7 @@ import type { Actor } from './actor';
 import type { Cast, Member, OilCast } from './founding';
 import type { Consortia } from './play/consortium/story';
 import type { SharedEquipment } from './play/equipment/story';
+import type { ExportCompany } from './play/export-company/company';
 import type { Mark } from './play/mark';
 import type { Story } from './play/story';
 import { auditor as auditorPlan } from './story/habits';
@@ -21,6 +22,7 @@ export interface Played {
   /** The auditor of the oil pressers. */
   readonly auditor: Actor;
   readonly consortia: Consortia;
+  readonly exporters: ExportCompany;
   readonly equipment: SharedEquipment;
   /** The sale of the cocoa families. */
   readonly saleId: string;
@@ -40,7 +42,11 @@ export interface Guest {
   readonly by: Actor;
 }
 
-const member = (role: string, { delegate, name, by }: Member): Guest => ({ role, who: `${delegate}, ${name}`, by });
+export const member = (role: string, { delegate, name, by }: Member): Guest => ({
+  role,
+  who: `${delegate}, ${name}`,
+  by,
+});
 
 export const officer = ({ plan, by }: Cast, office: Office, role: string = office): Guest => ({
   role,
@@ -64,9 +70,10 @@ export const guestsOf = ({ cast, consortia, equipment, leader, auditor }: Played
 ];
 
 /** The people of each association, the oil pressers first. */
-export const castsOf = ({ cast, equipment, consortia }: Played): Cast[] => [
+export const castsOf = ({ cast, equipment, consortia, exporters }: Played): Cast[] => [
   cast,
   ...[...Object.values(equipment), ...Object.values(consortia)].map((other) => other.cast),
+  exporters.cast,
 ];
 
 /** The first member who may still commit to the current purchase of seed. All members before it have committed. */

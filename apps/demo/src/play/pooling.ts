@@ -4,7 +4,17 @@ import { paper } from '../evidence';
 import type { OilCast, Scene } from '../founding';
 import type { SupplierKey } from '../story/association';
 import type { PurchasePlan, Tier } from '../story/purchases';
-import { birr, isMember, kilograms, responding, schedule, unit, wanted, type PurchaseInPlay } from './purchase';
+import {
+  birr,
+  isMember,
+  kilograms,
+  purchaseTerms,
+  responding,
+  schedule,
+  unit,
+  wanted,
+  type PurchaseInPlay,
+} from './purchase';
 import { tender } from './tender';
 
 const demandDays = 14;
@@ -44,17 +54,7 @@ function open(plan: PurchasePlan, { by, clusterId }: OilCast, clock: ServerClock
         minimumMembers,
         demandClosesAt: clock.in(demandDays),
         commitmentsCloseAt: clock.in(commitmentDays),
-        deliveryTolerance: '0.02',
-        shortageRule: 'PRO_RATA',
-        allocation: {
-          GOODS: 'UNIFORM_PRICE',
-          FREIGHT: 'PROPORTIONAL',
-          DUTY: 'PROPORTIONAL',
-          INSURANCE: 'PROPORTIONAL',
-          FEE: 'EQUAL',
-          OTHER: 'EQUAL',
-        },
-        buyerOfRecord: 'ASSOCIATION_AS_PRINCIPAL',
+        ...purchaseTerms,
       },
     },
     'purchaseId',

@@ -14,6 +14,21 @@ export interface PurchaseInPlay extends Scene<OilCast> {
 export const { currency } = oilProducers.association;
 export const unit = 'kg';
 
+/** The terms that all purchases of the demonstration have. */
+export const purchaseTerms = {
+  deliveryTolerance: '0.02',
+  shortageRule: 'PRO_RATA',
+  allocation: {
+    GOODS: 'UNIFORM_PRICE',
+    FREIGHT: 'PROPORTIONAL',
+    DUTY: 'PROPORTIONAL',
+    INSURANCE: 'PROPORTIONAL',
+    FEE: 'EQUAL',
+    OTHER: 'EQUAL',
+  },
+  buyerOfRecord: 'ASSOCIATION_AS_PRINCIPAL',
+};
+
 export const kilograms = (value: string) => ({ value, unit });
 export const birr = (amount: string) => ({ amount, currency });
 

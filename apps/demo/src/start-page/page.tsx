@@ -2,7 +2,8 @@
 import { uniqBy, upperFirst } from 'es-toolkit';
 import { render } from 'preact-render-to-string';
 import { variables } from '../announcement';
-import { castsOf, guestsOf, officer, type Guest, type Played } from '../guests';
+import { castsOf, guestsOf, member, officer, type Guest, type Played } from '../guests';
+import { listSights } from './sights';
 import { style } from './style';
 
 /** The roles to try first, each with what to look at. */
@@ -20,7 +21,9 @@ export function visitorsOf(played: Played): Guest[] {
   const coordinators = castsOf(played).map((cast) =>
     officer(cast, 'coordinator', 'coordinator of another association'),
   );
-  return uniqBy([...guestsOf(played), ...coordinators], ({ by }) => by);
+  const { chair, treasurer } = played.exporters;
+  const exporters = [member('chair of an export company', chair), member('treasurer of an export company', treasurer)];
+  return uniqBy([...guestsOf(played), ...exporters, ...coordinators], ({ by }) => by);
 }
 
 const Person = ({ role, who, by }: Guest) => (
@@ -54,6 +57,16 @@ export function startPage(played: Played): string {
               <small>For developers</small>
               Query the same data as the coordinator.
             </li>
+          </ul>
+          <h2>What members do together</h2>
+          <ul class="cards">
+            {listSights(played).map(({ name, title, who, about }) => (
+              <li>
+                <a href={`/see/${name}`}>{title}</a>
+                <small>{who}</small>
+                {about}
+              </li>
+            ))}
           </ul>
           <h2>Other roles</h2>
           <ul>

@@ -6,6 +6,7 @@ import type { Actor } from '../actor';
 import type { Played } from '../guests';
 import { signInCodeOf } from '../sign-in';
 import { startPage, visitorsOf } from './page';
+import { listSights } from './sights';
 
 /** Serves the start page on a free port of this machine, as long as the demo runs. @returns its address */
 export async function serveStartPage(played: Played): Promise<string> {
@@ -20,17 +21,21 @@ export async function serveStartPage(played: Played): Promise<string> {
   return `http://${host}/`;
 }
 
-/** `/as/…` signs a person in, and `/code/…` gives their code for an app. Any other path shows the page. */
+/**
+ * `/as/…` signs a person in, `/see/…` also opens a joint action, and `/code/…` gives a person's code for an app. Any other
+ * path shows the page.
+ */
 async function answer(played: Played, path: string, response: ServerResponse): Promise<void> {
   const [, wish, subject] = path.split('/');
-  const person = visitorsOf(played).find(({ by }) => by.subject === subject)?.by;
+  const sight = wish === 'see' ? listSights(played).find(({ name }) => name === subject) : undefined;
+  const person = sight?.by ?? visitorsOf(played).find(({ by }) => by.subject === subject)?.by;
   if (!person) response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(startPage(played));
   else if (wish === 'code') response.end(await signInCodeOf(person));
-  else await signIn(played.url, person, response);
+  else await signIn(played.url, person, sight?.path ?? '', response);
 }
 
 /** Signs in with a new code each time. A cookie belongs to a host and not to a port, so the console gets it. */
-async function signIn(url: string, person: Actor, response: ServerResponse): Promise<void> {
+async function signIn(url: string, person: Actor, path: string, response: ServerResponse): Promise<void> {
   const body = new URLSearchParams({ code: await signInCodeOf(person) });
   const { headers } = await fetch(`${url}/enter`, {
     method: 'POST',
@@ -38,5 +43,7 @@ async function signIn(url: string, person: Actor, response: ServerResponse): Pro
     headers: { origin: url },
     body,
   });
-  response.writeHead(303, { location: `${url}/${person.association}`, 'set-cookie': headers.getSetCookie() }).end();
+  response
+    .writeHead(303, { location: `${url}/${person.association}${path}`, 'set-cookie': headers.getSetCookie() })
+    .end();
 }

@@ -1,0 +1,58 @@
+// One joint action of each kind, and a consortium that does business, each with the person who shows it.
+import type { Actor } from '../actor';
+import { variables } from '../announcement';
+import { member, officer, type Played } from '../guests';
+
+interface Sight {
+  /** The last part of its link on the start page. */
+  readonly name: string;
+  readonly title: string;
+  readonly about: string;
+  readonly who: string;
+  readonly by: Actor;
+  /** The address of its page, after the association's. */
+  readonly path: string;
+}
+
+export function listSights(played: Played): Sight[] {
+  const { cast, equipment, exporters } = played;
+  const { underwayId, assetId, saleId, campaignId } = variables(played);
+  const garmentMakers = officer(equipment.cuttingTable.cast, 'coordinator');
+  return [
+    {
+      name: 'purchase',
+      title: 'Buy together',
+      about: 'Oil pressers are ordering seed at a price that none of them gets alone.',
+      ...officer(cast, 'coordinator'),
+      path: `/purchases/${underwayId}`,
+    },
+    {
+      name: 'machine',
+      title: 'Share a machine',
+      about: 'Garment makers book one cutting table, and pay by the hour.',
+      ...garmentMakers,
+      path: `/equipment/${assetId}`,
+    },
+    {
+      name: 'sale',
+      title: 'Sell together',
+      about: 'Eight families sold their cocoa to one exporter. See who got how much.',
+      ...officer(equipment.nursery.cast, 'coordinator'),
+      path: `/sales/${saleId}`,
+    },
+    {
+      name: 'campaign',
+      title: 'Go to a fair together',
+      about: 'Garment makers shared the stands, with a grant from their municipality.',
+      ...garmentMakers,
+      path: `/campaigns/${campaignId}`,
+    },
+    {
+      name: 'consortium',
+      title: 'Run a company together',
+      about: 'Eight workshops own an export company. It has bought varnish and sold stools. Start its next purchase.',
+      ...member('chair of an export company', exporters.chair),
+      path: `/consortia/${exporters.consortiumId}`,
+    },
+  ];
+}

@@ -1,0 +1,58 @@
+import { rules, type AssociationPlan, type MemberPlan } from './plan';
+
+const workshop = (name: string, delegate: string): MemberPlan => ({ name, delegate, size: 'MICRO' });
+
+/** Eight joiners who found an export company. */
+export const joiners: AssociationPlan = {
+  association: {
+    id: 'joiners',
+    name: 'Joiners of Nairobi',
+    currency: 'KES',
+    timeZone: 'Africa/Nairobi',
+    rules: rules('KES', { directAwardLimit: '500000.00', paymentReference: '20000.00' }),
+  },
+  cluster: { name: 'Furniture of Ngong Road', sector: 'Furniture', territory: 'Nairobi', stage: 'UNDERPERFORMING' },
+  officers: {
+    coordinator: 'Wanjiru Kamau',
+    approver: 'Otieno Ouma',
+    treasurer: 'Akinyi Odhiambo',
+    cashier: 'Kiprop Bett',
+    verifier: 'Mwende Musyoka',
+    inspector: 'Juma Salim',
+    agent: 'Nafula Wekesa',
+  },
+  suppliers: { paints: 'Athi Paints', importer: 'Hansa Möbel', forwarder: 'Mombasa Forwarders' },
+  members: [
+    workshop('Njeri Joinery', 'Grace Njeri'),
+    workshop('Mutua Woodworks', 'Peter Mutua'),
+    workshop('Achieng Furniture', 'Mercy Achieng'),
+    workshop('Karanja and Sons', 'David Karanja'),
+    workshop('Chebet Crafts', 'Faith Chebet'),
+    workshop('Omondi Timber', 'Brian Omondi'),
+    workshop('Wambui Interiors', 'Esther Wambui'),
+    workshop('Barasa Carpentry', 'Moses Barasa'),
+  ],
+  memberKind: 'ARTISAN',
+  scopes: ['COMMIT', 'PLEDGE', 'VOTE'],
+  logins: 'joiners-',
+  registration: 'KE/NBO',
+};
+
+export const exportCompany = {
+  title: 'Ngong Furniture Export Ltd',
+  rules: { SHARE_PRICE: '25000', OFFICERS_UP_TO: '300000' },
+};
+
+/** Each workshop takes this many litres. Prices are for one litre. */
+export const varnish = { title: 'Varnish', day: '2026-01-26', litres: 40, alone: '900', together: '720' };
+
+/** Each workshop makes this many stools. Prices are for one stool, and the two costs for all. */
+export const stools = {
+  title: 'Stools for Hamburg',
+  day: '2026-02-16',
+  count: 50,
+  alone: '1800',
+  together: '2600',
+  shipping: '90000',
+  commission: '52000',
+};
