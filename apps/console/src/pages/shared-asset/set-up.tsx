@@ -66,7 +66,8 @@ export async function fundingSection(visit: MemberVisit, asset: Asset, suppliers
 export async function setUpTab(visit: MemberVisit, asset: Asset) {
   const suppliers = await suppliersFor(visit);
   const steps = stepsBeforeService(asset);
-  const isMoneyFirst = isToBeBought(asset) && !isFunded(asset);
+  // A consortium buys with its own money. Only a meeting can call for more.
+  const isMoneyFirst = isToBeBought(asset) && !isFunded(asset) && !visit.book;
   const ownSteps = !visit.firm && (
     <>
       {steps.includes('recordAcquisition') && <FindSupplier of={suppliers} />}
