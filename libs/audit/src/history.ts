@@ -17,9 +17,13 @@ const aggregates = indexBy(allAggregates, 'category');
 const aggregateOf = (stream: StreamId): AnyAggregate | undefined =>
   aggregates.get(stream.slice(0, stream.indexOf('-')));
 
-/** Earlier releases displaced a booking during any downtime, also if only its own people had reported it. */
+/**
+ * Earlier releases displaced a booking during any downtime, also if only its own people had reported it. Nor did a use
+ * go on into the enterprise's next booking.
+ */
 const wasDueFormerly = (type: string, dueNow: string, state: unknown): boolean =>
-  type === 'BookingDisplaced' && dueNow === 'BookingMissed' && (state as Asset).downtime !== undefined;
+  (type === 'BookingDisplaced' && dueNow === 'BookingMissed' && (state as Asset).downtime !== undefined) ||
+  (dueNow === 'BookingExtended' && (type === 'BookingDisplaced' || type === 'ReturnOverdue'));
 
 /** An event of the stream is hidden, so its state is unknown. */
 class HiddenStream extends NamedError {

@@ -82,6 +82,7 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await by.coordinator.doesApproved('setTariff', { assetId, ...hourly, member: birr('5') });
     await coordinator.goto(address);
     await openInRow(coordinator, '5.00 ETB per hour', 'Correct');
+    await openedForm(coordinator).getByLabel('wrong from the start').uncheck();
     expect(await correct(coordinator, { 'Price for members': '50' })).toContain('45 ETB more');
     await approve(treasurer, address);
     await shows(member, address, '50.00 ETB per hour');
@@ -184,6 +185,11 @@ test('Mistakes about a machine are mended from their rows', async () => {
     expect(await submit(coordinator)).toBe('');
     await openInRow(coordinator, 'Niger seed', 'Correct');
     expect(await correct(coordinator, { Amount: '90' })).toContain('10 ETB less');
+    await openInRow(coordinator, 'Niger seed', 'Absentees or supplier');
+    await openedForm(coordinator).getByLabel('Presser 0').check();
+    expect(await submit(coordinator)).toBe('');
+    await shows(treasurer, address, /did not bring[^]*Presser 0/);
+    await approve(treasurer, address);
   });
 
   await step('a member books a series, and officers share out, issue shares and name custodians', async () => {

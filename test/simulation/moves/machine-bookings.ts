@@ -83,6 +83,7 @@ export const bookingDetours: Detours = {
   'a booking is released late, while another member waits': (play, assetId) => {
     const booking = book(play, assetId);
     book(play, assetId, { orWait: true }, memberId(5));
+    play.wait(play.dice.pick([1, 0]) / 24);
     play.member(domain.ReleaseBooking, booking);
     play.wait(1);
   },
@@ -90,6 +91,20 @@ export const bookingDetours: Detours = {
     const series = { ...nextSlot(play), every: 'WEEK', lastAt: play.inDays(15), onConflict: 'SKIP' } as const;
     play.member(domain.RequestRecurringBooking, { assetId, enterpriseId: play.dice.pick(members), ...series });
     play.wait(0.5);
+  },
+  'a running booking is extended': (play, assetId) => {
+    const end = later(nextSlot(play).end, 2 * hour);
+    const booking = handOver(play, book(play, assetId));
+    play.member(domain.ExtendBooking, { ...booking, end });
+    takeBack(play, booking);
+  },
+  'a member books the adjoining time, and keeps it': (play, assetId) => {
+    const { end: start } = nextSlot(play);
+    const booking = book(play, assetId);
+    book(play, assetId, { start, end: later(start, 2 * hour) }, booking.enterpriseId);
+    handOver(play, booking);
+    play.wait(1 / 24);
+    takeBack(play, booking);
   },
   'it breaks down in use': (play, assetId) => {
     const booking = handOver(play, book(play, assetId));

@@ -3,7 +3,7 @@ import { etb, kg, supplierId } from '@jointly/domain/testing';
 import { members } from '../founding';
 import { created, type Play } from '../play';
 import type { Detours } from './course';
-import { nextSlot } from './machine-bookings';
+import { assetOf, nextSlot } from './machine-bookings';
 import { days, later } from '@jointly/kernel';
 
 function schedule(play: Play, assetId: string) {
@@ -35,6 +35,13 @@ export const runDetours: Detours = {
     play.wait(0.25);
     const absent = joiners.filter(() => play.dice.oneIn(5));
     play.officer(domain.CompleteRun, { ...run, cost: etb(play.dice.typed(100)), supplierId, absent });
+  },
+  'the absentees and the supplier of a run are corrected': (play, assetId) => {
+    const run = assetOf(play, assetId).runs.findLast(({ bill }) => bill !== undefined);
+    if (!run) return;
+    const absent = [...run.participants.keys()].filter(() => play.dice.oneIn(3));
+    const creditor = run.bill?.supplierId === undefined && { supplierId };
+    play.officer(domain.CorrectCompletedRun, { assetId, runId: run.runId, absent, ...creditor });
   },
   'the cost of a run is corrected': (play, assetId) => {
     const cost = etb(play.dice.pick([400, 70]));

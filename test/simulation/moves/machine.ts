@@ -15,6 +15,7 @@ import { created, type Play } from '../play';
 import { ending, reason, type Course, type Detours } from './course';
 import { afterRaising, callPledges, raise, whileRaising } from './funding';
 import { assetOf, bookingDetours, changeRules, readMeter, use } from './machine-bookings';
+import { logbookDetours } from './machine-logbook';
 import { runDetours } from './machine-runs';
 import { settleAction } from './payments';
 
@@ -64,6 +65,11 @@ const ownershipDetours: Detours = {
   'the tariff changes': (play, assetId) => {
     const basis = play.dice.pick(['HOUR', 'METER', 'BOOKING']);
     play.officer(domain.SetTariff, { assetId, ...hourlyTariff, basis, member: price('133.33') });
+  },
+  'the tariff is corrected, and its uses are billed again': (play, assetId) => {
+    const corrects = assetOf(play, assetId).tariffs.first()?.tariffId;
+    const member = price(play.dice.pick(['150', '260']));
+    if (corrects) play.officer(domain.SetTariff, { assetId, ...hourlyTariff, member, corrects });
   },
   'its kind is corrected': (play, assetId) => {
     const { owner, shareCapital } = play.world.state<Partial<domain.Asset>>(
@@ -127,6 +133,6 @@ export const machine: Course = {
     [callPledges, afterRaising],
     [acquire],
     [declareHireRate],
-    [use, { ...bookingDetours, ...runDetours, ...ownershipDetours, ...upkeepDetours }],
+    [use, { ...bookingDetours, ...logbookDetours, ...runDetours, ...ownershipDetours, ...upkeepDetours }],
   ],
 };

@@ -810,6 +810,11 @@ export const forms = {
     { name: 'purchaseId', type: 'ID', isRequired: true },
     { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
   ] as Fields,
+  correctCompletedRun: [
+    { name: 'absent', type: 'ID', isList: true },
+    { name: 'runId', type: 'ID', isRequired: true },
+    { name: 'supplierId', type: 'ID' },
+  ] as Fields,
   correctEntry: [
     { name: 'collection', type: 'String' },
     { name: 'email', type: 'String' },
@@ -971,6 +976,11 @@ export const forms = {
     { name: 'itemId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
+  disputeUse: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'reason', type: 'String' },
+  ] as Fields,
   draftStatutes: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'exchange', type: 'ForeignCurrencyInput', fields: ForeignCurrencyInput },
@@ -1073,6 +1083,11 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'isExcused', type: 'Boolean', defaultValue: 'true' },
     { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  extendBooking: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'end', type: 'DateTime', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
   ] as Fields,
   formNetwork: [
     { name: 'name', type: 'String', isRequired: true },
@@ -1557,6 +1572,15 @@ export const forms = {
     { name: 'supplierId', type: 'ID', isRequired: true },
     { name: 'tiers', type: 'TierInput', isRequired: true, isList: true, fields: TierInput },
   ] as Fields,
+  recordPastUse: [
+    { name: 'assetId', type: 'ID', isRequired: true },
+    { name: 'corrects', type: 'ID' },
+    { name: 'endsAt', type: 'DateTime', isRequired: true },
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'firstReading', type: 'Decimal' },
+    { name: 'lastReading', type: 'Decimal' },
+    { name: 'startsAt', type: 'DateTime', isRequired: true },
+  ] as Fields,
   recordPhoneOrder: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
@@ -1938,6 +1962,7 @@ export const forms = {
   setTariff: [
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'basis', type: 'TariffBasis', isRequired: true, codes: TariffBasis },
+    { name: 'corrects', type: 'ID' },
     { name: 'lateReleaseFee', type: 'MoneyInput', fields: MoneyInput },
     { name: 'member', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
     { name: 'minimumCharge', type: 'MoneyInput', fields: MoneyInput },
@@ -2002,6 +2027,10 @@ export const forms = {
     { name: 'name', type: 'String', isRequired: true },
     { name: 'territory', type: 'String', isRequired: true },
     { name: 'twinId', type: 'ID' },
+  ] as Fields,
+  upholdUse: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   voidAssetCost: [
     { name: 'costId', type: 'ID', isRequired: true },
@@ -2092,6 +2121,10 @@ export const forms = {
     { name: 'assetId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'shares', type: 'Int', isRequired: true },
+  ] as Fields,
+  withdrawUse: [
+    { name: 'bookingId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
   writeOff: [
     { name: 'amount', type: 'MoneyInput', fields: MoneyInput },

@@ -18,7 +18,8 @@ const pages: Readonly<Record<string, string>> = {
 /**
  * The page of a piece of news: the invoice if it has a number, its joint action, or else the member's account.
  */
-function getPagePath({ subjectId: id, number }: News): string[] {
+function getPagePath({ subjectId: id, number, became }: News): string[] {
+  if (became === 'USE_ENTERED') return ['equipment', id, 'uses'];
   if (number) return ['invoices', id];
   const page = pages[id.split('_')[0]!];
   return page ? [page, id] : ['money'];
@@ -73,6 +74,10 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
     case 'RUN_MOVED': {
       const [start = '', end = ''] = [news.at, dueAt].map((at) => (at ? format.dayAndTime(at) : ''));
       return { sentences: [withFullStop(t('message.runMoved', { start, end }))] };
+    }
+    case 'USE_ENTERED': {
+      const [start = '', end = ''] = [news.at, dueAt].map((at) => (at ? format.dayAndTime(at) : ''));
+      return { details: [withFullStop(t('message.useEntered', { start, end }))] };
     }
     case 'TOOK': {
       const [first, ...others] = describeLines('message.took');

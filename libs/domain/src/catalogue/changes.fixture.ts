@@ -61,6 +61,7 @@ import {
   hourlyTariff,
 } from '../testing';
 import { EndMembership } from '../parties/enterprise/commands';
+import { storiesOfUses } from './changed-uses.fixture';
 
 const enterpriseId = memberId(1);
 const inAYear = later(morning, days(365));
@@ -179,12 +180,7 @@ export const stories: Readonly<Record<string, () => Pick<Story, 'world'>>> = {
     story.at(when.end).does(assets.CompleteRun, { runId, cost: etb(900) });
     return story;
   },
-  'a corrected use'() {
-    const story = new AssetStory();
-    const bookingId = story.uses(1, tomorrow(8), tomorrow(12));
-    story.does(assets.CorrectUse, { bookingId, enterpriseId, start: tomorrow(8), end: tomorrow(10), evidence: paper });
-    return story;
-  },
+  ...storiesOfUses,
   'a dispute'() {
     const story = new AssetStory();
     const action = { kind: 'sharedAsset', id: story.id, part: story.uses(1, tomorrow(8), tomorrow(12)) };

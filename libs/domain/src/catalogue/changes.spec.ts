@@ -17,16 +17,17 @@ const notListed = Object.values({
   'The person who approves gives it': ['InvoiceApproved.reason', 'BookingConfirmed.by'],
   'It was in effect before, and the approval does not change it': [
     ...['SaleProceedsShared.dueAt', 'SaleProceedsShared.isFinal', 'CommitmentMade.baselines'],
-    ...['RunCostShared.at', 'RunCostShared.attended'],
+    ...['RunCostShared.at', 'RunCostShared.attended', 'UseEntered.member', 'UseEntered.otherDelegateIds'],
     ...['member', 'basis', 'rate'].map((field) => `UsageBilled.${field}`),
   ],
   'The rules of the association or the asset set it alike for all': [
     ...['SaleContracted.reference', 'RunCostShared.reference', 'RunCostShared.dueAt', 'UsageBilled.dueAt'],
-    ...['DisputeDecided.dueAt', 'SignInSheetApproved.expiresAt'],
+    ...['DisputeDecided.dueAt', 'SignInSheetApproved.expiresAt', 'UseEntered.paymentDueDays'],
     ...[
       'member',
       'rulesVersion',
       'cutOffAt',
+      'graceEndsAt',
       'noShowAt',
       'lateReleaseOutcome',
       'returnGraceHours',

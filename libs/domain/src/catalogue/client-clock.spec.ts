@@ -76,6 +76,7 @@ describe('A time that can’t be in the future', () => {
       'ProposeSupplyTerms.pricesAlone.quotedAt',
       'RecordClusterMinutes.heldAt',
       'RecordInvoice.invoicedAt',
+      'RecordPastUse.endsAt',
       'RecordRoundInvoice.invoicedAt',
       'RecordSaleDelivery.weighedAt',
       'RecordTraining.heldAt',

@@ -97,7 +97,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 21,
+  foldVersion: 22,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -53,6 +53,13 @@ const excuse = defineDocument('BookingExcuse', 'The excuse for a no-show or a la
   reason: described(sealedText, 'The reasons. Null if they were erased.'),
 });
 
+const dispute = defineDocument('UseDispute', 'An enterprise’s objection to the record of its use.', {
+  at: described(instantSchema, 'When the enterprise objected.'),
+  reason: nullable(sealedText, 'What it finds wrong. Null if it gave no reason or that was erased.'),
+  upheldAt: nullable(instantSchema, 'When the record was found right. Null while nobody has answered.'),
+  answer: nullable(sealedText, 'What was checked. Null while nobody has answered, or if it was erased.'),
+});
+
 const bill = defineDocument(
   'UsageBill',
   'The bill of a use. If its times or a meter reading are corrected, the use is billed again.',
@@ -103,6 +110,9 @@ export const bookingShape = defineDocument(
     displacement: nullable(displacement, 'Set if it was displaced.'),
     ending: nullable(ending, 'Set if it ended without a use.'),
     excused: nullable(excuse, 'Set if a no-show or a late release was excused.'),
+    enteredAt: nullable(instantSchema, 'When it was entered from the logbook. Null if it was booked.'),
+    withdrawnAt: nullable(instantSchema, 'When its use was withdrawn as wrong. Its status is then RELEASED.'),
+    dispute: nullable(dispute, 'Set if the enterprise disputed the use, until that is corrected or withdrawn.'),
     handOver: nullable(
       defineDocument('Exchange', 'A hand-over or return of an asset.', { ...exchangeFields, recordedById }),
       'Null until the asset was handed over.',

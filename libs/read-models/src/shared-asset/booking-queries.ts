@@ -1,7 +1,7 @@
 import { sortBy } from 'es-toolkit';
 import { overlap, type BookingStatus } from '@jointly/domain';
 import type { Period } from '@jointly/indicators';
-import type { CommandId, EnterpriseId } from '@jointly/kernel';
+import type { CommandId, EnterpriseId, Instant } from '@jointly/kernel';
 import { sql } from 'kysely';
 import { mapPage, readPage, type Page, type PageRequest } from '../paging';
 import { allOf, type Reader } from '../reader';
@@ -45,6 +45,16 @@ export class BookingQueries {
   /** The bookings that a command displaced, in the order of their start. */
   displacedBy(asset: string, displacedBy: CommandId): Promise<BookingDocument[]> {
     return this.reader.find('bookings', { asset, status: 'DISPLACED', displacedBy }, sql`ORDER BY start`);
+  }
+
+  /** The uses of an asset whose dispute nobody has answered. */
+  disputedUses(asset: string): Promise<BookingDocument[]> {
+    return this.reader.find('bookings', { isDisputed: 1, asset }, sql`LIMIT 100`);
+  }
+
+  /** An enterprise's uses that were entered from a logbook after this time. */
+  usesEnteredSince(at: Instant, enterprise: EnterpriseId): Promise<BookingDocument[]> {
+    return this.reader.find('bookings', { enterprise, status: 'BILLED' }, sql`AND "enteredAt" > ${at} LIMIT 100`);
   }
 
   series(id: string): Promise<SeriesDocument | undefined> {

@@ -112,7 +112,10 @@ interface OfAsset {
   /** The number of the first event about it. */
   readonly since: number;
 }
-export interface ReadingDocument extends DocumentOf<typeof readingShape>, OfAsset {}
+export interface ReadingDocument extends DocumentOf<typeof readingShape>, OfAsset {
+  /** Set if its use was withdrawn. It is then not listed. */
+  readonly isWithdrawn?: true;
+}
 
 export const costShape = defineDocument('AssetCost', 'A cost of keeping or running an asset.', {
   id,

@@ -14,6 +14,8 @@ export interface BookedTime {
   readonly status: BookingStatus;
   readonly member: boolean;
   readonly start: Instant;
+  /** False for a use that was entered from the logbook. */
+  readonly wasBooked: boolean;
   /** The time in which it occupied the asset. */
   readonly taken: Period | undefined;
   /** From hand-over to return, or until now if the asset is not back. */
@@ -49,7 +51,16 @@ export async function periodOfAsset(
   return { period: question.period, bookings, ...blocked, ledger };
 }
 
-const bookingColumns = ['status', 'member', 'start', 'takenFrom', 'takenUntil', 'usedFrom', 'usedUntil'] as const;
+const bookingColumns = [
+  'status',
+  'member',
+  'start',
+  'takenFrom',
+  'takenUntil',
+  'usedFrom',
+  'usedUntil',
+  'enteredAt',
+] as const;
 
 /** Reads these columns and not whole documents, since a year may have thousands of bookings. */
 async function bookedTimes(reader: Reader<typeof sharedAssets>, question: CalendarQuestion): Promise<BookedTime[]> {
@@ -61,6 +72,7 @@ async function bookedTimes(reader: Reader<typeof sharedAssets>, question: Calend
     status: row.status as BookingStatus,
     member: row.member === 1,
     start: row.start as Instant,
+    wasBooked: row.enteredAt === null,
     taken: toPeriod(row.takenFrom, row.takenUntil),
     used: toPeriod(row.usedFrom, row.status === 'IN_USE' ? question.now : row.usedUntil),
   }));

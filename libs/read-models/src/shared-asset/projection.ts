@@ -14,6 +14,7 @@ import { toAsset } from './asset';
 import { assetFolds } from './folds/asset';
 import { bookingFolds } from './folds/booking';
 import { ownershipFolds } from './folds/ownership';
+import { pastUseFolds } from './folds/past-use';
 import { runFolds } from './folds/run';
 import { upkeepFolds } from './folds/upkeep';
 import { usageFolds } from './folds/usage';
@@ -23,6 +24,7 @@ const folds: FoldsInto<AssetTables, SharedAssetEvent> = {
   ...assetFolds,
   ...bookingFolds,
   ...usageFolds,
+  ...pastUseFolds,
   ...upkeepFolds,
   ...ownershipFolds,
   ...runFolds,
@@ -31,7 +33,7 @@ const folds: FoldsInto<AssetTables, SharedAssetEvent> = {
 /** The read model of shared assets: their calendars, readings, bills and costs. */
 export const sharedAssets = defineProjection({
   name: 'shared-assets',
-  foldVersion: 8,
+  foldVersion: 9,
   categories: [sharedAsset.category, funding.category],
   aggregates: [sharedAsset],
   tables,

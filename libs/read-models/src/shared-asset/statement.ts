@@ -84,7 +84,8 @@ function openingTimes(asset: AssetDocument, { openings: versions }: AssetDetails
 /** Bookings that began within the period and were used or missed. */
 function countDueBookings(bookings: readonly BookedTime[], { from, until }: Period): { due: number; missed: number } {
   const expected = bookings.filter(
-    ({ start, status, used }) => start >= from && start < until && (used !== undefined || status === 'NO_SHOW'),
+    ({ start, status, used, wasBooked }) =>
+      wasBooked && start >= from && start < until && (used !== undefined || status === 'NO_SHOW'),
   );
   return { due: expected.length, missed: expected.filter(({ status }) => status === 'NO_SHOW').length };
 }

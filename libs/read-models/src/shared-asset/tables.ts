@@ -28,6 +28,8 @@ export const tables = {
       usedFrom: ({ handOver }) => handOver?.at ?? null,
       usedUntil: (booking) => booking.return?.at ?? null,
       displacedBy: 'displacedBy',
+      isDisputed: ({ dispute }) => (dispute && !dispute.upheldAt ? 1 : 0),
+      enteredAt: 'enteredAt',
       since: 'since',
     },
     indexes: [
@@ -35,6 +37,8 @@ export const tables = {
       ['association', 'asset', 'status', 'start', 'since'],
       ['association', 'enterprise', 'start', 'since'],
       ['association', 'series', 'start'],
+      ['association', 'isDisputed', 'asset'],
+      ['association', 'enteredAt'],
       ['association', 'since', 'start'],
     ],
   }),
@@ -53,7 +57,9 @@ export const tables = {
       ['association', 'asset', 'of', 'since'],
     ],
   }),
-  readings: listed<ReadingDocument, 'asset'>({ asset: 'assetId' }, [['asset']]),
+  readings: listed<ReadingDocument, 'asset'>({ asset: ({ assetId, isWithdrawn }) => (isWithdrawn ? null : assetId) }, [
+    ['asset'],
+  ]),
   costs: listed<CostDocument, 'asset'>({ asset: 'assetId' }, [['asset']]),
   ledger: rows<LedgerRow>({
     columns: ['asset', 'at', 'kind', 'enterprise', 'member', 'reference', 'minor', 'units'],
@@ -74,6 +80,8 @@ type BookingColumn =
   | 'usedFrom'
   | 'usedUntil'
   | 'displacedBy'
+  | 'isDisputed'
+  | 'enteredAt'
   | 'since';
 
 export type AssetTables = Writers<typeof tables>;

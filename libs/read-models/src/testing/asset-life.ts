@@ -15,7 +15,7 @@ import {
   verifier,
 } from '@jointly/domain/testing';
 import type { World } from '@jointly/domain/testing';
-import { mended, rejected } from './asset-mendings';
+import { mended, rejected, usesMended } from './asset-mendings';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
 const slot = (day: number, from: string, until: string) => ({ start: january(day, from), end: january(day, until) });
@@ -48,6 +48,7 @@ export const chapters: readonly ((story: AssetStory) => void)[] = [
   invoicedMonthly,
   mended,
   rejected,
+  usesMended,
   (story) => story.does(commands.RetireAsset, { reason: 'Worn out.' }),
 ];
 

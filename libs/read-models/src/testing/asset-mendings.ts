@@ -2,6 +2,7 @@
 import * as commands from '@jointly/domain';
 import {
   custodian,
+  delegateOf,
   etb,
   idIn,
   january,
@@ -13,7 +14,7 @@ import {
   verifier,
   type AssetStory,
 } from '@jointly/domain/testing';
-import { daysAfter, ifSet } from '@jointly/kernel';
+import { daysAfter, ifSet, later } from '@jointly/kernel';
 
 /** Wrong entries are corrected or withdrawn, and planned times are moved. No figure of January changes by it. */
 export function mended(story: AssetStory): void {
@@ -56,4 +57,26 @@ export function rejected(story: AssetStory): void {
   const runId = story.asset.runs.findKey(({ completed }) => completed !== undefined) ?? '';
   story.does(commands.CorrectRunCost, { runId, cost: etb(9_000) });
   story.does(commands.RejectRunCost, { runId }, treasurer);
+}
+
+/** A use from the logbook is disputed, upheld and withdrawn. A booking is extended, and a run is corrected. */
+export function usesMended(story: AssetStory): void {
+  const [enterpriseId, reason] = [memberId(1), 'See the logbook.'];
+  const inHours = (count: number) => later(january(31, '21:00'), count * 3_600_000);
+  const { rules, rulesVersion, meterUnit, readings } = story.at(inHours(14)).asset;
+  const reading = readings.last()?.value ?? '0';
+  const meter = meterUnit && { firstReading: reading, lastReading: String(Number(reading) + 2) };
+  const entry = { enterpriseId, startsAt: inHours(11), endsAt: inHours(13), ...meter };
+  const use = story.naming(idIn(story.does(commands.RecordPastUse, entry), 'bookingId'));
+  story.does(commands.DisputeUse, { ...use, reason }, delegateOf(enterpriseId));
+  story.does(commands.UpholdUse, { ...use, reason });
+  story.does(commands.WithdrawUse, { ...use, reason });
+
+  story.does(commands.ChangeAccessRules, { rulesVersion, rules: { ...rules, approval: 'NONE', openingHours: [] } });
+  const booking = story.naming(story.book(1, inHours(60), inHours(61)));
+  story.does(commands.ExtendBooking, { ...booking, end: inHours(62) }, delegateOf(enterpriseId));
+
+  const runId = story.asset.runs.findKey(({ completed }) => completed !== undefined) ?? '';
+  const supplier = story.asset.runs.get(runId)?.bill?.supplierId ? {} : { supplierId: 'supplier_dealer' };
+  story.does(commands.CorrectCompletedRun, { runId, ...supplier });
 }

@@ -34,6 +34,12 @@ const laterActions = new Set([
   'withdrawMaintenanceRecord',
   'withdrawOfficerDecision',
   'withdrawShare',
+  'correctCompletedRun',
+  'disputeUse',
+  'extendBooking',
+  'recordPastUse',
+  'upholdUse',
+  'withdrawUse',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

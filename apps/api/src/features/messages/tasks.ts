@@ -28,7 +28,7 @@ import {
 import { newsOfMeetings, newsOfEditedQuestions, newsOfMovedMeetings } from './news/meetings';
 import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia';
 import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms } from './news/sales';
-import { newsOfBookings, newsOfRuns } from './news/bookings';
+import { newsOfBookings, newsOfEnteredUses, newsOfRuns } from './news/bookings';
 
 /** One thing that a message can tell. Its key begins with the id of what it is about. */
 export interface Topic extends Task {
@@ -79,6 +79,7 @@ const newsFinders = [
   newsOfStatutes,
   newsOfShares,
   newsOfBookings,
+  newsOfEnteredUses,
   newsOfRuns,
   newsOfRounds,
   newsOfHandOuts,

@@ -89,6 +89,15 @@ export const assetWaitlist = defineField(assetShape, 'waitlist', {
   },
 });
 
+export const disputedUses = defineField(assetShape, 'disputedUses', {
+  description:
+    'Up to 100 uses whose dispute nobody has answered. Only people who keep the asset or the books see those of others.',
+  type: [bookingShape],
+  waitsFor,
+  answer: async (viewer, { id }, models): Promise<BookingDocument[]> =>
+    visibleParts(await models.bookings.disputedUses(id), await assetVisibility(viewer, id, models)),
+});
+
 /** The bookings that a command displaced and that the viewer may see. */
 export const displacedBookings = defineQuery({
   waitsFor,

@@ -15,13 +15,14 @@ import { bookingsShownTo, seriesShownTo } from './booking.fields';
 import * as calendarFields from './calendar.fields';
 import * as correctedUseFields from './corrected-use.fields';
 import { assetKind } from './kind';
+import * as previewFields from './preview.fields';
 import * as quoteFields from './quote.fields';
 
 /** Members own or rent equipment together, and book it. */
 @Module({
   providers: [
     ...assetMutations,
-    ...collectFields(assetFields, bookingFields, calendarFields, correctedUseFields, quoteFields),
+    ...collectFields(assetFields, bookingFields, calendarFields, correctedUseFields, previewFields, quoteFields),
   ],
 })
 @RegisterCommands(sharedAsset, returns)

@@ -1,5 +1,5 @@
 // What officers, custodians and members have to do with shared assets.
-import { ConfirmBooking, CorrectRunCost, RecordHandOver, RecordReturn, sharedAsset } from '@jointly/domain';
+import { ConfirmBooking, CorrectRunCost, RecordHandOver, RecordReturn, sharedAsset, UpholdUse } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { wholeList, type AssetDocument } from '@jointly/read-models';
 import { flatMapAsync, uniqBy } from 'es-toolkit';
@@ -19,8 +19,17 @@ export const findAssetTasks: FindTasks = async (search) => {
     ...(await findNextSteps(kept, search)),
     ...(await flatMapAsync(entries, (asset) => findHandOversAndReturns(asset, search))),
     ...(entries.some(({ id }) => isInReach(id)) ? await findMissingRunCosts(models) : []),
+    ...(await flatMapAsync(kept, (asset) => findDisputedUses(asset, models))),
   ];
 };
+
+async function findDisputedUses({ id: assetId }: AssetDocument, models: ReadModels): Promise<PossibleTask[]> {
+  return (await models.bookings.disputedUses(assetId)).map(({ id: bookingId, enterpriseId }) => ({
+    definition: UpholdUse,
+    input: { assetId, bookingId, enterpriseId },
+    subjectId: bookingId,
+  }));
+}
 
 /** One task for each asset with a run whose only cost was withdrawn or rejected. */
 async function findMissingRunCosts(models: ReadModels): Promise<PossibleTask[]> {

@@ -63,13 +63,6 @@ const pastFields = graphql(`
     excused {
       at
     }
-    handOver {
-      at
-    }
-    return {
-      at
-      isAsBooked
-    }
     displacement {
       cause
     }
@@ -158,11 +151,6 @@ export const assetDocument = graphql(
           name
         }
         missed: bookings(first: 50, start: $weekAgo, statuses: [NO_SHOW, DISPLACED]) {
-          nodes {
-            ...PastFields
-          }
-        }
-        used: bookings(first: 100, start: $weekAgo, statuses: [RETURNED, BILLED]) @skip(if: $isMember) {
           nodes {
             ...PastFields
           }

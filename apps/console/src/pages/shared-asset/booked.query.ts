@@ -2,7 +2,7 @@ import { graphql, type ResultField } from '../../api/graphql';
 
 /** The running and coming bookings that the viewer may see. */
 export const bookingsDocument = graphql(`
-  query Bookings($id: ID!, $from: DateTime!, $after: String) {
+  query Bookings($id: ID!, $from: DateTime!, $after: String, $isMember: Boolean!) {
     sharedAsset(id: $id) {
       bookings(
         first: 100
@@ -21,6 +21,15 @@ export const bookingsDocument = graphql(`
           status
           purpose
           cutOffAt
+          graceEndsAt
+          overdueAt
+          releaseQuote @include(if: $isMember) {
+            isLate
+            fee {
+              amount
+              currency
+            }
+          }
           handOver {
             isAsBooked
           }

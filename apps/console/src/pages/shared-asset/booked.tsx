@@ -1,3 +1,4 @@
+import { days } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import {
   EmptyState,
@@ -19,16 +20,20 @@ import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { ExchangeInputs } from './exchanges';
+import { Extend } from './extend';
 import { isOverdue } from './downtime';
 import { decidesOn } from './missed';
 import { shift } from '../../texts/moments';
 import { nameColumn } from '../../parts/members/member-column';
 
 /** The bookings that are not over. The API finds bookings by their start, and a use may have begun long ago. */
-export async function comingBookings({ query, format: { now } }: MemberVisit, { id, rules, dueBackAt }: Asset) {
-  const from = shift(dueBackAt && dueBackAt < now ? dueBackAt : now, -rules.maximumMinutes * 60_000);
+export async function comingBookings({ query, firm, format: { now } }: MemberVisit, { id, rules, dueBackAt }: Asset) {
+  // A use that went on into later bookings is longer than any single one.
+  const longest = rules.maximumMinutes * 60_000 + (dueBackAt ? days(31) : 0);
+  const from = shift(dueBackAt && dueBackAt < now ? dueBackAt : now, -longest);
+  const isMember = firm !== undefined;
   const all = await loadAll(
-    async (after) => (await query(bookingsDocument, { id, from, after })).sharedAsset?.bookings,
+    async (after) => (await query(bookingsDocument, { id, from, after, isMember })).sharedAsset?.bookings,
   );
   return all.filter(({ end, status }) => end > now || status === 'IN_USE');
 }
@@ -107,15 +112,28 @@ export function Displaced({ bookings }: Listed) {
   );
 }
 
+/** Until when it can be cancelled for free, or else what cancelling costs now. */
+function describeCancellation({ t, format }: MemberVisit, { asset, booking }: BookingProps): string | undefined {
+  const { status, cutOffAt, graceEndsAt, releaseQuote } = booking;
+  const freeUntil = graceEndsAt ?? cutOffAt;
+  if (freeUntil > format.now)
+    return t('equipment.booking.freeCancellation', { day: format.shortDay(freeUntil), time: format.time(freeUntil) });
+  if (status !== 'CONFIRMED') return undefined;
+  if (!releaseQuote?.isLate)
+    return t(isOverdue(asset, format.now) ? 'equipment.booking.notThere' : 'equipment.booking.freeForNow');
+  return t('equipment.booking.lateCancellation', { fee: releaseQuote.fee ? format.money(releaseQuote.fee) : 'none' });
+}
+
 /**
  * What the member can do with its booking. One from the waiting list is held until the member confirms it or, if
  * bookings need approval, until it is approved.
  */
 function Actions(props: BookingProps) {
-  const { t, format } = useAssetVisit();
+  const visit = useAssetVisit();
+  const { t, format } = visit;
   const { asset, booking } = props;
   const values = { bookingId: booking.id };
-  const { status, cutOffAt } = booking;
+  const { status } = booking;
   const isWaiting = status === 'WAITLISTED';
   const hasBegun = status === 'IN_USE' || (status === 'CONFIRMED' && booking.start <= format.now);
   const breakdown = hasBegun && !asset.downtime && (
@@ -125,15 +143,16 @@ function Actions(props: BookingProps) {
       fieldsOf={() => <Input name="summary" label={t('equipment.whatIsBroken')} />}
     />
   );
-  if (status === 'IN_USE') return breakdown;
-  const terms =
-    cutOffAt > format.now
-      ? t('equipment.booking.freeCancellation', { day: format.shortDay(cutOffAt), time: format.time(cutOffAt) })
-      : status === 'CONFIRMED' &&
-        t(isOverdue(asset, format.now) ? 'equipment.booking.notThere' : 'equipment.booking.lateCancellation');
+  if (status === 'IN_USE')
+    return (
+      <Stack isTight>
+        <Extend {...props} />
+        {breakdown}
+      </Stack>
+    );
   return (
     <Stack isTight>
-      <small>{isWaiting ? t('equipment.booking.onWaitingList') : terms}</small>
+      <small>{isWaiting ? t('equipment.booking.onWaitingList') : describeCancellation(visit, props)}</small>
       <Row>
         {status === 'HELD' && !needsApproval(asset, booking) && (
           <Form mutation="confirmBooking" values={values} submit={t('equipment.booking.accept')} />
@@ -146,6 +165,7 @@ function Actions(props: BookingProps) {
         />
       </Row>
       {!isWaiting && <Shorten {...props} />}
+      {status === 'CONFIRMED' && <Extend {...props} />}
       {breakdown}
     </Stack>
   );

@@ -12,7 +12,9 @@ export const statementDocument = graphql(
   `
     query AssetStatement($id: ID!, $start: DateTime!, $end: DateTime!) {
       sharedAsset(id: $id) {
+        commissionedAt
         statement(start: $start, end: $end) {
+          end
           uses
           utilisation {
             usedHours
@@ -68,7 +70,10 @@ export const statementDocument = graphql(
   [moneyFields],
 );
 
-export type Statement = NonNullable<ResultField<typeof statementDocument, 'sharedAsset'>['statement']>;
+export type Statement = NonNullable<ResultField<typeof statementDocument, 'sharedAsset'>['statement']> & {
+  /** Whether the asset was in service for long enough to compare its income with its costs. */
+  readonly isSettled: boolean;
+};
 
 export const costsDocument = graphql(
   `

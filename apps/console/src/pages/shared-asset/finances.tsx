@@ -1,6 +1,6 @@
 // What an asset earns and costs, and how much it is used.
 import { Temporal } from 'temporal-polyfill';
-import { Decimal } from '@jointly/kernel';
+import { days, Decimal } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { Card, Columns, Facts, Notice, present, Stack, Stat, Stats } from '../../components';
 import { shift } from '../../texts/moments';
@@ -14,20 +14,36 @@ import { suppliersFor } from './set-up';
 import { rateInWords } from './tariff';
 import { withoutSign, isZero } from '../../parts/money/amounts';
 
+/** Before that, few costs are entered, and the loss in value is tiny. Ratios to them would mean nothing. */
+const settlingTime = days(90);
+
+/** Income of more than this many times the costs says only that costs are missing, as for a lent machine. */
+const highestRecovery = 3;
+
+/** A price that would cover the costs needs more than a few uses. */
+const fewestUses = 5;
+
 /** The last twelve months, including this moment. People who may not see each use get the last twelve that are over. */
 export function loadStatement(visit: MemberVisit, { id }: Pick<Asset, 'id'>, asOf: string = visit.format.now) {
   const load = async (end: Temporal.ZonedDateTime) => {
     const period = { start: end.subtract({ years: 1 }).toInstant().toString(), end: end.toInstant().toString() };
-    return (await visit.query(statementDocument, { id, ...period })).sharedAsset?.statement;
+    const { statement, commissionedAt } = (await visit.query(statementDocument, { id, ...period })).sharedAsset ?? {};
+    return (
+      statement && {
+        ...statement,
+        isSettled: Boolean(commissionedAt && shift(commissionedAt, settlingTime) <= statement.end),
+      }
+    );
   };
   const now = Temporal.Instant.from(shift(asOf, 1)).toZonedDateTimeISO(visit.format.timeZone);
   return load(now).catch(() => load(now.with({ day: 1 }).startOfDay()));
 }
 
-export function statementFigures({ t, format }: Visit, { uses, utilisation, costRecovery }: Statement) {
+export function statementFigures({ t, format }: Visit, { uses, utilisation, costRecovery, isSettled }: Statement) {
   const hours = (text: string) => format.number(text, { maximumFractionDigits: 1 });
   const { income, cost, recovery, result } = costRecovery;
   const amount = format.money(withoutSign(result));
+  const hasRatio = isSettled && recovery !== null && Number(recovery) <= highestRecovery;
   return present<StatProps & { readonly unit?: string }>([
     {
       label: t('equipment.figures.used'),
@@ -37,7 +53,9 @@ export function statementFigures({ t, format }: Visit, { uses, utilisation, cost
     },
     { label: t('equipment.figures.income'), value: income, note: t('equipment.figures.period') },
     { label: t('equipment.figures.cost'), value: cost, note: t('equipment.figures.withDepreciation') },
-    recovery !== null && {
+    !hasRatio &&
+      !isZero(result) && { label: t('equipment.figures.result'), value: result, note: t('equipment.figures.period') },
+    hasRatio && {
       label: t('equipment.figures.recovery'),
       value: format.wholePercent(recovery, 'floor'),
       note: t(Number(result.amount) < 0 ? 'equipment.figures.short' : 'equipment.figures.surplus', { amount }),
@@ -68,6 +86,9 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
   const lines = (names: typeof incomes | typeof costs) =>
     names.map((name) => !isZero(sums[name]) && ([t(`equipment.lines.${name}`), sums[name]] as const));
   const rate = (amount: string | null, per: 'HOUR' | 'METER') =>
+    statement.isSettled &&
+    statement.uses >= fewestUses &&
+    Number(amount) > 0 &&
     amount &&
     rateInWords(
       visit,
@@ -92,13 +113,16 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
               of={[
                 [
                   t('equipment.figures.breakEven'),
-                  rate(sums.breakEvenPerUnit, 'METER') ?? rate(sums.breakEvenPerHour, 'HOUR'),
+                  rate(sums.breakEvenPerUnit, 'METER') || rate(sums.breakEvenPerHour, 'HOUR'),
                 ],
                 [
                   t('equipment.figures.downtime'),
                   format.number(utilisation.downtimeHours, { maximumFractionDigits: 1 }),
                 ],
-                [t('equipment.figures.noShows'), t('equipment.figures.some', utilisation.noShows)],
+                utilisation.noShows.n > 0 && [
+                  t('equipment.figures.noShows'),
+                  t('equipment.figures.some', utilisation.noShows),
+                ],
               ]}
             />
           </Card>

@@ -2,6 +2,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice, askAboutTariff } from '../../parts/prices-alone/questions';
 import { leaveOutUnchangedDay } from './day-field';
+import { askAboutLateRelease, showBillDifferences } from './questions';
 import { takeGrantsOffTotal } from './purchase';
 import { askAboutPlannedPrice, showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -11,19 +12,22 @@ export const sharedAssetForms = [
   defineForm('cancelMaintenance'),
   defineForm('cancelRun'),
   defineForm('changeAccessRules', { replacesRecord: true }),
-  defineForm('changeBooking'),
+  defineForm('changeBooking', { questions: [askAboutLateRelease] }),
   defineForm('commissionAsset'),
   defineForm('completeMaintenance'),
   defineForm('completeRun'),
   defineForm('confirmBooking'),
   defineForm('correctAssetDetails', { replacesRecord: true }),
+  defineForm('correctCompletedRun', { replacesRecord: true }),
   defineForm('correctMeterReading', { questions: [showCorrection] }),
   defineForm('correctRunCost', { questions: [showCorrection] }),
   defineForm('correctRunTerms', { questions: [showCorrection], replacesRecord: true }),
   defineForm('correctUse', { replacesRecord: true }),
   defineForm('declareHireBaseline', { checks: [citeEarlierPaper], questions: [askAboutHirePrice, showCorrection] }),
+  defineForm('disputeUse'),
   defineForm('endDowntime'),
   defineForm('excuseBooking'),
+  defineForm('extendBooking'),
   defineForm('issueShare'),
   defineForm('joinRun', { questions: [showCorrection] }),
   defineForm('leaveRun'),
@@ -38,9 +42,10 @@ export const sharedAssetForms = [
   defineForm('recordAssetCost', { checks: [leaveOutUnchangedDay], questions: [showCorrection] }),
   defineForm('recordHandOver'),
   defineForm('recordMeterReading'),
+  defineForm('recordPastUse'),
   defineForm('recordReturn'),
   defineForm('registerAsset', { questions: [askAboutSecondAction('SharedAsset')] }),
-  defineForm('releaseBooking'),
+  defineForm('releaseBooking', { questions: [askAboutLateRelease] }),
   defineForm('reportBreakdown'),
   defineForm('reportDamage'),
   defineForm('reportDowntime'),
@@ -50,10 +55,12 @@ export const sharedAssetForms = [
   defineForm('scheduleMaintenance'),
   defineForm('scheduleRun'),
   defineForm('setMaintenancePlan', { replacesRecord: true }),
-  defineForm('setTariff', { questions: [askAboutTariff, showCorrection], replacesRecord: true }),
+  defineForm('setTariff', { questions: [askAboutTariff, showCorrection, showBillDifferences], replacesRecord: true }),
   defineForm('transferShare'),
+  defineForm('upholdUse'),
   defineForm('voidAssetCost'),
   defineForm('withdrawDamageReport'),
   defineForm('withdrawMaintenanceRecord'),
   defineForm('withdrawShare'),
+  defineForm('withdrawUse'),
 ];

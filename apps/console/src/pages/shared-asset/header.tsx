@@ -68,7 +68,7 @@ export function Header({ asset }: AssetProps) {
     ? !isCalledOff(asset)
     : asset.acquisition && (isOfficer || asset.fundings.length > 0);
   const tabs = [
-    looksAfterIt && isSetUp && tab('uses'),
+    isSetUp && tab('uses'),
     isOfficer && isSetUp && tab('finances'),
     looksAfterIt && isSetUp && tab('upkeep'),
     isSetUp && (asset.runs.nodes.length > 0 || maySend(asset, 'scheduleRun')) && tab('runs'),

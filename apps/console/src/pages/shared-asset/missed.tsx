@@ -8,28 +8,26 @@ import type { Booking } from './booked.query';
 import { canSayWhen, ExchangeInputs } from './exchanges';
 import { useAssetVisit } from './asset-visit';
 
+export const isKeeper = (visit: MemberVisit, { custodians }: Asset): boolean =>
+  isCoordinator(visit) || custodians.some((one) => isViewer(visit.who, one));
+
 /** Custodians and coordinators decide on a booking, unless they act for its member. */
-export function decidesOn(visit: MemberVisit, { custodians }: Asset, { enterprise }: Pick<Booking, 'enterprise'>) {
-  const { who } = visit;
-  const isKeeper = isCoordinator(visit) || custodians.some((one) => isViewer(who, one));
-  return isKeeper && !who.me?.enterprises.some(({ id }) => id === enterprise?.id);
-}
+export const decidesOn = (visit: MemberVisit, asset: Asset, { enterprise }: Pick<Booking, 'enterprise'>): boolean =>
+  isKeeper(visit, asset) && !visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
 
 /**
  * The bookings since last week that count as missed or as given back late, for the people who hand the asset over. If
- * they only forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member, also for a
- * time that was billed as booked.
+ * they only forgot to record a hand-over, they enter it here with its time. Otherwise they can excuse the member.
  */
 export function Missed({ asset }: AssetProps) {
   const visit = useAssetVisit();
-  const { missed, released, used } = asset;
+  const { missed, released } = asset;
   const notCollected = missed.nodes.filter(
     (one) => decidesOn(visit, asset, one) && (one.displacement?.cause ?? 'LATE_RETURN') === 'LATE_RETURN',
   );
   const toExcuse = [
     ...notCollected.filter(({ displacement }) => !displacement),
     ...released.nodes.filter(({ ending }) => ending?.late),
-    ...(used?.nodes ?? []).filter((one) => one.return?.isAsBooked),
   ].filter((one) => !one.excused && decidesOn(visit, asset, one));
   return (
     <>

@@ -7,7 +7,8 @@ import { FormLinks, mendingWords, OpenedForm, type RowForm } from '../../parts/c
 import type { Money } from '../../texts/formatter';
 import { useVisit, type Visit } from '../../visit';
 import type { Asset, AssetProps } from './asset.query';
-import { BasisInput, fees, findCurrent, rateInWords, TariffFields, type Per } from './tariff';
+import { BasisInput, fees, findCurrent, isOver, rateInWords, TariffFields, type Per } from './tariff';
+import { correctableSince } from './use-forms';
 
 type Tariff = Asset['tariffs'][number];
 type HirePrice = Asset['hireBaselines'][number];
@@ -23,10 +24,17 @@ const tariffForm = (visit: Visit, asset: Asset, wrong: Tariff): RowForm | false 
   maySend(asset, 'changeAccessRules') && {
     ...mendingWords(visit, 'correct', visit.t('equipment.prices.title')),
     mutation: 'setTariff',
-    note: visit.t('equipment.prices.correctionHelp'),
-    values: { assetId: asset.id },
+    values: { assetId: asset.id, ...(isOver(visit, asset, wrong) && { corrects: wrong.id }) },
+    note: isOver(visit, asset, wrong) ? visit.t('equipment.prices.earlierHelp') : undefined,
     fields: <TariffFields asset={asset} wrong={wrong} />,
   };
+
+/** The tariffs before the present one whose uses can still be corrected, each with its end. */
+const listEarlierTariffs = (visit: Visit, { tariffs }: Asset) =>
+  tariffs.flatMap((tariff, index) => {
+    const end = tariffs[index + 1]?.startsAt;
+    return end && end <= visit.format.now && end > correctableSince(visit) ? [{ ...tariff, end }] : [];
+  });
 
 /** What use costs now, the price that comes next, and the price of hiring elsewhere. */
 export function Prices({ asset }: AssetProps) {
@@ -45,7 +53,8 @@ export function Prices({ asset }: AssetProps) {
         fields: <HirePriceFields asset={asset} wrong={hire} />,
       },
   ];
-  const tariffRows = [...(tariff ? [tariff] : []), ...coming];
+  const earlier = maySend(asset, 'changeAccessRules') ? listEarlierTariffs(visit, asset) : [];
+  const tariffRows = [...earlier, ...(tariff ? [tariff] : []), ...coming];
   const tariffForms = (wrong: Tariff): Some<RowForm> => [tariffForm(visit, asset, wrong)];
   const describeTariff = (one: Tariff) => [
     rate(one.member, one.basis),
@@ -67,6 +76,9 @@ export function Prices({ asset }: AssetProps) {
             ...fees.map((name) => [t(`equipment.prices.${name}`), tariff?.[name]] as const),
             ...coming.map(
               (one) => [t('equipment.priceFrom', { day: format.shortDay(one.startsAt) }), describeTariff(one)] as const,
+            ),
+            ...earlier.map(
+              (one) => [t('equipment.priceUntil', { day: format.day(one.end) }), describeTariff(one)] as const,
             ),
             ...hirePrices.map(
               (hire) =>

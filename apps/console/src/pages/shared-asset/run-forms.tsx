@@ -97,25 +97,10 @@ export function officerForms(
   suppliers: Suppliers | undefined,
 ): Some<RowForm> {
   const { t, format } = visit;
-  const { title, status, start, cost } = run;
+  const { title, status, start } = run;
   const values = { runId: run.id };
-  if (status === 'COMPLETED') {
-    const figure = { name: 'cost', currency: asset.currency };
-    // A cost that waits for approval is not shown yet.
-    const fields = cost ? (
-      <CorrectedInput {...figure} value={cost} follows={t('funding.follows.runCost')} />
-    ) : (
-      <Input {...figure} expected={run.estimatedCost} />
-    );
-    return [
-      maySend(asset, 'recordAssetCost') && {
-        ...mendingWords(visit, 'correct', title),
-        mutation: 'correctRunCost',
-        values,
-        fields,
-      },
-    ];
-  }
+  if (status === 'COMPLETED')
+    return maySend(asset, 'recordAssetCost') ? correctionForms(visit, asset, run, suppliers) : [];
   if (status === 'CANCELLED' || !hasRightTo(asset, 'scheduleRun', 'ASSET_RETIRED')) return [];
   return [
     status === 'READY' &&
@@ -145,22 +130,55 @@ export function officerForms(
   ];
 }
 
+function correctionForms(visit: MemberVisit, asset: Asset, run: Run, suppliers: Suppliers | undefined): Some<RowForm> {
+  const { t } = visit;
+  const { cost } = run;
+  const correction = { ...mendingWords(visit, 'correct', run.title), values: { runId: run.id } };
+  const figure = { name: 'cost', currency: asset.currency };
+  // A cost that waits for approval is not shown yet.
+  if (!cost)
+    return [{ ...correction, mutation: 'correctRunCost', fields: <Input {...figure} expected={run.estimatedCost} /> }];
+  return [
+    {
+      ...correction,
+      mutation: 'correctRunCost',
+      fields: <CorrectedInput {...figure} value={cost} follows={t('funding.follows.runCost')} />,
+    },
+    {
+      ...correction,
+      mutation: 'correctCompletedRun',
+      label: t('equipment.runs.correctParties'),
+      submit: t('mend.correct'),
+      note: t('equipment.runs.correctPartiesHelp'),
+      fields: <PartyFields run={run} suppliers={suppliers} />,
+    },
+  ];
+}
+
+/** Who is owed the cost, and who did not come. */
+function PartyFields({ run: { parts, supplier }, suppliers }: Omit<CompletionProps, 'asset'>) {
+  const { t } = useVisit();
+  const membersOf = (some: typeof parts) => some.flatMap(({ enterprise }) => enterprise ?? []);
+  const absent = membersOf(parts.filter(({ share }) => share?.attended === false));
+  return (
+    <>
+      <CreditorField suppliers={suppliers} recorded={supplier} />
+      <CheckboxList name="absent" label={t('field.absent')} options={membersOf(parts)} ticked={absent} />
+    </>
+  );
+}
+
 interface CompletionProps extends AssetProps {
   readonly run: Run;
   readonly suppliers: Suppliers | undefined;
 }
 
-function CompletionFields({ asset, run: { estimatedCost, parts }, suppliers }: CompletionProps) {
+function CompletionFields({ asset, run, suppliers }: CompletionProps) {
   const { t } = useVisit();
   return (
     <>
-      <Input name="cost" hint={t('equipment.runs.costHelp')} currency={asset.currency} value={estimatedCost} />
-      <CreditorField suppliers={suppliers} />
-      <CheckboxList
-        name="absent"
-        label={t('field.absent')}
-        options={parts.flatMap(({ enterprise }) => enterprise ?? [])}
-      />
+      <Input name="cost" hint={t('equipment.runs.costHelp')} currency={asset.currency} value={run.estimatedCost} />
+      <PartyFields run={run} suppliers={suppliers} />
       <WhenField asset={asset} />
     </>
   );

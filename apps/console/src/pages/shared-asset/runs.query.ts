@@ -36,7 +36,14 @@ export const runsDocument = graphql(`
             amount
             currency
           }
+          supplier {
+            id
+            name
+          }
           parts {
+            share {
+              attended
+            }
             enterprise {
               id
               name

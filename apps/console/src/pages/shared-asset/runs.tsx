@@ -16,7 +16,8 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
     visit,
     async ({ first, after }) => (await visit.query(runsDocument, { id, first, after })).sharedAsset?.runs,
   );
-  const suppliers = isOpened(visit, 'completeRun') ? await suppliersFor(visit) : undefined;
+  const suppliers =
+    isOpened(visit, 'completeRun') || isOpened(visit, 'correctCompletedRun') ? await suppliersFor(visit) : undefined;
   const scheduling = [scheduleForm(visit, asset)];
   const formsOf = (run: Run) =>
     firm ? memberForms(visit, asset, run) : officerForms(visit, asset, run, suppliers?.nodes);
@@ -51,7 +52,7 @@ export async function runsTab(visit: MemberVisit, asset: Asset) {
           cost: {
             label: t('funding.cost'),
             value: ({ cost, estimatedCost }) => cost ?? estimatedCost,
-            note: ({ cost }) => !cost && t('equipment.runs.estimate'),
+            note: ({ cost, supplier }) => (cost ? supplier?.name : t('equipment.runs.estimate')),
           },
           actions: linksColumn(visit, rows.nodes, formsOf),
         }}

@@ -9,17 +9,20 @@ interface SlotProps extends AssetProps {
 
 /** A start and an end that people type. Times in forms are read in the association's time zone. */
 export function SlotFields({ asset, slot }: SlotProps) {
-  const visit = useAssetVisit();
-  const { t, who } = visit;
+  const { t } = useAssetVisit();
   return (
     <>
       <Row>
         <Input name="start" label={t('equipment.booking.from')} value={slot?.start} />
         <Input name="end" label={t('equipment.booking.until')} value={slot?.end} />
       </Row>
-      {!canSayWhen(visit, asset) && (
-        <small>{t('equipment.timesInZone', { zone: who.association?.timeZone ?? '' })}</small>
-      )}
+      <ZoneNote asset={asset} />
     </>
   );
+}
+
+export function ZoneNote({ asset }: AssetProps) {
+  const visit = useAssetVisit();
+  const zone = visit.who.association?.timeZone ?? '';
+  return canSayWhen(visit, asset) ? null : <small>{visit.t('equipment.timesInZone', { zone })}</small>;
 }

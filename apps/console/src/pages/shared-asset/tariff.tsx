@@ -1,4 +1,4 @@
-import { Hidden, Input, present } from '../../components';
+import { Checkbox, Hidden, Input, present } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import type { Money } from '../../texts/formatter';
 import { shift } from '../../texts/moments';
@@ -13,7 +13,8 @@ const amounts = ['nonMember', ...fees] as const;
  * @param wrong the tariff that is corrected
  */
 export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: Asset['tariffs'][number] }) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   const { currency, tariffs, rules } = asset;
   const lastTariff = wrong ?? tariffs.at(-1);
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
@@ -37,7 +38,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
   };
   return (
     <>
-      {lastTariff && (
+      {lastTariff && !(wrong && isOver(visit, asset, wrong)) && (
         <Input
           name="startsAt"
           label={t('equipment.tariffFields.startsAt')}
@@ -55,9 +56,18 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
           figure(name)
         ),
       )}
+      {wrong && wrong === findCurrent(tariffs, format.now) && (
+        <Checkbox name="corrects" value={wrong.id} checked>
+          {t('equipment.billAgain', { day: format.day(wrong.startsAt) })}
+        </Checkbox>
+      )}
     </>
   );
 }
+
+/** Whether a later tariff has taken its place. */
+export const isOver = ({ format }: Visit, { tariffs }: Asset, tariff: Tariff): boolean =>
+  tariffs.some(({ startsAt }) => startsAt > tariff.startsAt && startsAt <= format.now);
 
 export type Per = 'HOUR' | 'METER' | 'BOOKING';
 

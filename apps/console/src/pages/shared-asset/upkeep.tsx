@@ -6,7 +6,7 @@ import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
 import { maintenanceSection } from './maintenance';
 import { decidesOn } from './missed';
-import { correctableSince } from './uses';
+import { correctableSince } from './use-forms';
 import type { AssetProps, Asset } from './asset.query';
 import { WhenField } from './exchanges';
 import type { MemberVisit } from '../../visit';

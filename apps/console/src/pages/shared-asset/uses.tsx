@@ -1,106 +1,89 @@
-// The uses of an asset that can still be corrected.
-import { days } from '@jointly/kernel';
-import { loadAll } from '../../api/all';
-import { graphql, type ResultField } from '../../api/graphql';
-import { EmptyState, Input, SignedPaperInput, Table, type Some } from '../../components';
-import { linksColumn, mendingWords, OpenedForm, type RowForm } from '../../parts/corrections/row-forms';
+// The past uses of an asset. A member sees its own.
+import { EmptyState, loadPage, Table, type TableColumns } from '../../components';
+import { FormLinks, isOpened, linksColumn, OpenedForm, type FormsOf } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
-import { shift } from '../../texts/moments';
+import { membersByName } from '../../parts/pickers/members-by-name';
 import { isCoordinator, type MemberVisit } from '../../visit';
 import type { Asset, AssetData } from './asset.query';
-import { canSayWhen } from './exchanges';
-import { decidesOn } from './missed';
+import { isKeeper } from './missed';
 import { WaitingOnPaper } from './on-behalf';
+import { entryForm, listUseForms, timesOf } from './use-forms';
+import { disputedUsesDocument, usesDocument, type Use } from './uses.query';
 
-const document = graphql(`
-  query RecentUses($id: ID!, $from: DateTime!, $after: String) {
-    sharedAsset(id: $id) {
-      bookings(first: 100, start: $from, after: $after, statuses: [RETURNED, BILLED]) {
-        pageInfo {
-          hasNextPage
-          endCursor
-        }
-        nodes {
-          id
-          start
-          end
-          enterprise {
-            id
-            name
-          }
-          handOver {
-            at
-          }
-          return {
-            at
-          }
-          bill {
-            amount {
-              amount
-              currency
-            }
-          }
-        }
-      }
-    }
-  }
-`);
+const loadUses = (visit: MemberVisit, { id }: Asset) =>
+  loadPage(visit, async ({ first: last, after: before }) => {
+    const page = (await visit.query(usesDocument, { id, last, before })).sharedAsset?.bookings;
+    if (!page) return undefined;
+    const { hasPreviousPage: hasNextPage, startCursor: endCursor } = page.pageInfo;
+    return { nodes: page.nodes.toReversed(), pageInfo: { hasNextPage, endCursor } };
+  });
 
-type Use = ResultField<typeof document, 'sharedAsset'>['bookings']['nodes'][number];
+function describeOrigin({ t }: MemberVisit, { excused, enteredAt, handOver }: Use): string {
+  if (excused) return t('memberRecord.results.EXCUSED');
+  return t(`equipment.uses.origins.${enteredAt ? 'logbook' : handOver?.isAsBooked ? 'asBooked' : 'handOver'}`);
+}
 
-/** Uses since then, and their meter readings, can still be corrected. */
-export const correctableSince = ({ format }: MemberVisit): string => shift(format.now, days(-32));
+function describeDispute({ t }: MemberVisit, { dispute }: Use): string | undefined {
+  if (!dispute) return undefined;
+  const words = (dispute.upheldAt ? dispute.answer : dispute.reason) ?? '–';
+  return t(dispute.upheldAt ? 'equipment.uses.upheld' : 'equipment.uses.disputed', { words });
+}
 
-const timesOf = (use: Use) => ({ start: use.handOver?.at ?? use.start, end: use.return?.at ?? use.end });
-
-function correctionForm(visit: MemberVisit, use: Use): RowForm {
-  const { t, format } = visit;
-  const { start, end } = timesOf(use);
+function listColumns(visit: MemberVisit, rows: readonly Use[], formsOf: FormsOf<Use>): TableColumns<Use> {
+  const { t, format, firm } = visit;
   return {
-    ...mendingWords(visit, 'correct', `${format.name(use.enterprise)}, ${format.weekday(start)}`),
-    mutation: 'correctUse',
-    note: use.bill ? t('equipment.uses.billChanges', { bill: format.money(use.bill.amount) }) : t('step.pledge.help'),
-    values: { bookingId: use.id },
-    fields: (
-      <>
-        <Input name="start" label={t('equipment.missed.when')} value={start} />
-        <Input name="end" label={t('equipment.returnedAt')} value={end} />
-        <SignedPaperInput />
-      </>
-    ),
+    time: {
+      label: t('equipment.booking.time'),
+      value: (use) => ({ at: timesOf(use).start }),
+      cell: (use) => format.day(timesOf(use).start),
+      note: (use) => format.span(timesOf(use)),
+    },
+    member: rows.some(({ enterprise }) => enterprise?.id !== firm?.id) && nameColumn(visit),
+    origin: {
+      label: t('equipment.uses.origin'),
+      value: (use) => describeOrigin(visit, use),
+      note: (use) => describeDispute(visit, use),
+    },
+    bill: {
+      label: t('funding.cost'),
+      value: ({ bill }) => bill?.amount,
+      note: ({ bill }) => bill?.replaced && t('equipment.uses.formerBill', { bill: format.money(bill.replaced) }),
+      place: 'key',
+    },
+    actions: linksColumn(visit, rows, formsOf),
   };
 }
 
 export async function usesTab(visit: MemberVisit, asset: Asset, { data }: { readonly data: AssetData }) {
-  const { t, format } = visit;
-  const asked = { id: asset.id, from: correctableSince(visit) };
-  const uses = await loadAll(async (after) => (await visit.query(document, { ...asked, after })).sharedAsset?.bookings);
-  const rows = uses.toReversed();
-  const mayCorrect = isCoordinator(visit) && canSayWhen(visit, asset);
-  const formsOf = (use: Use): Some<RowForm> => [
-    mayCorrect && decidesOn(visit, asset, use) && correctionForm(visit, use),
-  ];
+  const { t, query } = visit;
+  const [uses, answer, members] = await Promise.all([
+    loadUses(visit, asset),
+    isKeeper(visit, asset) ? query(disputedUsesDocument, { id: asset.id }) : undefined,
+    isKeeper(visit, asset) && isOpened(visit, 'recordPastUse') ? membersByName(visit) : [],
+  ]);
+  const disputed = answer?.sharedAsset?.disputedUses ?? [];
+  const entering = [entryForm(visit, asset, members)];
+  const formsOf = (use: Use) => listUseForms(visit, asset, use, members);
   return (
     <>
       {isCoordinator(visit) && <WaitingOnPaper asset={asset} toDecide={data.proposals ?? []} />}
-      <OpenedForm rows={rows} formsOf={formsOf} />
+      <OpenedForm rows={[asset]} formsOf={() => entering} />
+      <OpenedForm rows={[...disputed, ...uses.nodes]} formsOf={formsOf} />
+      {disputed.length > 0 && (
+        <Table
+          id="disputed"
+          title={t('equipment.uses.disputedTitle')}
+          rows={disputed}
+          columns={listColumns(visit, disputed, formsOf)}
+        />
+      )}
       <Table
         title={t('equipment.tabs.uses')}
-        note={t('equipment.uses.help')}
-        rows={rows}
-        hasSearch={rows.length > 10}
+        note={t(isKeeper(visit, asset) ? 'equipment.uses.help' : 'equipment.uses.membersHelp')}
+        action={<FormLinks row={asset} forms={entering} />}
+        rows={uses}
         empty={<EmptyState icon="clock" title={t('equipment.uses.none')} />}
-        columns={{
-          time: {
-            label: t('equipment.booking.time'),
-            value: (use) => ({ at: timesOf(use).start }),
-            cell: (use) => format.weekday(timesOf(use).start),
-            note: (use) => format.span(timesOf(use)),
-          },
-          member: nameColumn(visit),
-          bill: { label: t('funding.cost'), value: ({ bill }) => bill?.amount, place: 'key' },
-          actions: linksColumn(visit, rows, formsOf),
-        }}
+        columns={listColumns(visit, uses.nodes, formsOf)}
       />
     </>
   );

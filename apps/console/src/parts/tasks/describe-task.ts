@@ -66,7 +66,7 @@ export function describeTask(visit: MemberVisit, task: Waiting): Description | u
     case 'Meeting':
       return { ...words, path: ['meetings', id] };
     case 'Booking':
-      return { ...words, path: ['equipment', subject.asset?.id ?? ''] };
+      return { ...words, path: ['equipment', subject.asset?.id ?? '', ...(command === 'upholdUse' ? ['uses'] : [])] };
     case 'Cluster':
       return { ...words, path: ['clusters', id, ...(clusterTabs[command!] ?? [])] };
     default: {

@@ -72,6 +72,7 @@ export const sharedAsset: Aggregate<SharedAssetState, SharedAssetEvent> = {
         commands.JoinRun,
         commands.TransferShare,
         commands.CorrectUse,
+        commands.ExtendBooking,
       ],
       // The streams that the rules of these commands need. TransferShare also checks the asset's funding.
       commands.withFunding,

@@ -14,6 +14,7 @@ import type { Asset, Booking, SharedAssetState } from './state/asset';
 import { upkeepDeadlines, maintenanceDueEvents } from './rules/upkeep';
 import { bookingIds, currentUse, firstDay, minutesOf } from './state/bookings';
 import { otherUse } from './rules/excuses';
+import { findContinuation, findUseToContinue } from './rules/extension';
 import { invoiceDue, invoiceEvent } from './rules/monthly-invoice';
 
 /** The next deadlines that change a shared asset without a command. */
@@ -32,15 +33,17 @@ export const assetDeadlines = (state: SharedAssetState): readonly Deadline[] =>
  * The agenda has the bookings with a deadline, by day. This returns the deadlines of its first day only, since a full
  * calendar has thousands of them. The caller asks again after they have passed.
  */
-function nextOnAgenda({ agenda, bookings }: Asset): Deadline[] {
+function nextOnAgenda(asset: Asset): Deadline[] {
+  const { agenda, bookings } = asset;
   const day = firstDay(agenda);
   const ids = day === undefined ? undefined : agenda.get(day);
-  return [...(ids ?? [])].map((id) => deadlineOf(getOrThrow(bookings, id)));
+  return [...(ids ?? [])].map((id) => deadlineOf(asset, getOrThrow(bookings, id)));
 }
 
-const deadlineOf = (booking: Booking): Deadline => ({
+/** If the enterprise still has the asset from its last booking, nobody waits for a hand-over. */
+const deadlineOf = (asset: Asset, booking: Booking): Deadline => ({
   name: `${nextDeadlineKind(booking)}:${booking.bookingId}`,
-  due: booking.dueAt!,
+  due: booking.cutOffPassed && findUseToContinue(asset, booking) ? booking.start : booking.dueAt!,
 });
 
 /**
@@ -92,6 +95,8 @@ function deadlineEvents(asset: Asset, { name }: Deadline, now: Instant): SharedA
 
 function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: Instant): SharedAssetEvent[] {
   const ids = bookingIds(asset, booking);
+  const continuation = (kind === 'noshow' || kind === 'overdue') && findContinuation(asset, booking);
+  if (continuation) return [continuation];
   switch (kind) {
     case 'decision':
       return [{ type: 'BookingLapsed', data: { ...ids, cause: 'NOT_DECIDED' } }];
@@ -129,7 +134,8 @@ function notHandedOver(asset: Asset, booking: Booking, now: Instant): SharedAsse
   // A use as booked ends at this very moment at the latest.
   if (before && !before.usage!.isAsBooked)
     return [bookingDisplacedEvent(asset, booking, 'LATE_RETURN', before.bookingId, alternatives)];
-  if (booking.isBilledAsBooked) return [{ type: 'AssetHandedOver', data: { ...ids, ...asBooked, at: start } }];
+  if (booking.isBilledAsBooked)
+    return [{ type: 'AssetHandedOver', data: { ...ids, ...asBooked, at: start, countsAsKept: true } }];
   return [{ type: 'BookingMissed', data: ids }, ...feeFor(asset, booking, 'NO_SHOW', now)];
 }
 

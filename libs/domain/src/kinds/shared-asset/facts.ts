@@ -1,8 +1,17 @@
 import { noFacts, type FactTable } from '../../framework/fact-table';
 import type { SharedAssetEvent } from './events';
-import { requested, confirmed, displaced, excused, missed, released } from './facts/bookings';
+import { requested, confirmed, displaced, excused, extended, missed, released } from './facts/bookings';
 import { attendanceCounted, joiningClosed, runCancelled, runCompleted, runJoined, runLeft } from './facts/runs';
-import { handedOver, factsOfLockedBaseline, invoiced, overdue, returned, saved } from './facts/usage';
+import {
+  handedOver,
+  factsOfLockedBaseline,
+  entered,
+  invoiced,
+  overdue,
+  returned,
+  saved,
+  withdrawn,
+} from './facts/usage';
 import type { Asset } from './state/asset';
 
 /**
@@ -30,6 +39,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   BookingRequested: requested,
   BookingHeld: noFacts,
   BookingConfirmed: confirmed,
+  BookingExtended: extended,
   BookingDeclined: noFacts,
   BookingLapsed: displaced,
   ReleaseCutOffPassed: noFacts,
@@ -46,6 +56,10 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   ReturnOverdue: overdue,
   AssetReturned: returned,
   UseCorrected: returned,
+  UseEntered: entered,
+  UseWithdrawn: withdrawn,
+  UseDisputed: noFacts,
+  UseUpheld: noFacts,
   MeterRead: noFacts,
   MeterReadingCorrected: noFacts,
   UsageBilled: saved,
@@ -81,6 +95,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   RunJoiningClosed: joiningClosed,
   RunCancelled: runCancelled,
   RunCompleted: runCompleted,
+  CompletedRunCorrected: noFacts,
   RunCostStated: noFacts,
   RunCostRejected: noFacts,
   RunCostApproved: noFacts,

@@ -14,3 +14,4 @@ export * from './events/enums';
 export { sharesIssued } from './rules/shares';
 export { depreciation } from './rules/depreciation';
 export { expectedCharge } from './rules/tariffs';
+export { listBillDifferences } from './rules/billing-again';

@@ -1,4 +1,4 @@
-import { ifSet } from '@jointly/kernel';
+import { ifSet, money } from '@jointly/kernel';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
 import { bookingWithReading } from './commands/use/meter';
@@ -6,6 +6,8 @@ import { useToCorrect } from './commands/use/use-correction';
 import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { tariffAt } from './state/tariffs';
+import { findTariff } from './rules/billing-again';
+import { describeTariffCorrection, describeUse, quotePastUse } from './rules/proposed-bills';
 import { findWrongRate } from './rules/baseline';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
@@ -24,7 +26,7 @@ const bookingProposal = ({ assetId, bookingId, enterpriseId }: BookingIds): Prop
 
 /** The asset's rules for every booking, which the event repeats. The approval does not change them. */
 const standingTerms = [
-  ...(['member', 'quotaPeriod', 'rulesVersion', 'cutOffAt', 'noShowAt', 'lateReleaseOutcome'] as const),
+  ...(['member', 'quotaPeriod', 'rulesVersion', 'cutOffAt', 'graceEndsAt', 'noShowAt', 'lateReleaseOutcome'] as const),
   ...(['returnGraceHours', 'paymentDueDays', 'reference', 'isBilledAsBooked', 'isInvoicedMonthly'] as const),
 ];
 
@@ -127,7 +129,47 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     CorrectAssetDetails: {
       before: (_, { kind, meterUnit, owner, shareCapital }) => ({ kind, meterUnit, owner, shareCapital }),
     },
-    SetTariff: { before: (_, asset, now) => ({ ...tariffAt(asset, now), tariffId: undefined, startsAt: undefined }) },
+    SetTariff: {
+      effects: (said, asset, now) => describeTariffCorrection(asset, said, now),
+      before: ({ corrects }, asset, now) => ({
+        ...(findTariff(asset, corrects as string | undefined) ?? tariffAt(asset, now)),
+        tariffId: undefined,
+        startsAt: undefined,
+      }),
+    },
+    RecordPastUse: {
+      effects: (said, asset) => ({
+        corrects: undefined,
+        bill: quotePastUse(asset, said),
+        wrongBill: said['corrects'] && money(0, asset.currency),
+      }),
+      before: ({ corrects }, asset) => {
+        const { bill: wrongBill, ...use } = describeUse(asset, corrects);
+        return { ...use, wrongBill };
+      },
+    },
+    WithdrawUse: {
+      effects: ({ bookingId }, asset) => ({
+        ...describeUse(asset, bookingId),
+        bookingId: undefined,
+        bill: money(0, asset.currency),
+      }),
+      before: ({ bookingId }, asset) => ({ bill: describeUse(asset, bookingId).bill }),
+    },
+    ExtendBooking: {
+      effects: ({ bookingId }, { bookings }) => ({ start: bookings.get(bookingId as string)?.start }),
+      before: ({ bookingId }, { bookings }) => ({ end: bookings.get(bookingId as string)?.end }),
+    },
+    CorrectCompletedRun: {
+      effects: ({ runId, absent = [] }, { runs }) => {
+        const { start, bill } = runs.get(runId as string) ?? {};
+        return { runId: undefined, start, cost: bill?.cost, absent };
+      },
+      before: ({ runId }, { runs }) => {
+        const { completed, bill } = runs.get(runId as string) ?? {};
+        return { absent: completed?.absent, supplierId: bill?.supplierId };
+      },
+    },
     VoidAssetCost: {
       effects: ({ costId }, { costs }) => {
         const { category, amount, incurredAt, supplierId } = costs.get(costId as string) ?? {};

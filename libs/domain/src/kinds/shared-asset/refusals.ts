@@ -72,6 +72,10 @@ export const assetRefusals = {
     'The booked time is {booked}. Choose a shorter part of it. To use the asset at another time, book that time first and then release this booking.',
     'start',
   ],
+  NOT_EXTENDABLE: ['Only a confirmed or running booking can be extended. Book a new time.', 'bookingId', 'REFRESH'],
+  NOT_A_LATER_END: ['The new end has to be after the booked end, and in the future. Choose a later one.', 'end'],
+  NOT_FREE_FOR_LONGER: ['The equipment is not free for that long. Choose an earlier end, or return it in time.', 'end'],
+  RETURN_IS_LATE: ['The equipment is overdue, so this booking can’t be extended. Return it, and book it again.', 'end'],
   NOTHING_TO_EXCUSE: ['Only a no-show or a late release can be excused. Check the booking.', 'bookingId', 'REFRESH'],
   ALREADY_EXCUSED: ['This booking is excused already.', 'bookingId', 'REFRESH'],
   NOT_DISPLACED: ['That booking was not displaced, so it can’t be replaced. Leave it out.', 'insteadOf'],
@@ -108,6 +112,20 @@ export const assetRefusals = {
   ],
   NOTHING_TO_CORRECT: ['This is recorded already. Enter what is different.', 'reading', 'REFRESH'],
   NOT_RETURNED: ['This booking is {status}. Only a use that is over can be billed or corrected.', 'bookingId', 'WAIT'],
+  USE_OVERLAPS: [
+    'Another use, a booking or maintenance is on record in that time. Check the times, or correct the other use first.',
+    'startsAt',
+  ],
+  USE_TOO_LONG_AGO: [
+    'A use can be entered for the last 400 days, and not for a time before the equipment was in service. Check the day.',
+    'startsAt',
+  ],
+  USE_WAS_DISPUTED: [
+    'This use was disputed already. You can also dispute its bill under Money.',
+    'bookingId',
+    'REFRESH',
+  ],
+  USE_NOT_DISPUTED: ['No dispute about this use is open.', 'bookingId', 'REFRESH'],
   ALREADY_BILLED: ['This use is billed already.', 'bookingId', 'REFRESH'],
 
   OUT_OF_SERVICE: ['The asset is out of service. {instead}', 'WAIT'],
@@ -142,6 +160,7 @@ export const assetRefusals = {
   ],
   NOT_IN_RUN: ['The enterprise has not joined this run. Check the ids.', 'enterpriseId', 'REFRESH'],
   RUN_NOT_COMPLETED: ['This run did not take place, or not yet. Complete it first.', 'runId'],
+  RUN_COST_OPEN: ['The cost of this run is not settled. Enter it, or have it approved, first.', 'runId', 'REFRESH'],
   NO_COST_TO_APPROVE: ['No cost of this run waits for a decision. Check its id.', 'runId', 'REFRESH'],
 } as const satisfies RefusalTable;
 

@@ -1,5 +1,6 @@
 // Who used a shared asset, and what their bills are compared with.
-import type { ResultFact } from '@jointly/kernel';
+import { xor } from 'es-toolkit';
+import type { EnterpriseId, ResultFact } from '@jointly/kernel';
 import { tookPart, type ResultTable } from '../../framework/fact-table';
 import { getOrThrow } from '../../framework/get-or-throw';
 import type { RecordedSharedAssetEvent, SharedAssetEvent } from './events';
@@ -14,9 +15,10 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
 
   UseCorrected: (asset, { data }) => [tookPart(partOf(asset, data.bookingId), data.enterpriseId, data.start)],
 
-  BookingExcused: (asset, { data: { bookingId, enterpriseId: enterprise } }) => [
-    { fact: 'tookPart', action: partOf(asset, bookingId), enterprise, times: [] },
-  ],
+  UseEntered: (asset, { data }) => [tookPart(partOf(asset, data.bookingId), data.enterpriseId, data.start)],
+
+  BookingExcused: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
+  UseWithdrawn: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
 
   UsageBilled: comparedUse,
   UseComparedAgain: comparedUse,
@@ -34,6 +36,14 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
     [...getOrThrow(asset.runs, runId).participants.keys()]
       .filter((enterprise) => !absent.includes(enterprise))
       .map((enterprise) => tookPart(partOf(asset, runId), enterprise, at)),
+  CompletedRunCorrected: (asset, { data: { runId, absent } }) => {
+    const { completed, start } = getOrThrow(asset.runs, runId);
+    return xor(absent, completed?.absent ?? []).map((enterprise) =>
+      absent.includes(enterprise)
+        ? tookNoPart(asset, runId, enterprise)
+        : tookPart(partOf(asset, runId), enterprise, completed?.at ?? start),
+    );
+  },
 
   ShareIssued: (asset, { data, eventId, occurredAt }) => [
     tookPart(partOf(asset, eventId), data.enterpriseId, occurredAt),
@@ -42,7 +52,7 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   ShareWithdrawn: (asset, { data: { enterpriseId: enterprise, shares } }) => {
     const issue = asset.issues?.get(enterprise);
     const undone = issue?.shares === shares ? issue.eventIds : [];
-    return undone.map((eventId) => ({ fact: 'tookPart', action: partOf(asset, eventId), enterprise, times: [] }));
+    return undone.map((eventId) => tookNoPart(asset, eventId, enterprise));
   },
   ShareTransferred: (asset, { data, eventId, occurredAt }) => [tookPart(partOf(asset, eventId), data.to, occurredAt)],
 };
@@ -62,5 +72,12 @@ function comparedUse(
   const amounts = { bill: amount.minor, compared: amount.minor };
   return [{ fact: 'compared', action: partOf(asset, bookingId), enterprise, ...amounts, baselines, at }];
 }
+
+const tookNoPart = (asset: Asset, part: string, enterprise: EnterpriseId): ResultFact => ({
+  fact: 'tookPart',
+  action: partOf(asset, part),
+  enterprise,
+  times: [],
+});
 
 const partOf = ({ assetId: id }: Asset, part: string) => ({ kind: 'sharedAsset', id, part });

@@ -1,4 +1,4 @@
-import { ifSet, partId, subtractMoney } from '@jointly/kernel';
+import { ifSet, money, partId, subtractMoney } from '@jointly/kernel';
 import type { Action } from '../../accounts/events';
 import {
   creditor,
@@ -51,6 +51,7 @@ export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('as
   },
   RunCostStated: ({ data }) => (data.awaitsApproval ? [] : postRunCost(data)),
   RunCostApproved: ({ data }) => postRunCost(data),
+  CompletedRunCorrected: ({ data }) => postMovedRunCost(data),
   BookingFeeWaived: ({ data: { assetId, bookingId, enterpriseId, chargeId: undoes, creditId: itemId } }) =>
     postCancellation(memberParty(enterpriseId), { itemId, action: actionOf(assetId, bookingId), undoes }),
   RunCostShared: ({ data: { assetId, runId, enterpriseId, chargeId: itemId, amount, dueAt, replaces, revises } }) => {
@@ -119,6 +120,22 @@ function postRunCost({ assetId, runId, costId: itemId, cost, supplierId, dueAt, 
   const amount = replaces ? subtractMoney(cost, replaces.cost) : cost;
   const owed = { itemId, action: actionOf(assetId, runId), amount, dueAt, undoes: replaces?.costId };
   return postCredit(creditor(actionOf(assetId), supplierId), owed);
+}
+
+/** The cost is taken off the account of the wrong creditor, and posted to that of the right one. */
+function postMovedRunCost({ assetId, runId, moved }: RecordedSharedAssetEvent<'CompletedRunCorrected'>['data']) {
+  if (!moved) return [];
+  const { former, ...bill } = moved;
+  const { costId, cost, dueAt } = bill;
+  const nothing = {
+    costId: `${costId}_former`,
+    cost: money(0, cost.currency),
+    replaces: { costId: former.costId, cost },
+  };
+  return [
+    ...postRunCost({ assetId, runId, dueAt, ...former, ...nothing }),
+    ...postRunCost({ assetId, runId, ...bill }),
+  ];
 }
 type RunCost = RecordedSharedAssetEvent<'RunCostApproved'>['data'];
 

@@ -19,6 +19,8 @@ export function observeMeter(event: Recorded<SharedAssetEvent>, tables: Tables):
     case 'AssetReturned':
     case 'MeterRead':
       return noteUse(event, tables);
+    case 'UseEntered':
+      return noteEnteredUse(event, tables);
     case 'MeterReadingCorrected':
       return correctReading(event, tables);
     // Nobody reads the meter for a joint run.
@@ -54,6 +56,28 @@ function noteUse(event: ReadingEvent, tables: Tables): void {
   if (!before) return;
   tables.stretches.update(before.id, { nextId: id });
   lengthen(stretch, new Decimal(data.reading).minus(before.value), meter, tables);
+}
+
+/** A use from the logbook follows the last reading, or explains a part of a gap that is known already. */
+function noteEnteredUse(event: EventOfType<'UseEntered'>, tables: Tables): void {
+  const { readings } = event.data;
+  const meter = tables.meters.get(event.stream);
+  if (!meter?.unit) return;
+  if (!readings) return tables.meters.update(event.stream, { wasUsed: true });
+  const { first, last } = readings;
+  const latest = tables.stretches.get(meter.lastId ?? '');
+  if (!latest || new Decimal(latest.value).lte(first.value)) {
+    const asRead = (type: string, { readingId, value: reading }: typeof first) =>
+      ({ ...event, type, data: { readingId, reading } }) as unknown as ReadingEvent;
+    noteUse(asRead('AssetHandedOver', first), tables);
+    return noteUse(asRead('AssetReturned', last), tables);
+  }
+  const { known } = observation(tables, 'meter', `${meter.assetId} ${latest.at.slice(0, 7)}`);
+  const gap = known?.gaps.find(({ at, from }) => at >= event.data.end && (from?.at ?? '') <= event.data.start);
+  if (!gap) return;
+  const units = new Decimal(last.value).minus(first.value);
+  lengthen({ ...latest, ...gap, isInUse: false }, units.negated(), meter, tables);
+  lengthen({ ...latest, isInUse: true }, units, meter, tables);
 }
 
 /** What a correction takes from one stretch goes to the next. So a use that is corrected down leaves a gap. */

@@ -20,6 +20,13 @@ export const bookingFolds = {
     const how = { late: event.data.late, reason: reasonOf(event, tables) };
     updateBooking(event, tables, asEnded(event, 'RELEASED', how));
   },
+  BookingExtended: (event, tables) => {
+    const { bookingId, end, expectedCharge, joins } = event.data;
+    if (joins)
+      updateBooking({ ...event, data: { ...event.data, bookingId: joins } }, tables, asEnded(event, 'RELEASED'));
+    updateBooking(event, tables, { end, takenUntil: end, expectedCharge });
+    noteLength(event, tables.bookings.getOrThrow(bookingId).takenFrom, end, tables);
+  },
   RecurringBookingRequested: ({ data }, { series }) => {
     const { seriesId: id, ...requested } = data;
     series.put(id, { id, ...requested, releasedBecause: null });
@@ -95,7 +102,7 @@ function addBooking(
 }
 
 /** The fields of a booking that has only been requested. */
-const notUsedYet = {
+export const notUsedYet = {
   of: 'BOOKING',
   cutOffPassed: false,
   confirmedBy: null,
@@ -103,6 +110,9 @@ const notUsedYet = {
   displacedBy: null,
   ending: null,
   excused: null,
+  enteredAt: null,
+  withdrawnAt: null,
+  dispute: null,
   handOver: null,
   overdueAt: null,
   return: null,
@@ -115,7 +125,9 @@ const notUsedYet = {
  * details are written only if the length grew, since they are larger than a booking.
  */
 export function noteLength(
-  event: NewBooking | EventOfType<'AssetHandedOver' | 'AssetReturned' | 'UseCorrected'>,
+  event:
+    | NewBooking
+    | EventOfType<'AssetHandedOver' | 'AssetReturned' | 'UseCorrected' | 'UseEntered' | 'BookingExtended'>,
   from: Instant,
   until: Instant,
   tables: AssetTables,
@@ -125,7 +137,7 @@ export function noteLength(
     updateAssetDetails(event, tables, { longestBooking: length });
 }
 
-const asEnded = (
+export const asEnded = (
   { occurredAt }: EventOfType,
   status: BookingDocument['status'],
   ending: Partial<BookingEnding> = {},

@@ -4,7 +4,7 @@ import type { ReadingDocument } from '../documents';
 import type { AssetTables } from '../tables';
 import type { EventOfType } from './update';
 
-type ReadingEvent = EventOfType<'AssetCommissioned' | 'AssetHandedOver' | 'AssetReturned' | 'MeterRead'>;
+type ReadingEvent = EventOfType<'AssetCommissioned' | 'AssetHandedOver' | 'AssetReturned' | 'MeterRead' | 'UseEntered'>;
 
 /** Adds a reading. Its field `of` is the occasion, such as a return. */
 export function noteReading(

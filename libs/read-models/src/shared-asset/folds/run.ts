@@ -42,6 +42,11 @@ export const runFolds = {
   RunLeft: leaveRun,
   RunPlaceLapsed: leaveRun,
   RunCostStated: (event, tables) => (event.data.awaitsApproval ? undefined : updateCost(event, tables)),
+  CompletedRunCorrected: ({ data: { assetId, runId, moved } }, { blocks }) => {
+    if (!moved) return;
+    const { supplierId: _, ...run } = blocks.getOrThrow([assetId, runId]) as RunDocument;
+    blocks.put([assetId, runId], { ...run, ...ifSet({ supplierId: moved.supplierId }) });
+  },
   RunCostRejected: documentsUnchanged,
   RunCostApproved: updateCost,
   RunCostShared: (event, tables) => {

@@ -36,9 +36,12 @@ export const usageFolds = {
   },
   UseCorrected: (event, tables) => {
     const { start: handedOverAt, end: at, usedMinutes, lateMinutes } = event.data;
-    updateBooking(event, tables, ({ start, end, overdueAt, handOver, return: returned }) => ({
+    updateBooking(event, tables, ({ start, end, enteredAt, overdueAt, handOver, return: returned }) => ({
       takenFrom: earliest(start, handedOverAt),
       takenUntil: earliest(end, at),
+      // A use from the logbook has no booked time of its own.
+      ...(enteredAt && { start: handedOverAt, end: at, takenFrom: handedOverAt, takenUntil: at }),
+      dispute: null,
       overdueAt: overdueAt !== null && at <= overdueAt ? null : overdueAt,
       handOver: handOver && { ...handOver, at: handedOverAt },
       return: returned && { ...returned, at, usedMinutes, lateMinutes },

@@ -1,4 +1,4 @@
-// Tells a member that it has lost a booking, or that its joint run was moved.
+// Tells a member that it has lost a booking, that a use was entered for it, or that its joint run was moved.
 import { mapAsync } from 'es-toolkit';
 import { isRecent, titleOf, type FindNews, type FoundNews, startOfNews } from '../../joint-actions/news';
 
@@ -19,6 +19,15 @@ export const newsOfBookings: FindNews = async (enterpriseId, models, viewer) => 
     };
   });
 };
+
+export const newsOfEnteredUses: FindNews = async (member, models, viewer) =>
+  mapAsync(
+    await models.bookings.usesEnteredSince(startOfNews(models), member),
+    async ({ id: version, assetId: subjectId, start: at, end: dueAt }): Promise<FoundNews> => {
+      const title = await titleOf(subjectId, viewer, models);
+      return { subjectId, title, became: 'USE_ENTERED', version, at, dueAt };
+    },
+  );
 
 export const newsOfRuns: FindNews = async (member, models) =>
   (await models.sharedAssets.runsMovedSince(startOfNews(models)))

@@ -28,3 +28,7 @@ export * from './upkeep/maintenance-corrections';
 export * from './ownership/share';
 export * from './ownership/tariff';
 export * from './use/use-correction';
+export * from './use/past-use';
+export * from './use/dispute';
+export * from './booking/extend';
+export * from './booking/run-correction';

@@ -6,7 +6,13 @@ import type { Asset } from '../state/asset';
 import { bookingIds, isUpcoming } from '../state/bookings';
 import { leaverAssetCommand } from './asset-command';
 
-const commandsThatBook = new Set(['RequestBooking', 'ConfirmBooking', 'RequestRecurringBooking', 'JoinRun']);
+const commandsThatBook = new Set([
+  'RequestBooking',
+  'ConfirmBooking',
+  'ExtendBooking',
+  'RequestRecurringBooking',
+  'JoinRun',
+]);
 
 export const EndBookingsOfLeaver = leaverAssetCommand({
   type: 'EndBookingsOfLeaver',

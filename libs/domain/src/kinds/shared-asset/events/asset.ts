@@ -169,6 +169,8 @@ export const TariffSet = defineEvent(
     assetId: idSchema,
     tariffId: idSchema,
     ...tariffTermsSchema.properties,
+    /** The wrong tariff with the same start. New bills for its uses follow. */
+    corrects: optional(idSchema),
   },
 );
 

@@ -37,6 +37,10 @@ export const bookingFields = {
     'Whether the enterprise was a member at that time, which decides which price it pays.',
   ),
   cutOffAt: described(instantSchema, 'Until when it can be released without a fee and without effect on reliability.'),
+  graceEndsAt: optional(
+    instantSchema,
+    'Until when a booking that was made after its cut-off can be taken back without a fee, unless its use has begun.',
+  ),
   noShowAt: described(instantSchema, 'When the booking becomes a no-show if the asset was not handed over.'),
   purpose: optional(personal(nameSchema, 'enterpriseId'), 'The purpose. Null if none was given or it was erased.'),
   ...billingChoices,
@@ -103,6 +107,19 @@ export const BookingConfirmed = defineEvent(
     consent: optional(consentSchema),
   },
 );
+
+export const BookingExtended = defineEvent('BookingExtended', 'A confirmed or running booking got a later end.', {
+  ...bookingIdFields,
+  end: instantSchema,
+  /** These are for the whole booking, as in BookingRequested. */
+  expectedCharge: requested.expectedCharge,
+  quotaPeriod: requested.quotaPeriod,
+  quotaParts: requested.quotaParts,
+  /** The enterprise's next booking, if the use went on into it. That one ends without a fee. */
+  joins: optional(idSchema),
+  /** Present if the enterprise asked for it. */
+  consent: optional(consentSchema),
+});
 
 export const BookingDeclined = defineEvent('BookingDeclined', 'A booking was declined. Its slot is free again.', {
   ...bookingIdFields,

@@ -4,6 +4,7 @@ import { collectEvents } from '../../../framework/collect';
 import * as assetEvents from './asset';
 import * as bookingEvents from './booking';
 import * as ownershipEvents from './ownership';
+import * as pastUseEvents from './past-use';
 import * as runEvents from './run';
 import * as upkeepEvents from './upkeep';
 import * as usageEvents from './usage';
@@ -11,6 +12,7 @@ import * as usageEvents from './usage';
 export * from './asset';
 export * from './booking';
 export * from './ownership';
+export * from './past-use';
 export * from './run';
 export * from './upkeep';
 export * from './usage';
@@ -19,6 +21,7 @@ export const sharedAssetEvents = collectEvents(
   assetEvents,
   bookingEvents,
   usageEvents,
+  pastUseEvents,
   upkeepEvents,
   ownershipEvents,
   runEvents,

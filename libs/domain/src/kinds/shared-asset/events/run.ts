@@ -141,6 +141,24 @@ export const RunCostApproved = defineEvent(
   costFields,
 );
 
+export const CompletedRunCorrected = defineEvent(
+  'CompletedRunCorrected',
+  'Two people corrected who was absent from a run, or who is owed its cost.',
+  {
+    ...ofRun,
+    absent: someMembers,
+    /** Present if the cost is owed to somebody else than before. */
+    moved: optional(
+      objectSchema({
+        costId: idSchema,
+        ...runCostFields,
+        dueAt: instantSchema,
+        former: objectSchema({ costId: idSchema, supplierId: runCostFields.supplierId }),
+      }),
+    ),
+  },
+);
+
 export const RunCostShared = defineEvent(
   'RunCostShared',
   'A member’s part of a run’s cost, which is charged to its account.',

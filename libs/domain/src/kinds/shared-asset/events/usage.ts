@@ -37,6 +37,8 @@ export const AssetHandedOver = defineEvent(
   {
     ...bookingIdFields,
     ...exchangeFields,
+    /** Set if a use as booked counts as a kept booking. Earlier releases counted it neither way. */
+    countsAsKept: optionalFlag(),
     /** People who act for the enterprise and have not done so for this asset yet. They decide nothing about its use. */
     otherDelegateIds: optional(Type.Array(personIdSchema, { minItems: 1 })),
   },

@@ -42,6 +42,24 @@ export function confirmed(
   ];
 }
 
+/** The commitment grows, and the asset is due back later. A booking that the use went on into counts neither way. */
+export function extended(asset: Asset, event: RecordedSharedAssetEvent<'BookingExtended'>): NewFact[] {
+  const { end, expectedCharge, joins } = event.data;
+  const booking = { ...bookingIn(asset, event), end, expectedCharge };
+  const joined = asset.bookings.get(joins ?? '');
+  return [
+    ...(joined ? unusedBookingFacts(asset, joined, event, { outcome: neutral }) : []),
+    ...commitmentFacts(asset, commitmentOf(booking), event.eventId, booking.confirmedBy, booking.bookingId),
+    ...obligationDueFacts(asset, booking, booking.usage ? 'RETURN' : 'BOOKING', event.association),
+  ];
+}
+
+/** The duty counts neither way, whatever was observed before. Stating it again removes the earlier results. */
+export const voidedDutyFacts = (asset: Asset, booking: Booking, duty: Duty, association: AssociationId): NewFact[] => [
+  ...obligationDueFacts(asset, booking, duty, association),
+  ...discharged(asset, booking, duty, { outcome: neutral, at: booking.start }),
+];
+
 /**
  * A booking that is released before its deadline counts neither way. Otherwise an enterprise could seem reliable by
  * booking and releasing all day. A later release counts as partly missed, by the rules at the time of the booking. Only
@@ -71,7 +89,9 @@ export function excused(asset: Asset, event: RecordedSharedAssetEvent<'BookingEx
   const booking = bookingIn(asset, event);
   const { status, noShowAt, closedAt } = booking;
   const at = status === 'RELEASED' ? closedAt! : noShowAt;
-  return bookingResult(asset, booking, event, { outcome: neutral, at });
+  // A time that was billed as booked had counted as kept.
+  const restated = booking.usage ? obligationDueFacts(asset, booking, 'BOOKING', event.association) : [];
+  return [...restated, ...bookingResult(asset, booking, event, { outcome: neutral, at })];
 }
 
 /** The result of a booking. It replaces the one that the event `blamedBy` led to, such as a no-show. */
@@ -87,7 +107,7 @@ export const bookingResult = (
 const unusedBookingFacts = (
   asset: Asset,
   booking: Booking,
-  event: RecordedSharedAssetEvent<'BookingReleased' | 'BookingDisplaced' | 'BookingLapsed'>,
+  event: RecordedSharedAssetEvent<'BookingReleased' | 'BookingDisplaced' | 'BookingLapsed' | 'BookingExtended'>,
   observation: Omit<Observation, 'at'>,
 ): NewFact[] =>
   booking.status === 'CONFIRMED' && booking.confirmedBy
@@ -100,7 +120,7 @@ const unusedBookingFacts = (
 export const bookingIn = ({ bookings }: Asset, { data }: { readonly data: { readonly bookingId: string } }): Booking =>
   getOrThrow(bookings, data.bookingId);
 
-const commitmentOf = (booking: Booking): Commitment => ({
+export const commitmentOf = (booking: Booking): Commitment => ({
   enterprise: booking.enterpriseId,
   quantity: hours(minutesOf(booking)),
   value: booking.expectedCharge,

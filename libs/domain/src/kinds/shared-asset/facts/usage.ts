@@ -7,8 +7,16 @@ import { minutesDown } from '../state/downtimes';
 import type { RecordedSharedAssetEvent } from '../events';
 import type { Asset, Booking } from '../state/asset';
 import { usesOfNextInvoice } from '../state/uninvoiced';
-import { assetFact } from './about';
-import { bookingIn, discharged, bookingResult, obligationDueFacts, confirmed } from './bookings';
+import { assetFact, commitmentEndedFacts, joinedFacts } from './about';
+import {
+  bookingIn,
+  discharged,
+  bookingResult,
+  obligationDueFacts,
+  confirmed,
+  commitmentOf,
+  voidedDutyFacts,
+} from './bookings';
 import type { HireBasis } from '../events/enums';
 import { factIds } from '../../../parts/fact-ids';
 
@@ -18,13 +26,14 @@ export const hireBaselineClass: Readonly<Record<HireBasis, 'HARD' | 'SOFT'>> = {
   OWN_OWNERSHIP: 'SOFT',
 };
 
-/** The booking was kept. From now on the enterprise has to return the asset. What nobody saw earns no trust. */
+/** The booking was kept. From now on the enterprise has to return the asset. */
 export function handedOver(asset: Asset, event: RecordedSharedAssetEvent<'AssetHandedOver'>): NewFact[] {
   const booking = bookingIn(asset, event);
+  const { isAsBooked, countsAsKept, at } = event.data;
   return [
     // The commitment of a displaced booking had ended.
     ...(booking.status === 'DISPLACED' ? confirmed(asset, event) : []),
-    ...bookingResult(asset, booking, event, { outcome: event.data.isAsBooked ? neutral : '1', at: event.data.at }),
+    ...bookingResult(asset, booking, event, { outcome: isAsBooked && !countsAsKept ? neutral : '1', at }),
     ...obligationDueFacts(asset, booking, 'RETURN', event.association),
   ];
 }
@@ -43,6 +52,7 @@ export function overdue(asset: Asset, event: RecordedSharedAssetEvent<'ReturnOve
  */
 export function returned(asset: Asset, event: RecordedSharedAssetEvent<'AssetReturned' | 'UseCorrected'>): NewFact[] {
   const booking = bookingIn(asset, event);
+  if (booking.isFromLogbook) return [];
   // A return has only its own time. A correction has the start and the end of the use.
   const use = 'at' in event.data ? { start: booking.usage!.handedOverAt, end: event.data.at } : event.data;
   const outcome = 'isAsBooked' in event.data ? neutral : returnOutcome(asset, booking, use);
@@ -63,6 +73,21 @@ function returnOutcome(asset: Asset, booking: Booking, use: Slot): string {
   const { end, returnGraceHours } = booking;
   const isExcused = use.end > end && minutesDown(asset, booking, use) > 0;
   return isExcused ? neutral : lateOutcome(end, use.end, returnGraceHours * 3_600_000);
+}
+
+/** A use without a booking promised nothing, so it has no effect on reliability. */
+export const entered = (asset: Asset, { data }: RecordedSharedAssetEvent<'UseEntered'>): NewFact[] =>
+  joinedFacts(asset, data.enterpriseId);
+
+/** A withdrawn use counts neither for nor against the enterprise. */
+export function withdrawn(asset: Asset, event: RecordedSharedAssetEvent<'UseWithdrawn'>): NewFact[] {
+  const booking = bookingIn(asset, event);
+  if (!booking.confirmedBy) return [];
+  return [
+    ...commitmentEndedFacts(asset, commitmentOf(booking), event.eventId, booking.confirmedBy, booking.bookingId),
+    ...voidedDutyFacts(asset, booking, 'BOOKING', event.association),
+    ...voidedDutyFacts(asset, booking, 'RETURN', event.association),
+  ];
 }
 
 /** The saving of the use against each baseline, and the amount of its bill. A corrected bill states both again. */

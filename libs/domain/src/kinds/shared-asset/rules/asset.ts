@@ -7,7 +7,7 @@ import { notInOwnMatter } from '../../../parts/another-person';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { refusal } from '../refusals';
 import type { Asset, Booking, SharedAssetState } from '../state/asset';
-import { isKept } from '../state/old-bookings';
+import { isCorrectable } from '../state/old-bookings';
 import { enterpriseStream } from '../../../framework/streams';
 import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
 import type { ByEnterprise } from '../../../framework/lookups';
@@ -67,7 +67,7 @@ export const noSuchBooking = noSuch('booking', 'bookingId');
 
 /** The booking must exist and not have ended long ago. */
 export const bookingIsKnown: AssetRule<OfBooking> = ({ bookings }, { data, now }) =>
-  isKept(bookings.get(data.bookingId), now) ? undefined : noSuchBooking;
+  isCorrectable(bookings.get(data.bookingId), now) ? undefined : noSuchBooking;
 
 /**
  * The booking must belong to the enterprise that the command names. The refusal is the same as for a booking that does
@@ -76,7 +76,7 @@ export const bookingIsKnown: AssetRule<OfBooking> = ({ bookings }, { data, now }
 export const isOwnBooking: AssetRule<OfBooking & ByEnterprise & OnBehalf> = ({ bookings }, { data, now }) => {
   const booking = bookings.get(data.bookingId);
   // What was recorded in time can be confirmed later.
-  const isInTime = data.confirmed !== undefined || isKept(booking, now);
+  const isInTime = data.confirmed !== undefined || isCorrectable(booking, now);
   return isInTime && booking?.enterpriseId === data.enterpriseId ? undefined : noSuchBooking;
 };
 

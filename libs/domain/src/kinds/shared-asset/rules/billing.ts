@@ -145,11 +145,11 @@ function minutesInService(asset: Asset, booking: Booking, start: Instant): numbe
   return Math.max(0, minutesBetween(start, end) - minutesDown(asset, booking, { start, end }));
 }
 
-/** The meter readings at the hand-over and the return, with later corrections. */
-function meterInterval({ readings }: Asset, { usage }: Booking): { from: string; to: string } | undefined {
+/** The meter readings at the hand-over and the return, with later corrections. An excused use has no units. */
+function meterInterval({ readings }: Asset, { usage, excused }: Booking): { from: string; to: string } | undefined {
   const value = (id?: string): string | undefined => readings.findLast(({ readingId }) => readingId === id)?.value;
   const [from, to] = [value(usage?.outReadingId), value(usage?.inReadingId)];
-  return from === undefined || to === undefined ? undefined : { from, to };
+  return from === undefined || to === undefined ? undefined : { from, to: excused ? from : to };
 }
 
 function unitsUsed(asset: Asset, booking: Booking): Quantity | undefined {

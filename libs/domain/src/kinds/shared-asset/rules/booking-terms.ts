@@ -5,8 +5,9 @@ import { isMember } from '../../../parties/enterprise/state';
 import type { Consent } from '../../../parts/evidence';
 import type { Slot } from '../events/schemas';
 import { refusal } from '../refusals';
-import type { Asset } from '../state/asset';
+import type { Asset, Booking } from '../state/asset';
 import { quotaKey } from '../state/bookings';
+import { overlap } from '../state/calendar';
 import type { AssetRule } from './asset';
 import { quotaParts } from './local-time';
 import { expectedCharge } from './tariffs';
@@ -27,10 +28,9 @@ export function bookingTerms(
   bookingId: string,
   known: MemberLookups,
 ) {
-  const { assetId, rules, rulesVersion, timeZone } = asset;
+  const { assetId, rules, rulesVersion } = asset;
   const { paymentDueDays, paymentReference: fullWeightAmount } = getRules(known.association);
   const member = isMember(known.enterprise.state);
-  const parts = quotaParts(slot, rules, timeZone);
   const isBilledAsBooked = rules.isBilledAsBooked && tariffAt(asset, slot.start)?.basis !== 'METER';
   return {
     assetId,
@@ -39,9 +39,7 @@ export function bookingTerms(
     ...slot,
     member,
     rulesVersion,
-    ...ifSet({ quotaPeriod: parts[0]?.period }),
-    // With a single period, its minutes follow from the booked time.
-    ...(parts.length > 1 && { quotaParts: parts }),
+    ...quotaTerms(asset, slot),
     cutOffAt: later(slot.start, -minutes(rules.cutOffHours * 60)),
     // A use as booked begins at once, so that nobody can release a time that they are using.
     noShowAt: earliest(slot.end, later(slot.start, isBilledAsBooked ? 0 : minutes(rules.noShowMinutes))),
@@ -56,6 +54,29 @@ export function bookingTerms(
     consent: request.consent,
   };
 }
+
+export function quotaTerms({ rules, timeZone }: Asset, slot: Slot) {
+  const parts = quotaParts(slot, rules, timeZone);
+  // With a single period, its minutes follow from the booked time.
+  return { ...ifSet({ quotaPeriod: parts[0]?.period }), ...(parts.length > 1 && { quotaParts: parts }) };
+}
+
+const graceMinutes = 5;
+
+/**
+ * A wrong tap can be taken back for a few minutes, also after the cut-off. An enterprise gets this once for the same
+ * time, or it could keep that time for free by booking it again and again.
+ */
+export function graceTerms({ rules, bookings }: Asset, enterpriseId: EnterpriseId, slot: Slot, now: Instant) {
+  const graceEndsAt = later(now, minutes(graceMinutes));
+  if (later(slot.start, -minutes(rules.cutOffHours * 60)) >= graceEndsAt) return {};
+  const wasTakenBack = (one: Booking) => one.status === 'RELEASED' && isInGrace(one, one.closedAt ?? now);
+  const hadGrace = bookings.some((one) => one.enterpriseId === enterpriseId && wasTakenBack(one) && overlap(one, slot));
+  return hadGrace ? {} : { graceEndsAt };
+}
+
+export const isInGrace = ({ graceEndsAt }: Booking, at: Instant): boolean =>
+  graceEndsAt !== undefined && at < graceEndsAt;
 
 /** Minutes in milliseconds, as `later` takes them. */
 const minutes = (count: number): number => count * 60_000;

@@ -3,7 +3,7 @@ import type { Instant } from '@jointly/kernel';
 import type { SharedAssetEvent } from '../events';
 import type { Asset } from '../state/asset';
 import { bookingIds } from '../state/bookings';
-import { isKept } from '../state/old-bookings';
+import { isRecentBooking } from '../state/old-bookings';
 import { baselineCosts } from './billing';
 
 /** One append has room for this many comparisons. */
@@ -18,7 +18,7 @@ export function comparedAgainEvents(
   { baselineId, afterBookingId = '' }: { readonly baselineId: string; readonly afterBookingId?: string },
   now: Instant,
 ): SharedAssetEvent[] {
-  const remaining = asset.bookings.filter((booking, id) => id > afterBookingId && isKept(booking, now));
+  const remaining = asset.bookings.filter((booking, id) => id > afterBookingId && isRecentBooking(booking, now));
   const uses = [...remaining.sortBy((_booking, id) => id).values()].flatMap((booking) => {
     if (!booking.bill) return [];
     const baselines = baselineCosts(asset, booking);

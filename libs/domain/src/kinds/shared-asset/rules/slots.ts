@@ -90,7 +90,7 @@ export function partRefusal({ rules, timeZone }: Asset, booked: Slot, part: Slot
 export const horizonOf = ({ rules, timeZone }: Pick<Schedule, 'rules' | 'timeZone'>, now: Instant): Instant =>
   calendarLater(now, { days: rules.horizonDays }, timeZone);
 
-const isOnTheMinute = (at: Instant): boolean => at.endsWith(':00.000Z');
+export const isOnTheMinute = (at: Instant): boolean => at.endsWith(':00.000Z');
 
 /** The most days that a joint run can occupy the asset. */
 const longestBlockDays = 92;

@@ -61,6 +61,10 @@ export interface Booking extends BookingTerms {
   /** The latest event that judged whether the booking was kept: a no-show, a late release or an excuse. */
   readonly blamedBy?: EventId;
   readonly excused?: true;
+  /** Set for a use that was entered without a booking. */
+  readonly isFromLogbook?: true;
+  /** Set once the enterprise has disputed the record of its use, until that is corrected. */
+  readonly dispute?: 'OPEN' | 'UPHELD';
   /** When it reached a final status. Only corrections can follow. */
   readonly closedAt?: Instant;
   /** The booking's next deadline; `withBooking` sets it. */
@@ -78,6 +82,8 @@ export interface Booking extends BookingTerms {
 
 export interface Tariff extends TariffTerms {
   readonly tariffId: string;
+  /** The wrong tariff that it replaced. */
+  readonly corrects?: string;
 }
 
 export interface MeterReading {
@@ -189,7 +195,7 @@ export interface Asset extends Omit<Registered, 'title' | 'custodians'> {
   readonly tariffs: List<Tariff>;
   /** All occupied times: bookings, maintenance, downtime and runs. */
   readonly calendar: Calendar;
-  /** Future and current bookings, and those that ended recently. */
+  /** Future and current bookings, those that ended recently, and the uses of about a year. */
   readonly bookings: Map<string, Booking>;
   /** Bookings with a deadline, by the UTC day of their `dueAt`. */
   readonly agenda: Map<number, Set<string>>;

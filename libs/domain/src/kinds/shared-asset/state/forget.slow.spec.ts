@@ -69,12 +69,12 @@ function use(history: AssetHistory, index: number, start: Instant): void {
 const first = monday('12:00');
 
 describe('the state of an asset', () => {
-  it('forgets bookings, their quota and their readings a month after they are over', () => {
+  it('forgets uses, their quota and their readings 400 days after they are over', () => {
     const history = shared();
     use(history, 0, first);
     use(history, 1, later(first, days(20)));
     expect(history.asset.bookings.size).toBe(2);
-    use(history, 2, later(first, days(34)));
+    use(history, 2, later(first, days(402)));
     expect([...history.asset.bookings.keys()].sort()).toEqual(['booking_1', 'booking_2']);
     expect(history.asset.quotaUse.reduce((sum, minutes) => sum + minutes, 0)).toBe(120);
     expect(history.asset.readings.map(({ readingId }) => readingId).toArray()).not.toContain('reading_0_0');
@@ -113,7 +113,7 @@ describe('the state of an asset', () => {
     use(history, 0, first);
     const cheaper = { ...hourlyTariff, startsAt: later(first, days(1)), assetId: filterPressId, tariffId: 'tariff_2' };
     history.tell(first, { type: 'TariffSet', data: cheaper });
-    history.tell(later(first, days(80)), {
+    history.tell(later(first, days(410)), {
       type: 'CustodiansNamed',
       data: { assetId: filterPressId, custodians: ['person_1'] },
     });
@@ -121,17 +121,17 @@ describe('the state of an asset', () => {
     expect(history.asset.tariffs.map(({ tariffId }) => tariffId).toArray()).toEqual(['tariff_2']);
   });
 
-  it('is less than 30 % larger after 5,000 bookings than after forty days of bookings', () => {
+  it('is less than 30 % larger after 5,000 uses than after 3,000', () => {
     const history = shared();
     const everyHour = (from: number, until: number): void => {
       for (let index = from; index < until; index++) use(history, index, later(first, index * hour));
     };
-    everyHour(0, 39 * 24);
+    everyHour(0, 3_000);
     const soon = history.size;
-    everyHour(39 * 24, 5_000);
+    everyHour(3_000, 5_000);
     expect(history.size).toBeLessThan(soon * 1.3);
-    expect(history.asset.bookings.size).toBeLessThan(41 * 24);
-    history.tell(later(first, (5_000 + 40 * 24) * hour), {
+    expect(history.asset.bookings.size).toBeLessThan(2_000 + 41 * 24);
+    history.tell(later(first, (5_000 + 410 * 24) * hour), {
       type: 'CustodiansNamed',
       data: { assetId: filterPressId, custodians: ['person_1'] },
     });

@@ -11,8 +11,8 @@ const tariff = { basis: 'METER', member: { amount: '500', currency: 'ETB' } } as
 
 describe('an old booking', () => {
   it.each([
-    [30, undefined],
-    [35, 'NOT_FOUND'],
+    [399, undefined],
+    [401, 'NOT_FOUND'],
   ])('can have its reading corrected for a limited time (after %d days)', (count, refusal) => {
     const story = new AssetStory({ meterUnit: 'h', tariff });
     const bookingId = story.uses(1, tomorrow(8), tomorrow(12), ['100', '104']);

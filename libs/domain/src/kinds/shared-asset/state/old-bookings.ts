@@ -1,4 +1,5 @@
 // Keeps the state of an asset small.
+import { partition, sortBy } from 'es-toolkit';
 import type { List } from 'immutable';
 import { daysBefore, earliest, latest, type RecordedEvent, type Instant, type JsonObject } from '@jointly/kernel';
 import type { HasChanges } from '../../../framework/proposed-changes';
@@ -12,19 +13,24 @@ const keptDays = 32;
 /** Runs (joint productions or tests on the asset) are kept longer, since their cost may be corrected late. */
 const runsKeptDays = 365;
 
+/** Uses can be corrected until the accounts of their year are closed. */
+const usesKeptDays = 400;
+
+/** An asset that is used many times a day keeps only so many uses beyond the last month. */
+const mostOlderUses = 2_000;
+
 const cleanUpEveryDays = 7;
 
 /**
  * Removes old bookings, on which no decision depends any more; the log still has them. So the state contains what is
- * ahead and about one past month, whatever the asset's age. This is done once a week and not with every event, since it
+ * ahead, about one past month and the uses of a year, whatever the asset's age. This is done once a week and not with every event, since it
  * looks at everything that is kept. `asset.day` is the day on which it was last done.
  */
 export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedEvent): Asset {
   const day = dayOf(recordedAt);
   if (day < asset.day + cleanUpEveryDays) return asset;
-  const keepFrom = keptSince(recordedAt);
-  const kept = withoutOldBookingsAndRuns({ ...asset, day }, keepFrom, listIdsInUse(asset, data));
-  return withoutWhatNoBillNeeds(kept, keepFrom);
+  const kept = withoutOldBookingsAndRuns({ ...asset, day }, recordedAt, listIdsInUse(asset, data));
+  return withoutWhatNoBillNeeds(kept, usesKeptSince(recordedAt));
 }
 
 /**
@@ -34,17 +40,21 @@ export function withoutOldBookings(asset: Asset, { recordedAt, data }: RecordedE
 function listIdsInUse({ changes = {}, words, readings }: Asset & HasChanges, eventData: JsonObject): unknown[] {
   const waiting = [...Object.values(changes), ...words.values()].map(({ said }) => said);
   const approved = (eventData['said'] ?? {}) as JsonObject;
-  return [eventData, approved, ...waiting].flatMap(({ bookingId, runId, readingId }) => [
+  return [eventData, approved, ...waiting].flatMap(({ bookingId, corrects, runId, readingId }) => [
     bookingId,
+    corrects,
     runId,
     readings.find((reading) => reading.readingId === readingId)?.bookingId,
   ]);
 }
 
-function withoutOldBookingsAndRuns(asset: Asset, keepFrom: Instant, idsInUse: readonly unknown[]): Asset {
-  const old = [...asset.bookings.values()].filter(
-    (booking) => isTooOld(booking, keepFrom) && !idsInUse.includes(booking.bookingId),
+function withoutOldBookingsAndRuns(asset: Asset, now: Instant, idsInUse: readonly unknown[]): Asset {
+  const keepFrom = keptSince(now);
+  const older = [...asset.bookings.values()].filter(
+    (booking) => !isRecentBooking(booking, now) && !idsInUse.includes(booking.bookingId),
   );
+  const [uses, others] = partition(older, (booking) => isCorrectable(booking, now));
+  const old = [...others, ...sortBy(uses, ['start', 'bookingId']).slice(0, -mostOlderUses)];
   const kept = old.reduce((state, { bookingId }) => withoutBooking(state, bookingId), asset);
   const firstDay = dayOf(keepFrom);
   return {
@@ -59,9 +69,14 @@ const isRunNeeded = ({ closedAt, stated }: Run, keepFrom: Instant): boolean =>
 
 const keptSince = (now: Instant): Instant => daysBefore(now, keptDays);
 
+export const usesKeptSince = (now: Instant): Instant => daysBefore(now, usesKeptDays);
+
 /** Whether something new can be decided about the booking. This depends on the time, and not on the last clean-up. */
-export const isKept = (booking: Booking | undefined, now: Instant): booking is Booking =>
-  booking !== undefined && !isTooOld(booking, keptSince(now));
+export const isCorrectable = (booking: Booking | undefined, now: Instant): boolean =>
+  booking !== undefined && !isTooOld(booking, booking.usage ? usesKeptSince(now) : keptSince(now));
+
+/** Whether a late report of a downtime or a corrected hire price still changes the booking. */
+export const isRecentBooking = (booking: Booking, now: Instant): boolean => !isTooOld(booking, keptSince(now));
 
 const isTooOld = (booking: Booking, keepFrom: Instant): boolean =>
   booking.closedAt !== undefined && forgettableFrom(booking, booking.closedAt) < keepFrom;

@@ -6,6 +6,7 @@ import { idSchema, nameSchema } from '../../../../framework/schemas';
 import {
   bookingTerms,
   decideBy,
+  graceTerms,
   holdUntil,
   mayBook,
   quotaRefusal,
@@ -36,7 +37,7 @@ export const requestFields = {
 export const slotOf = ({ start, end }: Slot): Slot => ({ start, end });
 
 /** If others decide on bookings, an enterprise can't hold a time or confirm a booking by itself. */
-const needsNoApproval: AssetRule = ({ rules }) =>
+export const needsNoApproval: AssetRule = ({ rules }) =>
   rules.approval === 'REQUIRED' ? refusal('APPROVAL_REQUIRED') : undefined;
 
 interface NewBooking {
@@ -56,7 +57,11 @@ export function newBooking(
   known: MemberLookups,
 ): SharedAssetEvent[] {
   const { enterpriseId, insteadOf } = command.data;
-  const terms = { ...bookingTerms(asset, command.data, slot, bookingId, known), ...ifSet({ seriesId, insteadOf }) };
+  const terms = {
+    ...bookingTerms(asset, command.data, slot, bookingId, known),
+    ...graceTerms(asset, enterpriseId, slot, command.now),
+    ...ifSet({ seriesId, insteadOf }),
+  };
   if (asset.rules.approval === 'REQUIRED')
     return [{ type: 'BookingRequested', data: { ...terms, decideBy: decideBy(asset, slot, command) } }];
   const { assetId } = asset;

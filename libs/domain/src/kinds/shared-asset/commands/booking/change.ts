@@ -53,10 +53,10 @@ function replacementEvents(
   known: MemberLookups,
 ): SharedAssetEvent[] {
   const bookingId = newBookingId(id);
-  const { seriesId, status, expiresAt } = formerBooking;
+  const { seriesId, status, expiresAt, graceEndsAt } = formerBooking;
   const terms = {
     ...bookingTerms(asset, data, slotOf(data), bookingId, known),
-    ...ifSet({ seriesId }),
+    ...ifSet({ seriesId, graceEndsAt }),
     insteadOf: formerBooking.bookingId,
   };
   const ids = bookingIds(asset, { ...formerBooking, bookingId });

@@ -147,7 +147,7 @@ describe('excusing a booking', () => {
   it('waives the fee of a late release', () => {
     const story = new AssetStory();
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));
-    story.does(ReleaseBooking, { bookingId, enterpriseId: memberId(1) }, first);
+    story.at(monday('09:00')).does(ReleaseBooking, { bookingId, enterpriseId: memberId(1) }, first);
     const { events } = story.does(ExcuseBooking, { ...story.naming(bookingId), reason }, custodian);
     expect(events[1]).toMatchObject({ data: { amount: { minor: 50_00 } } });
     expect(story.booking(bookingId)?.status).toBe('RELEASED');

@@ -14,6 +14,9 @@ import { isOwnBooking, onBooking } from '../../rules/asset';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import type { Asset, Booking } from '../../state/asset';
 import { memberAssetCommand } from '../asset-command';
+import { isInGrace } from '../../rules/booking-terms';
+import { expectedCharge } from '../../rules/tariffs';
+import { tariffAt } from '../../state/tariffs';
 import { otherUse } from '../../rules/excuses';
 
 const isReleasable = onBooking((booking) =>
@@ -22,13 +25,13 @@ const isReleasable = onBooking((booking) =>
 
 /**
  * A release is free of charge and does not count against the enterprise until the cut-off, and also whenever the asset
- * is not available. A booking that was never confirmed can't be released late. If several bookings are released,
+ * is not available, its price was corrected upwards or it was only just booked. A booking that was never confirmed can't be released late. If several bookings are released,
  * consent and reason are recorded once for all of them.
  */
 export const ReleaseBooking = memberAssetCommand({
   type: 'ReleaseBooking',
   description:
-    'An enterprise releases a booking or its place on the waitlist. After the cut-off, this counts as a late release. One person is enough: it is the member’s own affair.',
+    'An enterprise releases a booking or its place on the waitlist. After the cut-off, this counts as a late release, except until `graceEndsAt`. One person is enough: it is the member’s own affair.',
   fields: {
     ...bookingIdField,
     andFollowing: optional(Type.Boolean(), 'Whether the later bookings of its series are released too.'),
@@ -72,10 +75,27 @@ export function released(
   now: Instant,
   kept?: Slot,
 ): SharedAssetEvent[] {
-  const isLate = booking.cutOffPassed && !isUnavailable(asset, booking, now);
+  const isLate = booking.cutOffPassed && !isFreeToRelease(asset, booking, now);
   const data = { ...bookingIds(asset, booking), late: isLate, ...ifSet({ kept }), ...terms };
   const fee = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return [{ type: 'BookingReleased', data }, ...fee];
+}
+
+/** What a release would mean now, for the whole booking or for the time that is not `kept`. */
+export function quoteRelease(asset: Asset, booking: Booking, now: Instant, kept?: Slot) {
+  const isLate = booking.status === 'CONFIRMED' && booking.cutOffAt <= now && !isFreeToRelease(asset, booking, now);
+  const [charged] = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
+  return { isLate, fee: charged?.type === 'BookingFeeCharged' ? charged.data.amount : null };
+}
+
+const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant): boolean =>
+  isInGrace(booking, now) || isDearerThanBooked(asset, booking) || isUnavailable(asset, booking, now);
+
+/** A tariff that is corrected gives no notice. */
+function isDearerThanBooked(asset: Asset, booking: Booking): boolean {
+  const [booked, present] = [booking.expectedCharge, expectedCharge(asset, booking, booking.member)];
+  const isCorrected = tariffAt(asset, booking.start)?.corrects !== undefined;
+  return isCorrected && booked !== null && present !== null && present.minor > booked.minor;
 }
 
 /**

@@ -105,14 +105,18 @@ export const CancelRun = assetCommand({
     accept(...withPromotions(asset, [{ type: 'RunCancelled', data: { ...data, cause: 'COORDINATOR' } }], now)),
 });
 
-const completion = {
-  ...runIdField,
-  cost: described(amountSchema, 'The total cost.'),
-  ...creditorFields,
+export const absentField = {
   absent: optional(
     Type.Array(enterpriseIdSchema, { maxItems: mostParticipants, uniqueItems: true }),
     'The members that did not bring the quantity that they had announced. They still share the cost.',
   ),
+};
+
+const completion = {
+  ...runIdField,
+  cost: described(amountSchema, 'The total cost.'),
+  ...creditorFields,
+  ...absentField,
 };
 type Completion = FieldValues<typeof completion>;
 
@@ -121,8 +125,9 @@ const joiningIsOver = onRun(({ joiningClosed }) => (joiningClosed ? undefined : 
 /** A run can't have taken place before its planned start. */
 const tookPlace: AssetRule<Completion> = isNotBefore(({ runs }, { runId }) => getOrThrow(runs, runId).start);
 
-const absenteesHadJoined = onRun<Completion>(({ participants }, { data: { absent = [] } }) =>
-  absent.every((enterprise) => participants.has(enterprise)) ? undefined : refusal('NOT_IN_RUN', { field: 'absent' }),
+export const absenteesHadJoined = onRun<Pick<Completion, 'runId' | 'absent'>>(
+  ({ participants }, { data: { absent = [] } }) =>
+    absent.every((enterprise) => participants.has(enterprise)) ? undefined : refusal('NOT_IN_RUN', { field: 'absent' }),
 );
 
 export const CompleteRun = assetCommand({
@@ -151,7 +156,7 @@ export const CompleteRun = assetCommand({
   },
 });
 
-const isCompleted = onRun(({ completed }) => (completed ? undefined : refusal('RUN_NOT_COMPLETED')));
+export const isCompleted = onRun(({ completed }) => (completed ? undefined : refusal('RUN_NOT_COMPLETED')));
 
 export const CorrectRunCost = assetCommand({
   type: 'CorrectRunCost',

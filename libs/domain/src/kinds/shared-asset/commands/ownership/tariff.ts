@@ -1,7 +1,12 @@
 // The price of use.
 import { accept, clockTolerance, later, newIdOf, optional, type Instant, latest } from '@jointly/kernel';
 import { requiresRole, needsSecondPerson } from '../../../../authority';
-import { instantSchema, type FieldValues } from '../../../../framework/schemas';
+import { noSuch } from '../../../../framework/refusals';
+import type { SharedAssetEvent } from '../../events';
+import { useRefusal } from '../../rules/billing';
+import { billedAgainEvents, findTariff, listUsesUnder, withTariffReplaced } from '../../rules/billing-again';
+import { firstRefusalIn } from '../../../../framework/first-refusal';
+import { idSchema, instantSchema, type FieldValues } from '../../../../framework/schemas';
 import { refusal } from '../../refusals';
 import { isInService, type AssetRule } from '../../rules/asset';
 import { tariffTermsSchema, type TariffTerms } from '../../events/schemas';
@@ -17,6 +22,10 @@ const tariff = {
   startsAt: optional(
     instantSchema,
     'When the tariff starts. Absent for now. It applies until the next tariff starts, and a use is billed by the tariff in force at its hand-over.',
+  ),
+  corrects: optional(
+    idSchema,
+    'A wrong tariff. This one replaces it from its start, whatever `startsAt` says, and its uses are billed again, 400 at a time.',
   ),
 };
 type Proposed = FieldValues<typeof tariff>;
@@ -47,26 +56,46 @@ const leavesTimeToRelease: AssetRule<Proposed> = (asset, { data, now }) => {
 const hasNeededMeter: AssetRule<Pick<TariffTerms, 'basis'>> = ({ meterUnit }, { data }) =>
   data.basis === 'METER' && meterUnit === undefined ? refusal('NO_METER', { field: 'basis' }) : undefined;
 
+/** A correction needs no notice. Whoever booked at a lower price can release the booking free of charge. */
+const unlessCorrecting =
+  (rule: AssetRule<Proposed>): AssetRule<Proposed> =>
+  (asset, command, known) =>
+    command.data.corrects === undefined ? rule(asset, command, known) : undefined;
+
+/** The wrong tariff must still be kept, and no use may come to cost more than the largest amount. */
+const canBeCorrected: AssetRule<Proposed> = (asset, { data: { corrects, ...terms }, now }) => {
+  const wrong = findTariff(asset, corrects);
+  if (!wrong) return corrects === undefined ? undefined : noSuch('tariff', 'corrects');
+  const corrected = withTariffReplaced(asset, wrong, { ...terms, startsAt: wrong.startsAt, tariffId: wrong.tariffId });
+  return firstRefusalIn(listUsesUnder(asset, wrong, now), (use) => useRefusal(corrected, use));
+};
+
 /** A tariff that begins at the same time as another replaces it. */
 export const SetTariff = needsSecondPerson(
   assetCommand({
     type: 'SetTariff',
     description:
-      'A coordinator sets the price of use from a point in time on. It takes two people once the asset is in service and has a price.',
+      'A coordinator sets the price of use from a point in time on, or corrects a wrong one. It takes two people once the asset is in service and has a price.',
     fields: tariff,
     allowed: [requiresRole('COORDINATOR')],
     rules: [
-      isNotInThePast,
+      unlessCorrecting(isNotInThePast),
       hasNeededMeter,
       areValidAmounts('member', 'nonMember', 'minimumCharge', 'noShowFee', 'lateReleaseFee'),
-      leavesTimeToRelease,
+      unlessCorrecting(leavesTimeToRelease),
+      canBeCorrected,
     ],
     // If the approval comes late, the tariff starts later too.
-    decide: ({ id, now, data }, asset) =>
-      accept({
-        type: 'TariffSet',
-        data: { ...data, startsAt: earliestStart(asset, data, now), tariffId: newTariffId(id) },
-      }),
+    decide: ({ id, now, data }, asset) => {
+      const wrong = findTariff(asset, data.corrects);
+      const right = {
+        ...data,
+        startsAt: wrong?.startsAt ?? earliestStart(asset, data, now),
+        tariffId: newTariffId(id),
+      };
+      const bills = wrong ? billedAgainEvents(asset, wrong, right, now) : [];
+      return accept<SharedAssetEvent>({ type: 'TariffSet', data: right }, ...bills);
+    },
   }),
   (asset) => isInService(asset) && asset.tariffs.size > 0,
 );

@@ -32,7 +32,7 @@ import { displacementRefusal } from '../../rules/upkeep';
 import { downtimeCauseSchema } from '../../events/enums';
 import { assetCommand, memberAssetCommand } from '../asset-command';
 import { billEvents } from '../../rules/billing';
-import { isKept } from '../../state/old-bookings';
+import { isRecentBooking } from '../../state/old-bookings';
 
 const longestDays = 366;
 
@@ -115,7 +115,11 @@ const corrections = (before: Asset, after: Asset, now: Instant): SharedAssetEven
   [...after.bookings.values()].flatMap((booking) => {
     const { bill, usage, blamedBy, excused, start, end, closedAt } = booking;
     const time = bill ? { start: usage!.handedOverAt, end: usage!.returnedAt! } : { start, end };
-    if (excused || !isKept(booking, now) || minutesDown(after, booking, time) === minutesDown(before, booking, time))
+    if (
+      excused ||
+      !isRecentBooking(booking, now) ||
+      minutesDown(after, booking, time) === minutesDown(before, booking, time)
+    )
       return [];
     if (bill) return billEvents(after, booking, now);
     if (!blamedBy || closedAt! < after.downtime!.start) return [];

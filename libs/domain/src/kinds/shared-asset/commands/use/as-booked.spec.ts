@@ -5,13 +5,13 @@ import { ExcuseBooking } from '..';
 describe('An asset whose booked time is billed', () => {
   const asBooked = () => new AssetStory({ rules: { isBilledAsBooked: true } });
 
-  it('bills bookings that follow each other without any form, and they earn no trust', () => {
+  it('bills bookings that follow each other without any form, and they count as kept', () => {
     const story = asBooked();
     const ids = [story.book(1, monday('10:00'), monday('12:00')), story.book(2, monday('12:00'), monday('13:00'))];
     story.at(monday('15:00'));
     expect(ids.map((id) => story.booking(id)!.bill!.amount)).toEqual([etb(400), etb(200)]);
     const outcomes = story.world.facts().flatMap((one) => (one.fact === 'obligationDischarged' ? one.outcome : []));
-    expect(outcomes).toEqual([neutral, neutral, neutral, neutral]);
+    expect(outcomes.toSorted()).toEqual(['1', '1', neutral, neutral]);
   });
 
   it('bills the time until a return that an officer records', () => {

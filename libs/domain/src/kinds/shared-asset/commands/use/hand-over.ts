@@ -74,7 +74,7 @@ export const handOverAndReturnFields = {
  * The enterprise's delegates that the asset does not know yet. The event names them, because later steps, such as the
  * bill, do not look up the enterprise.
  */
-function otherDelegates(
+export function otherDelegates(
   { delegates }: Asset,
   { enterpriseId, mandates }: RegisteredEnterprise,
   now: Instant,

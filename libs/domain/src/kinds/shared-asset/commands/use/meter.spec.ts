@@ -147,7 +147,7 @@ describe('the correction of a meter reading', () => {
 
   it('is refused if the use is too old to be billed again', () => {
     const { story, closing } = pressed('150');
-    story.at(later(monday('12:00'), days(40)));
+    story.at(later(monday('12:00'), days(410)));
     story.does(RecordMeterReading, { reading: '150' }, custodian);
     expect(corrects(story, closing, '140').refusal?.code).toBe('NOT_FOUND');
   });

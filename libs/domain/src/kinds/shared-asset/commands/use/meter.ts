@@ -22,7 +22,7 @@ import { withoutFalseAlarm } from '../../state/wear';
 import { assetCommand } from '../asset-command';
 import { newReadingId } from './hand-over';
 import { readingCorrected } from '../../state/readings';
-import { isKept } from '../../state/old-bookings';
+import { isCorrectable } from '../../state/old-bookings';
 
 export const meterReadEvent = (
   { assetId }: Asset,
@@ -56,7 +56,7 @@ export const bookingWithReading = ({ bookings, readings }: Asset, id: string): B
  */
 const canBeCorrected: AssetRule<Correction> = (asset, { data, now }) => {
   const reading = asset.readings.find(({ readingId }) => readingId === data.readingId);
-  if (!reading || (reading.bookingId !== undefined && !isKept(asset.bookings.get(reading.bookingId), now)))
+  if (!reading || (reading.bookingId !== undefined && !isCorrectable(asset.bookings.get(reading.bookingId), now)))
     return noSuch('reading', 'readingId');
   return reading.value === data.reading ? refusal('NOTHING_TO_CORRECT') : undefined;
 };

@@ -6,19 +6,16 @@ import { isPast } from '../../../../parts/baseline';
 import { timesOfUse, type RecordedSharedAssetEvent, type SharedAssetEvent } from '../../events';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';
-import { isOwnBooking, onBooking, type AssetRule, type OfBooking } from '../../rules/asset';
+import { isOwnBooking, type AssetRule, type OfBooking } from '../../rules/asset';
 import { billEvents } from '../../rules/billing';
 import { otherUse } from '../../rules/excuses';
 import { stateAfter } from '../../rules/freeing';
+import { useIsOver } from '../../rules/past-uses';
 import type { Asset, Booking } from '../../state/asset';
 import { firstHandOver } from '../../state/bookings';
 import { blocksWithin } from '../../state/calendar';
 import { memberAssetCommand } from '../asset-command';
 import { minutesOfUse } from './return';
-
-const isReturned = onBooking(({ status }) =>
-  status === 'RETURNED' || status === 'BILLED' ? undefined : refusal('NOT_RETURNED', { status }),
-);
 
 /** People enter whole minutes. So the recorded time is kept if the entered one is in the same minute. */
 const keepIfSameMinute = (at: Instant, recorded: Instant): Instant =>
@@ -38,7 +35,8 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
   if (use.end < use.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: use.start });
   if (use.start < firstHandOver(booking)) return refusal('TOO_EARLY', { start: booking.start, field: 'start' });
   // The time that the booking would occupy in the calendar after the correction.
-  const taken = { start: earliest(use.start, booking.start), end: earliest(use.end, booking.end) };
+  const booked = booking.isFromLogbook ? use : booking;
+  const taken = { start: earliest(use.start, booked.start), end: earliest(use.end, booked.end) };
   const isTaken = blocksWithin(asset.calendar, taken).some(
     ({ id, of }) => id !== booking.bookingId && of !== 'DOWNTIME',
   );
@@ -53,7 +51,10 @@ type Correction = Omit<RecordedSharedAssetEvent<'UseCorrected'>['data'], 'usedMi
 function correctionEvents(asset: Asset, data: Correction, now: Instant): SharedAssetEvent[] {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
-  const event: SharedAssetEvent = { type: 'UseCorrected', data: { ...data, ...use, ...minutesOfUse(booking, use) } };
+  const event: SharedAssetEvent = {
+    type: 'UseCorrected',
+    data: { ...data, ...use, ...minutesOfUse(booking.isFromLogbook ? { ...booking, ...use } : booking, use) },
+  };
   const after = stateAfter(asset, [event], now);
   const corrected = getOrThrow(after.bookings, data.bookingId);
   return [event, ...(corrected.bill ? billEvents(after, corrected, now) : [])];
@@ -69,7 +70,7 @@ export const CorrectUse = memberAssetCommand({
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',
   witnesses: ['COORDINATOR'],
-  rules: [notInOwnMatter, isOwnBooking, isReturned, isPast('end'), timesArePossible],
+  rules: [notInOwnMatter, isOwnBooking, useIsOver, isPast('end'), timesArePossible],
   allowedWhenClosed: true,
   decide: ({ now, data }, asset) => accept(...correctionEvents(asset, data, now)),
 });
@@ -86,8 +87,8 @@ export function useToCorrect(asset: Asset, wordId: string, now: Instant): Correc
   if (paper?.command !== CorrectUse.type) return undefined;
   const correction = paper.said as unknown as Correction;
   const booking = asset.bookings.get(correction.bookingId);
-  if (!booking) return undefined;
-  const { handedOverAt: start, returnedAt: end } = booking.usage!;
+  if (!booking?.usage) return undefined;
+  const { handedOverAt: start, returnedAt: end } = booking.usage;
   const after = stateAfter(asset, correctionEvents(asset, correction, now), now);
   const { bill } = getOrThrow(after.bookings, booking.bookingId);
   return { start, end: end!, amount: booking.bill?.amount ?? null, correctedAmount: bill?.amount ?? null };

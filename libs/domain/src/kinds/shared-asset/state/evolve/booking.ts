@@ -1,4 +1,5 @@
 // How requests, holds, releases and the waiting list change the bookings of an asset.
+import { omit } from 'es-toolkit';
 import { type EventOf, type RecordedEvent, ifSet } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
@@ -25,6 +26,14 @@ export const bookingFolds: FoldTable<SharedAssetState, EventOf<typeof bookingEve
     const tariff = tariffAt(asset, booking.start);
     const feeLimit = tariff && { feesAtMost: booking.feesAtMost ?? feesByCause(tariff) };
     return withBooking(asset, { ...booking, status: 'CONFIRMED', confirmedBy: eventId, ...feeLimit });
+  },
+  BookingExtended: (asset, event) => {
+    const { bookingId, joins } = event.data;
+    const freed =
+      joins === undefined ? asset : endBookingAs('RELEASED')(asset, { ...event, data: { bookingId: joins } });
+    const booking = omit(getOrThrow(asset.bookings, bookingId), ['quotaPeriod', 'quotaParts']);
+    const terms = omit(event.data, ['assetId', 'joins', 'consent']);
+    return withBooking(freed, { ...booking, ...terms, confirmedBy: event.eventId });
   },
   ReleaseCutOffPassed: (asset, { data }) => amendedBooking(asset, data, { cutOffPassed: true }),
   BookingDeclined: endBookingAs('DECLINED'),

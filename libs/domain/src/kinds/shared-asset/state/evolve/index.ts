@@ -9,6 +9,7 @@ import type { Asset, SharedAssetState } from '../asset';
 import { assetFolds } from './asset';
 import { bookingFolds } from './booking';
 import { ownershipFolds } from './ownership';
+import { pastUseFolds } from './past-use';
 import { runFolds } from './run';
 import { upkeepFolds } from './upkeep';
 import { usageFolds } from './usage';
@@ -25,6 +26,7 @@ const folded = evolveByType<SharedAssetState, SharedAssetEvent>({
   TextEdited: unchanged,
   ...bookingFolds,
   ...usageFolds,
+  ...pastUseFolds,
   ...upkeepFolds,
   ...ownershipFolds,
   ...runFolds,

@@ -1,7 +1,7 @@
 // How joint runs, such as one pressing for several members, change the state of an asset.
 import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
-import type { EventOf } from '@jointly/kernel';
+import { ifSet, type EventOf } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
 import { unchanged, type FoldTable } from '../../../../framework/fold-table';
 import { withoutBlock, withBlock, type Block, type Calendar } from '../calendar';
@@ -52,6 +52,11 @@ export const runFolds: FoldTable<SharedAssetState, EventOf<typeof runEvents>> = 
     return { ...asset, runs: asset.runs.set(runId, { ...run, ...kept }) };
   },
   RunCostApproved: (asset, { data }) => withRun(withBill(asset, data), data, { isCostApproved: true }),
+  CompletedRunCorrected: (asset, { data: { runId, absent, moved } }) => {
+    const { completed } = getOrThrow(asset.runs, runId);
+    const bill = moved && omit(moved, ['former']);
+    return withRun(asset, { runId }, ifSet({ completed: completed && { ...completed, absent }, bill }));
+  },
   // The state does not need it, since the member's account has it.
   RunCostShared: unchanged,
 };

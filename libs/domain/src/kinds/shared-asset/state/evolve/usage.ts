@@ -37,8 +37,11 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
   // The meter readings keep their times. Only the times of the use change.
   UseCorrected: (asset, { data, eventId }) => {
     const { start: handedOverAt, end: returnedAt, usedMinutes } = data;
-    const usage = { ...getOrThrow(asset.bookings, data.bookingId).usage!, handedOverAt, returnedAt, usedMinutes };
-    return amendedBooking(asset, data, { usage, returnJudgedBy: eventId });
+    const booking = omit(getOrThrow(asset.bookings, data.bookingId), ['dispute']);
+    const usage = { ...booking.usage!, handedOverAt, returnedAt, usedMinutes };
+    // A use from the logbook has no booked time of its own.
+    const time = booking.isFromLogbook && { start: handedOverAt, end: returnedAt };
+    return withBooking(asset, { ...booking, ...time, usage, returnJudgedBy: eventId });
   },
   MeterRead: (asset, { data }) => withReadingIn(asset, data),
   // Maintenance that was due only because of the wrong reading is no longer due.

@@ -1,0 +1,100 @@
+// What a release or a corrected tariff would cost. Both are calculated from the asset's present state.
+import { ID } from '@nestjs/graphql';
+import { Type } from '@sinclair/typebox';
+import { Matches } from 'class-validator';
+import { enterpriseIdSchema, listBillDifferences, quoteRelease, tariffBasisSchema } from '@jointly/domain';
+import type { TariffTerms } from '@jointly/domain';
+import { Decimal, described, latest, earliest, moneySchema, nullable, roundMoney, type Instant } from '@jointly/kernel';
+import { assetShape, bookingShape, defineDocument, directory, sharedAssets } from '@jointly/read-models';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
+import { defineField } from '../../core/fields/define-field';
+import { DateTime } from '../../core/graphql/types/scalars';
+import { loadAsset } from '../../core/queries/states';
+import { assetVisibility } from './asset.fields';
+import { bookingsShownTo } from './booking.fields';
+
+const waitsFor = [sharedAssets, directory];
+
+class KeptArgs {
+  @OptionalArg(DateTime, 'For a shortening: the start of the part that is kept.')
+  start?: Instant | null;
+
+  @OptionalArg(DateTime, 'For a shortening: the end of the part that is kept.')
+  end?: Instant | null;
+}
+
+const releaseQuoteShape = defineDocument('ReleaseQuote', 'What giving back a booked time would mean now.', {
+  isLate: described(Type.Boolean(), 'Whether it would count against the enterprise’s reliability.'),
+  fee: nullable(moneySchema, 'What it would cost. Null if it is free.'),
+});
+
+export const releaseQuote = defineField(bookingShape, 'releaseQuote', {
+  description: 'What releasing or shortening the booking would cost now. Asking binds nobody.',
+  type: releaseQuoteShape,
+  args: KeptArgs,
+  cost: 5,
+  waitsFor,
+  async answer(viewer, { id, start, end }, models) {
+    const now = models.clock.now();
+    const [shown] = await bookingsShownTo(viewer, [id], models);
+    const asset = shown?.status === 'CONFIRMED' && shown.cutOffAt <= now && (await loadAsset(shown.assetId, models));
+    const booking = asset && asset.status !== 'ABSENT' && asset.bookings.get(id);
+    if (!booking) return { isLate: false, fee: null };
+    const kept = {
+      start: latest(start ?? booking.start, booking.start),
+      end: earliest(end ?? booking.end, booking.end),
+    };
+    return quoteRelease(asset, booking, now, (start ?? end) && kept.start < kept.end ? kept : undefined);
+  },
+});
+
+const isPrice = Matches(/^\d{1,9}(\.\d{1,6})?$/, { message: 'must be a decimal, such as "12.50"' });
+
+class TariffArgs {
+  @Arg(ID, 'The wrong tariff.')
+  tariffId!: string;
+
+  @Arg(tariffBasisSchema, 'The unit by which use should have been charged.')
+  basis!: TariffTerms['basis'];
+
+  @Arg(String, 'The right price for members, in major units.')
+  @isPrice
+  member!: string;
+
+  @Arg(String, 'The right price for others, in major units.')
+  @isPrice
+  nonMember!: string;
+
+  @Arg(String, 'The right minimum charge in major units. "0" for none.')
+  @isPrice
+  minimumCharge!: string;
+}
+
+const tariffDifferenceShape = defineDocument(
+  'TariffDifference',
+  'What a corrected tariff changes for one enterprise.',
+  {
+    enterpriseId: described(enterpriseIdSchema, 'The enterprise whose uses are billed again.'),
+    uses: described(Type.Integer(), 'How many of its uses get another amount.'),
+    difference: described(moneySchema, 'What it would owe more. Negative if it would owe less.'),
+  },
+);
+
+export const tariffDifferences = defineField(assetShape, 'tariffDifferences', {
+  description:
+    'What `setTariff` with `corrects` would bill again, for 400 uses at most. Empty if the viewer does not keep the asset or the books.',
+  type: [tariffDifferenceShape],
+  args: TariffArgs,
+  cost: 1_500,
+  waitsFor,
+  async answer(viewer, { id, tariffId, basis, ...prices }, models) {
+    const { all } = await assetVisibility(viewer, id, models);
+    const asset = await loadAsset(id, models);
+    if (!all || asset.status === 'ABSENT') return [];
+    const { currency } = asset;
+    const [member, nonMember] = [prices.member, prices.nonMember].map((amount) => ({ amount, currency }));
+    const minimumCharge = roundMoney(new Decimal(prices.minimumCharge), currency);
+    const terms = { basis, member, nonMember, minimumCharge } as TariffTerms;
+    return listBillDifferences(asset, tariffId, terms, models.clock.now());
+  },
+});

@@ -1,0 +1,103 @@
+// States what a cancellation or a corrected price costs, before the form is saved.
+import { graphql } from '../../api/graphql';
+import type { Ask } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
+import { question } from '../../forms/questions';
+import { withoutSign } from '../../parts/money/amounts';
+import type { MemberVisit } from '../../visit';
+
+const releaseDocument = graphql(`
+  query ReleaseQuote($id: ID!, $start: DateTime, $end: DateTime) {
+    booking(id: $id) {
+      releaseQuote(start: $start, end: $end) {
+        isLate
+        fee {
+          amount
+          currency
+        }
+      }
+    }
+  }
+`);
+
+/** The API says what is wrong with an unclear time. */
+function readTime(form: FormData, name: string): string | null {
+  const text = readText(form, name);
+  return Number.isNaN(Date.parse(text)) ? null : new Date(text).toISOString();
+}
+
+/** It is asked when the form is sent, since free cancellation may have ended after the page was shown. */
+export const askAboutLateRelease: Ask = async (form, { query, format }) => {
+  const asked = { id: readText(form, 'bookingId'), start: readTime(form, 'start'), end: readTime(form, 'end') };
+  const quote = asked.id ? (await query(releaseDocument, asked)).booking?.releaseQuote : undefined;
+  if (!quote?.isLate) return [];
+  const fee = quote.fee ? format.money(quote.fee) : 'none';
+  return [question('LATE_CANCELLATION', `${asked.id}:${quote.fee?.amount ?? 0}`, { fee })];
+};
+
+const differencesDocument = graphql(`
+  query TariffDifferences(
+    $id: ID!
+    $tariffId: ID!
+    $basis: TariffBasis!
+    $member: String!
+    $nonMember: String!
+    $minimumCharge: String!
+  ) {
+    sharedAsset(id: $id) {
+      tariffDifferences(
+        tariffId: $tariffId
+        basis: $basis
+        member: $member
+        nonMember: $nonMember
+        minimumCharge: $minimumCharge
+      ) {
+        uses
+        enterprise {
+          name
+        }
+        difference {
+          amount
+          currency
+        }
+      }
+    }
+  }
+`);
+
+const bases = ['HOUR', 'METER', 'BOOKING'] as const;
+
+/** Undefined if the form corrects nothing. The API says what is wrong with an unclear price. */
+function readCorrection(form: FormData, { format }: MemberVisit) {
+  const currency = readText(form, 'member.currency');
+  const read = (name: string, ifEmpty = ''): string => {
+    const typed = readText(form, `${name}.amount`);
+    const price = typed ? format.read(typed, { currency, isPrice: true }) : ifEmpty;
+    return typeof price === 'string' ? price : '';
+  };
+  const member = read('member');
+  const prices = { member, nonMember: read('nonMember', member), minimumCharge: read('minimumCharge', '0') };
+  const basis = bases.find((one) => one === readText(form, 'basis'));
+  const isClear = Object.values(prices).every((price) => /^\d{1,9}(\.\d{1,6})?$/.test(price));
+  return basis && isClear ? { ...prices, basis } : undefined;
+}
+
+export const showBillDifferences: Ask = async (form, visit) => {
+  const { t, format, query } = visit;
+  const ids = { id: readText(form, 'assetId'), tariffId: readText(form, 'corrects') };
+  const terms = ids.id && ids.tariffId && readText(form, 'member.currency') && readCorrection(form, visit);
+  const all = terms
+    ? ((await query(differencesDocument, { ...ids, ...terms })).sharedAsset?.tariffDifferences ?? [])
+    : [];
+  if (all.length === 0) return [];
+  const lines = all.map(({ enterprise, uses, difference }) =>
+    t('equipment.billDifference', {
+      name: format.name(enterprise),
+      uses,
+      amount: format.money(withoutSign(difference)),
+      direction: Number(difference.amount) < 0 ? 'less' : 'more',
+    }),
+  );
+  const answer = all.map(({ difference }) => difference.amount).join();
+  return [question('USES_BILLED_AGAIN', answer, { differences: lines.join(' ') })];
+};

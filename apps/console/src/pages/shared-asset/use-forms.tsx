@@ -1,0 +1,134 @@
+// The forms that enter, dispute and mend a past use.
+import { days } from '@jointly/kernel';
+import { Input, ReasonField, Row, SignedPaperInput, type Some } from '../../components';
+import { mendingWords, type RowForm } from '../../parts/corrections/row-forms';
+import type { Named } from '../../parts/pickers/parties';
+import { shift } from '../../texts/moments';
+import { isCoordinator, type MemberVisit } from '../../visit';
+import { useAssetVisit } from './asset-visit';
+import type { Asset, AssetProps } from './asset.query';
+import { canSayWhen } from './exchanges';
+import { decidesOn, isKeeper } from './missed';
+import { ZoneNote } from './slot-fields';
+import type { Use } from './uses.query';
+
+/** Uses since then, their meter readings and their prices can still be corrected. */
+export const correctableSince = ({ format }: Pick<MemberVisit, 'format'>): string => shift(format.now, days(-400));
+
+export const timesOf = (use: Use) => ({ start: use.handOver?.at ?? use.start, end: use.return?.at ?? use.end });
+
+const nameOf = ({ format }: MemberVisit, use: Use): string =>
+  `${format.name(use.enterprise)}, ${format.day(timesOf(use).start)}`;
+
+interface EntryProps extends AssetProps {
+  readonly members: readonly Named[];
+  readonly wrong?: Use;
+}
+
+function EntryFields({ asset, members, wrong }: EntryProps) {
+  const { t } = useAssetVisit();
+  const { meterUnit: unit } = asset;
+  const [times, user] = [wrong && timesOf(wrong), wrong?.enterprise];
+  const options = user && !members.some(({ id }) => id === user.id) ? [user, ...members] : members;
+  const reading = (name: 'firstReading' | 'lastReading', value: string | null | undefined) => (
+    <Input name={name} label={t(`equipment.logbook.${name}`, { unit: unit ?? '' })} value={value} expected={null} />
+  );
+  return (
+    <>
+      <Input name="enterpriseId" label={t('common.member')} options={options} value={user?.id} required />
+      <Row>
+        <Input name="startsAt" label={t('equipment.booking.from')} value={times?.start} />
+        <Input name="endsAt" label={t('equipment.booking.until')} value={times?.end} />
+      </Row>
+      <ZoneNote asset={asset} />
+      {unit && (
+        <Row>
+          {reading('firstReading', wrong?.handOver?.reading)}
+          {reading('lastReading', wrong?.return?.reading)}
+        </Row>
+      )}
+    </>
+  );
+}
+
+export const entryForm = (visit: MemberVisit, asset: Asset, members: readonly Named[]): RowForm | false =>
+  isKeeper(visit, asset) &&
+  !asset.retiredAt && {
+    mutation: 'recordPastUse',
+    label: visit.t('equipment.uses.enter'),
+    title: visit.t('equipment.uses.enter'),
+    note: visit.t('equipment.uses.enterHelp'),
+    values: { assetId: asset.id },
+    submit: visit.t('equipment.uses.submit'),
+    fields: <EntryFields asset={asset} members={members} />,
+  };
+
+/** The times of a use that was booked are corrected with the member's signature. */
+function timesForm(visit: MemberVisit, use: Use): RowForm {
+  const { t, format } = visit;
+  const { start, end } = timesOf(use);
+  return {
+    ...mendingWords(visit, 'correct', nameOf(visit, use)),
+    mutation: 'correctUse',
+    note: use.bill ? t('equipment.uses.billChanges', { bill: format.money(use.bill.amount) }) : t('step.pledge.help'),
+    values: { bookingId: use.id },
+    fields: (
+      <>
+        <Input name="start" label={t('equipment.missed.when')} value={start} />
+        <Input name="end" label={t('equipment.returnedAt')} value={end} />
+        <SignedPaperInput />
+      </>
+    ),
+  };
+}
+
+function keepersForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
+  const { t, format } = visit;
+  const [name, values] = [nameOf(visit, use), { bookingId: use.id }];
+  const bill = format.money(use.bill?.amount ?? { amount: '0', currency: asset.currency });
+  const isImpartial = decidesOn(visit, asset, use);
+  const hasTimesForm = !use.enteredAt && isImpartial && isCoordinator(visit) && canSayWhen(visit, asset);
+  return [
+    hasTimesForm && timesForm(visit, use),
+    {
+      ...mendingWords(visit, 'correct', name),
+      ...(hasTimesForm && { label: t('equipment.uses.otherMember'), submit: t('mend.correct') }),
+      mutation: 'recordPastUse',
+      note: t('equipment.uses.replaceHelp', { bill }),
+      values: { assetId: asset.id, corrects: use.id },
+      fields: <EntryFields asset={asset} members={members} wrong={use} />,
+    },
+    {
+      ...mendingWords(visit, 'withdraw', name),
+      mutation: 'withdrawUse',
+      note: t('equipment.uses.withdrawHelp', { bill }),
+      values,
+      fields: <ReasonField />,
+    },
+    use.dispute?.upheldAt === null &&
+      isImpartial && {
+        label: t('equipment.uses.uphold'),
+        title: name,
+        mutation: 'upholdUse',
+        values,
+        fields: <Input name="reason" label={t('equipment.uses.checked')} />,
+      },
+  ];
+}
+
+export function listUseForms(visit: MemberVisit, asset: Asset, use: Use, members: readonly Named[]): Some<RowForm> {
+  const { t, firm } = visit;
+  if (use.end < correctableSince(visit)) return [];
+  const mayDispute = firm !== undefined && firm.id === use.enterprise?.id && !use.dispute;
+  return [
+    ...(isKeeper(visit, asset) ? keepersForms(visit, asset, use, members) : []),
+    mayDispute && {
+      label: t('equipment.uses.dispute'),
+      title: nameOf(visit, use),
+      note: t('equipment.uses.disputeHelp'),
+      mutation: 'disputeUse',
+      values: { bookingId: use.id },
+      fields: <Input name="reason" label={t('equipment.uses.whatIsWrong')} required />,
+    },
+  ];
+}

@@ -1,0 +1,107 @@
+import { instant } from '@jointly/kernel';
+import { enterpriseStream } from '../../../../framework/streams';
+import { AssetStory, custodian, delegateAppointed, delegateOf, etb, idIn, january } from '../../../../testing';
+import { memberId, price, testAssociation, tomorrow, type AssetSetting } from '../../../../testing';
+import { DisputeUse, RecordPastUse, UpholdUse, WithdrawUse } from '..';
+
+const [first, second] = [memberId(1), memberId(2)];
+const entry = { enterpriseId: first, startsAt: tomorrow(8), endsAt: tomorrow(10) };
+const reason = 'It was entered twice.';
+
+function withEntry(setting: AssetSetting = {}, more = {}) {
+  const story = new AssetStory(setting).at(january(8, '08:00'));
+  const bookingId = idIn(story.does(RecordPastUse, { ...entry, ...more }, custodian), 'bookingId');
+  return { story, bookingId, use: story.naming(bookingId) };
+}
+
+const listInvoices = ({ world }: AssetStory) =>
+  world.log.filter(({ type }) => type === 'UsesInvoiced').map(({ data }) => data);
+const invoice = (enterpriseId: string, total: number) => ({ enterpriseId, memberInvoice: { total: etb(total) } });
+
+describe('A use from the logbook', () => {
+  it('is billed at once, and has no effect on reliability', () => {
+    const { story } = withEntry();
+    const duties = story.world.facts().filter((one) => one.fact === 'obligationDue' && one.of !== 'PAYMENT');
+    expect([story.owes(first), duties]).toEqual([400_00, []]);
+  });
+
+  it.each([
+    [{ startsAt: tomorrow(9), endsAt: tomorrow(11) }, 'USE_OVERLAPS'],
+    [{ startsAt: tomorrow(12), endsAt: tomorrow(11) }, 'ENDS_BEFORE_IT_STARTS'],
+    [{ startsAt: january(2, '08:00'), endsAt: january(2, '09:00') }, 'USE_TOO_LONG_AGO'],
+    [{ startsAt: january(9, '08:00'), endsAt: january(9, '09:00') }, 'OCCURRED_IN_THE_FUTURE'],
+    [{ corrects: 'booking_none' }, 'NOT_FOUND'],
+  ])('with %j is refused as %s', (change, code) => {
+    expect(withEntry().story.tries(RecordPastUse, { ...entry, ...change }, custodian).refusal?.code).toBe(code);
+  });
+
+  it('is billed by readings that fit between the others', () => {
+    const byMeter = { meterUnit: 'h', tariff: { basis: 'METER', member: price('10') } } as const;
+    const { story } = withEntry(byMeter, { firstReading: '105', lastReading: '108' });
+    const earlier = { enterpriseId: second, startsAt: tomorrow(2), endsAt: tomorrow(4) };
+    const enter = (readings: object) =>
+      story.tries(RecordPastUse, { ...earlier, ...readings }, custodian).refusal?.code;
+    expect(enter({})).toBe('READING_NEEDED');
+    expect(enter({ firstReading: '99', lastReading: '104' })).toBe('READING_FALLS');
+    expect(enter({ firstReading: '100', lastReading: '106' })).toBe('READING_ABOVE_NEXT');
+    expect(enter({ firstReading: '100', lastReading: '105' })).toBeUndefined();
+    expect([story.owes(first), story.owes(second), story.asset.readings.last()?.value]).toEqual([30_00, 50_00, '108']);
+  });
+
+  it('is disputed once, and upheld by somebody else', () => {
+    const { story, use } = withEntry();
+    story.does(DisputeUse, { ...use, reason: 'We were closed.' }, delegateOf(first));
+    expect(story.tries(UpholdUse, { ...use, reason }, delegateOf(first)).refusal?.code).toBe('NOT_PERMITTED');
+    story.does(UpholdUse, { ...use, reason: 'You signed the logbook.' }, custodian);
+    expect(story.tries(DisputeUse, use, delegateOf(first)).refusal?.code).toBe('USE_WAS_DISPUTED');
+  });
+
+  it.each([
+    ['the user', {}, first],
+    ['the owner', { owner: { kind: 'ENTERPRISE', enterpriseId: second } }, second],
+  ] as const)('waits for a second person if the custodian acts for %s', (_who, setting, enterpriseId) => {
+    const story = new AssetStory(setting).at(january(8, '08:00'));
+    story.approvesChanges = false;
+    story.world.tell(enterpriseStream(testAssociation, enterpriseId), delegateAppointed(custodian, { enterpriseId }));
+    const proposed = story.does(RecordPastUse, entry, custodian);
+    expect(story.owes(first)).toBe(0);
+    story.world.approved(proposed);
+    expect(story.owes(first)).toBe(400_00);
+  });
+});
+
+describe('A wrong use', () => {
+  const monthly = { rules: { isInvoicedMonthly: true } };
+
+  it('is on no invoice of the wrong member if it is corrected within its month', () => {
+    const { story, bookingId: corrects } = withEntry(monthly);
+    story.does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
+    expect(listInvoices(story.at(instant('2026-02-02T08:00:00Z')))).toMatchObject([invoice(second, 400)]);
+  });
+
+  it('moves to the right member months after its invoice', () => {
+    const { story, bookingId: corrects } = withEntry(monthly);
+    story
+      .at(instant('2026-06-02T08:00:00Z'))
+      .does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
+    story.at(instant('2026-07-02T08:00:00Z'));
+    expect(listInvoices(story)).toMatchObject([invoice(first, 400), invoice(first, -400), invoice(second, 400)]);
+  });
+
+  it('is withdrawn with its bill and its readings', () => {
+    const { story, use } = withEntry({ meterUnit: 'h' }, { firstReading: '100', lastReading: '9999' });
+    story.does(WithdrawUse, { ...use, reason }, custodian);
+    expect([story.owes(first), story.asset.readings.last()?.value]).toEqual([0, '100']);
+    expect(story.tries(WithdrawUse, { ...use, reason }, custodian).refusal?.code).toBe('NOT_RETURNED');
+  });
+
+  it('is withdrawn by two people if it was handed over', () => {
+    const story = new AssetStory();
+    story.approvesChanges = false;
+    const use = story.naming(story.uses(1, tomorrow(8), tomorrow(10)));
+    const proposed = story.does(WithdrawUse, { ...use, reason }, custodian);
+    expect(story.owes(first)).toBe(400_00);
+    story.world.approved(proposed);
+    expect(story.owes(first)).toBe(0);
+  });
+});

@@ -1,0 +1,146 @@
+// A custodian enters a use from the logbook, or withdraws one that is wrong.
+import { accept, described, ifSet, newId, optional } from '@jointly/kernel';
+import type { AssociationId, Command, JsonObject, PersonId, StreamState } from '@jointly/kernel';
+import { enterpriseRefusal, getRules, isBookkeeper, listOfficers, needsSecondPerson } from '../../../../authority';
+import type { AssociationLookups, MemberLookups } from '../../../../authority';
+import { requireExisting } from '../../../../framework/existing';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import { withEnterprise } from '../../../../framework/lookups';
+import { noSuch } from '../../../../framework/refusals';
+import { enterpriseIdSchema, idSchema, instantSchema, reasonSchema } from '../../../../framework/schemas';
+import type { FieldValues } from '../../../../framework/schemas';
+import { enterpriseStream } from '../../../../framework/streams';
+import { isPast } from '../../../../parts/baseline';
+import { everMandated, isMember, type EnterpriseState } from '../../../../parties/enterprise/state';
+import type { SharedAssetEvent } from '../../events';
+import { bookingIdFields, readingSchema } from '../../events/schemas';
+import { refusal } from '../../refusals';
+import { isCommissioned, isCustodianOrCoordinator, isInService, isOwnBooking, type AssetRule } from '../../rules/asset';
+import { billEvents } from '../../rules/billing';
+import { mayBook } from '../../rules/booking-terms';
+import { stateAfter } from '../../rules/freeing';
+import { pastReadingsRefusal, pastTimeRefusal, useIsOver, withdrawalEvents } from '../../rules/past-uses';
+import { dueMaintenance } from '../../rules/upkeep';
+import type { Asset, Booking, SharedAssetState } from '../../state/asset';
+import { isCorrectable } from '../../state/old-bookings';
+import { assetCommand } from '../asset-command';
+import { newBookingId } from '../booking/booking';
+import { otherDelegates } from './hand-over';
+
+const entryFields = {
+  enterpriseId: described(enterpriseIdSchema, 'The enterprise that had the asset.'),
+  startsAt: described(instantSchema, 'When it took the asset.'),
+  endsAt: described(instantSchema, 'When it gave the asset back.'),
+  firstReading: optional(readingSchema, 'The meter before the use. Required if the price is by the meter.'),
+  lastReading: optional(readingSchema, 'The meter after the use. Required if the price is by the meter.'),
+  corrects: optional(idSchema, 'A wrong use, such as one of another member. It is withdrawn for this one.'),
+};
+type Entry = Command<FieldValues<typeof entryFields>>;
+
+/** The enterprises that gain without being named: the owner by a new use, and the user of a wrong one by its withdrawal. */
+function lookUpGainers({ owner, bookings }: Asset, association: AssociationId, data: JsonObject = {}) {
+  const { corrects } = (data['said'] ?? data) as { readonly corrects?: string };
+  const ids = ifSet({ lender: owner.enterpriseId, formerUser: bookings.get(corrects ?? '')?.enterpriseId });
+  return Object.fromEntries(Object.entries(ids).map(([name, id]) => [name, enterpriseStream(association, id)]));
+}
+
+type Party = 'enterprise' | 'lender' | 'formerUser';
+
+function actsForAny(known: object, parties: readonly Party[], people: readonly PersonId[]): boolean {
+  const firms = parties.flatMap((name) => (known as Partial<Record<Party, StreamState<EnterpriseState>>>)[name] ?? []);
+  return firms.some(({ state }) => people.some((person) => everMandated(state, person)));
+}
+
+/** A hand-over that somebody saw is withdrawn by two people, and so is any use of an officer's firm. */
+const takesTwoToWithdraw = (use: Booking, { actor, now }: Command<unknown>, known: AssociationLookups, user: Party) =>
+  !(use.isFromLogbook ?? use.usage?.isAsBooked) || actsForAny(known, [user], [actor, ...listOfficers(known, now)]);
+
+const findUse = (asset: SharedAssetState, id = '') => (isInService(asset) ? asset.bookings.get(id) : undefined);
+
+function withdrawalOfWrongUse(asset: Asset, { data, now }: Entry): SharedAssetEvent[] {
+  const wrong = findUse(asset, data.corrects);
+  return wrong ? withdrawalEvents(asset, wrong, now) : [];
+}
+
+function enteredEvent(asset: Asset, { id, now, data }: Entry, known: MemberLookups): SharedAssetEvent {
+  const { enterpriseId, startsAt: start, endsAt: end, firstReading, lastReading, corrects } = data;
+  const read = (value: string, part: string) => ({ readingId: newId('reading', id, part), value });
+  const readings = firstReading &&
+    lastReading && { first: read(firstReading, 'first'), last: read(lastReading, 'last') };
+  const otherDelegateIds = otherDelegates(asset, requireExisting(known.enterprise.state), now);
+  const use = { assetId: asset.assetId, bookingId: newBookingId(id), enterpriseId, start, end };
+  const terms = {
+    member: isMember(known.enterprise.state),
+    paymentDueDays: getRules(known.association).paymentDueDays,
+    ...(asset.rules.isInvoicedMonthly && { isInvoicedMonthly: true }),
+  };
+  const more = { ...(readings && { readings }), ...(otherDelegateIds.length > 0 && { otherDelegateIds }) };
+  return { type: 'UseEntered', data: { ...use, ...terms, ...more, ...ifSet({ corrects }) } };
+}
+
+const correctsPastUse: AssetRule<Entry['data']> = ({ bookings }, { data: { corrects }, now }) => {
+  const wrong = bookings.get(corrects ?? '');
+  const isPastUse = isCorrectable(wrong, now) && wrong?.usage?.returnedAt !== undefined;
+  return corrects === undefined || isPastUse ? undefined : noSuch('use', 'corrects');
+};
+
+/** An enterprise that has left since can still have its own use corrected. */
+const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, known) =>
+  findUse(asset, command.data.corrects)?.enterpriseId === command.data.enterpriseId
+    ? enterpriseRefusal(known.enterprise.state)
+    : mayBook(asset, command, known);
+
+const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
+  const { data, now } = command;
+  if (asset.status === 'RETIRED' && data.corrects === undefined) return refusal('ASSET_RETIRED');
+  const cleared = stateAfter(asset, withdrawalOfWrongUse(asset, command), now);
+  const time = { start: data.startsAt, end: data.endsAt };
+  return pastTimeRefusal(cleared, time, now) ?? pastReadingsRefusal(cleared, time, data);
+};
+
+export const RecordPastUse = needsSecondPerson(
+  assetCommand({
+    type: 'RecordPastUse',
+    description:
+      'A custodian or coordinator enters a use without a booking from the logbook. It is billed at once, and the enterprise is told and can dispute it. It takes two people if the sender acts for the user or the owner, or if it corrects a booked use or one of an officer’s firm.',
+    fields: entryFields,
+    lookups: withEnterprise,
+    lookupsOf: lookUpGainers,
+    rules: [isCustodianOrCoordinator, isCommissioned, correctsPastUse, mayHaveUsed, isPast('endsAt'), fitsTheRecord],
+    allowedWhenClosed: true,
+    decide: (command, asset, known: MemberLookups) => {
+      const { id, now } = command;
+      const events = [...withdrawalOfWrongUse(asset, command), enteredEvent(asset, command, known)];
+      const after = stateAfter(asset, events, now);
+      const bill = billEvents(after, getOrThrow(after.bookings, newBookingId(id)), now);
+      return accept(...events, ...bill, ...dueMaintenance(after, now));
+    },
+  }),
+  (asset, command, known) => {
+    const wrong = findUse(asset, command.data.corrects);
+    const isOwnMatter = actsForAny(known, ['enterprise', 'lender'], [command.actor]);
+    return isOwnMatter || (wrong && (!wrong.isFromLogbook || takesTwoToWithdraw(wrong, command, known, 'formerUser')));
+  },
+  (command, asset, known) =>
+    actsForAny(known, ['lender', 'formerUser'], [command.actor])
+      ? refusal('OWN_MATTER')
+      : isBookkeeper(command, asset, known),
+);
+
+export const WithdrawUse = needsSecondPerson(
+  assetCommand({
+    type: 'WithdrawUse',
+    description:
+      'A custodian or coordinator withdraws a use that did not take place, or was entered twice. Its charge is returned. It takes two people if a hand-over was recorded, or if the sender or an officer acts for the enterprise.',
+    fields: { ...bookingIdFields, reason: described(reasonSchema, 'What is wrong with it.') },
+    lookups: withEnterprise,
+    rules: [isCustodianOrCoordinator, isOwnBooking, useIsOver],
+    allowedWhenClosed: true,
+    decide: ({ now, data }, asset) =>
+      accept(...withdrawalEvents(asset, getOrThrow(asset.bookings, data.bookingId), now, data.reason)),
+  }),
+  (asset, command, known) => {
+    const use = findUse(asset, command.data.bookingId);
+    return use && takesTwoToWithdraw(use, command, known, 'enterprise');
+  },
+);

@@ -1,0 +1,64 @@
+// Bills uses again by a corrected tariff.
+import { sortBy, sumBy } from 'es-toolkit';
+import { groupBy, money, type EnterpriseId, type Instant, type Money } from '@jointly/kernel';
+import type { RecordedSharedAssetEvent, SharedAssetEvent } from '../events';
+import type { TariffTerms } from '../events/schemas';
+import type { Asset, Booking, Tariff } from '../state/asset';
+import { isCorrectable } from '../state/old-bookings';
+import { tariffAt } from '../state/tariffs';
+import { billEvents } from './billing';
+
+/** One append has room for this many bills. The same correction then bills the next ones. */
+const mostBilledAgain = 400;
+
+export const findTariff = ({ tariffs }: Asset, id: string | undefined): Tariff | undefined =>
+  tariffs.find(({ tariffId }) => tariffId === id);
+
+/** The uses that were handed over while this tariff applied, and that can still be corrected. */
+export const listUsesUnder = (asset: Asset, tariff: Tariff, now: Instant): Booking[] =>
+  [...asset.bookings.values()].filter(
+    (use) => use.usage && isCorrectable(use, now) && tariffAt(asset, use.usage.handedOverAt) === tariff,
+  );
+
+export const withTariffReplaced = (asset: Asset, wrong: Tariff, right: Tariff): Asset => ({
+  ...asset,
+  tariffs: asset.tariffs.map((tariff) => (tariff === wrong ? right : tariff)),
+});
+
+/** New bills for the uses whose amount changes, the earliest first. */
+export function billedAgainEvents(asset: Asset, wrong: Tariff, right: Tariff, now: Instant): SharedAssetEvent[] {
+  const corrected = withTariffReplaced(asset, wrong, right);
+  return sortBy(listUsesUnder(asset, wrong, now), ['start'])
+    .flatMap((use) => (use.bill ? billEvents(corrected, use, now) : []))
+    .filter(({ data }) => differenceOf(data as Rebilled) !== 0)
+    .slice(0, mostBilledAgain);
+}
+
+type Rebilled = RecordedSharedAssetEvent<'UsageBilled'>['data'];
+
+const differenceOf = ({ amount, replaces }: Rebilled): number => amount.minor - (replaces?.amount.minor ?? 0);
+
+export interface BillDifference {
+  readonly enterpriseId: EnterpriseId;
+  readonly uses: number;
+  /** Negative if the enterprise owes less. */
+  readonly difference: Money;
+}
+
+/** What a correction of the tariff with this id would change for each enterprise. */
+export function listBillDifferences(
+  asset: Asset,
+  tariffId: string | undefined,
+  terms: Omit<TariffTerms, 'startsAt'>,
+  now: Instant,
+): BillDifference[] {
+  const wrong = findTariff(asset, tariffId);
+  if (!wrong) return [];
+  const right = { ...terms, startsAt: wrong.startsAt, tariffId: wrong.tariffId };
+  const bills = billedAgainEvents(asset, wrong, right, now).map(({ data }) => data as Rebilled);
+  return [...groupBy(bills, ({ enterpriseId }) => enterpriseId)].map(([enterpriseId, own]) => ({
+    enterpriseId,
+    uses: own.length,
+    difference: money(sumBy(own, differenceOf), asset.currency),
+  }));
+}

@@ -1,0 +1,71 @@
+// Whether a use that is entered later fits what is on record, and how a wrong one is withdrawn.
+import { Decimal, ifSet, quantityOf, type Quantity, type Instant, type Refusal } from '@jointly/kernel';
+import { exactAmount } from '../../../framework/price';
+import { amountRefusal } from '../../../parts/amounts';
+import type { SharedAssetEvent } from '../events';
+import type { Slot } from '../events/schemas';
+import { refusal } from '../refusals';
+import type { Asset, Booking, Tariff } from '../state/asset';
+import { bookingIds, minutesOf } from '../state/bookings';
+import { blocksWithin, overlap } from '../state/calendar';
+import { usesKeptSince } from '../state/old-bookings';
+import { tariffAt } from '../state/tariffs';
+import { onBooking } from './asset';
+import { billEvents } from './billing';
+
+export const useIsOver = onBooking(({ status }) =>
+  status === 'RETURNED' || status === 'BILLED' ? undefined : refusal('NOT_RETURNED', { status }),
+);
+
+/** The bill becomes zero first, since a withdrawn use has none. */
+export const withdrawalEvents = (asset: Asset, use: Booking, now: Instant, reason?: string): SharedAssetEvent[] => [
+  ...(use.bill ? billEvents(asset, { ...use, excused: true }, now) : []),
+  { type: 'UseWithdrawn', data: { ...bookingIds(asset, use), ...ifSet({ reason }) } },
+];
+
+const longestUseDays = 92;
+
+/** The refusal if the enterprise can't have had the asset in this time. It may have broken down during the use. */
+export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant): Refusal | undefined {
+  const { commissionedAt = now, calendar, bookings } = asset;
+  if (time.end <= time.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: time.start, field: 'endsAt' });
+  if (minutesOf(time) > longestUseDays * 1440)
+    return refusal('TOO_LONG', { most: `${longestUseDays} days`, field: 'endsAt' });
+  if (time.start < usesKeptSince(now) || time.end <= commissionedAt) return refusal('USE_TOO_LONG_AGO');
+  const isTaken =
+    blocksWithin(calendar, time).some(({ of }) => of !== 'DOWNTIME') ||
+    bookings.some(
+      ({ usage }) => usage !== undefined && overlap({ start: usage.handedOverAt, end: usage.returnedAt ?? now }, time),
+    );
+  return isTaken ? refusal('USE_OVERLAPS') : undefined;
+}
+
+const unitsRefusal = ({ basis, member, nonMember }: Tariff, units: Quantity): Refusal | undefined =>
+  basis === 'METER'
+    ? (amountRefusal(exactAmount(member, units), 'lastReading') ??
+      amountRefusal(exactAmount(nonMember, units), 'lastReading'))
+    : undefined;
+
+interface Readings {
+  readonly firstReading?: string;
+  readonly lastReading?: string;
+}
+
+/** Readings are needed only for a price by the meter. They have to lie between those before and after the use. */
+export function pastReadingsRefusal(asset: Asset, time: Slot, { firstReading, lastReading }: Readings) {
+  const { meterUnit: unit, readings } = asset;
+  const isRead = firstReading !== undefined || lastReading !== undefined;
+  if (!isRead && tariffAt(asset, time.start)?.basis !== 'METER') return undefined;
+  if (unit === undefined) return refusal('NO_METER', { field: 'firstReading' });
+  if (firstReading === undefined) return refusal('READING_NEEDED', { unit, field: 'firstReading' });
+  if (lastReading === undefined) return refusal('READING_NEEDED', { unit, field: 'lastReading' });
+  const [first, last] = [new Decimal(firstReading), new Decimal(lastReading)];
+  if (last.lt(first)) return refusal('READING_FALLS', { value: firstReading, at: time.start, field: 'lastReading' });
+  const tariff = tariffAt(asset, time.start);
+  const tooDear = tariff && unitsRefusal(tariff, quantityOf(last.minus(first), unit));
+  if (tooDear) return tooDear;
+  const higher = readings.findLast(({ at, value }) => at < time.end && (at <= time.start ? first : last).lt(value));
+  if (higher) return refusal('READING_FALLS', { value: higher.value, at: higher.at, field: 'firstReading' });
+  const lower = readings.find(({ at, value }) => at > time.start && (at >= time.end ? last : first).gt(value));
+  return lower && refusal('READING_ABOVE_NEXT', { value: lower.value, at: lower.at, field: 'lastReading' });
+}

@@ -1,0 +1,70 @@
+// How entered, disputed and withdrawn uses change the state of an asset.
+import { omit, sumBy } from 'es-toolkit';
+import { ifSet, money, type EventOf } from '@jointly/kernel';
+import { addDelegate } from '../../../../authority/delegates';
+import type { FoldTable } from '../../../../framework/fold-table';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import type { RecordedSharedAssetEvent } from '../../events';
+import type * as pastUseEvents from '../../events/past-use';
+import type { Asset, Booking, SharedAssetState } from '../asset';
+import { amendedBooking, minutesOf, withBooking } from '../bookings';
+import { withoutFalseAlarm } from '../wear';
+
+export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEvents>> = {
+  UseEntered: (asset, event) => {
+    const { enterpriseId, otherDelegateIds = [] } = event.data;
+    const delegates = otherDelegateIds.reduce((all, person) => addDelegate(all, enterpriseId, person), asset.delegates);
+    return withBooking({ ...asset, delegates, readings: withReadings(asset, event.data) }, toBooking(asset, event));
+  },
+  UseWithdrawn: (asset, { data: { bookingId }, recordedAt: closedAt }) => {
+    const booking = omit(getOrThrow(asset.bookings, bookingId), ['usage', 'bill', 'blamedBy', 'dispute']);
+    const readings = asset.readings.filter((reading) => reading.bookingId !== bookingId);
+    const cleared = withoutFalseAlarm({ ...withoutCancelledLines(asset, bookingId), readings });
+    return withBooking(cleared, { ...booking, status: 'RELEASED', closedAt });
+  },
+  UseDisputed: (asset, { data }) => amendedBooking(asset, data, { dispute: 'OPEN' }),
+  UseUpheld: (asset, { data }) => amendedBooking(asset, data, { dispute: 'UPHELD' }),
+};
+
+type Entered = RecordedSharedAssetEvent<'UseEntered'>;
+
+/** Nothing was promised, so its terms for releases and returns have no effect. */
+function toBooking({ currency }: Asset, { data, recordedAt }: Entered): Booking {
+  const { start, end, readings } = data;
+  const usage = { handedOverAt: start, returnedAt: end, usedMinutes: minutesOf(data), reviewEndsAt: recordedAt };
+  return {
+    ...omit(data, ['assetId', 'readings', 'corrects', 'otherDelegateIds']),
+    isFromLogbook: true,
+    status: 'RETURNED',
+    usage: { ...usage, ...ifSet({ outReadingId: readings?.first.readingId, inReadingId: readings?.last.readingId }) },
+    cutOffAt: start,
+    cutOffPassed: true,
+    noShowAt: start,
+    lateReleaseOutcome: '1',
+    returnGraceHours: 0,
+    expectedCharge: null,
+    reference: money(0, currency),
+  };
+}
+
+/** The readings stay in the order of time. */
+function withReadings({ readings }: Asset, { bookingId, start, end, readings: read }: Entered['data']) {
+  if (!read) return readings;
+  const withFirst = readings.insert(
+    readings.count(({ at }) => at <= start),
+    { ...read.first, at: start, bookingId },
+  );
+  return withFirst.insert(
+    withFirst.count(({ at }) => at < end),
+    { ...read.last, at: end, bookingId },
+  );
+}
+
+/** A use that was on no invoice yet needs neither a line nor a second one that takes it back. */
+function withoutCancelledLines(asset: Asset, bookingId: string): Asset {
+  const { uninvoiced = [] } = asset;
+  const lines = uninvoiced.filter((use) => use.bookingId === bookingId);
+  const total = sumBy(lines, ({ amount, replaces }) => amount.minor - (replaces?.amount.minor ?? 0));
+  if (lines.length === 0 || total !== 0) return asset;
+  return { ...asset, uninvoiced: uninvoiced.filter((use) => use.bookingId !== bookingId) };
+}

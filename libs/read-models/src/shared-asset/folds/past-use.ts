@@ -1,0 +1,68 @@
+// Keeps uses up to date that are entered from a logbook, disputed or withdrawn.
+import { ifSet, millisecondsBetween, sealedAt } from '@jointly/kernel';
+import { dataWithSealPlaces } from '../../documents';
+import type { BookingDocument } from '../booking-documents';
+import { asEnded, noteLength, notUsedYet } from './booking';
+import { noteReading } from './readings';
+import { updateBooking, type AssetFolds, type EventOfType } from './update';
+
+export const pastUseFolds = {
+  UseEntered: (event, tables) => {
+    const { bookingId, start, end, readings } = event.data;
+    tables.bookings.put(bookingId, toBooking(event));
+    noteLength(event, start, end, tables);
+    if (!readings) return;
+    const { first, last } = readings;
+    noteReading(event, { id: first.readingId, of: 'HAND_OVER', at: start, reading: first.value }, tables);
+    noteReading(event, { id: last.readingId, of: 'RETURN', at: end, reading: last.value }, tables);
+  },
+  UseWithdrawn: (event, tables) => {
+    const { bookingId, reason = null } = dataWithSealPlaces(event);
+    const { handOver, return: returned } = tables.bookings.getOrThrow(bookingId);
+    for (const id of [handOver?.readingId, returned?.readingId])
+      if (id) tables.readings.update(id, { isWithdrawn: true });
+    const unused = { handOver: null, return: null, overdueAt: null, bill: null, dispute: null };
+    updateBooking(event, tables, {
+      ...asEnded(event, 'RELEASED', { reason }),
+      ...unused,
+      withdrawnAt: event.recordedAt,
+    });
+  },
+  UseDisputed: (event, tables) => {
+    const { reason = null } = dataWithSealPlaces(event);
+    updateBooking(event, tables, { dispute: { at: event.recordedAt, reason, upheldAt: null, answer: null } });
+  },
+  UseUpheld: (event, tables) => {
+    const answered = { upheldAt: event.recordedAt, answer: sealedAt(event.data.reason, event) };
+    updateBooking(event, tables, ({ dispute }) => ({ dispute: dispute && { ...dispute, ...answered } }));
+  },
+} satisfies AssetFolds;
+
+function toBooking({ data, recordedAt, sequence: since, metadata }: EventOfType<'UseEntered'>): BookingDocument {
+  const { bookingId: id, assetId, enterpriseId, member, start, end, readings, isInvoicedMonthly } = data;
+  const exchange = (read?: { readonly readingId: string; readonly value: string }) =>
+    ({
+      ...ifSet({ readingId: read?.readingId, reading: read?.value }),
+      condition: 'GOOD',
+      recordedById: metadata.actor,
+    }) as const;
+  const usedMinutes = Math.floor(millisecondsBetween(start, end) / 60_000);
+  const times = { start, end, takenFrom: start, takenUntil: end, cutOffAt: start, noShowAt: start };
+  const entry = { enteredAt: recordedAt, requestedAt: recordedAt, changedAt: recordedAt, movedAt: recordedAt, since };
+  return {
+    ...notUsedYet,
+    ...ifSet({ isInvoicedMonthly }),
+    ...times,
+    ...entry,
+    id,
+    assetId,
+    enterpriseId,
+    member,
+    status: 'RETURNED',
+    cutOffPassed: true,
+    expiresAt: null,
+    expectedCharge: null,
+    handOver: { ...exchange(readings?.first), at: start },
+    return: { ...exchange(readings?.last), at: end, usedMinutes, lateMinutes: 0, reviewEndsAt: recordedAt },
+  };
+}
