@@ -50,6 +50,16 @@ test('Terms, statutes, shares and dues are mended after others have relied on th
     await by.coordinator.does('foundConsortium', { consortiumId });
   });
 
+  await step('whom the founders pay', async () => {
+    await (await at(coordinator)).locator('summary', { hasText: 'Correct whom the founders pay' }).click();
+    await coordinator.getByLabel('The consortium itself').check();
+    await coordinator.locator('details[open]').getByRole('button', { name: 'Save correction' }).click();
+    expect(await text(treasurer)).toContain('Founders pay the consortium itself');
+    await send(treasurer, 'Approve');
+    const consortiumId = path.split('/').at(-1);
+    await by.coordinator.doesApproved('correctFoundersPayee', { consortiumId, isPaidDirectly: false });
+  });
+
   await step('a founder’s shares', async () => {
     const row = rowOf(await at(coordinator), 'Shareholders', /^\s*Presser 0/);
     expect(await mend(coordinator, row, 'Correct shares', { Shares: '5' })).toEqual([]);

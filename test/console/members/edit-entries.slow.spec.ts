@@ -1,7 +1,7 @@
 import { caughtUp } from '../../harness/caught-up';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { birr, found } from '../../scenes/village';
+import { birr, found, opening } from '../../scenes/village';
 import { send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
@@ -96,7 +96,9 @@ test('Officers mend what they entered about members, suppliers and officers', as
   await step('A duplicate is joined once its dues are withdrawn', async () => {
     const period = { periodStartsAt: '2025-12-31T21:00:00Z', periodEndsAt: '2026-12-31T21:00:00Z' };
     const dues = { title: 'Dues', ...period, dueAt: '2026-02-01T00:00:00Z', rates: [{ amount: birr(200) }] };
-    const { batchId } = await by.coordinator.does('proposeDues', dues, 'batchId');
+    await by.coordinator.does('proposeDues', dues);
+    const { purchaseId } = await by.coordinator.does('openBulkPurchase', opening(village), 'purchaseId');
+    await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [firmId, duplicateId] });
     const [{ id: proposalId }] = (await by.coordinator.ask('{ proposals(statuses: [OPEN]) { id } }')).proposals;
     await by.treasurer.does('decide', { decisions: [{ proposalId, verdict: 'FOR' }] });
     const join = async () => {
@@ -105,10 +107,13 @@ test('Officers mend what they entered about members, suppliers and officers', as
       await coordinator.getByRole('button', { name: 'Join members' }).click();
       return readMain(coordinator);
     };
-    expect(await join()).toMatch(/Withdraw each of them.*Open the dues/);
-    await by.coordinator.doesApproved('reverseBatch', { batchId, partyId: duplicateId, reason: 'Entered twice.' });
+    expect(await join()).toMatch(/Withdraw each of them/);
+    await coordinator.getByRole('button', { name: /^Withdraw: Dues, 200/ }).click();
+    expect(await readMain(coordinator)).toContain('A withdrawal waits for approval');
+    await approve();
     expect(await join()).toContain('You asked to join the two entries.');
     await approve();
     expect(await open('members')).not.toContain('Presser 1 ');
+    expect(await open(`purchases/${purchaseId}`)).not.toMatch(/Presser 1 |Declined/);
   });
 }, 240_000);

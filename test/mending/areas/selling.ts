@@ -27,6 +27,7 @@ export const selling: Area = {
   WriteRulePack: by('DraftStatutes'),
   SignStatutes: by('SignStatutes.corrects', 'CorrectShares', 'LeaveConsortium'),
   CorrectShares: sentAgain(),
+  CorrectFoundersPayee: sentAgain(),
   FoundConsortium: final('It carries out what the founders signed. Only their meeting can dissolve the consortium.'),
   RegisterConsortium: by('CorrectRegistration'),
   CorrectRegistration: sentAgain(),

@@ -63,6 +63,13 @@ const beforeFounding: Detours = {
   },
 };
 
+const beforeRegistration: Detours = {
+  'it is corrected whom the founders pay': (play, consortiumId) => {
+    const isPaidDirectly = consortiumOf(play, consortiumId).charges.some(({ isHeld, shares }) => isHeld && shares > 0);
+    play.officer(domain.CorrectFoundersPayee, { consortiumId, isPaidDirectly });
+  },
+};
+
 const afterFounding: Detours = {
   'a founder’s shares are corrected': (play, consortiumId) => {
     const correction = { consortiumId, enterpriseId: play.dice.pick(founders.toReversed()), evidence: paper };
@@ -186,7 +193,7 @@ export const consortium: Course = {
     [
       (play, consortiumId) =>
         play.officer(domain.FoundConsortium, { consortiumId, ...play.dice.maybe({ isPaidDirectly: true }) }),
-      afterFounding,
+      { ...beforeRegistration, ...afterFounding },
     ],
     [register, afterFounding],
     [elect, { ...meetingDetours, ...businessDetours, ...membershipDetours }],

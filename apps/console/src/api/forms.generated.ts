@@ -838,6 +838,10 @@ export const forms = {
     { name: 'village', type: 'String' },
     { name: 'yearOfBirth', type: 'String' },
   ] as Fields,
+  correctFoundersPayee: [
+    { name: 'consortiumId', type: 'ID', isRequired: true },
+    { name: 'isPaidDirectly', type: 'Boolean', isRequired: true },
+  ] as Fields,
   correctFundingTarget: [
     { name: 'actionId', type: 'ID', isRequired: true },
     { name: 'target', type: 'MoneyInput', isRequired: true, fields: MoneyInput },

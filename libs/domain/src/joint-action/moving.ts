@@ -1,15 +1,7 @@
 // Moving an entry from the wrong member to the right one. An officer records the right member's signed paper, and
 // another person confirms it. List such a command in the kind's `confirmationCommands`.
 import { omit } from 'es-toolkit';
-import {
-  accept,
-  described,
-  inputRefusal,
-  lookUpFurther,
-  type Command,
-  type PersonId,
-  type Policy,
-} from '@jointly/kernel';
+import { accept, described, lookUpFurther, type Command, type PersonId, type Policy } from '@jointly/kernel';
 import {
   isNotClusterAgent,
   listOfficers,
@@ -58,15 +50,7 @@ const isImpartialOfficer: MovePolicy = (command, state, known) => {
   return data.confirmed || listOfficers(known, now).some(couldRecord) ? refusal('OWN_MATTER') : undefined;
 };
 
-const namesTwoMembers: MovePolicy = ({ data }) =>
-  data.enterpriseId === data.fromEnterpriseId ? inputRefusal('enterpriseId', 'must be another member') : undefined;
-
-export const mayMove: readonly MovePolicy[] = [
-  isImpartialOfficer,
-  isNotClusterAgent,
-  requiresMembership,
-  namesTwoMembers,
-];
+export const mayMove: readonly MovePolicy[] = [isImpartialOfficer, isNotClusterAgent, requiresMembership];
 
 /** The right member's consent, once another person confirms the move. */
 export function findConsent({ confirmed }: OnBehalf): Consent | undefined {

@@ -114,6 +114,22 @@ export const purchaseDetails = defineFields(bulkPurchaseShape, purchaseDetailsSh
   },
 });
 
+/** A duplicate that was joined to another member was only invited, and is left out. */
+async function readParts(
+  purchase: string,
+  page: PageArgs,
+  { bulkPurchases: purchases, directory: entries }: ReadModels,
+) {
+  const withoutDuplicates = async (parts: readonly ParticipantDocument[]) => {
+    const members = await entries.enterprisesById(parts.map(({ enterpriseId }) => enterpriseId));
+    const duplicates = new Set(members.flatMap(({ id, originalId }) => (originalId ? id : [])));
+    return parts.filter(({ enterpriseId }) => !duplicates.has(enterpriseId));
+  };
+  const found = await purchases.participants(purchase, pageRequest(page));
+  if ((await withoutDuplicates(found.entries)).length === found.entries.length) return found;
+  return pageAmong(await withoutDuplicates((await purchases.participants(purchase, wholeList)).entries), page);
+}
+
 /** All members' parts for viewers who may see them. Others see the parts of their own enterprises. */
 export const participants = defineField(bulkPurchaseShape, 'participants', {
   description:
@@ -127,9 +143,7 @@ export const participants = defineField(bulkPurchaseShape, 'participants', {
     const isOpenToMembers = await isDisclosed(viewer, args.id, models);
     const maySeeAllParts = viewer.seesMembers || isOpenToMembers;
     const read = async (page: PageArgs) =>
-      maySeeAllParts
-        ? models.bulkPurchases.participants(args.id, pageRequest(page))
-        : pageAmong(await ownParts(viewer, args.id, models), page);
+      maySeeAllParts ? readParts(args.id, page, models) : pageAmong(await ownParts(viewer, args.id, models), page);
     const show = (part: ParticipantDocument) =>
       visiblePart({ totals: viewer.seesTotals || isOpenToMembers }, participantShape, part);
     if (!args.orderBy) return connectionOf(await read(args), show);

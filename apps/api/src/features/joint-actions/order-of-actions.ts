@@ -10,6 +10,7 @@ const laterActions = new Set([
   'confirmRoundHandOuts',
   'correctAssetDetails',
   'correctCommitment',
+  'correctFoundersPayee',
   'correctFundingTarget',
   'correctGrant',
   'correctGuaranteedDebt',

@@ -13,6 +13,7 @@ export const consortiumForms = [
   defineForm('castBallot'),
   defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
   defineForm('correctRegistration'),
+  defineForm('correctFoundersPayee'),
   defineForm('correctShares', { questions: [showCorrection] }),
   defineForm('draftStatutes'),
   defineForm('foundConsortium'),

@@ -1,5 +1,5 @@
 import { maySend } from '../../api/mutations';
-import { Input, LinkButton, Notice, Steps } from '../../components';
+import { Card, FoldedForm, Input, LinkButton, Notice, Steps } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
 import { ownSteps, Waiting } from '../../parts/tasks/due';
 import { NextStepCard, NextSteps } from '../../parts/tasks/next-steps';
@@ -28,6 +28,25 @@ const stages: Partial<Record<Founding['phase'], number>> = { PROPOSED: 0, SIGNIN
 export function FoundingStages({ of: { phase } }: Pick<FoundingProps, 'of'>) {
   const steps = Object.values(useVisit().t.labels('consortium.stages', ['signing', 'registration', 'election']));
   return stages[phase] === undefined ? null : <Steps steps={steps} current={stages[phase]} />;
+}
+
+function CorrectPayee({ of }: Pick<FoundingProps, 'of'>) {
+  const { t } = useVisit();
+  const options = { true: t('consortium.found.toConsortium'), false: t('consortium.found.toAssociation') };
+  return (
+    <Card>
+      <FoldedForm
+        title={t('consortium.found.correctPayee')}
+        mutation="correctFoundersPayee"
+        values={{ consortiumId: of.id }}
+        submit={t('mend.saveCorrection')}
+        look="plain"
+      >
+        <p>{t('consortium.found.correctPayeeHelp')}</p>
+        <Input name="isPaidDirectly" type="radio" label={t('consortium.found.payee')} options={options} required />
+      </FoldedForm>
+    </Card>
+  );
 }
 
 /** What is due until the first election, or whom it waits for, and the form to sign the statutes. */
@@ -65,6 +84,7 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
         values={{ consortiumId: of.id }}
         fieldsOf={(step) => fields[step]}
       />
+      {maySend(of, 'correctFoundersPayee') && <CorrectPayee of={of} />}
       {ownSteps(visit, of, { callMeeting: true }).length > 0 && (
         <NextStepCard title={t('step.callMeeting.title')} note={t('consortium.callHelp', { phase: of.phase })}>
           <LinkButton href={linkTo('consortia', of.id, 'call')}>{t('meeting.call.writeAgenda')}</LinkButton>

@@ -7,6 +7,7 @@ import { joinWithCommas } from '../../texts/join';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import type { Named } from '../../parts/pickers/parties';
+import { DuplicateDues, loadDuplicateDues } from './duplicate-dues';
 import { withHeader } from '../../parts/page-content';
 
 const entryFields = graphql(`
@@ -86,6 +87,7 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
   const others = found.filter((other) => other.id !== id);
   const [ownPeople, people] = [listPeople(visit, [enterprise]), listPeople(visit, [enterprise, ...others])];
   const joined = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
+  const dues = await loadDuplicateDues(visit, id);
   const [title, then] = [t('people.join.title'), linkTo('members', id)];
   return withHeader(
     { back: [then, name ?? ''], title, note: t('people.join.help'), isNarrow: true },
@@ -102,6 +104,7 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
         own={toOption(visit, enterprise)}
         others={others.map((other) => toOption(visit, other))}
       />
+      <DuplicateDues partyId={id} items={dues} />
       {ownPeople.length > 0 && people.length > 1 && <SamePerson then={then} own={ownPeople} all={people} />}
       {joined.length > 0 && <Joined then={then} entries={joined.map((one) => ({ name: null, ...one }))} />}
     </>,
@@ -144,7 +147,6 @@ function SameMember({ own, others, then }: Then & { readonly own: Named; readonl
           {refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS') && (
             <Row>
               <a href={linkTo('print', 'statement', own.id)}>{t('people.join.openAccount')}</a>
-              <a href={linkTo('money', 'dues')}>{t('people.join.openDues')}</a>
             </Row>
           )}
         </Form>

@@ -1,7 +1,9 @@
 // What the approver of a waiting change needs beside its input: the invoice that it changes, or the run that it ends.
+import { pick } from 'es-toolkit';
 import type { JsonObject, Money } from '@jointly/kernel';
 import type { AnyProposals } from '../../framework/proposals';
 import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
+import { describeFormerPrices } from '../../kinds/order-round/proposals';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 
@@ -13,8 +15,8 @@ type FindInvoice<Action> = (
 const namingInvoices = <Action>(find: FindInvoice<Action>) => ({
   effects({ credits = '', corrects = '' }: JsonObject, action: Action) {
     const wrong = find(action, corrects as string);
-    const creditedNumber = find(action, credits as string)?.number;
-    return { creditedNumber, correctedNumber: wrong?.number, formerTotal: wrong?.total };
+    const { number: creditedNumber, total: creditedTotal } = find(action, credits as string) ?? {};
+    return { creditedNumber, creditedTotal, correctedNumber: wrong?.number, formerTotal: wrong?.total };
   },
 });
 
@@ -31,8 +33,10 @@ export const ownFirmProposals: AnyProposals = {
     CompleteRun: describingRun,
     CancelRun: describingRun,
     RecordInvoice: namingInvoices(({ invoices }: Purchase, id) => invoices.get(id)),
-    RecordRoundInvoice: namingInvoices(
-      ({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed,
-    ),
+    RecordRoundInvoice: {
+      ...namingInvoices(({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed),
+      // The input has the freight only if it changes.
+      before: (said: JsonObject, round: Round) => pick(describeFormerPrices(said, round), Object.keys(said)),
+    },
   },
 };

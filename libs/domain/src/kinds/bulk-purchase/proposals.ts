@@ -44,7 +44,12 @@ function invoiceEffects(data: InvoiceData, purchase: Purchase): Values {
   const { invoices } = purchase;
   const creditNotes = findCreditNotes(invoices, data.invoiceId).map(({ number, total }) => ({ number, total }));
   const credited = invoices.get(invoices.get(data.invoiceId)?.credits ?? '');
-  return { credits: credited?.number, creditNotes, ...comparedWithAgreement(data, purchase) };
+  return {
+    credits: credited?.number,
+    creditedTotal: credited?.total,
+    creditNotes,
+    ...comparedWithAgreement(data, purchase),
+  };
 }
 
 function voidedInvoice({ invoiceId }: JsonObject, { invoices }: Purchase): Values {

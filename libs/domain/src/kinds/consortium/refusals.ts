@@ -43,6 +43,9 @@ export const consortiumRefusals = {
   ],
   SHARES_STAND:
     'Accounts, a payout or a transfer rest on these shares, so their number stays. The member can sign for more shares, sell some, or give notice.',
+  SAME_PAYEE: ['The founders pay there already. Choose the other answer.', 'isPaidDirectly'],
+  FOUNDERS_HAVE_PAID:
+    'A founder has paid already. Withdraw the founders’ payments first, and enter them again after the correction.',
   SAME_SHARES: ['The member has this number of shares already. Enter the right number.', 'shares'],
   SIGNED_ALREADY: [
     'The enterprise has signed for shares already. Correct or withdraw that signature.',

@@ -1,5 +1,5 @@
 // What a second person decides on: a version of a supply agreement, and a supplier's invoice that differs.
-import { money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
+import { indexBy, money, type EnterpriseId, type JsonObject } from '@jointly/kernel';
 import type { Values } from '../../framework/changes';
 import { absoluteAmount, type ProposalsOf } from '../../framework/proposals';
 import type { MovedBetween } from '../../joint-action/moving';
@@ -8,7 +8,7 @@ import { versionIdOf, type Agreement } from './agreement/state';
 import type { RoundEvent } from './events';
 import { describeMovedBasket } from './rules/moved-basket';
 import { receivedOf } from './rules/quantities';
-import { netAmountOf } from './rules/invoice';
+import { netAmountOf, standingPapers } from './rules/invoice';
 import type { Round } from './state';
 
 export const agreementProposals: ProposalsOf<AgreementEvent, Agreement> = {
@@ -51,6 +51,23 @@ function relatedPapers({ invoices }: Round, credits: string | undefined): Values
     credits: invoices.find(({ owed }) => owed.invoiceId === credits)?.owed.number,
     replacedNumber: replaced?.number,
     replacedTotal: replaced?.total,
+  };
+}
+
+/** Each line of a credit note stands beside its invoice, and each line of an invoice beside what was received and agreed. */
+export function describeFormerPrices(
+  { lines = [], credits = '' }: { readonly lines?: readonly { readonly article: string }[]; readonly credits?: string },
+  round: Round,
+): Values {
+  const credited = standingPapers(round).get(credits);
+  const invoiced = indexBy(credited?.lines ?? [], 'article');
+  return {
+    lines: lines.map(({ article }) => ({
+      article,
+      quantity: invoiced.get(article)?.quantity ?? receivedOf(round, article),
+      unitPrice: (invoiced.get(article) ?? round.order?.lines.get(article))?.unitPrice,
+    })),
+    freight: credited ? money(credited.freight, round.currency) : round.order?.freight,
   };
 }
 
@@ -98,15 +115,8 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
         const sums = { invoiced: money(minor + difference, currency), difference: money(difference, currency) };
         return { ...sums, ...relatedPapers(round, paper.credits) };
       },
-      // Each line stands beside what was received and agreed.
-      before: ({ lines }, round) => ({
-        lines: lines.map(({ article }) => ({
-          article,
-          quantity: receivedOf(round, article),
-          unitPrice: round.order?.lines.get(article)?.unitPrice,
-        })),
-        freight: round.order?.freight,
-      }),
+      // The waiting paper is the last one.
+      before: (paper, round) => describeFormerPrices(paper, { ...round, invoices: round.invoices.slice(0, -1) }),
     },
   },
   changesOfPapers: {

@@ -1,5 +1,16 @@
 import * as rounds from '.';
-import { article, etb, idIn, memberId, price, RoundStory, secondTreasurer, supplierId, treasurer } from '../../testing';
+import {
+  approvalsIn,
+  article,
+  etb,
+  idIn,
+  memberId,
+  price,
+  RoundStory,
+  secondTreasurer,
+  supplierId,
+  treasurer,
+} from '../../testing';
 
 /** A member took 8 of rice. It was agreed at 10, and a second person approved 20. */
 function billed() {
@@ -38,6 +49,15 @@ describe('An approved invoice of a round', () => {
     expect(voids(invoiceId).refusal?.code).toBe('CORRECTION_WAITS');
     voids(correction);
     expect([owed(), story.round.invoices, story.billed().owes(memberId(1))]).toEqual([160, invoices, bill]);
+  });
+
+  it('shows its price beside that of a credit note', () => {
+    const { story, invoiceId, invoiceAt, approve } = billed();
+    approve(invoiceAt(5, { credits: invoiceId, number: 'C-1', total: etb(120) }));
+    const line = approvalsIn(story.world)
+      .at(-1)
+      ?.changes.find(({ field }) => field === 'lines');
+    expect(line?.before.find(({ field }) => field === 'unitPrice')?.value).toEqual(price('20'));
   });
 
   it('is lowered by a credit note only once that is approved', () => {

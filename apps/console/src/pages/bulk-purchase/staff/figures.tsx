@@ -3,6 +3,7 @@ import Decimal from 'decimal.js';
 import { Meter, Stat, Stats } from '../../../components';
 import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
 import { askedNotOrdered } from './answers';
+import { findHoldingBack } from './held-back';
 import { isOver } from '../stage';
 import type { OfPurchase } from './data';
 import { ActionSavings, type ActionSaving } from '../../../parts/results/action-savings';
@@ -19,12 +20,13 @@ export function BeforeOrder({ purchase }: OfPurchase) {
   const missing = new Decimal(threshold.quantity.value).minus(reached.quantity.value);
   const missingMembers = threshold.members - reached.members;
   const unanswered = participants.filter(({ response }) => response === 'NONE').length;
+  const enough = isOrdering && findHoldingBack(purchase).length > 0 ? 'heldBack' : 'reached';
   return (
     <Stats>
       <Stat
         label={t(isOrdering ? 'purchase.figures.ordered' : 'purchase.figures.requested')}
         value={format.quantity(reached.quantity)}
-        note={t(missing.gt(0) ? 'purchase.figures.missing' : 'purchase.figures.reached', {
+        note={t(missing.gt(0) ? 'purchase.figures.missing' : `purchase.figures.${enough}`, {
           missing: inUnits(missing),
           minimum: inUnits(minimum),
         })}

@@ -16,11 +16,15 @@ export function priceToSign(purchase: StaffPurchase, enterpriseId: string | unde
 const highest = (amounts: readonly (string | undefined)[]): string =>
   Decimal.max(0, ...amounts.map((amount) => amount ?? 0)).toFixed();
 
+/** The members whose maximum prices keep the purchase from going ahead. */
+export const findHoldingBack = (purchase: StaffPurchase) =>
+  purchase.participants.filter(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.holdsBack);
+
 /** Says that members' maximum prices keep a purchase from going ahead, whose they are, and what to do. */
 export function HeldBack({ purchase }: OfPurchase) {
   const { t, format } = useVisit();
   const { phase, committed, currency, item } = purchase;
-  const members = purchase.participants.filter(({ enterprise }) => priceToAgree(purchase, enterprise?.id)?.holdsBack);
+  const members = findHoldingBack(purchase);
   if (!committed || members.length === 0 || (phase !== 'COMMITTING' && phase !== 'FAILED')) return null;
   const inWords = (amount: string): string => format.perUnit({ amount, currency }, item.unit);
   const most = inWords(highest(members.map(({ commitment }) => commitment?.maximumLandedUnitPrice.amount)));

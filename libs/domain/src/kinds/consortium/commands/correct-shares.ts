@@ -17,7 +17,12 @@ type Correction = ByEnterprise & { readonly shares: number };
 type SharesCorrected = Extract<ConsortiumEvent, { type: 'SharesCorrected' }>;
 
 /** Takes shares off a bill. What was paid counts for the shares that remain. */
-function loweredEvent(consortium: Consortium, chargeId: string, fewer: number, decisionId: string): SharesCorrected {
+export function loweredEvent(
+  consortium: Consortium,
+  chargeId: string,
+  fewer: number,
+  decisionId: string,
+): SharesCorrected {
   const { consortiumId, enterpriseId: companyId, currency } = consortium;
   const { enterpriseId, isHeld, ...charge } = getOrThrow(consortium.charges, chargeId);
   const shares = charge.shares - fewer;
@@ -57,7 +62,7 @@ function votesEvents(consortium: Consortium, enterpriseId: EnterpriseId): Consor
 
 /** Further shares get a bill of their own, which is due after the usual time. Unpaid, they add no votes. */
 function raisedEvent(consortium: Consortium, { enterpriseId, shares }: Correction, decisionId: string, now: Instant) {
-  const isHeld = correctableCharges(consortium, enterpriseId).some((charge) => charge.isHeld);
+  const isHeld = correctableCharges(consortium, enterpriseId).some((charge) => charge.isHeld && charge.shares > 0);
   const more = shares - consortium.shares.get(enterpriseId, 0);
   return sharesIssuedEvent(consortium, enterpriseId, more, { decisionId, now, isHeld });
 }

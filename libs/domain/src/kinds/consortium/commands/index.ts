@@ -1,4 +1,5 @@
-export * from './correct-shares';
+export * from './correct-payee';
+export { CorrectShares } from './correct-shares';
 export * from './founding';
 export { CallGuarantee, CorrectGuaranteedDebt, RecordGuaranteedDebt, RecordRecovery } from './guarantee';
 export * from './meeting';

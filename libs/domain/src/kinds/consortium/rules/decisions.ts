@@ -63,7 +63,7 @@ export function sharesRedeemedEvent(
 /** The consortium is not founded. Founders no longer owe their shares, and get back what they paid. */
 export const abandonedEvent = ({ consortiumId, charges }: Consortium): ConsortiumEvent => {
   const cancelledCharges = [...charges].map(([chargeId, { enterpriseId }]) => ({ enterpriseId, chargeId }));
-  const book = charges.some(({ isHeld }) => !isHeld) && { book: consortiumId };
+  const book = charges.some(({ isHeld, shares }) => !isHeld && shares > 0) && { book: consortiumId };
   return { type: 'ConsortiumAbandoned', data: { consortiumId, charges: cancelledCharges, ...book } };
 };
 

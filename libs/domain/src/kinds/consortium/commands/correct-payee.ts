@@ -1,0 +1,61 @@
+// Corrects whom the founders pay. Their bills are taken back in one book, and issued in the other.
+import { Type } from '@sinclair/typebox';
+import { accept, described, newId } from '@jointly/kernel';
+import { coordinatorsOnly } from '../../../authority';
+import { needsSecondPerson } from '../../../authority/second-person';
+import { refusal } from '../refusals';
+import { sharesIssuedEvent } from '../rules/decisions';
+import type { Consortium } from '../state/consortium';
+import { consortiumCommand, type ConsortiumRule } from './consortium-command';
+import { loweredEvent } from './correct-shares';
+
+interface Payee {
+  readonly isPaidDirectly: boolean;
+}
+
+const findWrongCharges = ({ charges }: Consortium, { isPaidDirectly }: Payee) =>
+  charges.filter(({ isCorrectable, shares, isHeld }) => isCorrectable && shares > 0 && isHeld === isPaidDirectly);
+
+const awaitsRegistration: ConsortiumRule = ({ status, enterpriseId }) => {
+  if (status !== 'FOUNDED') return refusal('NOT_FOUNDED');
+  return enterpriseId === undefined ? undefined : refusal('REGISTERED_ALREADY');
+};
+
+const hasUnpaidWrongCharges: ConsortiumRule<Payee> = (consortium, { data }) => {
+  const charges = findWrongCharges(consortium, data);
+  if (charges.isEmpty()) return refusal('SAME_PAYEE');
+  return charges.some(({ amount, open }) => open.minor < amount.minor) ? refusal('FOUNDERS_HAVE_PAID') : undefined;
+};
+
+export const CorrectFoundersPayee = needsSecondPerson(
+  consortiumCommand({
+    type: 'CorrectFoundersPayee',
+    description:
+      'A coordinator corrects whom the founders pay, until one of them has paid or the consortium is registered. Their bills move to the other book, and are due after the usual time. It takes two people.',
+    fields: {
+      isPaidDirectly: described(
+        Type.Boolean(),
+        'True if founders pay the consortium. False if the association collects.',
+      ),
+    },
+    allowed: coordinatorsOnly,
+    rules: [awaitsRegistration, hasUnpaidWrongCharges],
+    decide: ({ id, now, data }, consortium) => {
+      const decisionId = newId('correction', id);
+      const charges = findWrongCharges(consortium, data).sortBy((_charge, chargeId) => chargeId);
+      const issuing = { decisionId, now, isHeld: !data.isPaidDirectly };
+      const owed = charges.groupBy(({ enterpriseId }) => enterpriseId);
+      return accept(
+        ...[...charges].map(([chargeId, { shares }]) => loweredEvent(consortium, chargeId, shares, decisionId)),
+        ...[...owed].map(([founder, own]) =>
+          sharesIssuedEvent(
+            consortium,
+            founder,
+            own.reduce((sum, { shares }) => sum + shares, 0),
+            issuing,
+          ),
+        ),
+      );
+    },
+  }),
+);
