@@ -6,6 +6,7 @@ import { fitPaymentToParty, keepRecordedMoment, keepRecordedPaper } from './corr
 import { dateMistakeLikeItsEntry } from './items/item-forms';
 import { askAboutIncomeOrExpense, askAboutPayment, askAboutTransfer } from './payments/doubts';
 import { askAboutDate } from './payments/late-entry';
+import { askAboutYear } from './payments/long-ago';
 import { askAboutAmount } from './payments/owed';
 import { askAboutCountInBank } from './payments/own-entries';
 import { requireNoteOnDoubts } from './year/close';
@@ -19,13 +20,13 @@ export const moneyForms = [
   defineForm('dismissPaymentNotice'),
   defineForm('enterIncomeOrExpense', {
     checks: keepRecorded,
-    questions: [askAboutIncomeOrExpense, askAboutCountInBank],
+    questions: [askAboutIncomeOrExpense, askAboutCountInBank, askAboutYear('paidAt')],
   }),
   defineForm('enterPayments', {
     checks: [requireShown, resolveTypedParties, ...keepRecorded, fitPaymentToParty],
-    questions: [askAboutPayment, askAboutAmount, askAboutDate],
+    questions: [askAboutPayment, askAboutAmount, askAboutDate, askAboutYear('payments.0.paidAt')],
   }),
-  defineForm('enterTransfer', { checks: keepRecorded, questions: [askAboutTransfer] }),
+  defineForm('enterTransfer', { checks: keepRecorded, questions: [askAboutTransfer, askAboutYear('paidAt')] }),
   defineForm('openDispute'),
   defineForm('proposeCharges'),
   defineForm('proposeDisputeOutcome'),
@@ -34,7 +35,7 @@ export const moneyForms = [
   defineForm('proposePaymentAccount'),
   defineForm('reopenYear'),
   defineForm('replaceMemberInvoice'),
-  defineForm('reportPayment', { checks: [keepRecordedPaper] }),
+  defineForm('reportPayment', { checks: [keepRecordedPaper], questions: [askAboutYear('paidAt')] }),
   defineForm('reverseBatch'),
   defineForm('correctBatch', { questions: [showCorrection] }),
   defineForm('editBatchTitle'),
