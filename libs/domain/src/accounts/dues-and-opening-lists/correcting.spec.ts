@@ -1,5 +1,7 @@
 import { days, later } from '@jointly/kernel';
 import { CorrectBatch, EditBatchTitle } from '.';
+import { allProposals } from '../../catalogue/catalogue';
+import { lookUp } from '../../framework/proposals';
 import { accountStream } from '../../framework/streams';
 import { Bookkeepers, etb, idIn, memberId, morning, Story, testAssociation, treasurer } from '../../testing';
 import { currentDueDate, type OpenAccount } from '../state/account';
@@ -54,6 +56,14 @@ describe('An approved run of dues', () => {
     [{ amounts: [dues(55, 7)] }, 'INVALID_INPUT'],
   ])('refuses the correction %j', (right, code) => {
     expect(charged().propose(right).refusal?.code).toBe(code);
+  });
+
+  it('names the members whose bills go down while others’ don’t, so that nobody who acts for them approves', () => {
+    const favoured = (...amounts: object[]) => {
+      const [proposed] = charged().propose({ amounts }).events;
+      return proposed && lookUp(allProposals.opened, proposed)?.data['favouredIds'];
+    };
+    expect([favoured(dues(100, 10)), favoured(dues(100, 120))]).toEqual([[first, second], undefined]);
   });
 
   it('gets another title from one person, which later bills have too', () => {

@@ -1,5 +1,5 @@
 // Edits the title of a run of dues, or corrects its due date and its amounts for all members at once.
-import { uniqBy } from 'es-toolkit';
+import { uniq, uniqBy } from 'es-toolkit';
 import { accept, described, ifSet, inputRefusal, named, newId, optional, partId } from '@jointly/kernel';
 import { bookOfCommand } from '../../framework/lookups';
 import {
@@ -105,6 +105,13 @@ const changesSomething: BatchRule<Correction> = ({ data, now }, state) => {
   return (data.dueAt ?? now) <= now ? refusal('DEADLINE_PASSED', { field: 'dueAt' }) : undefined;
 };
 
+/** The members whose bills go down while others' don't, or who are only two. Nobody who acts for them may approve. */
+function findFavoured({ postings: { lines } }: Batch, correction: Correction): string[] | undefined {
+  const lowered = changedAmounts(correction).filter(({ wrong, right }) => right.minor < wrong.minor);
+  const ids = uniq(lines.flatMap((line) => (lowered.some((amount) => isFor(line, amount)) && line.party?.id) || []));
+  return ids.length > 1 && ids.length < Math.max(3, countMembers(lines)) ? ids : undefined;
+}
+
 export const CorrectBatch = batchCommand({
   type: 'CorrectBatch',
   description:
@@ -121,7 +128,8 @@ export const CorrectBatch = batchCommand({
     const replacements = lines.map((line, place) => {
       return { ...line, itemId: partId('entry', reversalId, `${place}`), amount: rightAmount(line) ?? line.amount };
     });
-    const correction = { ...ifSet({ dueAt }), reversalId, partyId: whose, reason, lines, replacements };
+    const favouredIds = findFavoured(batch, data);
+    const correction = { ...ifSet({ dueAt, favouredIds }), reversalId, partyId: whose, reason, lines, replacements };
     return accept({ type: 'BatchReversalProposed', data: { ...batch.postings, ...correction } });
   },
 });

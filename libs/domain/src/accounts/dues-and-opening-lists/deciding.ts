@@ -41,7 +41,10 @@ export const [ApproveBatch, RejectBatch] = batchApproval({
     type: 'ApproveBatch',
     description:
       'Another person approves a run of dues, an opening list, or the reversal of one. From then on it counts.',
-    fields: { partyId, favouredIds: optional(Type.Array(idSchema), 'The members of a credit that not all get.') },
+    fields: {
+      partyId,
+      favouredIds: optional(Type.Array(idSchema), 'The members of a credit or a lower amount that not all get.'),
+    },
     rules: [namesItsParty, isNotOwnAccount],
     decide: ({ data }, state) => {
       const { postings, reversal } = getBatch(state, data);

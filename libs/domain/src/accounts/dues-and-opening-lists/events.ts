@@ -175,6 +175,7 @@ export const BatchReversalProposed = defineEvent(
     replacement,
     replacements,
     partyId: described(idSchema, 'The only party whose lines are taken back, or else the owner of the book.'),
+    favouredIds: optional(listSchema(idSchema, mostBatchLines), 'The members whose bills go down, unless all do.'),
     reason: personal(reasonSchema, 'partyId'),
   },
 );

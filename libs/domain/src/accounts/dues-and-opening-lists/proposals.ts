@@ -64,8 +64,8 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
       return batchProposal(isCredit ? 'CREDITS' : 'CHARGES', run, another ? several : { partyId: party!.id });
     },
     OpeningListProposed: (list) => batchProposal('OPENING_LIST', list),
-    BatchReversalProposed: ({ reversalId, partyId, replacement, replacements, ...batch }) => {
-      const whose = partyId !== (batch.book ?? associationBook) && { partyId };
+    BatchReversalProposed: ({ reversalId, partyId, favouredIds, replacement, replacements, ...batch }) => {
+      const whose = partyId === (batch.book ?? associationBook) ? ifSet({ favouredIds }) : { partyId };
       const listed = { ...batch, lines: replacement ? [replacement] : (replacements ?? batch.lines) };
       return { ...batchProposal('BATCH_REVERSAL', listed, { reversalId, ...whose }), id: reversalId };
     },
@@ -82,7 +82,7 @@ export const batchProposals: ProposalsOf<BatchEvent, Batches> = {
       adds: (list) => ({ editedRows: editedRowsShown(list.editedRows), ...totalAndLines(list) }),
     },
     BatchReversalProposed: {
-      leftOut: ['lines', 'partyId', 'account', 'replacement', 'replacements'],
+      leftOut: ['lines', 'partyId', 'favouredIds', 'account', 'replacement', 'replacements'],
       adds: ({ replacement, replacements, ...batch }) => {
         if (replacements) return describeCorrectedRun(batch, replacements);
         return replacement ? describeCorrection(batch, replacement) : totalAndLines(batch);
