@@ -29,7 +29,7 @@ import { callMeeting, decideAsOfficer } from './call';
 import { consortiumDocument, type Consortium } from './consortium.query';
 import { FoundingStages, FoundingSteps, signersFor } from './founding';
 import { proposeConsortium } from './propose';
-import { Statutes } from './statutes';
+import { loadLaws, Statutes } from './statutes';
 import { consortiumList } from './list';
 import { route } from '../../page';
 import type { PageContent } from '../../frame';
@@ -95,7 +95,7 @@ async function oneConsortium(visit: MemberVisit, id: string, part?: string): Pro
               <Books of={found.books} />
             </Card>
           )}
-          <Statutes of={found} />
+          <Statutes of={found} laws={await loadLaws(visit, found)} />
           <Registration of={found} />
           <CallOff of={found} />
           <Leave of={found} />

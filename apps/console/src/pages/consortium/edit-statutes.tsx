@@ -1,5 +1,6 @@
 // The form that edits the statutes of a proposed consortium.
 import { FoldedForm, Hidden, Input } from '../../components';
+import type { Named } from '../../parts/pickers/parties';
 import { useVisit } from '../../visit';
 import type { Founding } from './founding.query';
 
@@ -38,7 +39,13 @@ export function RuleField({ rule: { rule, subject, value, clause }, place, curre
   );
 }
 
-export function EditStatutes({ of }: { readonly of: Founding }) {
+export interface StatutesProps {
+  readonly of: Founding;
+  /** The laws that statutes can follow. */
+  readonly laws: readonly Named[];
+}
+
+export function EditStatutes({ of, laws }: StatutesProps) {
   const { t } = useVisit();
   const { id: consortiumId, statutesVersion, rules, exchange, currency, signatures } = of;
   return (
@@ -51,6 +58,13 @@ export function EditStatutes({ of }: { readonly of: Founding }) {
     >
       {signatures.length > 0 && <small>{t('consortium.statutes.editHelp')}</small>}
       <Hidden values={{ statutesVersion }} />
+      <Input
+        name="rulePackId"
+        label={t('consortium.propose.law')}
+        hint={t('consortium.statutes.otherLawHelp')}
+        options={[...laws, { id: 'none', name: t('consortium.propose.noLaw') }]}
+        blank={t('consortium.statutes.sameLaw')}
+      />
       {rules.map((rule, place) => (
         <RuleField rule={rule} place={place} currency={exchange?.currency ?? currency} />
       ))}

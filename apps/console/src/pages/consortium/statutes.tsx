@@ -1,11 +1,25 @@
+import { graphql } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
 import { Card, Facts, FoldedForm } from '../../components';
-import { useVisit, type Visit } from '../../visit';
+import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { Rate, describeRate } from '../../parts/money/exchange';
-import { amountRules, EditStatutes } from './edit-statutes';
+import { amountRules, EditStatutes, type StatutesProps } from './edit-statutes';
 import type { Founding } from './founding.query';
 
 type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;
+
+const lawsDocument = graphql(`
+  query LawsByName {
+    rulePacks {
+      id
+      name
+    }
+  }
+`);
+
+/** They are loaded only for those who can edit the statutes. */
+export const loadLaws = async ({ query }: MemberVisit, of: Founding) =>
+  maySend(of, 'draftStatutes') ? ((await query(lawsDocument, {})).rulePacks ?? []) : [];
 
 /** The value of a rule as people say it. */
 export function ruleValue({ t, format }: Visit, { rule, value }: Rule, currency = ''): string {
@@ -18,7 +32,7 @@ export function ruleValue({ t, format }: Visit, { rule, value }: Rule, currency 
  * The rules of the statutes and, where they have none, those of the law. `exchange` is set if the amounts in the
  * statutes are in another currency than the association's.
  */
-export function Statutes({ of }: { readonly of: Founding }) {
+export function Statutes({ of, laws }: StatutesProps) {
   const visit = useVisit();
   const { t } = visit;
   const { id: consortiumId, statutesVersion, rules, law, exchange, currency } = of;
@@ -37,7 +51,7 @@ export function Statutes({ of }: { readonly of: Founding }) {
       note={exchange && describeRate(visit, exchange, { of: currency, named: exchange.currency })}
     >
       <Facts of={facts} />
-      {maySend(of, 'draftStatutes') && <EditStatutes of={of} />}
+      {maySend(of, 'draftStatutes') && <EditStatutes of={of} laws={laws} />}
       {['FOUNDED', 'REGISTERED', 'ACTIVE'].includes(of.phase) && <small>{t('consortium.statutes.byMeeting')}</small>}
       {exchange && maySend(of, 'draftStatutes') && (
         <FoldedForm

@@ -1,10 +1,11 @@
 // From the proposal of a consortium to its registration as a legal person.
 import type { Static } from '@sinclair/typebox';
-import { pick } from 'es-toolkit';
+import { isEqual } from 'es-toolkit';
 import {
   accept,
   Decimal,
   defineCommand,
+  ifSet,
   newId,
   optional,
   described,
@@ -25,18 +26,18 @@ import {
   type MemberLookups,
 } from '../../../authority';
 import { requireExisting } from '../../../framework/existing';
-import { withEnterprise, withCluster, type ByEnterprise } from '../../../framework/lookups';
+import { withAssociation, withEnterprise, withCluster, type ByEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
-import { enterpriseIdSchema, idSchema, objectSchema, optionalFlag } from '../../../framework/schemas';
+import { enterpriseIdSchema, idSchema, objectSchema, optionalFlag, type FieldValues } from '../../../framework/schemas';
 import { consortiumStream, rulePackStream } from '../../../framework/streams';
 import { evidenceSchema } from '../../../parts/evidence';
 import { foreignCurrencySchema } from '../../../parts/exchange';
 import { consortiumFields, registeredFields, signedFields, statutesRulesSchema, type ConsortiumEvent } from '../events';
-import { packIn, type PackLookups } from '../packs/packs';
+import { lawIn, packIn, type PackLookups } from '../packs/packs';
 import { refusal } from '../refusals';
 import { sharesIssuedEvent, officersReelectedEvents } from '../rules/decisions';
 import { capitalRefusal, founders, memberLimitRefusal, holdingRefusal } from '../rules/members';
-import type { ConsortiumState } from '../state/consortium';
+import type { Consortium, ConsortiumState } from '../state/consortium';
 import {
   amendedRules,
   incompleteRefusal,
@@ -95,7 +96,7 @@ export const ProposeConsortium = defineCommand<Proposal, ConsortiumState, Lookup
   ],
   decide: ({ id, data: { rulePackId, ...proposed } }, _state, { association, pack }) => {
     const { currency, rules } = requireExisting(association.state);
-    const law = (packIn(rulePackId, pack)?.rules ?? []).map((one) => pick(one, ['rule', 'value', 'clause', 'subject']));
+    const law = lawIn(rulePackId, pack);
     const terms = { currency, paymentDueDays: rules.paymentDueDays, law };
     return accept({ type: 'ConsortiumProposed', data: { consortiumId: newConsortiumId(id), ...proposed, ...terms } });
   },
@@ -106,26 +107,52 @@ const { statutesVersion, ...shareFields } = signedFields;
 const isCurrentVersion: ConsortiumRule<{ readonly statutesVersion: number }> = ({ version }, { data }) =>
   data.statutesVersion === version ? undefined : refusal('STALE_STATUTES', { version });
 
-export const DraftStatutes = consortiumCommand({
+const draftFields = {
+  statutesVersion: described(statutesVersion, 'The version that you have read.'),
+  rules: described({ ...statutesRulesSchema, minItems: 0 }, 'The rules that change. All others stay.'),
+  exchange: optional(foreignCurrencySchema, 'The corrected rate of their currency. Absent to keep it.'),
+  rulePackId: optional(
+    idSchema,
+    'Another law, as listed in `rulePacks`, or "none" for no law. Absent to keep the law.',
+  ),
+};
+type Draft = FieldValues<typeof draftFields>;
+
+const namesLawOrNone: ConsortiumRule<Draft, PackLookups> = (_consortium, { data: { rulePackId = 'none' } }, { pack }) =>
+  rulePackId === 'none' || packIn(rulePackId, pack) ? undefined : noSuch('rule pack', 'rulePackId');
+
+/** What the draft changes. It has a law only if that differs from the present one. */
+function draftedStatutes(consortium: Consortium, { rules, exchange, rulePackId }: Draft, { pack }: PackLookups) {
+  const law = rulePackId === undefined ? undefined : lawIn(rulePackId, pack);
+  const otherLaw = law && !isEqual(law, consortium.law) && { law };
+  return { rules: amendedRules(consortium.rules, rules), ...ifSet({ exchange }), ...otherLaw };
+}
+
+export const DraftStatutes = consortiumCommand<AssociationLookups & PackLookups, typeof draftFields>({
   type: 'DraftStatutes',
   description:
-    'A coordinator records the statutes that the founders agreed on. Members that have signed already have to sign again, unless the change is no disadvantage to them. After the founding, members decide on the statutes. One person is enough: it binds no member that does not agree.',
-  fields: {
-    statutesVersion: described(statutesVersion, 'The version that you have read.'),
-    rules: described({ ...statutesRulesSchema, minItems: 0 }, 'The rules that change. All others stay.'),
-    exchange: optional(foreignCurrencySchema, 'The corrected rate of their currency. Absent to keep it.'),
-  },
+    'A coordinator records the statutes that the founders agreed on, and the law that they follow. Members that have signed already have to sign again, unless the law stays and the change is no disadvantage to them. After the founding, members decide on the statutes. One person is enough: it binds no member that does not agree.',
+  fields: draftFields,
+  lookups: ({ association, data }) => ({
+    ...withAssociation({ association, data }),
+    pack: rulePackStream(association, data.rulePackId ?? 'none'),
+  }),
   allowed: coordinatorsOnly,
   rules: [
     isNotFounded,
     isCurrentVersion,
-    (consortium, { data }) => lawRefusal({ ...consortium, ...data, rules: amendedRules(consortium.rules, data.rules) }),
+    namesLawOrNone,
+    (consortium, { data }, known) => lawRefusal({ ...consortium, ...draftedStatutes(consortium, data, known) }),
   ],
-  decide: ({ data: { statutesVersion: _, rules, ...changed } }, consortium) => {
-    if (rules.length === 0 && !changed.exchange) return accept();
-    const drafted = { ...changed, version: consortium.version + 1, rules: amendedRules(consortium.rules, rules) };
-    const kept = !isDisadvantage(consortium, { ...consortium, ...drafted }) && { keepsSignatures: true as const };
-    return accept({ type: 'StatutesChanged', data: { ...drafted, ...kept } });
+  decide: ({ data }, consortium, known) => {
+    const drafted = draftedStatutes(consortium, data, known);
+    if (data.rules.length === 0 && !drafted.exchange && !drafted.law) return accept();
+    const isHarmless = !drafted.law && !isDisadvantage(consortium, { ...consortium, ...drafted });
+    const next = { consortiumId: data.consortiumId, version: consortium.version + 1 };
+    return accept({
+      type: 'StatutesChanged',
+      data: { ...next, ...drafted, ...(isHarmless && { keepsSignatures: true as const }) },
+    });
   },
 });
 

@@ -63,6 +63,7 @@ export const StatutesChanged = defineEvent(
     version,
     rules: statutesRulesSchema,
     exchange,
+    law: optional(listSchema(statutesRuleSchema, 100), 'The limits of another law. Absent if the law stays.'),
     /** Set if nothing changes to a founder's disadvantage. Signatures that counted before still count. */
     keepsSignatures: optionalFlag(),
   },

@@ -1,4 +1,5 @@
 // Rule packs say what a law requires of statutes. Some are built in, and associations can add others.
+import { pick } from 'es-toolkit';
 import {
   defineCommand,
   defineEvent,
@@ -55,3 +56,7 @@ export function packIn(id: string | undefined, { state }: PackLookups['pack']): 
   const law = laws.find((one) => one.id === id);
   return law ?? (state.status === 'WRITTEN' ? state : undefined);
 }
+
+/** The limits that a consortium keeps of a rule pack. */
+export const lawIn = (id: string | undefined, pack: PackLookups['pack']) =>
+  (packIn(id, pack)?.rules ?? []).map((one) => pick(one, ['rule', 'value', 'clause', 'subject']));

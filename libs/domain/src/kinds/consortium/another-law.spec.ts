@@ -1,0 +1,42 @@
+import type { Rule } from '../../book-owner/schemas';
+import { ConsortiumStory, memberId } from '../../testing';
+import { DraftStatutes } from '.';
+import { founders } from './rules/members';
+
+function signed() {
+  const story = new ConsortiumStory({ until: 'PROPOSED' });
+  story.signs(memberId(1));
+  const drafts = (rulePackId: string, rules: Rule[] = []) =>
+    story.tries(DraftStatutes, { statutesVersion: story.consortium.version, rulePackId, rules }).refusal?.code;
+  return { story, drafts };
+}
+
+describe('The law of a proposed consortium', () => {
+  const rules: Rule[] = [
+    { rule: 'FEWEST_MEMBERS', value: '5', clause: 'art. 1' },
+    { rule: 'NOTICE_DAYS', value: '15', clause: 'art. 4' },
+  ];
+
+  it('is changed together with the rules that it limits, and founders sign again', () => {
+    const { story, drafts } = signed();
+    expect([drafts('ohada_scoops'), drafts('ohada_scoops', rules)]).toEqual(['LOOSER_THAN_LAW', undefined]);
+    expect(story.consortium.law).toContainEqual({ rule: 'FEWEST_MEMBERS', value: '5', clause: 'art. 204' });
+    expect(founders(story.consortium)).toEqual([]);
+  });
+
+  it('is removed, and choosing the same again keeps the signatures', () => {
+    const { story, drafts } = signed();
+    drafts('none');
+    story.signs(memberId(2), 1, { statutesVersion: story.consortium.version });
+    const before = founders(story.consortium);
+    drafts('none');
+    expect([story.consortium.law, founders(story.consortium)]).toEqual([[], before]);
+    expect(before).not.toEqual([]);
+  });
+
+  it('must exist, and stays after the founding', () => {
+    const draft = { statutesVersion: 1, rulePackId: 'none', rules: [] };
+    const founded = new ConsortiumStory({ until: 'FOUNDED' }).tries(DraftStatutes, draft);
+    expect([signed().drafts('rules_unknown'), founded.refusal?.code]).toEqual(['NOT_FOUND', 'FOUNDED_ALREADY']);
+  });
+});
