@@ -16,6 +16,8 @@ const reasons: Readonly<Record<string, string>> = {
     CorrectRegistration SetAccountNumbers SetCategory ChangeRoundCollection`,
   'It changes only which rate of dues applies later. The simulation has one rate and one cluster.':
     'ReclassifyEnterprise ApproveReclassifyEnterprise RejectReclassifyEnterprise',
+  'It only moves a joint action to another cluster, and the simulation has one.':
+    'CorrectCluster ApproveCorrectCluster RejectCorrectCluster',
   'They only let an awarded offer be corrected before anything is owed. The award that follows is played.':
     'ApproveRecordOffer RejectRecordOffer',
   'They only limit what may be done later.': 'EndSupplyAgreement RecordRelation MoveRegistrationDate',

@@ -60,6 +60,7 @@ export * from './parties/contact/commands';
 export * from './parties/contact/own';
 export * from './parties/contact/events';
 export * from './parties/contact/state';
+export * from './parties/entry/cluster';
 export * from './parties/entry/commands';
 export * from './parties/entry/confirming';
 export * from './parties/entry/corrections';

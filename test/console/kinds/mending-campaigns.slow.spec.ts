@@ -116,6 +116,17 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     await shows(member, address, /Your final share[^]*\b60\.00/);
   });
 
+  await step('a grant that was left out is added, and lowers the shares', async () => {
+    await coordinator.goto(address);
+    await follow(coordinator, 'Add a missing grant');
+    await openedForm(coordinator).getByLabel('Not at all').check();
+    expect(await submit(coordinator, { Grantor: 'Trade office', Amount: '90' })).toBe('');
+    await shows(treasurer, address, /All members pay together[^]*1,710\.00[^]*Grantor\s+Trade office/);
+    await approve(treasurer, address);
+    await shows(coordinator, address, /Trade office\s+Grant/);
+    await shows(member, address, /Your final share[^]*\b30\.00/);
+  });
+
   await step('a price alone that is corrected after spending is marked', async () => {
     await coordinator
       .locator('section', { hasText: 'Price alone' })

@@ -41,6 +41,17 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     expect(await standing()).toMatch(/Niger seed oil[^]*valid[^]*5 Jan 2027/);
   });
 
+  await step('has a typo in a product, which two officers edit', async () => {
+    await coordinator.goto(mark);
+    const holder = rowOf(coordinator, 'Pure oil', 'Presser 0');
+    expect(await mend(coordinator, holder, 'Edit', { 'Product 1': 'Noug oil' })).toEqual([]);
+    expect(await standing()).toContain('Niger seed oil');
+    await treasurer.goto(mark);
+    expect(await treasurer.getByRole('main').innerText()).toMatch(/Niger seed oil[^]*Noug oil/);
+    await send(treasurer, 'Approve');
+    expect(await standing()).toMatch(/Noug oil[^]*valid[^]*5 Jan 2027/);
+  });
+
   await step('is renewed by another application, which the member can withdraw', async () => {
     await member.goto(mark);
     await send(member, 'Apply for these products', { 'Product 2': 'Soap' });

@@ -79,10 +79,11 @@ export const machines: Area = {
   CorrectPledge: sentAgain(),
   WithdrawPledge: by('Pledge'),
   RecordGrant: by('CorrectGrant', 'WithdrawGrant'),
+  AddLateGrant: by('CorrectGrant', 'WithdrawGrant'),
   CorrectGrant: sentAgain(),
   BridgeGrant: sentAgain(),
   WithdrawGrant: by('RecordGrant'),
-  CloseFunding: by('CorrectPledge', 'WithdrawPledge', 'CancelFunding'),
+  CloseFunding: by('CorrectPledge', 'WithdrawPledge', 'AddLateGrant', 'CancelFunding'),
   CancelFunding: calledOff,
 
   AgreeOnSharing: sentAgain(),

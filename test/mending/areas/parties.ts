@@ -29,6 +29,7 @@ export const parties: Area = {
   DeactivateSupplier: by('ReactivateSupplier'),
   ReactivateSupplier: by('DeactivateSupplier'),
   CorrectEntry: sentAgain(),
+  CorrectCluster: sentAgain(),
   ChangeOwnContacts: sentAgain(),
   ConfirmLogin: by('CorrectEntry'),
   ConfirmFirstContacts: by('CorrectEntry'),

@@ -51,7 +51,8 @@ export const selling: Area = {
 
   SetUpQualityMark: by('CorrectEntry', 'ChangeMarkCriteria', 'CallOffQualityMark'),
   ChangeMarkCriteria: sentAgain(),
-  ApplyForMark: sentAgain(),
+  ApplyForMark: sentAgain('EditMarkProducts'),
+  EditMarkProducts: sentAgain(),
   RecordMarkAudit: sentAgain('RecordMarkAudit.corrects'),
   CallOffQualityMark: calledOff,
   AnswerMarkNotice: sentAgain(),

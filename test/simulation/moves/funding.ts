@@ -5,17 +5,17 @@ import { members } from '../founding';
 import type { Play } from '../play';
 import { leave } from './association';
 import { reason, type Detours } from './course';
-import type { EnterpriseId } from '@jointly/kernel';
+import type { AnyCommandDefinition, EnterpriseId } from '@jointly/kernel';
 
 export function pledge(play: Play, actionId: string): void {
   for (const enterpriseId of play.dice.most(members.slice(0, 4)))
     play.member(domain.Pledge, { actionId, enterpriseId, amount: etb(play.dice.pick([1000, 500, 700])) });
 }
 
-function grant(play: Play, actionId: string): void {
+function grant(play: Play, actionId: string, command: AnyCommandDefinition = domain.RecordGrant): void {
   const grantor = { grantor: 'The town', grantorId: municipality, evidence: paper };
   const goesBack = play.dice.pick(['FIRST', 'ALIKE', 'NEVER']);
-  play.officer(domain.RecordGrant, { actionId, ...grantor, amount: etb(300), goesBack });
+  play.officer(command, { actionId, ...grantor, amount: etb(300), goesBack });
 }
 
 function correctGrant(play: Play, actionId: string): void {
@@ -40,7 +40,7 @@ export const whileRaising: Detours = {
   'a member leaves the association': leave,
   'a pledge is withdrawn': (play, actionId) =>
     play.member(domain.WithdrawPledge, { actionId, enterpriseId: play.anyId(actionId, 'enterpriseId') }),
-  'the town gives a grant': grant,
+  'the town gives a grant': (play, actionId) => grant(play, actionId),
   'the deadline moves': (play, actionId) =>
     play.officer(domain.MoveFundingDeadline, { actionId, closesAt: play.inDays(70) }),
   'the target is corrected': (play, actionId) =>
@@ -49,6 +49,7 @@ export const whileRaising: Detours = {
 };
 
 export const afterRaising: Detours = {
+  'a grant is added after the call': (play, actionId) => grant(play, actionId, domain.AddLateGrant),
   'the grant is corrected after the call': correctGrant,
   'somebody advances the grant': (play, actionId) => {
     const bridge = { actionId, grantId: play.anyId(actionId, 'grantId'), evidence: paper };

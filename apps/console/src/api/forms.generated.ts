@@ -7,6 +7,11 @@ const EvidenceInput: Fields = [
   { name: 'sha256', type: 'String', isRequired: true },
   { name: 'uri', type: 'String', isRequired: true },
 ];
+const MoneyInput: Fields = [
+  { name: 'amount', type: 'Decimal', isRequired: true },
+  { name: 'currency', type: 'String', isRequired: true },
+];
+const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
 const ClusterActivityInput: Fields = [
   { name: 'actionIds', type: 'ID', isList: true, defaultValue: '[]' },
   { name: 'dueAt', type: 'DateTime' },
@@ -29,10 +34,6 @@ const ProgrammeTargetInput: Fields = [
   { name: 'indicator', type: 'ClusterIndicator', codes: ClusterIndicator },
   { name: 'name', type: 'String', isRequired: true },
   { name: 'value', type: 'Decimal', isRequired: true },
-];
-const MoneyInput: Fields = [
-  { name: 'amount', type: 'Decimal', isRequired: true },
-  { name: 'currency', type: 'String', isRequired: true },
 ];
 const ReserveRuleInput: Fields = [
   { name: 'reserve', type: 'ID' },
@@ -169,7 +170,6 @@ const CorrectedAmountInput: Fields = [
 ];
 const Stakeholder = ['AUTHORITIES', 'DONORS', 'EDUCATION', 'ENTERPRISES', 'FINANCE', 'SERVICES'];
 const Sex = ['FEMALE', 'MALE'];
-const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
 const RunSharing = ['EQUAL', 'PROPORTIONAL'];
 const UnitPriceInput: Fields = [
   { name: 'amount', type: 'Decimal', isRequired: true },
@@ -511,6 +511,14 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
     { name: 'statement', type: 'String', isRequired: true },
   ] as Fields,
+  addLateGrant: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'goesBack', type: 'GrantReturn', defaultValue: 'FIRST', codes: GrantReturn },
+    { name: 'grantor', type: 'String', isRequired: true },
+    { name: 'grantorId', type: 'ID' },
+  ] as Fields,
   addPaymentEvidence: [
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'itemId', type: 'ID', isRequired: true },
@@ -804,6 +812,10 @@ export const forms = {
     { name: 'partyId', type: 'ID' },
     { name: 'reason', type: 'String', isRequired: true },
   ] as Fields,
+  correctCluster: [
+    { name: 'actionId', type: 'ID', isRequired: true },
+    { name: 'clusterId', type: 'ID', isRequired: true },
+  ] as Fields,
   correctCommitment: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -988,12 +1000,18 @@ export const forms = {
   draftStatutes: [
     { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'exchange', type: 'ForeignCurrencyInput', fields: ForeignCurrencyInput },
+    { name: 'rulePackId', type: 'ID' },
     { name: 'rules', type: 'StatutesRuleInput', isRequired: true, isList: true, fields: StatutesRuleInput },
     { name: 'statutesVersion', type: 'Int', isRequired: true },
   ] as Fields,
   editBatchTitle: [
     { name: 'batchId', type: 'ID', isRequired: true },
     { name: 'title', type: 'String', isRequired: true },
+  ] as Fields,
+  editMarkProducts: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'markId', type: 'ID', isRequired: true },
+    { name: 'products', type: 'String', isRequired: true, isList: true },
   ] as Fields,
   electLeader: [
     { name: 'end', type: 'DateTime', isRequired: true },

@@ -1,5 +1,5 @@
 // Makes a command wait for a second person.
-import { isEqual, omit, pickBy } from 'es-toolkit';
+import { isEqual, omit, pick, pickBy } from 'es-toolkit';
 import {
   accept,
   firstRefusal,
@@ -26,7 +26,12 @@ import { everMandated } from '../parties/enterprise/state';
 import type { AssociationLookups, MemberLookups } from './parties';
 import { isBookkeeper } from './roles';
 
-type Deciding = { readonly changeId: string; readonly said: JsonObject; readonly reason?: string };
+type Deciding = {
+  readonly changeId: string;
+  readonly said: JsonObject;
+  readonly reason?: string;
+  readonly opened?: JsonObject;
+};
 type Lookups = AssociationLookups & Partial<MemberLookups>;
 
 /**
@@ -53,24 +58,29 @@ export const needsSecondPerson = <Data, State, Known extends Record<string, Stre
 const matterOf = (said: JsonObject) => pickBy(said, (_value, field) => /Id$|^(role|startsAt|shares)$/.test(`${field}`));
 
 /** Whom a change is about. A reason is sealed for somebody or something, so any other id serves where it names nobody. */
-function subjectOf(said: JsonObject, reason: unknown) {
+function subjectOf(said: JsonObject, text: unknown) {
   const partyId = (said['party'] as JsonObject | undefined)?.['id'];
-  const [anyId] = reason === undefined ? [] : Object.values(pickBy(said, (_value, field) => `${field}`.endsWith('Id')));
+  const [anyId] = text === undefined ? [] : Object.values(pickBy(said, (_value, field) => `${field}`.endsWith('Id')));
   return said['personId'] ?? said['enterpriseId'] ?? said['assetId'] ?? partyId ?? anyId;
 }
+
+/** A grantor may be a person. So its name and its letter are sealed beside the rest of the input, like a reason. */
+const grantorIn = (data: JsonObject = {}): JsonObject => ('grantor' in data ? pick(data, ['grantor', 'evidence']) : {});
 
 /** A change replaces those about the same thing that its proposer entered before, and that still wait. */
 function propose(sent: Command, { changes = {} }: HasChanges, decide: () => Decision) {
   const { id, actor, type: command, data } = sent;
-  const { reason, ...said } = data;
+  const { reason } = data;
+  const sealed = { ...ifSet({ reason }), ...grantorIn(data) };
+  const said: JsonObject = omit(data, Object.keys(sealed));
   const subjectId = reason === undefined ? undefined : findSubjectOfText(decide().events);
-  const about = ifSet({ subjectId: said['personId'] ?? subjectId ?? subjectOf(said, reason), reason });
+  const about = ifSet({ subjectId: said['personId'] ?? subjectId ?? subjectOf(said, reason ?? data['grantor']) });
   const replaced = Object.entries(changes).filter(
     ([, change]) => change.by === actor && change.command === command && isEqual(matterOf(change.said), matterOf(said)),
   );
   return accept<DomainEvent>(
     ...replaced.map(([changeId, change]) => ({ type: 'ChangeRejected', data: { changeId, said: change.said } })),
-    { type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...about } },
+    { type: 'ChangeProposed', data: { changeId: newIdOf('change')(id), command, said, ...about, ...sealed } },
   );
 }
 
@@ -78,9 +88,9 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefiniti
   const { type, input, policies, lookupsOf } = definition;
   // The reason is sealed into the proposal, and no decision can open it. So the approval brings it along.
   const noReason = input.required?.includes('reason') ? 'The reason was erased.' : undefined;
-  const asSent = ({ data: { said, reason = noReason }, ...command }: Command<Deciding>) => ({
+  const asSent = ({ data: { said, reason = noReason, opened }, ...command }: Command<Deciding>) => ({
     ...command,
-    data: { ...said, ...ifSet({ reason }) },
+    data: { ...said, ...ifSet({ reason }), ...grantorIn(opened) },
   });
   const { approval } = commandsIn<HasChanges, DomainEvent, Lookups, Deciding>({
     stream: (command) => definition.stream(asSent(command)),
@@ -106,7 +116,10 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefiniti
     approve: {
       type: `Approve${type}`,
       description: 'Another person approves a proposed change. It takes effect.',
-      fields: { reason: optional(reasonSchema, 'The reason that the proposer gave.') },
+      fields: {
+        reason: optional(reasonSchema, 'The reason that the proposer gave.'),
+        opened: optional(changeFields.said, 'The other personal fields of the input.'),
+      },
       rules: [
         // The change must still be possible. Time alone does not make it impossible.
         (command, state, known) => {
@@ -118,7 +131,7 @@ function stepsOf(definition: AnyCommandDefinition, mayDecide: AnyCommandDefiniti
         // What it creates gets the id that its proposer was told.
         const { id, by: actor } = state.changes![command.data.changeId]!;
         const { events } = definition.decide({ ...asSent(command), id, actor }, state, known);
-        return accept({ type: 'ChangeApproved', data: omit(command.data, ['reason']) }, ...events);
+        return accept({ type: 'ChangeApproved', data: omit(command.data, ['reason', 'opened']) }, ...events);
       },
     },
     reject: {

@@ -24,7 +24,7 @@ import { network } from '../parties/network/commands';
 import { spendingProcess } from '../kinds/consortium/spending-process';
 import { networkMandatesProcess } from '../parties/network/mandates';
 import { correctionEvents } from '../parties/entry/corrections';
-import { entryEvents, TextEdited, TitleCorrected } from '../parties/entry/events';
+import { ClusterCorrected, entryEvents, TextEdited, TitleCorrected } from '../parties/entry/events';
 import { person } from '../parties/person/commands';
 import { platformAggregate } from '../parties/platform/commands';
 import { platformEvents } from '../parties/platform/state';
@@ -53,6 +53,7 @@ import { withStandIn } from '../authority/stand-in';
 import { ownFirmProposals } from './own-firm/changes';
 import { withOwnFirmRule } from './own-firm/rule';
 import { ApproveOwnFirmChange, RejectOwnFirmChange } from './own-firm/waiting';
+import { withRefundsShown } from './refunds';
 import { withWithdrawal } from '../authority/withdrawing';
 
 /** All event types. Each `EventRegistry` is made from them. */
@@ -77,7 +78,7 @@ export const allEvents: readonly EventDefinition[] = collectEvents(
   paperEvents,
   changeEvents,
   auditPermitEvents,
-  [TitleCorrected, TextEdited, FindingAnswered, ListChoicesRemembered, PoolProgressTold],
+  [TitleCorrected, TextEdited, ClusterCorrected, FindingAnswered, ListChoicesRemembered, PoolProgressTold],
   ...kinds.map(({ events }) => events),
 );
 
@@ -104,6 +105,7 @@ export const allAggregates: readonly AnyAggregate[] = [
   commands: commands
     .flatMap((command) => [command, ...(command.steps ?? [])])
     .map(withOwnFirmRule)
+    .map(withRefundsShown)
     .map(withWithdrawal)
     .map(withStandIn),
 }));

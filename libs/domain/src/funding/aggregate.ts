@@ -37,6 +37,7 @@ export const funding: Aggregate<FundingState, FundingEvent | PaperEvent> = {
         'WithdrawGrant',
         'CloseFunding',
         'CancelFunding',
+        'AddLateGrant',
       ],
     ),
     // A pledge, or its withdrawal, can be recorded from a signed paper. Another person then confirms or rejects the

@@ -1,5 +1,4 @@
 // Money of a funding goes back because its plan was given up, or because the joint action is over.
-import { sumBy } from 'es-toolkit';
 import {
   accept,
   daysAfter,
@@ -24,9 +23,10 @@ import { unsharedSurplus } from '../sharing-out/rules';
 import type { SharingOutState } from '../sharing-out/state';
 import { returnEvents } from './closing-events';
 import type { FundingEvent, RecordedFundingEvent } from './events';
+import { isForUpkeep, paidForAsset, upkeepSince, type FundedAsset } from './funded-asset';
 import { fundingCommand, type FundRule } from './funding-command';
 import { refusal } from './refusals';
-import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds, totalRaised } from './rules';
+import { shareLoss, lossesAlreadyCovered, currentFunding, fundingIds } from './rules';
 import type { FundingHistory, Funding } from './state';
 
 interface NamesFunding {
@@ -49,41 +49,31 @@ const canBeCancelled: FundRule<NamesFunding> = (fund, { data }) => {
   return refusal(kind === 'campaign' ? 'END_CAMPAIGN' : 'CAPITAL_STAYS');
 };
 
-/** The funded asset. Its status is ABSENT if something else is funded. */
-type FundedAsset = {
-  readonly status: string;
-  readonly acquisition?: { readonly price: Money; readonly granted?: Money };
-};
-
 /** `pool` has all income and costs of the joint action. */
 type PoolLookups = AssociationLookups & {
   readonly pool: StreamState<SharingOutState>;
   readonly asset: StreamState<FundedAsset>;
 };
 
-/**
- * Money that paid for an asset can't go back while the asset is shared. Its value is a loss once it is retired. A
- * funding paid for it unless the other fundings cover its price, whether it came before or after the purchase.
- */
+/** Money that paid for an asset can't go back while the asset is shared. Its value is a loss once it is retired. */
 const isNotInAsset: FundRule<NamesFunding, PoolLookups> = (fund, { data }, { asset: { state } }) => {
   const funding = namedFunding(fund, data);
-  if (funding?.outcome !== 'REACHED' || state.status !== 'SHARED' || !state.acquisition) return undefined;
-  const { price, granted } = state.acquisition;
-  const others = [...fund.fundings.values()].filter((other) => other !== funding && other.outcome === 'REACHED');
-  return sumBy(others, totalRaised) < price.minor + (granted?.minor ?? 0) ? refusal('MONEY_IN_ASSET') : undefined;
+  const isHeld = funding?.outcome === 'REACHED' && state.status === 'SHARED';
+  return isHeld && paidForAsset(fund, funding, state) ? refusal('MONEY_IN_ASSET') : undefined;
 };
 
 /**
  * The money that was spent or written off and that nobody has borne yet, according to the accounts. Two people were
- * needed for each of these entries.
+ * needed for each of these entries. Those who gave for an asset's upkeep do not bear its loss in value.
  */
-function unsharedLoss(fund: FundingHistory, { fundingId, isRaised }: Funding, { pool }: PoolLookups): Money {
-  if (!isRaised || pool.state.status === 'ABSENT') return money(0, fund.currency);
+function unsharedLoss(fund: FundingHistory, funding: Funding, { pool, asset }: PoolLookups): Money {
+  if (!funding.isRaised || pool.state.status === 'ABSENT') return money(0, fund.currency);
   // What the givers of other cancelled fundings bear.
-  const borneAlready = lossesAlreadyCovered(fund, fundingId);
+  const borneAlready = lossesAlreadyCovered(fund, funding.fundingId);
   // A loss is a surplus below zero. With `spent`, a cost counts only once it is paid or written off.
   const loss = -unsharedSurplus(pool.state, borneAlready, 'spent');
-  return money(Math.max(0, loss), fund.currency);
+  const most = isForUpkeep(fund, funding, asset.state) ? upkeepSince(funding, asset.state) : loss;
+  return money(Math.max(0, Math.min(loss, most)), fund.currency);
 }
 
 type Ending = Omit<RecordedFundingEvent<'FundingCancelled'>['data'], 'action' | 'fundingId'>;

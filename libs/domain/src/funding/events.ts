@@ -90,6 +90,7 @@ export const GrantRecorded = defineEvent(
     /** The account on which the grant is owed, if the grantor has one. */
     party: optional(partySchema),
     dueAt: optional(instantSchema),
+    isAfterReturn,
     evidence: evidenceAbout('fundingId'),
   },
 );
@@ -242,7 +243,7 @@ export const GrantCorrected = defineEvent(
 
 export const ContributionRecalculated = defineEvent(
   'ContributionRecalculated',
-  'A member’s contribution was calculated again, after a pledge or a grant was corrected. If the money had gone back already, the difference is zero, and a ContributionReturned changes what it owes.',
+  'A member’s contribution was calculated again, after a pledge or a grant was corrected or added. If the money had gone back already, the difference is zero, and a ContributionReturned changes what it owes.',
   {
     ...ofMember,
     amount: described(amountSchema, 'Its contribution now.'),

@@ -23,6 +23,7 @@ import {
   isNotClusterAgent,
   requiresRole,
   coordinatorsAndTreasurers,
+  needsSecondPerson,
   undoneByTwo,
   type AssociationLookups,
   type PolicyOn,
@@ -30,16 +31,16 @@ import {
 import { getOrThrow } from '../framework/get-or-throw';
 import { withAssociation } from '../framework/lookups';
 import { noSuch } from '../framework/refusals';
-import { amountSchema, idSchema, nameSchema, reasonSchema } from '../framework/schemas';
+import { amountSchema, idSchema, nameSchema, reasonSchema, type FieldValues } from '../framework/schemas';
 import { bookOf, enterpriseStream, ownAccountStream, supplierStream } from '../framework/streams';
 import { mandateFor, type EnterpriseState } from '../parties/enterprise/state';
 import { evidenceSchema } from '../parts/evidence';
 import { grantFields, type FundingEvent } from './events';
 import { isAnAmount, fundingCommand, type FundRule } from './funding-command';
-import { returnMark } from './recalculation';
+import { finalRefusal, recalculationEvents, returnMark } from './recalculation';
 import { refusal } from './refusals';
 import { currentFunding, maxContributions, fundingIds } from './rules';
-import type { FundingHistory } from './state';
+import { withNewGrant, type FundingHistory } from './state';
 
 export const newGrantId = newIdOf('grant');
 
@@ -60,34 +61,61 @@ const hasRoomForGrant: FundRule = (fund) =>
     ? undefined
     : refusal('TOO_MANY_PLEDGES', { most: maxContributions });
 
+const fields = {
+  grantor: described(nameSchema, 'The grantor, such as a donor or a ministry.'),
+  grantorId: optional(
+    idSchema,
+    'The grantor, if it is entered as a supplier. It then owes the grant on its account. Members pledge instead.',
+  ),
+  amount: described(amountSchema, 'The sum of money, with the decimals of its currency.'),
+  goesBack: grantFields.goesBack,
+  evidence: described(evidenceSchema, 'The letter or contract.'),
+};
+type NewGrant = FieldValues<typeof fields> & { readonly actionId: string };
+
+/** A grant is due some days after the funding's deadline, or after its entry if the funding has closed. */
+function grantRecorded({ id, now, data }: Command<NewGrant>, fund: FundingHistory) {
+  const { grantorId, ...grant } = omit(data, ['actionId']);
+  const funding = currentFunding(fund);
+  const dueAt = daysAfter(funding.outcome ? now : funding.closesAt, funding.paymentDueDays);
+  const debt = grantorId !== undefined && { party: supplierParty(grantorId) };
+  const ids = { ...fundingIds(fund, funding), grantId: newGrantId(id) };
+  return { type: 'GrantRecorded', data: { ...grant, ...ids, ...debt, dueAt, ...returnMark(funding) } } as const;
+}
+
 export const RecordGrant = fundingCommand({
   type: 'RecordGrant',
   description:
     'A coordinator or treasurer records a grant from an outside party. One person is enough: each payment that follows takes two people.',
-  fields: {
-    grantor: described(nameSchema, 'The grantor, such as a donor or a ministry.'),
-    grantorId: optional(
-      idSchema,
-      'The grantor, if it is entered as a supplier. It then owes the grant on its account. Members pledge instead.',
-    ),
-    amount: described(amountSchema, 'The sum of money, with the decimals of its currency.'),
-    goesBack: grantFields.goesBack,
-    evidence: described(evidenceSchema, 'The letter or contract.'),
-  },
+  fields,
   lookups: (command) => withGrantor(command, command.data.grantorId),
   allowed: coordinatorsAndTreasurers,
   rules: [isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
-  decide: ({ id, data }, fund) => {
-    const { grantorId, ...grant } = omit(data, ['actionId']);
-    const funding = currentFunding(fund);
-    const dueAt = daysAfter(funding.closesAt, funding.paymentDueDays);
-    const debt = grantorId !== undefined && { party: supplierParty(grantorId) };
-    return accept({
-      type: 'GrantRecorded',
-      data: { ...grant, ...fundingIds(fund, funding), grantId: newGrantId(id), ...debt, dueAt },
-    });
-  },
+  decide: (command, fund) => accept(grantRecorded(command, fund)),
 });
+
+const pledgesWereCalled: FundRule = (fund) => {
+  const funding = currentFunding(fund);
+  return funding.outcome ? finalRefusal(fund, funding) : refusal('GRANT_NOT_LATE');
+};
+
+export const AddLateGrant = needsSecondPerson(
+  fundingCommand({
+    type: 'AddLateGrant',
+    description:
+      'A coordinator or treasurer adds a grant to the latest funding after its pledges were called. Members’ contributions are calculated again. It replaces the sender’s grant of the same grantor’s account that still waits. It takes two people.',
+    fields,
+    lookups: (command) => withGrantor(command, command.data.grantorId),
+    allowed: coordinatorsAndTreasurers,
+    rules: [pledgesWereCalled, isAnAmount('amount'), hasRoomForGrant, isKnownGrantor],
+    allowedWhenClosed: true,
+    decide: (command, fund) => {
+      const recorded = grantRecorded(command, fund);
+      const funding = withNewGrant(currentFunding(fund), recorded.data);
+      return accept<FundingEvent>(recorded, ...recalculationEvents(command, fund, funding));
+    },
+  }),
+);
 
 /** Finds a grant in any attempt to fund the joint action. */
 export const findGrant = ({ fundings }: FundingHistory, grantId: string) =>

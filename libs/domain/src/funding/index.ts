@@ -4,7 +4,7 @@ export { CancelFunding, ReturnUnspent, EndFundingOfCalledOffPlan } from './cance
 export * from './corrections';
 export * from './events';
 export * from './facts';
-export { newGrantId, RecordGrant, WithdrawGrant, BridgeGrant } from './grants';
+export { AddLateGrant, newGrantId, RecordGrant, WithdrawGrant, BridgeGrant } from './grants';
 export * from './payments';
 export * from './pledges';
 export { newFundingId, OpenFunding, MoveFundingDeadline, CloseFunding } from './opening';

@@ -8,7 +8,7 @@ import { namedFunding } from './cancelling';
 import type { FundingEvent } from './events';
 import { findGrant } from './grants';
 import { amountsAfterCorrection, currentFunding, totalRaised, withGranted } from './rules';
-import { withCorrectedPledge, type Funding, type FundingHistory } from './state';
+import { withCorrectedPledge, withNewGrant, type Funding, type FundingHistory, type Grant } from './state';
 
 type Amounts = ReadonlyMap<EnterpriseId, Money | undefined>;
 
@@ -61,6 +61,13 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
         const { amount, party } = findGrant(fund, grantId as string)?.grant ?? {};
         return { grantId: undefined, amount, party };
       },
+    },
+    AddLateGrant: {
+      effects: (said, fund) => {
+        const grant = { ...(said as unknown as Pick<Grant, 'amount' | 'goesBack'>), grantId: 'new' };
+        return { allContributions: totalOf(amountsAfterCorrection(withNewGrant(currentFunding(fund), grant)), fund) };
+      },
+      before: (_, fund) => ({ allContributions: totalOf(calledIn(currentFunding(fund)), fund) }),
     },
     CorrectGrant: {
       effects: (said, fund) => {

@@ -30,6 +30,7 @@ export const fundingRefusals = {
     'Somebody advances this grant. Record that nobody does, correct the grant, and then record the advance again.',
     'grantId',
   ],
+  GRANT_NOT_LATE: 'Funding is still open. Record the grant in the usual way, which needs no approval.',
   FUNDING_OVER:
     'This funding ended below its target, so nobody owes anything by it. Enter the right figure in a new funding.',
   PLEDGE_NOT_CALLED: ['Funding is still open. Pledge again, which replaces the earlier pledge.', 'amount'],

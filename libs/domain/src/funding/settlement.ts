@@ -15,8 +15,16 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
   'funding-settlement',
   {
     // If the grantor has no account, the book itself owes the grant.
-    GrantRecorded: ({ data: { party, grantId: itemId, amount, dueAt, ...ids } }) =>
-      postDebt(party ?? creditor(ids.action), { itemId, action: partOfAction(ids), amount, dueAt, against: 'grant' }),
+    GrantRecorded: ({ data: { party, grantId: itemId, amount, dueAt, ...ids } }) => [
+      ...postDebt(party ?? creditor(ids.action), {
+        itemId,
+        action: partOfAction(ids),
+        amount,
+        dueAt,
+        against: 'grant',
+      }),
+      ...recountCampaign(ids),
+    ],
     GrantReturned: postGrantDifference,
     GrantCorrected: (event) => [...postGrantDifference(event), ...recountCampaign(event.data)],
     PledgeCorrected: ({ data }) => {

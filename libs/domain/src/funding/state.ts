@@ -55,6 +55,7 @@ export interface Grant {
 export interface Funding {
   readonly fundingId: string;
   readonly target: Money;
+  readonly openedAt: Instant;
   readonly closesAt: Instant;
   /** Members that pledged for another target have until this time to withdraw. */
   readonly staysOpenUntil?: Instant;
@@ -84,9 +85,10 @@ export type FundingState = Absent | FundingHistory;
 
 const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   FundingOpened: {
-    creates: ({ data: { action, ...terms } }, state) => {
+    creates: ({ data: { action, ...terms }, occurredAt: openedAt }, state) => {
       const funding = {
         ...terms,
+        openedAt,
         isRaised: false,
         contributions: Map<EnterpriseId, Contribution>(),
         grants: OrderedMap<string, Grant>(),
@@ -130,10 +132,7 @@ const evolveByEvents = evolveByType<FundingState, FundingEvent>({
   },
   PledgeWithdrawn: withoutPledge,
   PledgeLapsed: withoutPledge,
-  GrantRecorded: (fund, { data: { fundingId, grantId, amount, goesBack, party } }) =>
-    withFunding(fund, fundingId, ({ grants }) => ({
-      grants: grants.set(grantId, { amount, goesBack, owed: amount, settled: false, ...ifSet({ party }) }),
-    })),
+  GrantRecorded: (fund, { data }) => withFunding(fund, data.fundingId, (funding) => withNewGrant(funding, data)),
   GrantBridged: (fund, { data: { bridge, ...ids } }) => withGrant(fund, ids, { bridge }),
   GrantSettlementRecorded: (fund, { data: { settled, bridge, ...ids } }) =>
     withGrant(fund, ids, { settled, ...(bridge && { bridge: { party: bridge.party, itemId: bridge.itemId } }) }),
@@ -190,6 +189,14 @@ export function withCorrectedPledge(
     contributions: updateOrThrow(contributions, inPlaceOf, { pledged: money(0, pledged.currency) }),
   };
 }
+
+export const withNewGrant = (
+  funding: Funding,
+  { grantId, amount, goesBack, party }: Pick<Grant, 'amount' | 'goesBack' | 'party'> & { readonly grantId: string },
+): Funding => ({
+  ...funding,
+  grants: funding.grants.set(grantId, { amount, goesBack, owed: amount, settled: false, ...ifSet({ party }) }),
+});
 
 const withIncrease = ({ increaseIds = [] }: Contribution | Grant, itemId: string) => ({
   increaseIds: [...increaseIds, itemId],

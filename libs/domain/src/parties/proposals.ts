@@ -159,6 +159,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
         'campaignId',
         'consortiumId',
         'enterpriseId',
+        'markId',
         'networkId',
         'personId',
         'purchaseId',
@@ -168,6 +169,7 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
       ...ifSet({ subjectId: (said['actionId'] ?? said['roundId']) as string | undefined }),
       ...ifSet({ enterpriseId: (said['party'] as { readonly id: EnterpriseId } | undefined)?.id }),
       ...actionOfEdit(said),
+      ...(command === 'CorrectCluster' && asNamedId(said['actionId'] as string)),
       terms: toTerms({ command }),
       ...(ownFirmId
         ? { approve: 'ApproveOwnFirmChange', reject: 'RejectOwnFirmChange', data: { changeId, command, said } }
@@ -193,6 +195,9 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
     },
   },
   changes: partyChanges,
+  changesOfPapers: {
+    CorrectCluster: { before: (_, { clusterId }: { readonly clusterId: string }) => ({ clusterId }) },
+  },
   approved: {
     RoleConfirmed: roleProposalId,
     CorrectionConfirmed: correctionProposalId,

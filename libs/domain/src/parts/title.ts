@@ -14,3 +14,9 @@ export function withEditedText<Action extends { readonly item: Item }>(
   if (edited === 'COLLECTION') return { ...action, collection: text };
   return { ...action, item: { ...action.item, [edited === 'GOODS' ? 'name' : 'specification']: text } };
 }
+
+/** Folds `ClusterCorrected`. */
+export const withCorrectedCluster = <Action>(
+  action: Action,
+  { data }: { readonly data: { readonly clusterId: string } },
+): Action => ({ ...action, clusterId: data.clusterId });

@@ -1,3 +1,4 @@
+import { pick } from 'es-toolkit';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import {
@@ -146,10 +147,10 @@ export class World {
     const proposed = answer.events.find(({ type }) => type === 'ChangeProposed');
     if (!proposed) return answer;
     const { command, changeId, said, reason, ownFirmId } = proposed.data;
-    const approval = allCommands.find(
-      ({ type }) => type === `Approve${ownFirmId ? 'OwnFirmChange' : (command as string)}`,
-    )!;
-    const input = { changeId, said, ...(ownFirmId ? { command } : reason && { reason }) };
+    const step = `Approve${ownFirmId ? 'OwnFirmChange' : (command as string)}`;
+    const approval = allCommands.find(({ type }) => type === step)!;
+    const opened = pick(proposed.data, ['grantor', 'evidence']);
+    const input = { changeId, said, opened, ...(ownFirmId ? { command } : reason && { reason }) };
     for (const actor of ['person_treasurer', 'person_treasurer2'] as PersonId[]) {
       const { refusal, events } = this.ask(approval, input, actor);
       if (!refusal) return { refusal, events: events.filter(({ type }) => type !== 'ChangeApproved') };

@@ -23,6 +23,7 @@ import { tables, type BulkPurchaseTables } from './tables';
 const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   ...purchaseFolds,
   ...participantFolds,
+  ClusterCorrected: documentsUnchanged,
   TitleCorrected: documentsUnchanged,
   TextEdited: documentsUnchanged,
   DemandClosed: documentsUnchanged,

@@ -15,6 +15,7 @@ const folds: {
     known: CampaignDocument,
   ) => Partial<CampaignDocument>;
 } = {
+  ClusterCorrected: ({ data: { clusterId } }) => ({ clusterId }),
   TitleCorrected: ({ data: { title } }) => ({ title }),
   TextEdited: ({ data: { edited, text }, occurredAt }, { phase }) =>
     edited === 'PURPOSE'

@@ -117,6 +117,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   RoundBillingFinished: documentsUnchanged,
   TextEdited: documentsUnchanged,
   ...changeFolds(update)({
+    ClusterCorrected: ({ data: { clusterId } }) => ({ clusterId }),
     TitleCorrected: ({ data: { title } }) => ({ title }),
     RoundDeadlineChanged: ({ data: { closesAt }, occurredAt }) => ({
       closesAt,

@@ -1,5 +1,12 @@
 // Computes the read model of quality marks from their events.
-import { holderIn, qualityMark, type QualityMark, type QualityMarkEvent, type QualityMarkState } from '@jointly/domain';
+import {
+  holderIn,
+  isAboutChange,
+  qualityMark,
+  type QualityMark,
+  type QualityMarkEvent,
+  type QualityMarkState,
+} from '@jointly/domain';
 import {
   defineProjection,
   documents,
@@ -31,6 +38,7 @@ export const qualityMarks = defineProjection({
   aggregates: [qualityMark],
   tables,
   fold(event: Recorded<QualityMarkEvent>, tables, { after }: StreamStates<QualityMarkState>) {
+    if (isAboutChange(event)) return;
     const { sequence } = event;
     const mark = after as QualityMark;
     const { markId, title } = mark;

@@ -1,4 +1,5 @@
 import {
+  AddLateGrant,
   BridgeGrant,
   newFundingId,
   newGrantId,
@@ -31,6 +32,7 @@ export const fundingMutations = [
   mutation(OpenFunding, { returns, creates: ['fundingId', newFundingId] }),
   mutation(Pledge, { returns, creates: ['pledgeId', newPledgeId] }),
   mutation(RecordGrant, { returns, creates: ['grantId', newGrantId] }),
+  mutation(AddLateGrant, { returns, creates: ['grantId', newGrantId] }),
   mutation(CorrectGrant, { returns, part: grantPart }),
   mutation(BridgeGrant, { returns, part: grantPart }),
   mutation(WithdrawGrant, { returns, part: grantPart }),

@@ -3,6 +3,7 @@ import { partition } from 'es-toolkit';
 import type { ViewerAction } from './actions-on';
 
 const laterActions = new Set([
+  'addLateGrant',
   'answerSaleDate',
   'callOffAsset',
   'callOffConsortium',
@@ -20,6 +21,7 @@ const laterActions = new Set([
   'correctSalePromise',
   'correctSaleTerms',
   'correctShares',
+  'editMarkProducts',
   'moveBidDeadline',
   'moveFundingDeadline',
   'moveMaintenance',

@@ -4,6 +4,7 @@ import { idsOf, optional, platform, named, described, type JsonObject } from '@j
 import {
   AppointDelegate,
   clusterIdSchema,
+  CorrectCluster,
   CorrectEntry,
   CreateAssociation,
   enterpriseIdSchema,
@@ -192,5 +193,6 @@ export const registrationMutations = [
     normalize: withContacts,
     handle: correct,
   }),
+  mutation(CorrectCluster, { returns: [changedEntity(Node)] }),
   mutation(EraseEntry, { returns: [changedEntity(Node)], handle: erase }),
 ];

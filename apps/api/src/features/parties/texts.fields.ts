@@ -1,6 +1,14 @@
 // The texts that `correctEntry` can edit, as they are and as they were.
 import { Type } from '@sinclair/typebox';
-import { CorrectEntry, editedTextSchema, fieldOfText, idSchema, instantSchema } from '@jointly/domain';
+import {
+  actionStream,
+  CorrectCluster,
+  CorrectEntry,
+  editedTextSchema,
+  fieldOfText,
+  idSchema,
+  instantSchema,
+} from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { described, ifSet, nullable } from '@jointly/kernel';
 import { defineDocument, directory, history } from '@jointly/read-models';
@@ -9,6 +17,7 @@ import { defineField } from '../../core/fields/define-field';
 import { IdArgs } from '../../core/fields/general.args';
 import { defineQuery } from '../../core/queries/query';
 import { refusalNow } from '../../core/queries/refusal';
+import type { Viewer } from '../../core/rights/viewer';
 
 const mostEdits = 20;
 
@@ -30,9 +39,20 @@ const editableTextsShape = defineDocument('EditableTexts', 'The title and the ot
   entry: described(idSchema, 'The `id` for `correctEntry`.'),
   part: nullable(idSchema, 'The `partId` for `correctEntry`. Null for anything but a meeting, a run or maintenance.'),
   mayEdit: described(Type.Boolean(), 'Whether the viewer may edit them.'),
+  clusterId: nullable(
+    idSchema,
+    'The cluster of a joint action. Null unless the viewer may send `correctCluster` for it.',
+  ),
   texts: described(Type.Array(presentText), 'Each wording that can be edited, as it reads now.'),
   edits: described(Type.Array(textEdit), `The latest ${mostEdits} edits, the newest first.`),
 });
+
+async function findCorrectableCluster(id: string, viewer: Viewer, models: ReadModels): Promise<string | null> {
+  const stream = actionStream({ association: viewer.association, data: { id } });
+  if (!stream) return null;
+  const { clusterId } = (await models.load(stream)).state as { readonly clusterId: string };
+  return (await refusalNow(CorrectCluster, { actionId: id, clusterId }, viewer, models)) ? null : clusterId;
+}
 
 const textsOfThing = defineQuery({
   waitsFor: [history],
@@ -44,7 +64,8 @@ const textsOfThing = defineQuery({
     const part = entry === id ? null : id;
     const refusal = await refusalNow(CorrectEntry, { id: entry, ...ifSet({ partId: part }) }, viewer, models);
     const edits = (await models.history.texts.edits(id, mostEdits)).map((edit) => ({ ...edit, editedAt: edit.at }));
-    return { entry, part, mayEdit: !refusal, texts, edits, isOfAssociation: id === viewer.association };
+    const clusterId = refusal ? null : await findCorrectableCluster(id, viewer, models);
+    return { entry, part, clusterId, mayEdit: !refusal, texts, edits, isOfAssociation: id === viewer.association };
   },
 });
 

@@ -3,6 +3,7 @@ import {
   ApplyForMark,
   CallOffQualityMark,
   ChangeMarkCriteria,
+  EditMarkProducts,
   licenceAt,
   qualityMark,
   RecordMarkAudit,
@@ -50,9 +51,14 @@ export const markActions = defineField(qualityMarkShape, 'viewerActions', {
 });
 
 /** Everything that people do with an existing mark. */
-const actions = [ChangeMarkCriteria, ApplyForMark, RecordMarkAudit, AnswerMarkNotice, CallOffQualityMark].map(
-  ({ type }) => fieldName(type),
-);
+const actions = [
+  ChangeMarkCriteria,
+  ApplyForMark,
+  RecordMarkAudit,
+  AnswerMarkNotice,
+  CallOffQualityMark,
+  EditMarkProducts,
+].map(({ type }) => fieldName(type));
 
 const target: CommandTarget = {
   aggregate: qualityMark,

@@ -1,7 +1,8 @@
 // The one form for the title and the other texts of a joint action, a meeting, a cluster, a network or the association.
-import { Form, Input } from '../../components';
+import { FoldedForm, Form, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { formPage } from '../../parts/page-content';
+import { loadClusters, type Clusters } from '../../parts/pickers/clusters';
 import { Edits, loadTexts, titleIn, type Texts } from '../../parts/texts/editable';
 import { useVisit, type MemberVisit } from '../../visit';
 
@@ -60,6 +61,36 @@ function TextFields({ of: { texts } }: { readonly of: Texts }) {
     ));
 }
 
+interface ClusterProps {
+  readonly of: Texts;
+  readonly clusters: Clusters;
+  readonly then: string;
+}
+
+function CorrectCluster({ of: { entry, cluster }, clusters, then }: ClusterProps) {
+  const { t } = useVisit();
+  const present = clusters.find(({ id }) => id === cluster?.id);
+  if (!present || clusters.length < 2) return null;
+  return (
+    <FoldedForm
+      title={t('edit.cluster.title')}
+      mutation="correctCluster"
+      values={{ actionId: entry }}
+      submit={t('common.sendForApproval')}
+      then={then}
+      look="plain"
+    >
+      <small>{t('edit.cluster.help', { name: present.name ?? '' })}</small>
+      <Input
+        name="clusterId"
+        label={t('common.cluster')}
+        options={clusters.filter((other) => other !== present)}
+        required
+      />
+    </FoldedForm>
+  );
+}
+
 export async function edit(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t } = visit;
   const texts = await loadTexts(visit, id);
@@ -68,14 +99,17 @@ export async function edit(visit: MemberVisit, id: string): Promise<PageContent 
   const title = titleIn(texts);
   return formPage(
     { back: [shownAt, title], title: t('edit.title', { title }), note: t('edit.help'), children: <Edits of={texts} /> },
-    <Form
-      mutation="correctEntry"
-      values={{ id: texts.entry, partId: texts.part ?? undefined }}
-      submit={t('common.save')}
-      then={shownAt}
-      cancel={shownAt}
-    >
-      <TextFields of={texts} />
-    </Form>,
+    <Stack>
+      <Form
+        mutation="correctEntry"
+        values={{ id: texts.entry, partId: texts.part ?? undefined }}
+        submit={t('common.save')}
+        then={shownAt}
+        cancel={shownAt}
+      >
+        <TextFields of={texts} />
+      </Form>
+      <CorrectCluster of={texts} clusters={texts.cluster ? await loadClusters(visit) : []} then={shownAt} />
+    </Stack>,
   );
 }

@@ -6,6 +6,7 @@ import { askAboutSameName } from './suppliers';
 export const memberForms = [
   defineForm('admitMember'),
   defineForm('appointDelegate'),
+  defineForm('correctCluster'),
   defineForm('correctEntry', { replacesRecord: true }),
   defineForm('deactivateSupplier'),
   defineForm('dismissLeader'),

@@ -65,6 +65,7 @@ export function Apply({ mark }: OfMark) {
         done={application ? t('qualityMark.apply.edited') : undefined}
       >
         <small>{t('qualityMark.apply.help')}</small>
+        {isHeld && <small>{t('qualityMark.editLicence.askOfficer')}</small>}
         <ProductFields products={(application ?? holder?.licences.at(-1))?.products} />
       </FoldedForm>
       {/* Without products, the mutation withdraws the application or gives the licence up. */}

@@ -3,14 +3,14 @@ import { Badge, EmptyState, LinkButton, Notice, Row, Table, type Column } from '
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { lastMomentBefore } from '../../texts/moments';
-import { useVisit, type MemberVisit, type Visit } from '../../visit';
+import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { membersOnPaper } from '../../parts/pickers/members-on-paper';
 import type { Named } from '../../parts/pickers/parties';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { Apply, ApplyOnPaper, EditOnPaper } from './apply';
 import { Audit, Audits } from './audit';
-import { CallOff, Criteria, WithdrawOnPaper } from './mending';
+import { CallOff, Criteria, EditLicence, mayEditLicence, WithdrawOnPaper } from './mending';
 import { markDocument, type Holder, type Mark } from './query';
 import { withHeader } from '../../parts/page-content';
 import { nameColumn } from '../../parts/members/member-column';
@@ -91,8 +91,10 @@ export function holderColumns(visit: Visit): Record<string, Column<ListedHolder>
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
 function Holders({ mark, members }: { readonly mark: Mark; readonly members: readonly Named[] }) {
   const { title, holders } = mark;
-  const visit = useVisit();
+  const visit = useMemberVisit();
   const { t } = visit;
+  const isOnPaper = ({ application, enterprise }: Holder) =>
+    application !== null && members.some(({ id }) => id === enterprise?.id);
   return (
     <Table<Holder>
       name={title}
@@ -103,17 +105,19 @@ function Holders({ mark, members }: { readonly mark: Mark; readonly members: rea
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
       columns={{
         ...holderColumns(visit),
-        mend: members.length > 0 && {
-          label: t('mend.withdraw'),
-          cell: ({ application, enterprise }) =>
-            application &&
-            enterprise &&
-            members.some(({ id }) => id === enterprise.id) && (
-              <FormsInCell>
-                <EditOnPaper mark={mark} enterpriseId={enterprise.id} products={application.products} />
-                <WithdrawOnPaper mark={mark} enterpriseId={enterprise.id} />
-              </FormsInCell>
-            ),
+        mend: holders.some((holder) => isOnPaper(holder) || mayEditLicence(visit, mark, holder)) && {
+          label: t('equipment.booking.actions'),
+          cell: (holder) => (
+            <FormsInCell>
+              <EditLicence mark={mark} holder={holder} />
+              {holder.application && holder.enterprise && isOnPaper(holder) && (
+                <>
+                  <EditOnPaper mark={mark} enterpriseId={holder.enterprise.id} products={holder.application.products} />
+                  <WithdrawOnPaper mark={mark} enterpriseId={holder.enterprise.id} />
+                </>
+              )}
+            </FormsInCell>
+          ),
           place: 'end',
         },
       }}

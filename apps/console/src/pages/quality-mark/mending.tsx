@@ -2,8 +2,8 @@
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Input, ReasonField, SignedPaperInput } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
-import { useMemberVisit, useVisit } from '../../visit';
-import type { Mark } from './query';
+import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
+import type { Holder, Mark } from './query';
 
 interface OfMark {
   readonly mark: Mark;
@@ -45,6 +45,37 @@ export function CallOff({ mark }: OfMark) {
     >
       <small>{t('qualityMark.callOff.help')}</small>
       <ReasonField />
+    </FoldedForm>
+  );
+}
+
+/** Nobody edits the licence of an enterprise that they act for. */
+export const mayEditLicence = ({ who }: MemberVisit, mark: Mark, { standing, enterprise }: Holder): boolean =>
+  (standing === 'VALID' || standing === 'SUSPENDED') &&
+  maySend({ viewerActions: mark.actionsOnOthers }, 'editMarkProducts') &&
+  !who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+
+export function EditLicence({ mark, holder }: OfMark & { readonly holder: Holder }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  if (!holder.enterprise || !mayEditLicence(visit, mark, holder)) return null;
+  return (
+    <FoldedForm
+      title={t(holder.application ? 'qualityMark.editLicence.title' : 'mend.edit')}
+      mutation="editMarkProducts"
+      values={{ markId: mark.id, enterpriseId: holder.enterprise.id }}
+      submit={t('common.sendForApproval')}
+      look="plain"
+    >
+      <small>{t('qualityMark.editLicence.help')}</small>
+      {holder.licences.at(-1)?.products.map((product, place) => (
+        <Input
+          name={`products.${place}`}
+          label={t('qualityMark.product', { number: place + 1 })}
+          value={product}
+          required={false}
+        />
+      ))}
     </FoldedForm>
   );
 }

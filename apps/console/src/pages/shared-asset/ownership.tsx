@@ -10,6 +10,7 @@ import {
   type RowForm,
 } from '../../parts/corrections/row-forms';
 import type { Suppliers } from '../../parts/funding/creditor';
+import { raisedBeyond } from '../../parts/funding/raised';
 import { sharingOut } from '../../parts/funding/sharing-out';
 import { nameColumn } from '../../parts/members/member-column';
 import { FindSupplier } from '../../parts/pickers/find-supplier';
@@ -49,6 +50,7 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
   const { t, format } = visit;
   const { owner, acquisition, shareCapital } = ownership;
   const bought = acquisition && t('equipment.bought', { day: format.shortDay(acquisition.acquiredAt) });
+  const beyond = acquisition && raisedBeyond(invoiceTotal(acquisition), asset.fundings);
   const forms: Some<RowForm> = [
     acquisition &&
       maySend(asset, 'recordAcquisition') && {
@@ -72,10 +74,12 @@ function Purchase({ asset, ownership, suppliers }: OwnershipProps & { readonly s
               t('equipment.paidByGrants', acquisition.granted),
               format.exact(acquisition.granted),
             ],
+            beyond && [t('funding.beyondPrice'), format.money(beyond)],
             acquisition && [t('equipment.lifeYears'), acquisition.lifeYears],
             shareCapital && [t('common.shares'), t('equipment.sharesIssued', shareCapital)],
           ]}
         />
+        {beyond && <small>{t('funding.beyondPriceHelp')}</small>}
       </Card>
       <OpenedForm rows={[asset]} formsOf={() => forms} />
     </>

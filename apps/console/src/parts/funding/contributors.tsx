@@ -4,7 +4,7 @@ import { useMemberVisit, type MemberVisit } from '../../visit';
 import { FormLinks, linksColumn, OpenedForm } from '../corrections/row-forms';
 import { isAboveZero } from '../money/amounts';
 import type { Named } from '../pickers/parties';
-import { advanceForm, grantForms, loadAdvancers } from './mending';
+import { advanceForm, grantForms, lateGrantForm, loadAdvancers } from './mending';
 import { latePledgeForm, loadPledgers, pledgeForms } from './pledge-forms';
 import { counts, isWrittenOff, latestAmount, wasCalled, type Funded, type Funding } from './query';
 
@@ -63,7 +63,7 @@ export function Contributors(props: ContributorsProps) {
   const rows = fundings.flatMap((funding) => listContributors(visit, props, funding));
   const isPartial = fundings.some(hidesPledges);
   const total = !isPartial || undefined;
-  const adding = [latePledgeForm(visit, action, options)];
+  const adding = [latePledgeForm(visit, action, options), lateGrantForm(visit, action, options)];
   return (
     <>
       <OpenedForm rows={[action]} formsOf={() => adding} />

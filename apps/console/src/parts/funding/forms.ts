@@ -2,6 +2,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
 
 export const fundingForms = [
+  defineForm('addLateGrant', { questions: [askAboveTarget] }),
   defineForm('agreeOnSharing', { replacesRecord: true }),
   defineForm('bridgeGrant'),
   defineForm('cancelFunding'),

@@ -2,10 +2,11 @@
 import { maySend } from '../../api/mutations';
 import { Input, ReasonField, type Some } from '../../components';
 import { isStaff, useVisit, type MemberVisit } from '../../visit';
-import { CorrectedInput } from '../corrections/compared-figures';
+import { CorrectedInput, Planned } from '../corrections/compared-figures';
 import { isOpened, mendingWords, type RowForm } from '../corrections/row-forms';
 import { isZero } from '../money/amounts';
 import { loadActiveSuppliers, type Named } from '../pickers/parties';
+import { GrantorField, type Suppliers } from './creditor';
 import { canChange, wasCalled, type Funded, type Funding, type Grant } from './query';
 import { hasRightTo } from './rights';
 
@@ -53,11 +54,45 @@ export function wholeFundingForms(visit: MemberVisit, action: Funded, funding: F
   ];
 }
 
-export function RepaymentField({ value }: { readonly value: Grant['goesBack'] }) {
+function RepaymentField({ value }: { readonly value: Grant['goesBack'] }) {
   const { t } = useVisit();
   const options = t.labels('funding.repayments', ['FIRST', 'ALIKE', 'NEVER']);
   return <Input name="goesBack" type="radio" label={t('funding.goesBack')} value={value} options={options} />;
 }
+
+export function GrantFields({
+  action,
+  suppliers,
+}: {
+  readonly action: Funded;
+  readonly suppliers?: Suppliers | undefined;
+}) {
+  const { t } = useVisit();
+  const planned = action.fundings.at(-1)?.target;
+  return (
+    <>
+      <Input name="grantor" label={t('funding.grantor')} />
+      <Input name="amount" currency={action.currency} />
+      {planned && <Planned name="amount" amount={planned} />}
+      <RepaymentField value="FIRST" />
+      <GrantorField suppliers={suppliers} />
+      <Input name="evidence" label={t('funding.grantLetter')} />
+    </>
+  );
+}
+
+/** Adds a grant that was left out before the call. */
+export const lateGrantForm = (visit: MemberVisit, action: Funded, suppliers: readonly Named[]): RowForm | false =>
+  isStaff(visit) &&
+  maySend(action, 'addLateGrant') && {
+    mutation: 'addLateGrant',
+    label: visit.t('funding.addGrant'),
+    title: visit.t('funding.addGrant'),
+    note: visit.t('funding.follows.lateGrant'),
+    values: { actionId: action.id },
+    submit: visit.t('common.sendForApproval'),
+    fields: <GrantFields action={action} suppliers={suppliers.map((one) => ({ ...one, status: 'ACTIVE' }))} />,
+  };
 
 export function grantForms(visit: MemberVisit, action: Funded, funding: Funding, grant: Grant): Some<RowForm> {
   const { t, format } = visit;
@@ -89,9 +124,11 @@ export function grantForms(visit: MemberVisit, action: Funded, funding: Funding,
   ];
 }
 
-/** The suppliers that can advance a grant. They are loaded only for that form. */
+/** The suppliers that can give or advance a grant. They are loaded only for those forms. */
 export const loadAdvancers = async (visit: MemberVisit): Promise<readonly Named[]> =>
-  isStaff(visit) && isOpened(visit, 'bridgeGrant') ? loadActiveSuppliers(visit) : [];
+  isStaff(visit) && (isOpened(visit, 'bridgeGrant') || isOpened(visit, 'addLateGrant'))
+    ? loadActiveSuppliers(visit)
+    : [];
 
 /** Officers record that a supplier or nobody advances a grant. Only a member's own delegate offers the member's money. */
 export function advanceForm(

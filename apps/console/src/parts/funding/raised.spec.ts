@@ -1,9 +1,10 @@
 import type { Funding } from './query';
-import { raisedBy } from './raised';
+import { raisedBeyond, raisedBy } from './raised';
+
+const birr = (amount: string) => ({ amount, currency: 'ETB' });
 
 /** The total that is shown for a funding of 100 to which members pledged 70. */
 function totalShown(outcome: string | null): string | undefined {
-  const birr = (amount: string) => ({ amount, currency: 'ETB' });
   const sums = { target: birr('100.00'), pledged: birr('70.00'), granted: birr('0.00') };
   const funding = { ...sums, outcome, pledges: [], grants: [] };
   return raisedBy(funding as unknown as Funding)?.amount;
@@ -15,4 +16,10 @@ it.each([
   ['FAILED', '0.00'],
 ])('The pledges of a funding with the outcome %s count as %s', (outcome, total) => {
   expect(totalShown(outcome)).toBe(total);
+});
+
+it('Money counts as raised beyond a price only while its funding holds it', () => {
+  const sums = { target: birr('100.00'), pledged: birr('70.00'), granted: birr('40.00') };
+  const fundings = ['CANCELLED', 'REACHED'].map((outcome) => ({ ...sums, outcome }) as unknown as Funding);
+  expect(['80.00', '100.00'].map((price) => raisedBeyond(birr(price), fundings))).toEqual([birr('20.00'), undefined]);
 });

@@ -1,8 +1,11 @@
 import { Decimal } from 'decimal.js';
+import { compact } from 'es-toolkit';
 import { Badge, Card, Figure, Meter } from '../../components';
 import { countDecimals } from '../../texts/decimals';
+import type { Money } from '../../texts/formatter';
 import { useMemberVisit } from '../../visit';
 import { FormLinks, OpenedForm } from '../corrections/row-forms';
+import { isAboveZero, subtract, sum } from '../money/amounts';
 import { wholeFundingForms } from './mending';
 import type { Funded, Funding } from './query';
 
@@ -20,6 +23,14 @@ export function raisedBy({
   const fromMembers = outcome ? Decimal.min(pledged.amount, needed) : new Decimal(pledged.amount);
   const decimals = countDecimals(target.amount);
   return { amount: fromMembers.plus(granted.amount).toFixed(decimals), currency: target.currency };
+}
+
+/** What was raised and not needed for this price. Undefined if that is nothing, or if the viewer may not see the sums. */
+export function raisedBeyond(price: Money, fundings: readonly Funding[]): Money | undefined {
+  const raised = fundings.filter(({ outcome }) => outcome === 'REACHED').map(raisedBy);
+  const total = raised.includes(undefined) ? undefined : sum(compact(raised));
+  const beyond = total && subtract(total, price);
+  return isAboveZero(beyond) ? beyond : undefined;
 }
 
 /** Whether the target is reached, but was corrected so lately that members can still withdraw. */

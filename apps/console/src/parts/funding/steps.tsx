@@ -6,8 +6,8 @@ import { NextSteps } from '../tasks/next-steps';
 import { membersByName } from '../pickers/members-by-name';
 import type { Funded } from './query';
 import { Planned } from '../corrections/compared-figures';
-import { GrantorField, type Suppliers } from './creditor';
-import { RepaymentField } from './mending';
+import type { Suppliers } from './creditor';
+import { GrantFields } from './mending';
 import { SinceLastChange } from './pledge-forms';
 import { isOpened } from '../corrections/row-forms';
 
@@ -55,15 +55,7 @@ export function FundingSteps({ action, members, needsMoney, target, suppliers }:
         <Input name="evidence" label={t('funding.signedPledge')} required />
       </>
     ),
-    recordGrant: (
-      <>
-        <Input name="grantor" label={t('funding.grantor')} />
-        {amount}
-        <RepaymentField value="FIRST" />
-        <GrantorField suppliers={suppliers} />
-        <Input name="evidence" label={t('funding.grantLetter')} />
-      </>
-    ),
+    recordGrant: <GrantFields action={action} suppliers={suppliers} />,
   };
   const may = (step: keyof typeof fields) => maySend(action, step);
   const isRaising = isOpen(action);

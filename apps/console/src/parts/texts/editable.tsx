@@ -12,6 +12,9 @@ const document = graphql(`
       entry
       part
       mayEdit
+      cluster {
+        id
+      }
       texts {
         edited
         text

@@ -57,6 +57,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'BulkPurchaseOpened',
     'TermsChanged',
     'PurchaseDatesMoved',
+    'ClusterCorrected',
     'TitleCorrected',
     'TextEdited',
     'DemandClosed',

@@ -10,7 +10,7 @@ import {
   type EventOf,
 } from '@jointly/kernel';
 import { consentSchema, evidenceAbout } from '../../parts/evidence';
-import type { TitleEvent } from '../../parties/entry/events';
+import type { ActionEditEvent } from '../../parties/entry/events';
 import {
   amountSchema,
   clusterIdSchema,
@@ -199,7 +199,7 @@ export const CampaignEnded = defineEvent(
     ),
   },
 );
-export type CampaignEvent = EventOf<typeof import('./events')> | TitleEvent;
+export type CampaignEvent = EventOf<typeof import('./events')> | ActionEditEvent;
 
 /** The data of the event of this type. */
 export type CampaignData<Type extends CampaignEvent['type']> = DataOfType<CampaignEvent, Type>;

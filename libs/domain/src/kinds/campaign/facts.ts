@@ -65,6 +65,7 @@ export const campaignFacts: FactTable<CampaignState, CampaignEvent> = {
   },
   ...withoutFacts(
     'CampaignOpened',
+    'ClusterCorrected',
     'TitleCorrected',
     'TextEdited',
     'CampaignBudgetProposed',

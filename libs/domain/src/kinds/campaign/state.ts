@@ -14,7 +14,7 @@ import { evolveByType, unchanged } from '../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
 import type { JudgedCost } from '../../parts/cost';
 import type { BudgetLine, CampaignEvent, CampaignData } from './events';
-import { withCorrectedTitle } from '../../parts/title';
+import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 import type { Absent } from '../../framework/existing';
 
 type Proposal = CampaignData<'CampaignBudgetProposed'>;
@@ -66,6 +66,7 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
       delegates: Map(),
     }),
   },
+  ClusterCorrected: withCorrectedCluster,
   TitleCorrected: withCorrectedTitle,
   TextEdited: unchanged,
   CampaignBudgetProposed: (campaign, { data, metadata: { actor: proposedBy } }) => ({

@@ -39,6 +39,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
   ...withoutFacts(
     'VotesOfMemberCorrected',
     'ConsortiumProposed',
+    'ClusterCorrected',
     'TitleCorrected',
     'TextEdited',
     'StatutesChanged',

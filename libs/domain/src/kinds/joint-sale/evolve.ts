@@ -8,7 +8,7 @@ import { evolveByType } from '../../framework/fold-table';
 import { withChangedPart, noProgress, withToldProgress } from '../../parts/progress';
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { JointSaleEvent, SaleData } from './events';
-import { withCorrectedTitle, withEditedText } from '../../parts/title';
+import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../parts/title';
 import { lotsAfterCorrection } from './corrected-lots';
 import { withCorrectedTerms } from './corrected-terms';
 import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type GatePrices, type JointSaleState, type Sale } from './state';
@@ -49,6 +49,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     promises: sale.promises.delete(event.data.enterpriseId),
     progress: withChangedPart(sale.progress, event),
   }),
+  ClusterCorrected: withCorrectedCluster,
   TitleCorrected: withCorrectedTitle,
   TextEdited: withEditedText,
   SaleTermsCorrected: (sale, { data }) => withCorrectedTerms(sale, data),

@@ -74,6 +74,7 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   ...withoutFacts(
     'SaleGainRejected',
     'SaleTermsCorrected',
+    'ClusterCorrected',
     'TitleCorrected',
     'TextEdited',
     'PoolProgressTold',

@@ -29,7 +29,7 @@ import {
   type RoundState,
 } from './state';
 import type { OrderFigures } from './rules/order';
-import { withCorrectedTitle } from '../../parts/title';
+import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
 
 const byArticle = <Line extends { readonly article: string }>(lines: readonly Line[]) =>
   Map(lines.map((line) => [line.article, line]));
@@ -140,6 +140,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
       isUnbilled: true,
     }),
   },
+  ClusterCorrected: withCorrectedCluster,
   TitleCorrected: withCorrectedTitle,
   TextEdited: unchanged,
   RoundDeadlineChanged: (round, { data: { closesAt } }) => ({ ...round, status: 'OPEN', closesAt }),

@@ -57,6 +57,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   RoundMemberBilled: (before, { data }) => savingFacts(requireExisting(before), data),
   ...withoutFacts(
     'OrderRoundOpened',
+    'ClusterCorrected',
     'TitleCorrected',
     'TextEdited',
     'RoundDeadlineChanged',

@@ -144,4 +144,11 @@ export const MarkDecisionTurnedDown = defineEvent(
     isWithdrawn: optionalFlag('Set if the auditor withdrew the audit. An application then stays.'),
   },
 );
+
+export const MarkProductsEdited = defineEvent(
+  'MarkProductsEdited',
+  'Two people edited the names of the products on a licence. Its standing and its end stay.',
+  { ...ofHolder, products: licenceFields.products },
+);
+
 export type QualityMarkEvent = EventOf<typeof import('./events')> | TitleEvent;

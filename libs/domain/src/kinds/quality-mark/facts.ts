@@ -11,6 +11,7 @@ export const qualityMarkFacts: FactTable<QualityMarkState, QualityMarkEvent> = w
   'QualityMarkCalledOff',
   'MarkAppliedFor',
   'MarkGivenUp',
+  'MarkProductsEdited',
   'MarkApplicationLapsed',
   'MarkAudited',
   'MarkAuditVoided',

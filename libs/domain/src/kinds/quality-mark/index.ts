@@ -2,11 +2,13 @@ import type { Aggregate } from '@jointly/kernel';
 import { collectCommands } from '../../framework/collect';
 import * as applying from './applying';
 import * as auditing from './auditing';
+import * as editing from './editing';
 import type { QualityMarkEvent } from './events';
 import { evolveQualityMark, type QualityMarkState } from './state';
 
 export { ApplyForMark, CallOffQualityMark, ChangeMarkCriteria, newMarkId, SetUpQualityMark } from './applying';
 export * from './auditing';
+export * from './editing';
 export * from './events';
 export * from './state';
 
@@ -15,7 +17,7 @@ export const qualityMark: Aggregate<QualityMarkState, QualityMarkEvent> = {
   category: 'qualityMark',
   initial: { status: 'ABSENT' },
   evolve: evolveQualityMark,
-  commands: collectCommands({ ...applying, ...auditing }, [
+  commands: collectCommands({ ...applying, ...auditing, ...editing }, [
     'SetUpQualityMark',
     'ChangeMarkCriteria',
     'ApplyForMark',

@@ -1,5 +1,6 @@
-import { idIn, MarkStory, verifier } from '../../testing';
-import { CallOffQualityMark } from '.';
+import { coordinator, delegateOf, idIn, MarkStory, memberId, verifier } from '../../testing';
+import { allCommands } from '../../catalogue/catalogue';
+import { CallOffQualityMark, EditMarkProducts } from '.';
 
 const reason = 'Created twice.';
 
@@ -44,5 +45,35 @@ describe('A corrected audit', () => {
     expect(story.audits(2, 'LICENCE', false, { corrects: idIn(passed, 'auditId') }).refusal?.code).toBe(
       'AUDIT_SETTLED',
     );
+  });
+});
+
+describe('The products on a licence', () => {
+  const edit = { enterpriseId: memberId(1), products: ['Leather sandals'] };
+
+  it('are edited by two people, and the licence keeps its code, its end and its earlier names', () => {
+    const story = new MarkStory().licenses(1).wait(10);
+    story.approvesChanges = false;
+    const { code, licences } = story.holder(1);
+    const { changeId, said } = story.does(EditMarkProducts, edit).events[0]?.data ?? {};
+    const approval = allCommands.filter(({ type }) => type === 'ApproveEditMarkProducts');
+    const approves = (actor: typeof verifier) =>
+      approval.map((one) => story.world.ask(one, { changeId, said }, actor).refusal?.code);
+    expect([coordinator, delegateOf(memberId(1)), verifier].flatMap(approves)).toEqual([
+      'SAME_PERSON',
+      'OWN_MATTER',
+      undefined,
+    ]);
+    expect(story.licence(1)).toMatchObject({ standing: 'VALID', products: edit.products, endsAt: licences[0]?.endsAt });
+    expect([story.holder(1).code, story.licence(1, -1)?.products]).toEqual([code, ['Sandals']]);
+  });
+
+  it('can’t become more, and can’t be edited without a licence or by the member', () => {
+    const story = new MarkStory().licenses(1);
+    expect([
+      story.tries(EditMarkProducts, { ...edit, products: ['Sandals', 'Belts'] }).refusal?.code,
+      story.tries(EditMarkProducts, { ...edit, enterpriseId: memberId(2) }).refusal?.code,
+      story.tries(EditMarkProducts, edit, delegateOf(memberId(1))).refusal?.code,
+    ]).toEqual(['PRODUCT_NOT_CHECKED', 'NOT_LICENSED', 'NOT_PERMITTED']);
   });
 });

@@ -1,3 +1,4 @@
+import type { EnterpriseId } from '@jointly/kernel';
 import type { QualityMarkEvent } from './events';
 import { holderIn, markDecisionId, type QualityMark } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
@@ -27,6 +28,13 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
           decision === 'GRANT' ? { years: mark.years[criteriaVersion - 1] } : { endsAt: licences.at(-1)!.endsAt };
         return { products, criteriaVersion, ...term };
       },
+    },
+  },
+  changesOfPapers: {
+    EditMarkProducts: {
+      before: ({ enterpriseId }, mark) => ({
+        products: holderIn(mark, enterpriseId as EnterpriseId).licences.at(-1)?.products,
+      }),
     },
   },
   approved: {

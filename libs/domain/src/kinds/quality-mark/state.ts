@@ -153,6 +153,14 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     const licence = { ...holder.licences.at(-1)!, standing: 'GIVEN_UP' as const, decidedAt };
     return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
   }),
+  // Whoever checks the licence for an earlier day still reads the earlier names.
+  MarkProductsEdited: onHolder((holder, { data: { products }, occurredAt: decidedAt }) => ({
+    ...holder,
+    licences: [
+      ...holder.licences,
+      ...holder.licences.slice(-1).map((licence) => ({ ...licence, products, decidedAt })),
+    ],
+  })),
   MarkApplicationLapsed: onHolder((holder) => withoutPending(holder, 'APPLICATION')),
   MarkAudited: onHolder((holder, { data, metadata: { actor: auditedBy } }) => {
     const { subject, auditId, decision, decidableAt } = data;

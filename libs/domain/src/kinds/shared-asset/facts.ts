@@ -21,6 +21,7 @@ import type { Asset } from './state/asset';
  */
 export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   AssetRegistered: noFacts,
+  ClusterCorrected: noFacts,
   TitleCorrected: noFacts,
   TextEdited: noFacts,
   AccessRulesChanged: noFacts,

@@ -73,6 +73,15 @@ export const TextEdited = defineEvent(
 );
 export type TitleEvent = EventOf<typeof TitleCorrected | typeof TextEdited>;
 
+export const ClusterCorrected = defineEvent(
+  'ClusterCorrected',
+  'Two people moved a joint action to another cluster. All its figures count there, also the earlier ones.',
+  { actionId: idSchema, clusterId: idSchema, formerClusterId: idSchema },
+);
+
+/** The edits that every kind of joint action has. */
+export type ActionEditEvent = TitleEvent | EventOf<typeof ClusterCorrected>;
+
 export const EntryErased = defineEvent(
   'EntryErased',
   'The personal data of a person, an enterprise or a supplier was erased by destroying their key. What they did stays, under their id.',

@@ -37,6 +37,7 @@ import { associationStream, personStream, platformStream } from '../../framework
 import { ConfirmContact, ConfirmFirstContacts, RejectContact } from '../contact/commands';
 import { ChangeOwnContacts } from '../contact/own';
 import { joinCommands } from '../duplicates/commands';
+import { CorrectCluster } from '../entry/cluster';
 import { CorrectEntry, EraseEntry } from '../entry/commands';
 import { ConfirmCorrection, RejectCorrection } from '../entry/confirming';
 import { CancelLostPhone, ConfirmLostPhone, ReportLostPhone } from '../lost-phone/commands';
@@ -180,6 +181,7 @@ export const person: Aggregate<PersonState, PersonEvent> = {
   commands: [
     RegisterPerson,
     CorrectEntry,
+    CorrectCluster,
     ConfirmCorrection,
     RejectCorrection,
     ConfirmLogin,

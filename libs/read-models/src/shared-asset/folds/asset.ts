@@ -10,6 +10,7 @@ export const assetFolds = {
   AssetRegistered: (event, { files }) => files.put(event.data.assetId, newFile(event)),
   TextEdited: ({ data: { subjectId, partId = '', text: title }, recordedAt: changedAt }, { blocks }) =>
     blocks.update([subjectId, partId], (block) => ({ ...block, title, changedAt })),
+  ClusterCorrected: documentsUnchanged,
   CustodiansNamed: documentsUnchanged,
   AssetDetailsCorrected: documentsUnchanged,
   AcquisitionRecorded: documentsUnchanged,

@@ -1,5 +1,5 @@
 import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
-import type { TitleEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import * as handOutEvents from '../hand-out/events';
 import * as tenderEvents from '../tender/events';
@@ -26,7 +26,7 @@ export const bulkPurchaseEvents = collectEvents(
   handOutEvents,
 );
 
-export type BulkPurchaseEvent = EventOf<typeof bulkPurchaseEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
+export type BulkPurchaseEvent = EventOf<typeof bulkPurchaseEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** A purchase's event as the log stores it. */
 export type RecordedBulkPurchaseEvent<Type extends BulkPurchaseEvent['type']> = RecordedEventOfType<

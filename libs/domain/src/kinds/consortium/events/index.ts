@@ -1,5 +1,5 @@
 import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
-import type { TitleEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../parties/entry/events';
 import { collectEvents } from '../../../framework/collect';
 import * as guaranteeEvents from './guarantee';
 import * as meetingEvents from './meeting';
@@ -22,7 +22,7 @@ export const consortiumEvents = collectEvents(
 );
 
 /** The event of a corrected title is the same in every kind of joint action. */
-export type ConsortiumEvent = EventOf<typeof consortiumEvents> | TitleEvent;
+export type ConsortiumEvent = EventOf<typeof consortiumEvents> | ActionEditEvent;
 
 /** A consortium's event as the log stores it. */
 export type RecordedConsortiumEvent<Type extends ConsortiumEvent['type'] = ConsortiumEvent['type']> =

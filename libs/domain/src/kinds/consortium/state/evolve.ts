@@ -13,7 +13,7 @@ import { withExcess, withoutExcess } from './excesses';
 import { withNotedSpending, withoutSpendingDecision, withSpendingDecision } from './spending';
 import { sharePrice, multiplyMoney } from './statutes';
 import { loanItemId, withoutDecision, withoutLastClaim } from './withdrawing';
-import { withCorrectedTitle } from '../../../parts/title';
+import { withCorrectedCluster, withCorrectedTitle } from '../../../parts/title';
 
 const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
   ConsortiumProposed: {
@@ -35,6 +35,7 @@ const evolveConsortiumEvents = evolveByType<ConsortiumState, ConsortiumEvent>({
       words: Map(),
     }),
   },
+  ClusterCorrected: withCorrectedCluster,
   TitleCorrected: withCorrectedTitle,
   TextEdited: withEditedMeeting,
   StatutesChanged: (consortium, { data: { consortiumId: _, keepsSignatures, ...changed } }) => ({

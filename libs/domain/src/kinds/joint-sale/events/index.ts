@@ -1,5 +1,5 @@
 import type { DataOfType, EventOf } from '@jointly/kernel';
-import type { TitleEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
 import * as contractEvents from './contract';
@@ -18,7 +18,7 @@ export * from './terms';
 export const jointSaleEvents = collectEvents(contractEvents, dateEvents, deliveryEvents, proceedsEvents, termsEvents);
 
 /** Other kinds of joint action also have the events of the pool's progress and of a corrected title. */
-export type JointSaleEvent = EventOf<typeof jointSaleEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
+export type JointSaleEvent = EventOf<typeof jointSaleEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** The data of the event of this type. */
 export type SaleData<Type extends JointSaleEvent['type']> = DataOfType<JointSaleEvent, Type>;

@@ -1,12 +1,12 @@
 import type { DataOfType, EventOf } from '@jointly/kernel';
-import type { TitleEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
 import * as billing from './billing';
 import * as ordering from './ordering';
 
 export const roundEvents = collectEvents(ordering, billing);
-export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold> | TitleEvent;
+export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** The data of the event of this type. */
 export type RoundData<Type extends RoundEvent['type']> = DataOfType<RoundEvent, Type>;

@@ -1,5 +1,5 @@
 import type { EventOf, RecordedEventOfType } from '@jointly/kernel';
-import type { TitleEvent } from '../../../parties/entry/events';
+import type { ActionEditEvent } from '../../../parties/entry/events';
 import { collectEvents } from '../../../framework/collect';
 import * as assetEvents from './asset';
 import * as bookingEvents from './booking';
@@ -27,7 +27,7 @@ export const sharedAssetEvents = collectEvents(
   runEvents,
 );
 
-export type SharedAssetEvent = EventOf<typeof sharedAssetEvents> | TitleEvent;
+export type SharedAssetEvent = EventOf<typeof sharedAssetEvents> | ActionEditEvent;
 
 /** A shared asset's event as the log stores it. */
 export type RecordedSharedAssetEvent<Type extends SharedAssetEvent['type'] = SharedAssetEvent['type']> =

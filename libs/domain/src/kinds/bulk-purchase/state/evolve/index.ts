@@ -13,7 +13,7 @@ import { commitmentFolds } from './commitment';
 import { demandFolds } from './demand';
 import { handOutFolds } from './hand-out';
 import { settlementFolds } from './settlement';
-import { withCorrectedTitle, withEditedText } from '../../../../parts/title';
+import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../../../parts/title';
 import { withMovedDates, withTerms } from './terms';
 
 export const evolveBulkPurchase = withUnconfirmedCommands(
@@ -64,6 +64,7 @@ const folded = evolveByType<BulkPurchaseState, BulkPurchaseEvent>({
   BulkPurchaseOpened: { creates: opened },
   TermsChanged: withTerms,
   PurchaseDatesMoved: withMovedDates,
+  ClusterCorrected: withCorrectedCluster,
   TitleCorrected: withCorrectedTitle,
   TextEdited: withEditedText,
   PoolProgressTold: withToldProgress,

@@ -3,6 +3,7 @@ import type { RecordedEvent } from '@jointly/kernel';
 import { withDelegate } from '../../../../authority/delegates';
 import { withUnconfirmedCommands } from '../../../../authority/unconfirmed-commands';
 import { evolveByType, unchanged } from '../../../../framework/fold-table';
+import { withCorrectedCluster } from '../../../../parts/title';
 import type { SharedAssetEvent } from '../../events';
 import { withoutOldBookings } from '../old-bookings';
 import type { Asset, SharedAssetState } from '../asset';
@@ -22,6 +23,7 @@ export const evolveSharedAsset = withUnconfirmedCommands(
 const folded = evolveByType<SharedAssetState, SharedAssetEvent>({
   ...assetFolds,
   // The title is not part of the state.
+  ClusterCorrected: withCorrectedCluster,
   TitleCorrected: unchanged,
   TextEdited: unchanged,
   ...bookingFolds,

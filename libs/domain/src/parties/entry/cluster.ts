@@ -1,0 +1,68 @@
+// Moves a joint action of any kind to the right cluster.
+import type { Static } from '@sinclair/typebox';
+import { accept, defineCommand, described, type EventOf, type Policy, type StreamId } from '@jointly/kernel';
+import {
+  clusterExists,
+  hasRoleOrOffice,
+  needsSecondPerson,
+  placeOf,
+  roleRefusal,
+  type AssociationLookups,
+  type ClusterLookups,
+} from '../../authority';
+import { withCluster } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
+import { idSchema, objectSchema } from '../../framework/schemas';
+import { campaignStream } from '../../framework/streams';
+import type { Role } from '../association/roles';
+import type { ClusterCorrected } from './events';
+import { titledStream, type EntryCommand } from './texts';
+
+const input = objectSchema({
+  actionId: described(idSchema, 'A purchase, a round, an asset, a sale, a campaign or a consortium.'),
+  clusterId: described(idSchema, 'The cluster in whose figures it should count.'),
+});
+type Input = Static<typeof input>;
+type Action = { readonly status: string; readonly clusterId?: string };
+type Lookups = AssociationLookups & ClusterLookups;
+type Rule = Policy<Input, Action, Lookups>;
+
+/** Undefined for anything but a joint action. */
+export const actionStream = (command: EntryCommand): StreamId | undefined =>
+  /^(purchase|round|asset|sale|campaign|consortium)_/.test(command.data.id) ? titledStream(command) : undefined;
+
+const actionExists: Rule = (_command, { clusterId }) => (clusterId ? undefined : noSuch('joint action', 'actionId'));
+
+/** Clusters are the association's. So its officers can also move a consortium, which may have none of its own yet. */
+const holds =
+  (...roles: readonly Role[]): Policy<Input, object, AssociationLookups> =>
+  (command, action, known) => {
+    const place = placeOf(action, command.data);
+    if (hasRoleOrOffice(known, command, roles, place)) return undefined;
+    return roleRefusal(known.association.state, command, roles, undefined, place);
+  };
+
+/** The sender needs the right to start a joint action in the new cluster. */
+const coordinatesNewCluster: Rule = (command, _action, known) =>
+  holds('COORDINATOR')(command, { clusterId: command.data.clusterId }, known);
+
+/** Roles can be limited to a cluster, so the move changes who sees the joint action and who decides in it. */
+export const CorrectCluster = needsSecondPerson(
+  defineCommand<Input, Action, Lookups, EventOf<typeof ClusterCorrected>>({
+    type: 'CorrectCluster',
+    description:
+      'A coordinator of both clusters moves a joint action to the right one, at any stage. All its figures then count there, and roles that are limited to a cluster follow. Nothing that members agreed to changes. It takes two people.',
+    // No campaign has the id of something else, so that stream is empty.
+    stream: ({ association, data: { actionId: id } }) =>
+      actionStream({ association, data: { id } }) ?? campaignStream(association, id),
+    lookups: withCluster,
+    input,
+    policies: [holds('COORDINATOR'), actionExists, clusterExists, coordinatesNewCluster],
+    decide: ({ data }, { clusterId: formerClusterId = data.clusterId }) =>
+      formerClusterId === data.clusterId
+        ? accept()
+        : accept({ type: 'ClusterCorrected', data: { ...data, formerClusterId } }),
+  }),
+  ({ clusterId }, { data }) => clusterId !== data.clusterId,
+  holds('TREASURER', 'COORDINATOR'),
+);
