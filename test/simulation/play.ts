@@ -158,7 +158,10 @@ export class Play {
   private sendStep(type: string, proposal: Proposal, people: readonly PersonId[]): Answer {
     const { definition, input } = decidingCommand(type, proposal);
     const reason = 'reason' in definition.input.properties && !('said' in input) && { reason: 'I have checked it.' };
-    return this.send(definition, { ...reason, ...input }, people);
+    // The API opens the personal fields of a waiting change for its approval.
+    const proposed = this.world.log.findLast(({ data }) => data['changeId'] === proposal.id && 'grantor' in data);
+    const opened = proposed && 'opened' in definition.input.properties && { opened: proposed.data };
+    return this.send(definition, { ...reason, ...input, ...opened }, people);
   }
 
   private intercept<Data>({ type }: AnyCommandDefinition, data: Data, sendOnce: (data: Data) => Answer): Answer {
