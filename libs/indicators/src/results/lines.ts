@@ -8,8 +8,11 @@ import type { ResultLine } from './line';
 import { savingLines } from './saving-lines';
 import { placeKey, StandingFacts } from './standing-facts';
 
-/** Must be raised with every change of how lines are made or added up. Version 1 added up all hard baselines. */
-export const resultsFormulaVersion = 2;
+/**
+ * Must be raised with every change of how lines are made or added up. Version 1 added up all hard baselines. Version 2
+ * kept a member's gain in a sale after its advance was corrected.
+ */
+export const resultsFormulaVersion = 3;
 
 /**
  * @param facts in the order of their recording

@@ -1,5 +1,12 @@
 // Who delivered to a sale, and what their proceeds are compared with.
-import { gatePrice, latest, type Instant, type RecordedEvent, type ResultFact } from '@jointly/kernel';
+import {
+  gatePrice,
+  latest,
+  type EnterpriseId,
+  type Instant,
+  type RecordedEvent,
+  type ResultFact,
+} from '@jointly/kernel';
 import { requireExisting } from '../../framework/existing';
 import type { ResultTable } from '../../framework/fact-table';
 import type { JointSaleEvent, SaleData } from './events';
@@ -28,9 +35,14 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
 
 const actionOf = ({ saleId: id }: Sale) => ({ kind: 'jointSale', id });
 
-function changedGains(before: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
-  if (isComplete(sale) === isComplete(requireExisting(before))) return [];
-  return latestShares(sale).map((share) => compareShare(sale, share, occurredAt));
+/** All shares if the sale has become complete or incomplete, and else those of members whose advance has changed. */
+function changedGains(state: JointSaleState, { occurredAt }: RecordedEvent, sale: Sale): ResultFact[] {
+  const before = requireExisting(state);
+  const hasTurned = isComplete(sale) !== isComplete(before);
+  const isCreditedAnew = (id: EnterpriseId) => creditedTo(sale, id).inAll.minor !== creditedTo(before, id).inAll.minor;
+  return latestShares(sale)
+    .filter(({ enterpriseId }) => hasTurned || isCreditedAnew(enterpriseId))
+    .map((share) => compareShare(sale, share, occurredAt));
 }
 
 /** A final share counts while the buyer's payment stands. A late cost changes it once the proceeds are shared again. */
