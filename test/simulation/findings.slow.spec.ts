@@ -3,6 +3,10 @@ import { quickLaws } from './laws';
 import { findBreach } from './search';
 
 const histories: Record<string, History> = {
+  'a corrected weight changes an advance after the sharing': {
+    seed: 0,
+    steps: [['sale of a consortium', 'a weight is corrected after the sharing', 8, 'plainly']],
+  },
   'a consortium that is being dissolved calls for capital': {
     seed: 0,
     steps: [

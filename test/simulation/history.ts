@@ -1,8 +1,9 @@
 // The one generator: a history is a list of moves, each with the seed of its choices.
-import { mapValues } from 'es-toolkit';
+import { mapKeys, mapValues, omit } from 'es-toolkit';
 import fc from 'fast-check';
 import { yearEndsAt } from './founding';
 import { associationMoves } from './moves/association';
+import { inConsortium } from './moves/business';
 import { campaign } from './moves/campaign';
 import { consortium } from './moves/consortium';
 import { movesOf, type Detours, type Moves } from './moves/course';
@@ -17,8 +18,10 @@ import { sale } from './moves/sale';
 import { Play, type Manner } from './play';
 
 const ofKinds = mapValues({ purchase, round, machine, sale, campaign, consortium }, movesOf);
+const inBook = (kind: string): string => `${kind} of a consortium`;
+const ofBusiness = mapKeys(mapValues(omit(ofKinds, ['consortium']), inConsortium), (_moves, kind) => inBook(kind));
 const ofAllKinds = { disputes: disputeMoves, payments: paymentMoves, association: associationMoves };
-const subjects: Readonly<Record<string, Moves>> = { ...ofKinds, ...ofAllKinds };
+const subjects: Readonly<Record<string, Moves>> = { ...ofKinds, ...ofBusiness, ...ofAllKinds };
 
 type Step = readonly [subject: string, move: string, seed: number, manner: Manner];
 
@@ -45,7 +48,7 @@ const anyManner = fc.oneof(
 );
 
 const movesAbout = (subject: string) => Object.keys(subjects[subject] ?? {}).map((name) => [subject, name] as const);
-const wholeCourses = Object.keys(ofKinds).map((kind) => [kind, 'runs its course'] as const);
+const wholeCourses = (kinds: readonly string[]) => kinds.map((kind) => [kind, 'runs its course'] as const);
 
 /** Each group of moves is equally likely. */
 function stepOf(groups: readonly ReturnType<typeof movesAbout>[]): fc.Arbitrary<Step> {
@@ -56,7 +59,7 @@ function stepOf(groups: readonly ReturnType<typeof movesAbout>[]): fc.Arbitrary<
 /** A move of these kinds, or one that concerns all kinds. */
 function anyStep(kinds: readonly string[]): fc.Arbitrary<Step> {
   const groups = [...kinds, ...Object.keys(ofAllKinds), 'payments'].map(movesAbout);
-  return stepOf([...groups, wholeCourses.filter(([kind]) => kinds.includes(kind))]);
+  return stepOf([...groups, wholeCourses(kinds)]);
 }
 
 const anySteps = (kinds: readonly string[], maxLength: number) =>
@@ -71,12 +74,19 @@ function anyCorrections(kind: string, corrections: Detours): fc.Arbitrary<Step[]
   return fc.tuple(stepOf([movesAbout(kind)]), later).map(([first, steps]) => [first, ...steps]);
 }
 
-/** A third of the histories have all kinds, a third have one, and a third have one joint action. */
+/** A consortium runs all kinds in its book, or one, while its members come and go. */
+const anyBusiness = fc.oneof(
+  anySteps([...Object.keys(ofBusiness), 'consortium'], 60),
+  fc.oneof(...Object.keys(ofBusiness).map((kind) => anySteps([kind, kind, kind, 'consortium'], 40))),
+);
+
+/** Histories have all kinds, one kind, one joint action, or the business of a consortium. Each is equally likely. */
 export const anyHistory: fc.Arbitrary<History> = fc.record({
   steps: fc.oneof(
     anySteps(Object.keys(ofKinds), 80),
     fc.oneof(...Object.keys(ofKinds).map((kind) => anySteps([kind, kind, kind], 50))),
     fc.oneof(anyCorrections('purchase', afterInvoice), anyCorrections('round', afterBilling)),
+    anyBusiness,
   ),
   seed: anySeed,
 });
@@ -89,5 +99,6 @@ const tourOf = (moves: readonly (readonly [string, string])[]): History => ({
 /** Every move once, with its plainest choices. So the count of commands does not depend on luck. */
 export const tours: Readonly<Record<string, History>> = {
   ...mapValues(ofKinds, (_, kind) => tourOf(movesAbout(kind))),
-  'all kinds': tourOf([...wholeCourses, ...Object.keys(ofAllKinds).flatMap(movesAbout)]),
+  business: tourOf([...wholeCourses(Object.keys(ofBusiness)), ['payments', 'most debts are paid']]),
+  'all kinds': tourOf([...wholeCourses(Object.keys(ofKinds)), ...Object.keys(ofAllKinds).flatMap(movesAbout)]),
 };

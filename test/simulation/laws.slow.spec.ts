@@ -1,4 +1,5 @@
-import { range } from 'es-toolkit';
+import { pick, range, uniq } from 'es-toolkit';
+import { listPostings } from './books';
 import { listNeedlessReasons, listUnplayed } from './commands';
 import { playHistory, tours } from './history';
 import { laws, quickLaws } from './laws';
@@ -9,6 +10,14 @@ describe('The simulation', () => {
     const plays = Object.values(tours).map((tour) => playHistory(tour));
     expect(listUnplayed(plays)).toEqual([]);
     expect(listNeedlessReasons(plays)).toEqual([]);
+  });
+
+  it('lets a consortium post for every kind of joint action in its own book', () => {
+    const postings = Object.values(pick(tours, ['business'])).flatMap((tour) => listPostings(playHistory(tour).world));
+    const ofBusiness = postings.filter(({ action }) => action && action.kind !== 'consortium');
+    const kinds = ['bulkPurchase', 'orderRound', 'sharedAsset', 'jointSale', 'campaign'];
+    expect(uniq(ofBusiness.map(({ action }) => action?.kind))).toEqual(kinds);
+    expect(ofBusiness.filter(({ book }) => book === undefined)).toEqual([]);
   });
 
   it.each(Object.entries(tours))('finds no breach of a law in the tour of %s', async (name, tour) => {

@@ -46,6 +46,8 @@ export class Play {
   interception: Interception | undefined;
   /** Law 6 lets nobody else send a command. */
   onlyActor: PersonId | undefined;
+  /** The consortium in whose book the present move acts. Absent if it may act in any book. */
+  book: string | undefined;
   private manner: Manner = 'plainly';
 
   constructor(

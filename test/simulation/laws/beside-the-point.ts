@@ -3,12 +3,13 @@ import { mapAsync, pickBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
 import { paper } from '@jointly/domain/testing';
 import { listResults } from '@jointly/indicators';
+import { ifSet } from '@jointly/kernel';
 import { isMembersBill, listDebts } from '../books';
 import { Dice } from '../dice';
 import { withFigures } from '../figures';
 import { members } from '../founding';
 import { playHistory } from '../history';
-import { advance } from '../moves/course';
+import { advance, listBooks } from '../moves/course';
 import { machine } from '../moves/machine';
 import { pay, payIn } from '../moves/payments';
 import { purchase } from '../moves/purchase';
@@ -76,9 +77,14 @@ const enteredLater: Law = {
 const paidFromCredit: Law = {
   title: 'Law 3, paying from credit',
   async check({ history, play }) {
-    const course = new Dice(history.seed).pick([purchase, round, machine]);
-    const payPlenty = (fork: Play) => members.forEach((id) => payIn(fork, id, 100_000));
-    const act = (fork: Play) => advance(fork, course, course.open(fork));
+    const dice = new Dice(history.seed);
+    const course = dice.pick([purchase, round, machine]);
+    const book = dice.pick([undefined, ...listBooks(play)]);
+    const payPlenty = (fork: Play) => members.forEach((id) => payIn(fork, id, 100_000, ifSet({ book })));
+    const act = (fork: Play) => {
+      fork.book = book;
+      advance(fork, course, course.open(fork));
+    };
     const fromCredit = play.fork().step('members pay in', payPlenty).step('they act', act);
     const afterBills = play.fork().step('they act', act).step('members pay in', payPlenty);
     await requireSameFigures(fromCredit, afterBills, savingsAndDeeds);

@@ -35,7 +35,7 @@ export async function requireNoTrace(play: Play, name: string, variant: Variant,
   const plain = prepared.fork();
   pauseAt(plain, mistake, variant);
   playEpisode(plain, mistake.episode, seed);
-  const excepted = listExcepted(erring, plain);
+  const excepted = [...listExcepted(erring, plain), ...listSetOffLate(erring, mended).map(commitmentsOf)];
   const refusals = listRefusals(erring).map(([type, { message }]) => `\n  ${type} was refused: ${message}`);
   const subject = `The mistake "${name}", ${variant}, left a trace.${refusals.join('')}\n  The figures`;
   requireSame(subject, await readFiguresExcept(mended, excepted), await readFiguresExcept(plain, excepted), mended);
@@ -83,6 +83,8 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   if (isLate && countReached(mending.before) !== countReached(plain)) return [everyFigure];
   // Exception: a promise is final once the sale's proceeds are shared out.
   if (codes.includes('ALREADY_DECIDED')) return [everyFigure];
+  // Exception: a correction beyond what a consortium's officers may spend waits for a decision of its members.
+  if (codes.includes('NOT_APPROVED_BY_OWNER')) return [everyFigure];
   // Exception: a sale's terms can let members keep what they were credited too much.
   if (isLate && letsMembersKeep(plain, mistake)) return [/sale_/, movedMoney];
   // Exception: more empties after the billing are a later return, whose credit leaves the earlier bill standing.
@@ -98,6 +100,17 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   // Exception: an advance that is taken back uses up an older credit first, so that credit is paid with the sale's.
   const paidEarlier = usesOlderCredit(mending) ? [movedMoney] : [];
   return [...raised.map(commitmentsOf), ...weights, ...paidLater, ...paidWrongly, ...paidEarlier];
+}
+
+/** Exception: proceeds that are shared later pay a member's other bills later. @returns these members */
+function listSetOffLate({ mending, mistake, variant }: Erring, { world }: Play): string[] {
+  if (!mending || variant !== 'mended late' || !('saleId' in mistake.command.input.properties)) return [];
+  const actionOfItem = new Map(listItems(world).map(({ itemId, action }) => [itemId, action?.id]));
+  return listPostings(world)
+    .slice(listPostings(mending.before.world).length)
+    .filter(({ kind, action, amount }) => kind === 'OBLIGATION' && action?.kind === 'jointSale' && amount.minor < 0)
+    .filter(({ action, matches }) => matches.some(({ debit }) => actionOfItem.get(debit) !== action?.id))
+    .map(({ party }) => party.id);
 }
 
 function usesOlderCredit({ before, after }: NonNullable<Erring['mending']>): boolean {

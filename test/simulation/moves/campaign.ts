@@ -2,13 +2,13 @@ import * as domain from '@jointly/domain';
 import { etb, oilCluster, paper, supplierId } from '@jointly/domain/testing';
 import type { EnterpriseId } from '@jointly/kernel';
 import { created, type Play } from '../play';
-import { ending, reason, type Course, type Detours } from './course';
+import { anyBook, ending, reason, type Course, type Detours } from './course';
 import { afterRaising, callPledges, correctPledge, raise, whileRaising } from './funding';
 import { settleAction } from './payments';
 
 function open(play: Play): string {
   const opening = { clusterId: oilCluster, title: 'Fair', purpose: 'To find buyers.', salesRule: 'Ordered there.' };
-  return created(play.officer(domain.OpenCampaign, opening), 'campaignId');
+  return created(play.officer(domain.OpenCampaign, { ...opening, ...anyBook(play) }), 'campaignId');
 }
 
 function budget(play: Play, campaignId: string): void {

@@ -17,6 +17,7 @@ const statutes = (sharePrice: string) =>
     { SHARE_PRICE: sharePrice, NOTICE_DAYS: '1', EXIT_NOTICE_DAYS: '10', EXIT_PAID_DAYS: '20', GUARANTEES_UP_TO: '3' },
     { rule: 'OFFICERS_UP_TO', subject: 'SPEND', value: '500', clause: 'art. 20' },
     { rule: 'OFFICERS_UP_TO', subject: 'AWARD', value: '5000', clause: 'art. 21' },
+    { rule: 'OFFICERS_UP_TO', value: '2500', clause: 'art. 22' },
   );
 
 function open(play: Play): string {

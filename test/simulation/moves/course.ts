@@ -1,3 +1,4 @@
+import { associationBook, bookOf } from '@jointly/domain';
 import { attempt, type Play } from '../play';
 
 type Move = (play: Play) => unknown;
@@ -27,13 +28,25 @@ export function advance(play: Play, { kind, stages }: Course, actionId: string, 
 
 /** The joint actions that have passed at most so many stages, the latest first. */
 export const listActions = (play: Play, kind: string, stages = Infinity): string[] =>
-  [...play.progress].flatMap(([id, action]) => (action.kind === kind && action.stages <= stages ? id : [])).reverse();
+  [...play.progress]
+    .flatMap(([id, action]) => (action.kind === kind && action.stages <= stages ? id : []))
+    .filter((id) => play.book === undefined || bookOf(id) === play.book)
+    .reverse();
+
+/** The consortia that have elected their officers, the latest first. */
+export const listBooks = (play: Play): string[] =>
+  listActions(play, 'consortium').filter((id) => play.ids(id, 'electionId').length > 0);
 
 /** Sometimes a consortium runs a new joint action in its own book. */
 export function anyBook(play: Play): { book: string } | undefined {
-  const [book] = listActions(play, 'consortium').filter((id) => play.ids(id, 'electionId').length > 0);
+  if (play.book !== undefined) return { book: play.book };
+  const [book] = listBooks(play);
   return book === undefined ? undefined : play.dice.maybe({ book });
 }
+
+/** The field by which a payment names the book of a joint action. */
+export const bookField = (actionId: string): { book: string } | undefined =>
+  bookOf(actionId) === associationBook ? undefined : { book: bookOf(actionId) };
 
 /** Brings a joint action to a stage. Sometimes it is past that stage, so people also try things too late. */
 function reach(play: Play, course: Course, stages: number): string {

@@ -12,7 +12,7 @@ import {
 import { paper, price, supplierId } from '@jointly/domain/testing';
 import { members } from '../founding';
 import { created, type Play } from '../play';
-import { ending, reason, type Course, type Detours } from './course';
+import { anyBook, ending, reason, type Course, type Detours } from './course';
 import { afterRaising, callPledges, raise, whileRaising } from './funding';
 import { assetOf, bookingDetours, changeRules, readMeter, use } from './machine-bookings';
 import { logbookDetours } from './machine-logbook';
@@ -20,11 +20,14 @@ import { runDetours } from './machine-runs';
 import { settleAction } from './payments';
 
 function open(play: Play): string {
-  const ownership = play.dice.pick([
-    { owner: { kind: 'SHAREHOLDERS' }, shareCapital: { shares: 100, capPercent: 60 } },
-    { owner: { kind: 'ASSOCIATION' } },
-    { owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } },
-  ]);
+  const inBook = anyBook(play);
+  const ownership = inBook
+    ? { owner: { kind: 'CONSORTIUM' } as const, ...inBook }
+    : play.dice.pick([
+        { owner: { kind: 'SHAREHOLDERS' }, shareCapital: { shares: 100, capPercent: 60 } },
+        { owner: { kind: 'ASSOCIATION' } },
+        { owner: { kind: 'ENTERPRISE', enterpriseId: memberId(2) } },
+      ]);
   const fee = ownership.owner.kind === 'ENTERPRISE' && { associationFee: '0.1' };
   const rules = { ...easyRules, ...fee, ...play.dice.maybe({ isInvoicedMonthly: true }) };
   const press = { clusterId: oilCluster, title: 'Press', kind: 'EQUIPMENT', meterUnit: 'h' } as const;

@@ -4,7 +4,7 @@ import { money, type EnterpriseId } from '@jointly/kernel';
 import { isMembersBill, listDebts, listItems, type AccountItem } from '../books';
 import { members } from '../founding';
 import { created, type Play } from '../play';
-import { reason, type Moves } from './course';
+import { bookField, reason, type Moves } from './course';
 
 type Payment = Parameters<typeof domain.EnterPayment.decide>[0]['data'];
 
@@ -93,7 +93,10 @@ export const paymentMoves: Moves = {
     payIn(play, play.dice.pick(members), 100, { counterpart: { party: { kind: 'SUPPLIER', id: supplierId } } }),
   'a deposit is paid for a joint action': (play) => {
     const [id, { kind }] = play.dice.pick([...play.progress]);
-    payIn(play, play.dice.pick(members), 200, { advanceFor: { kind, id } });
+    payIn(play, play.dice.pick(members), 200, {
+      advanceFor: { kind, id },
+      ...(kind !== 'consortium' && bookField(id)),
+    });
   },
   'most debts are paid': (play) => {
     for (const debt of play.dice.most(listDebts(play.world).slice(0, 20))) pay(play, debt);

@@ -4,11 +4,9 @@ import { article, basketLines, etb, oilCluster, paper, price, supplierId } from 
 import { members } from '../founding';
 import { created, type Deed, type Play } from '../play';
 import { leave } from './association';
-import { advance, ending, reason, type Course, type Detours } from './course';
+import { advance, anyBook, bookField, ending, reason, type Course, type Detours } from './course';
 import { payIn } from './payments';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
-
-const agreementId = domain.agreementIdOf(supplierId);
 
 const articles = [
   article('FLOUR', '8', { priceAlone: price('10') }),
@@ -18,10 +16,12 @@ const articles = [
 /** Nobody orders it. */
 const yeast = article('YEAST', '2', { priceAlone: price('3') });
 
-const importList = (play: Play, list: domain.Article[]): string =>
-  created(play.officer(domain.ImportPriceList, { supplierId, articles: list, isLast: true }), 'priceListId');
+type InBook = ReturnType<typeof anyBook>;
 
-function agree(play: Play): void {
+const importList = (play: Play, list: domain.Article[], inBook: InBook): string =>
+  created(play.officer(domain.ImportPriceList, { supplierId, articles: list, isLast: true, ...inBook }), 'priceListId');
+
+function agree(play: Play, inBook: InBook): void {
   const terms: domain.SupplyTerms = {
     freight: etb(play.dice.pick([0, 10])),
     freightTaxRate: '0',
@@ -34,7 +34,7 @@ function agree(play: Play): void {
     slipFrom: etb(100),
   };
   const proof = !play.dice.oneIn(6) && { pricesAlone: { quotedAt: play.now, evidence: paper } };
-  const priceListId = importList(play, [...articles, yeast]);
+  const priceListId = importList(play, [...articles, yeast], inBook);
   play.officer(domain.ProposeSupplyTerms, { supplierId, code: 'MILL', priceListId, terms, evidence: paper, ...proof });
 }
 
@@ -43,13 +43,19 @@ function dropYeast(play: Play): void {
   const deeds = play.story.filter((deed): deed is Deed => typeof deed !== 'string' && deed.type.includes('Supply'));
   const [proposal, approval] = deeds.slice(-2);
   if (proposal?.type !== domain.ProposeSupplyTerms.type || approval?.type !== domain.ApproveSupplyTerms.type) return;
-  const priceListId = importList(play, articles);
-  play.officer(domain.ProposeSupplyTerms, { ...(proposal.data as object), priceListId } as never);
+  const proposed = proposal.data as { priceListId: string };
+  const priceListId = importList(play, articles, bookField(proposed.priceListId));
+  play.officer(domain.ProposeSupplyTerms, { ...proposed, priceListId } as never);
 }
 
 function open(play: Play): string {
-  const number = play.world.log.filter(({ type }) => type === 'OrderRoundOpened').length + 1;
-  if (number === 1 || play.dice.oneIn(4)) agree(play);
+  const inBook = anyBook(play);
+  const agreementId = domain.agreementIdOf(supplierId, inBook?.book);
+  const opened = play.world.log.filter(
+    ({ type, data }) => type === 'OrderRoundOpened' && data['agreementId'] === agreementId,
+  );
+  const number = opened.length + 1;
+  if (number === 1 || play.dice.oneIn(4)) agree(play, inBook);
   else if (!play.dice.oneIn(2)) play.aside('an article that nobody orders leaves the list', () => dropYeast(play));
   const opening = { agreementId, number, clusterId: oilCluster, closesAt: play.inDays(20) };
   return created(play.officer(domain.OpenOrderRound, opening), 'roundId');
@@ -64,7 +70,8 @@ function fillBaskets(play: Play, roundId: string): void {
 }
 
 function order(play: Play, roundId: string): void {
-  if (roundOf(play, roundId).terms.paidAhead) for (const id of play.dice.most(members)) payIn(play, id, 1000);
+  if (roundOf(play, roundId).terms.paidAhead)
+    for (const id of play.dice.most(members)) payIn(play, id, 1000, bookField(roundId));
   play.officer(domain.ChangeRoundDeadline, { roundId });
   const leftOut = play.dice.oneIn(6) && { leftOut: [{ enterpriseId: play.dice.pick(members), reason }] };
   if (play.officer(domain.PlaceRoundOrder, { roundId, ...leftOut }).refusal)
@@ -86,7 +93,7 @@ const whileOpen: Detours = {
 function leaveUnsignedUnpaid(play: Play, roundId: string): void {
   const paySigned = (id: string) => {
     for (const [member, { sums, unsigned = 0 }] of roundOf(play, id).bills)
-      payIn(play, member, (sums.total - unsigned) / 100);
+      payIn(play, member, (sums.total - unsigned) / 100, bookField(id));
   };
   handOut(play, roundId);
   paySigned(advance(play, round, roundId));

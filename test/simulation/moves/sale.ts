@@ -5,7 +5,7 @@ import type { EnterpriseId } from '@jointly/kernel';
 import { buyerId, members } from '../founding';
 import { created, type Play } from '../play';
 import { leave } from './association';
-import { ending, reason, type Course, type Detours } from './course';
+import { anyBook, ending, reason, type Course, type Detours } from './course';
 import { settleAction } from './payments';
 
 const grade = 'ordinary';
@@ -24,7 +24,10 @@ function open(play: Play): string {
     countedWeight: 'FIRST',
   };
   const item = { name: 'Cocoa', unit: 'kg', unitDecimals: 3 };
-  return created(play.officer(domain.OpenJointSale, { clusterId: oilCluster, title: 'Cocoa', item, terms }), 'saleId');
+  return created(
+    play.officer(domain.OpenJointSale, { clusterId: oilCluster, title: 'Cocoa', item, terms, ...anyBook(play) }),
+    'saleId',
+  );
 }
 
 function promise(play: Play, saleId: string): void {
