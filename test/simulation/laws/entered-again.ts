@@ -1,7 +1,6 @@
 // Law 3 for a supplier's invoice that is voided and entered again.
 import { sumBy } from 'es-toolkit';
 import { BillRound } from '@jointly/domain';
-import { treasurer } from '@jointly/domain/testing';
 import { listInvoices, listItems, listPostings } from '../books';
 import { Dice } from '../dice';
 import { members } from '../founding';
@@ -43,8 +42,10 @@ function catchUp(play: Play, actionId: string): void {
  */
 function hasOutdatedBills(play: Play, actionId: string): boolean {
   if (play.progress.get(actionId)?.kind === 'orderRound') {
-    const { refusal } = play.fork().world.ask(BillRound, { roundId: actionId, isBeforeInvoice: true }, treasurer);
-    return roundOf(play, actionId).hasLateGoods === true || refusal?.code === 'INVOICE_ABOVE_RECEIPT';
+    const trial = play.fork();
+    const { refusal } = trial.officer(BillRound, { roundId: actionId, isBeforeInvoice: true });
+    const code = refusal && trial.refusals.get(BillRound.type)?.code;
+    return roundOf(play, actionId).hasLateGoods === true || code === 'INVOICE_ABOVE_RECEIPT';
   }
   const types = play.world.log.filter(({ stream }) => stream.endsWith(actionId)).map(({ type }) => type);
   const billedAt = types.lastIndexOf('CostsAllocated');
