@@ -1,5 +1,6 @@
 // Corrects whom the founders pay. Their bills are taken back in one book, and issued in the other.
 import { Type } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
 import { accept, described, newId } from '@jointly/kernel';
 import { coordinatorsOnly } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
@@ -51,7 +52,7 @@ export const CorrectFoundersPayee = needsSecondPerson(
           sharesIssuedEvent(
             consortium,
             founder,
-            own.reduce((sum, { shares }) => sum + shares, 0),
+            sumBy([...own.values()], ({ shares }) => shares),
             issuing,
           ),
         ),
