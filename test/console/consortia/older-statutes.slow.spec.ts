@@ -77,7 +77,7 @@ test('A consortium whose statutes leave nothing to officers, with bills that nam
     for (const name of ['Approve the costs of a sale', 'Change the statutes'])
       await chair.getByRole('checkbox', { name }).check();
     await chair.getByRole('group', { name: 'Approve the costs of a sale' }).getByLabel('Amount').fill('700');
-    const label = `art. ${statutes().length + 1}, Officers may spend up to: 0`;
+    const label = `art. ${statutes().length + 1}, Officers decide alone up to: 0`;
     await chair.getByLabel('Clause').selectOption({ label });
     await send(chair, 'Call meeting', { 'New value': '300' });
     await chair.getByRole('link', { name: 'General meeting of Shoes' }).click();

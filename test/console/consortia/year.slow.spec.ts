@@ -66,6 +66,8 @@ test('A year of an export company, whose two officers are members', async () => 
     expect(await ana.getByLabel('Officers may spend up to (EUR)').inputValue()).toBe('1000');
     await send(ana, 'Propose consortium', { Name: 'Export Ltd', 'Price of a share': '2000' });
     address = ana.url();
+    expect((await textOf(ana)).match(/Officers’ limit for [^]{5,50}?1,000 EUR/g)).toHaveLength(4);
+    expect(await textOf(ana)).not.toContain('Officers decide alone');
     for (const [place, page] of pages.entries()) {
       await page.goto(address);
       await send(page, `Sign the statutes for Workshop ${place + 1}`);

@@ -1,7 +1,7 @@
 // The form that edits the statutes of a proposed consortium.
 import { FoldedForm, Hidden, Input } from '../../components';
 import type { Named } from '../../parts/pickers/parties';
-import { useVisit } from '../../visit';
+import { useVisit, type Visit } from '../../visit';
 import type { Founding } from './founding.query';
 
 interface RuleFieldProps {
@@ -16,11 +16,24 @@ export const amountRules: readonly RuleFieldProps['rule']['rule'][] = [
   'OFFICERS_UP_TO',
 ];
 
+/** The subjects of the limit that the founding form proposes. They give officers no other right than to spend. */
+export const spendingSubjects = ['SPEND', 'AWARD', 'INVEST', 'APPROVE_COSTS'] as const;
+
+type NamedRule = Pick<RuleFieldProps['rule'], 'rule' | 'subject'>;
+
+const findSpendingSubject = ({ rule, subject }: NamedRule) =>
+  spendingSubjects.find((one) => rule === 'OFFICERS_UP_TO' && one === subject);
+
+export function nameOfRule({ t }: Visit, one: NamedRule): string {
+  const subject = findSpendingSubject(one);
+  return subject ? t(`consortium.statutes.spending.${subject}`) : t(`consortium.statutes.rules.${one.rule}`);
+}
+
 export function RuleField({ rule: { rule, subject, value, clause }, place, currency }: RuleFieldProps) {
-  const { t } = useVisit();
-  const label = t(`consortium.statutes.rules.${rule}`);
+  const visit = useVisit();
+  const { t } = visit;
+  const label = nameOfRule(visit, { rule, subject: subject ?? null });
   const row = `rules.${place}`;
-  const hint = subject ? clause : rule === 'OFFICERS_UP_TO' && t('consortium.statutes.officersHelp');
   const field = { name: `${row}.value`, value, required: true };
   return (
     <>
@@ -33,7 +46,11 @@ export function RuleField({ rule: { rule, subject, value, clause }, place, curre
           options={{ 0: t('consortium.votes.byMember'), 1: t('consortium.votes.byShare') }}
         />
       ) : (
-        <Input {...field} label={amountRules.includes(rule) ? `${label} (${currency})` : label} hint={hint} />
+        <Input
+          {...field}
+          label={amountRules.includes(rule) ? `${label} (${currency})` : label}
+          hint={subject && clause}
+        />
       )}
     </>
   );

@@ -4,6 +4,7 @@ import { isAboveZero } from '../../parts/money/amounts';
 import type { Named } from '../../parts/pickers/parties';
 import { useVisit, type Visit } from '../../visit';
 import type { MeetingCallData } from './call.query';
+import { nameOfRule } from './edit-statutes';
 import { BudgetEnd, daysToPay, PayeeFields } from './spending-fields';
 import { ruleValue } from './statutes';
 
@@ -147,7 +148,7 @@ function AmendmentFields({ row, of }: Omit<MotionFieldProps, 'field'>) {
   const { t } = visit;
   const options = withOfficersLimit(of.consortium?.rules ?? []).map(({ rule, subject, value, clause }) => {
     const fields = { 'rules.0.rule': rule, 'rules.0.clause': clause, ...(subject && { 'rules.0.subject': subject }) };
-    const text = `${clause}, ${t(`consortium.statutes.rules.${rule}`)}: ${ruleValue(visit, { rule, value })}`;
+    const text = `${clause}, ${nameOfRule(visit, { rule, subject })}: ${ruleValue(visit, { rule, value })}`;
     return [new URLSearchParams(fields).toString(), text] as const;
   });
   return (

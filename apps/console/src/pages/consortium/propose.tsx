@@ -5,7 +5,7 @@ import { useVisit, withParameter, type MemberVisit } from '../../visit';
 import { Cluster, loadClusters } from '../../parts/pickers/clusters';
 import { Exchange } from '../../parts/money/exchange';
 import { withHeader } from '../../parts/page-content';
-import { RuleField } from './edit-statutes';
+import { RuleField, spendingSubjects } from './edit-statutes';
 
 const document = graphql(`
   query Laws {
@@ -35,7 +35,6 @@ const usualRules = {
   FEWEST_MEMBERS: '2',
   // Each member has one vote.
   VOTES_BY_SHARES: '0',
-  OFFICERS_UP_TO: '',
   NOTICE_DAYS: '7',
   QUORUM: '1/2',
   SECOND_QUORUM: '0',
@@ -87,7 +86,7 @@ export async function proposeConsortium(visit: MemberVisit): Promise<PageContent
             label={t('consortium.propose.due')}
             text={format.fieldInDays(daysToRegister)}
           />
-          <StatutesFields law={law} currency={currency} officersLimit={costLimit ? `${Number(costLimit)}` : ''} />
+          <StatutesFields law={law} currency={currency} officersLimit={costLimit ? `${Number(costLimit)}` : '0'} />
         </Form>
       </Card>
     </>,
@@ -117,23 +116,47 @@ interface StatutesProps {
 }
 
 /**
- * The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. The first four are
+ * The rules of the statutes. The law's own value is preset, since most laws allow only stricter ones. The first three are
  * shown, and the others are folded.
  */
 function StatutesFields({ law, currency, officersLimit }: StatutesProps) {
   const { t, refused } = useVisit();
-  const proposed = { ...usualRules, OFFICERS_UP_TO: officersLimit };
   const fields = (Object.keys(usualRules) as (keyof typeof usualRules)[]).map((rule, index) => {
-    const value = law?.rules.find((one) => one.rule === rule)?.value ?? proposed[rule];
+    const value = law?.rules.find((one) => one.rule === rule)?.value ?? usualRules[rule];
     return <RuleField rule={{ rule, value, clause: `art. ${index + 1}` }} place={index} currency={currency} />;
   });
   return (
     <>
-      {fields.slice(0, 4)}
+      {fields.slice(0, 3)}
+      <SpendingLimit firstPlace={fields.length} currency={currency} value={officersLimit} />
       <details open={refused !== undefined}>
         <summary>{t('consortium.statutes.more')}</summary>
-        <Stack>{fields.slice(4)}</Stack>
+        <Stack>{fields.slice(3)}</Stack>
       </details>
+    </>
+  );
+}
+
+interface SpendingLimitProps {
+  readonly firstPlace: number;
+  readonly currency: string;
+  readonly value: string;
+}
+
+/** One amount, which the statutes get as a rule for each kind of spending. */
+function SpendingLimit({ firstPlace, currency, value }: SpendingLimitProps) {
+  const { t } = useVisit();
+  const name = `rules.${firstPlace}.value`;
+  const label = t('consortium.statutes.officersSpend', { currency });
+  return (
+    <>
+      <Input name={name} label={label} hint={t('consortium.statutes.officersHelp')} value={value} required />
+      {spendingSubjects.map((subject, place) => {
+        const row = `rules.${firstPlace + place}`;
+        const rule = { [`${row}.rule`]: 'OFFICERS_UP_TO', [`${row}.subject`]: subject };
+        const amount = place > 0 && { [`same.${row}.value`]: name };
+        return <Hidden values={{ ...rule, [`${row}.clause`]: `art. ${firstPlace + 1}`, ...amount }} />;
+      })}
     </>
   );
 }

@@ -3,7 +3,7 @@ import { maySend } from '../../api/mutations';
 import { Card, Facts, FoldedForm } from '../../components';
 import { useVisit, type MemberVisit, type Visit } from '../../visit';
 import { Rate, describeRate } from '../../parts/money/exchange';
-import { amountRules, EditStatutes, type StatutesProps } from './edit-statutes';
+import { amountRules, EditStatutes, type StatutesProps, nameOfRule } from './edit-statutes';
 import type { Founding } from './founding.query';
 
 type Rule = Pick<Founding['rules'][number], 'rule' | 'value'>;
@@ -40,7 +40,7 @@ export function Statutes({ of, laws }: StatutesProps) {
   const facts = [...rules, ...law.filter(({ rule }) => !ownRules.has(rule))].map((one) => {
     const label = (
       <>
-        {t(`consortium.statutes.rules.${one.rule}`)} <small>{one.clause}</small>
+        {nameOfRule(visit, one)} <small>{one.clause}</small>
       </>
     );
     return [label, ruleValue(visit, one, exchange?.currency ?? currency)] as const;
