@@ -32,6 +32,7 @@ async function sentAt(now: string, isClaimed = true, newerPurchases = 0): Promis
     directory: {
       suppliersById: (ids: string[]) => Promise.resolve(ids.map((id) => ({ id, phone: 'sealed' }))),
     },
+    consortia: { consortiaById: () => Promise.resolve([]) },
     clock: { now: () => now },
     contacts: ['PHONE'],
     name: (sealed: string | null) => sealed && '+251911000007',

@@ -32,8 +32,8 @@ const visibility = ({
     {
       person,
       ownEnterprises: () => Promise.resolve([own]),
-      withRightsIn: () => Promise.resolve({ seesMembers: false, seesTotals: isOnBoard, ...looks }),
-      within: () => Promise.resolve({ seesTotals: false, ...looks }),
+      withRightsIn: () => Promise.resolve({ seesMembers: false, ...looks }),
+      within: () => Promise.resolve({ seesTotals: isOnBoard, ...looks }),
     } as unknown as Viewer,
     {
       id: 'asset',
