@@ -29,14 +29,25 @@ export function spendingRefusal({ owner }: Pick<AssociationLookups, 'owner'>, { 
 export function mostToSpend(consortium: BookOwner, on?: string): Money {
   // Amounts that were approved for no joint action are credits on accounts, so they are not added here.
   const approved = consortium.approved.get(on ?? '')?.minor ?? 0;
-  const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subjectOf(on));
-  const byStatutes = limit ? amountIn(limit, consortium).minor : 0;
-  // The budget covers only what is counted against it. A loan to a member has the consortium's own id.
-  const isCounted = on !== undefined && !on.startsWith('consortium_');
+  const byStatutes = limitByStatutes(consortium, on);
+  // The budget covers only what is counted against it.
+  const isCounted = on !== undefined && !isLoan(on);
   // Correcting an expense must not make its excess disappear.
   const excess = consortium.spending?.byThing.get(on ?? '')?.excess ?? 0;
   const byBudget = isCounted ? coveredByBudgets(consortium, on) - excess + leftOfBudget(consortium).minor : 0;
   return money(approved + Math.max(byStatutes, byBudget), consortium.currency);
+}
+
+/** A loan to a member has the consortium's own id. */
+const isLoan = (on = ''): boolean => on.startsWith('consortium_');
+
+/** In minor units. A limit for one subject can lower what officers may lend, but only the general limit lets them lend. */
+function limitByStatutes(consortium: BookOwner, on?: string): number {
+  const limitOn = (subject?: Subject): number => {
+    const limit = ruleOn(consortium, 'OFFICERS_UP_TO', subject);
+    return limit ? amountIn(limit, consortium).minor : 0;
+  };
+  return Math.min(limitOn(subjectOf(on)), isLoan(on) ? limitOn() : Infinity);
 }
 
 const subjectsByPrefix: Readonly<Partial<Record<string, Subject>>> = {

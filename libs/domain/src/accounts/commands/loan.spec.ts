@@ -51,6 +51,16 @@ describe('A loan that a consortium took', () => {
     expect(lends(story, second, 400_000).refusal).toBeUndefined();
   });
 
+  it.each([
+    [{ subject: 'INVEST' }, 'NOT_APPROVED_BY_OWNER'],
+    [{}, undefined],
+  ] as const)('is exceeded within the officers’ general limit only, and not one for spending: %j', (scope, code) => {
+    const limit = { rule: 'OFFICERS_UP_TO', value: '5000', clause: 'art. 20', ...scope } as const;
+    const rules = rulesWith({ SHARE_PRICE: '10000' }, limit);
+    const story = new ConsortiumStory({ members: 3, currency: 'XOF', rules }).seats();
+    expect(lends(story, shoemaker, 5_000).refusal?.code).toBe(code);
+  });
+
   it('counts against a member that does not pay it back in time, and can then be written off', () => {
     const story = borrows();
     const loan = idOf(lends(story, shoemaker, 500_000));
