@@ -5,6 +5,7 @@ import {
   delegateAppointed,
   delegateOf,
   etb,
+  idIn,
   memberId,
   morning,
   officers,
@@ -17,7 +18,7 @@ import {
 import { allProposals } from '../../catalogue/catalogue';
 import { lookUp } from '../../framework/proposals';
 import { enterpriseStream } from '../../framework/streams';
-import { ApproveBatch, ProposeCharges } from '.';
+import { ApproveBatch, CorrectBatch, ProposeCharges, ReverseBatch } from '.';
 
 const [first, second] = [memberId(1), memberId(2)];
 const levy = { title: 'Roof', ...year2026, dueAt: later(morning, days(30)), account: 'revenue:other', amount: etb(50) };
@@ -125,5 +126,34 @@ describe('A charge or credit for chosen members', () => {
     ['a due date that has passed', { dueAt: year2026.periodStartsAt }, 'DEADLINE_PASSED'],
   ])('is refused with %s', (_what, given, code) => {
     expect(withDues().propose(given).refusal?.code).toBe(code);
+  });
+});
+
+describe('An officer whose firm is in a run of charges', () => {
+  const [forSome, forAll] = [false, true].map((isForAll) => ({ memberIds: [first, second, memberId(3)], isForAll }));
+  const lowering = { amounts: [{ kind: 'RECEIVABLE' as const, wrong: etb(50), right: etb(5) }] };
+
+  function refusalOfApproval(run: object | undefined, lowered?: typeof lowering) {
+    const { story, propose } = withDues();
+    const charged = propose({ ...run, isRepeated: true });
+    new Bookkeepers(story).approve(charged);
+    story.grant(delegateOf(first), 'TREASURER');
+    const change = { batchId: idIn(charged, 'batchId'), reason: 'Wrong.' };
+    const { events } = lowered
+      ? story.does(CorrectBatch, { ...change, ...lowered }, treasurer)
+      : story.does(ReverseBatch, change, treasurer);
+    const [proposal] = events.flatMap((event) => lookUp(allProposals.opened, event) ?? []);
+    if (!proposal) throw new Error('Nothing was proposed.');
+    const { definition, input } = decidingCommand(proposal.approve, proposal);
+    return story.world.ask(definition, input, delegateOf(first)).refusal?.code;
+  }
+
+  it('approves its withdrawal only if it charges all members', () => {
+    const codes = [{ memberIds: [first] }, forSome, forAll].map((run) => refusalOfApproval(run));
+    expect(codes).toEqual(['OWN_PAYMENT', 'OWN_PAYMENT', undefined]);
+  });
+
+  it('approves a lower amount only if it charges all members', () => {
+    expect([forSome, forAll].map((run) => refusalOfApproval(run, lowering))).toEqual(['OWN_PAYMENT', undefined]);
   });
 });

@@ -105,11 +105,11 @@ const changesSomething: BatchRule<Correction> = ({ data, now }, state) => {
   return (data.dueAt ?? now) <= now ? refusal('DEADLINE_PASSED', { field: 'dueAt' }) : undefined;
 };
 
-/** The members whose bills go down while others' don't, or who are only two. Nobody who acts for them may approve. */
-function findFavoured({ postings: { lines } }: Batch, correction: Correction): string[] | undefined {
+/** The members whose bills go down, unless those of all do and they are more than two. Nobody who acts for them may approve. */
+function findFavoured({ postings: { lines }, isForSome }: Batch, correction: Correction): string[] | undefined {
   const lowered = changedAmounts(correction).filter(({ wrong, right }) => right.minor < wrong.minor);
   const ids = uniq(lines.flatMap((line) => (lowered.some((amount) => isFor(line, amount)) && line.party?.id) || []));
-  return ids.length > 1 && ids.length < Math.max(3, countMembers(lines)) ? ids : undefined;
+  return ids.length > 1 && (isForSome || ids.length < Math.max(3, countMembers(lines))) ? ids : undefined;
 }
 
 export const CorrectBatch = batchCommand({

@@ -2,6 +2,7 @@
 import {
   accept,
   described,
+  ifSet,
   inputRefusal,
   moneySchema,
   newId,
@@ -74,6 +75,13 @@ function limitRefusal(
   return right.kind === 'PAYABLE' ? spendingRefusal(known, { total }) : undefined;
 }
 
+/** The members that a run of charges singles out. Nobody who acts for them may approve that all of it is withdrawn. */
+function findRelieved({ postings, isForSome }: Batch, { partyId: onlyPartyId }: Reversing): string[] | undefined {
+  const ids = postings.lines.flatMap(({ kind, party }) => (kind === 'RECEIVABLE' && party?.id) || []);
+  const isSinglingOut = isForSome ?? postings.lines.length === 1;
+  return onlyPartyId === undefined && isSinglingOut && ids.length > 0 ? ids : undefined;
+}
+
 export const ReverseBatch = batchCommand({
   type: 'ReverseBatch',
   description:
@@ -92,7 +100,8 @@ export const ReverseBatch = batchCommand({
     const lines = linesToReverse(state, data);
     const reversal = { ...batch.postings, reversalId: newId('reversal', id), partyId: whose, reason, lines };
     const [wrong] = lines;
-    if (!amount || !wrong) return accept({ type: 'BatchReversalProposed', data: reversal });
+    const favoured = ifSet({ favouredIds: findRelieved(batch, data) });
+    if (!amount || !wrong) return accept({ type: 'BatchReversalProposed', data: { ...reversal, ...favoured } });
     const replacement = { ...wrong, itemId: partId('entry', reversal.reversalId, 'line'), amount };
     const overspent = limitRefusal(state, batch, [wrong, replacement], known);
     return overspent

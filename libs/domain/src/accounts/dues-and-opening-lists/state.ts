@@ -29,6 +29,8 @@ export interface Batch {
   readonly postings: BatchPostings;
   /** An opening list has none. */
   readonly period?: Period;
+  /** Set for a run of charges or credits that leaves out some members. */
+  readonly isForSome?: true;
   /** The reversal that waits for a second person. */
   readonly reversal?: Reversal | undefined;
 }
@@ -64,7 +66,8 @@ function withProposedBatch(state: Batches, { data, metadata }: Proposed): Batche
     },
     period: { periodStartsAt: data.periodStartsAt, periodEndsAt: data.periodEndsAt },
   };
-  const batch = { isApproved: false, proposedBy: metadata.actor, postings, ...dues };
+  const chosen = 'isForAll' in data && data.isForAll === false && { isForSome: true as const };
+  const batch = { isApproved: false, proposedBy: metadata.actor, postings, ...dues, ...chosen };
   return { ...state, batches: state.batches.set(batchId, batch) };
 }
 
