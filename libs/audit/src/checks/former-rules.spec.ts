@@ -9,14 +9,17 @@ import {
 } from '@jointly/domain';
 import {
   AssetStory,
+  ConsortiumStory,
   coordinator,
   delegateOf,
   memberId,
   monday,
   oilCluster,
+  PurchaseStory,
   roleGranted,
   Story,
   testAssociation,
+  theCompany,
   hawi,
   identityOf,
   treasurer,
@@ -71,5 +74,40 @@ describe('The audit of a log from an earlier release', () => {
       .at(monday('09:30'))
       .does(ScheduleMaintenance, { title: 'Oil', start: monday('10:00'), end: monday('11:00') }, coordinator);
     expect(await verifiedWith(story.world.log, 'MaintenanceScheduled', own)).toEqual(onlyANote);
+  });
+});
+
+describe('The audit of a consortium’s book from an earlier release', () => {
+  const aFault = [expect.stringContaining('was not allowed')];
+
+  function paymentEnteredBy(actor: PersonId, payer: string) {
+    const story = new ConsortiumStory().seats().knows(hawi);
+    story.grant(hawi, 'TREASURER');
+    story.enter(payer, 100, { direction: 'IN', book: story.id });
+    const entered = story.world.log.slice(0, story.world.log.findLastIndex(({ type }) => type === 'ItemEntered') + 1);
+    return verifiedWithLast(entered, { actor });
+  }
+
+  async function verifiedWithLast(log: readonly RecordedEvent[], changes: object) {
+    const events = log.map((one) => (one === log.at(-1) ? { ...one, metadata: { ...one.metadata, ...changes } } : one));
+    const { faults, remarks } = await verified(exported(entriesOf(events)));
+    return [faults, remarks].map((all) => all.map(({ says }) => says));
+  }
+
+  it('accepts that the association’s treasurer kept the account of the consortium itself, and no other', async () => {
+    expect(await paymentEnteredBy(hawi, theCompany)).toEqual(onlyANote);
+    expect((await paymentEnteredBy(hawi, memberId(1)))[0]).toEqual(aFault);
+    expect((await paymentEnteredBy(delegateOf(memberId(2)), theCompany))[0]).toEqual(aFault);
+  });
+
+  it('accepts a stand-in only if that is a member’s delegate', async () => {
+    const story = new ConsortiumStory().seats();
+    const { log } = new PurchaseStory({ members: 4, book: story.id }, story.world).open().close().baseline().world;
+    const place = log.findLastIndex(({ type }) => type === 'BaselineVerified');
+    const { purchaseId, baselineId } = log[place]?.data ?? {};
+    const lookups = { withoutThirdOfficer: 'DELEGATE', input: { purchaseId, baselineId, memberId: memberId(2) } };
+    const verifiedBy = (actor: PersonId) => verifiedWithLast(log.slice(0, place + 1), { actor, lookups });
+    expect(await verifiedBy(delegateOf(memberId(2)))).toEqual(onlyANote);
+    expect((await verifiedBy(delegateOf(memberId(3))))[0]).toEqual(aFault);
   });
 });

@@ -1,6 +1,16 @@
 // What earlier releases allowed and today's rules refuse. A log does not say which release wrote it, so it must still verify.
-import { associationStream, holdsRole, type ActiveAssociation, type Round } from '@jointly/domain';
-import { parseStreamId, type RecordedEvent, type Refusal } from '@jointly/kernel';
+import {
+  associationStream,
+  consortiumStream,
+  enterpriseStream,
+  holdsRole,
+  isDelegateOfAnother,
+  type ActiveAssociation,
+  type EnterpriseState,
+  type Role,
+  type Round,
+} from '@jointly/domain';
+import { parseStreamId, type JsonObject, type RecordedEvent, type Refusal } from '@jointly/kernel';
 import type { History } from '../history';
 
 /**
@@ -21,6 +31,36 @@ function isRecountOf(state: unknown, actor: string): boolean {
   );
 }
 
+/** Whether the event says that a member's delegate stood in, and its actor was the delegate of that member. */
+function isByStandIn({ association, recordedAt: now, metadata }: RecordedEvent, history: History): boolean {
+  const { withoutThirdOfficer, input } = metadata.lookups ?? {};
+  const { memberId } = (input ?? {}) as { readonly memberId?: string };
+  if (withoutThirdOfficer !== 'DELEGATE' || memberId === undefined) return false;
+  const { state } = history.at(enterpriseStream(association, memberId));
+  return isDelegateOfAnother(state as EnterpriseState, { actor: metadata.actor, now });
+}
+
+/** Whether the event is about the account of a consortium's enterprise in the consortium's own book. */
+function isOfBookOwner({ association, data, metadata }: RecordedEvent, history: History): boolean {
+  const input = (metadata.lookups?.['input'] ?? data) as JsonObject;
+  const { book, party, partyId = party?.id } = input as { book?: string; party?: { id: string }; partyId?: string };
+  if (book === undefined || partyId === undefined) return false;
+  return (history.at(consortiumStream(association, book)).state as JsonObject)['enterpriseId'] === partyId;
+}
+
+/**
+ * Others helped where a consortium's officers could not yet act: its officers could not confirm papers or do a checking
+ * role's work, and they had an interest in the account of the consortium itself. Only the role is waived, and no other rule.
+ */
+export function helpedConsortiumFormerly(event: RecordedEvent, history: History): boolean {
+  const { stream, association, recordedAt, metadata } = event;
+  if (/^(purchase|asset)_\w+_consortium_/.test(parseStreamId(stream).id)) return isByStandIn(event, history);
+  if (!isOfBookOwner(event, history)) return false;
+  const { grants } = history.at(associationStream(association)).state as ActiveAssociation;
+  const bookkeepers: Role[] = ['COORDINATOR', 'TREASURER'];
+  return holdsRole(grants, metadata.actor, bookkeepers, recordedAt) || isByStandIn(event, history);
+}
+
 /** Whether the refusal comes from a right that has been narrowed since. */
 export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, history: History): boolean {
   const { stream, association, data, recordedAt, metadata } = event;
@@ -28,9 +68,6 @@ export function wasAllowedFormerly(event: RecordedEvent, { code }: Refusal, hist
   // Whoever corrected a round's receipt after an approved invoice could bill it too.
   if (code === 'SAME_PERSON' && metadata.command === 'BillRound')
     return isRecountOf(history.at(stream).state, metadata.actor);
-  // A delegate stood in where a consortium's officers could not yet confirm papers or do an inspector's work.
-  const stoodIn = code === 'NOT_PERMITTED' && metadata.lookups?.['withoutThirdOfficer'] === 'DELEGATE';
-  if (stoodIn && /^(purchase|asset)_\w+_consortium_/.test(parseStreamId(stream).id)) return true;
   if (code !== 'NOT_PERMITTED' || parseStreamId(stream).category !== 'enterprise') return false;
   // The coordinator of a cluster had a say about its members.
   const { clusterId = data['clusterId'] as string } = history.at(stream).state as { readonly clusterId?: string };

@@ -14,6 +14,7 @@ import {
   indexBy,
   parseStreamId,
   systemActor,
+  type AnyCommandDefinition,
   type AssociationId,
   type Command,
   type RecordedEvent,
@@ -26,7 +27,7 @@ import {
 import { digestOf, toHashedForm, Figures, formulaOf } from '../figures/figures';
 import { History } from '../history';
 import { fault, harmless, type Check, type Remark } from './check';
-import { wasAllowedFormerly } from './former-rules';
+import { helpedConsortiumFormerly, wasAllowedFormerly } from './former-rules';
 import { invariants } from './invariants';
 import { lenderRecordRemarks } from './lender-records';
 
@@ -115,7 +116,7 @@ async function authorityRemarks(event: RecordedEvent, history: History): Promise
   if (why) return [fault(`nobody can check whether ${actor} was allowed to do this: ${why}`)];
   const refusal = await refusalOf(event, history);
   if (!refusal || !refusalsForLackOfRights.has(refusal.code)) return [];
-  if (wasAllowedFormerly(event, refusal, history))
+  if (wasAllowedFormerly(event, refusal, history) || (await lackedOnlyRoleOfHelper(event, history)))
     return [harmless(`${actor} did what only earlier releases allowed: ${refusal.message}`)];
   const overtaken = reliedOn.find(({ stream, revision }) => history.at(stream).revision > revision);
   if (!overtaken) return [fault(`${actor} was not allowed to do this: ${refusal.message}`)];
@@ -124,6 +125,20 @@ async function authorityRemarks(event: RecordedEvent, history: History): Promise
     harmless(`${actor} relied on event ${revision} of ${stream}, and a later one ended this right at the same time`),
   ];
 }
+
+async function lackedOnlyRoleOfHelper(event: RecordedEvent, history: History): Promise<boolean> {
+  if (!helpedConsortiumFormerly(event, history)) return false;
+  const refusal = await refusalOf(event, history, withoutRoles);
+  return !refusal || !refusalsForLackOfRights.has(refusal.code);
+}
+
+const withoutRoles = (definition: AnyCommandDefinition): AnyCommandDefinition => ({
+  ...definition,
+  policies: definition.policies.map((policy) => (command: Command, state: unknown, known: object) => {
+    const refusal = policy(command, state, known);
+    return refusal?.code === 'NOT_PERMITTED' ? undefined : refusal;
+  }),
+});
 
 /** A member's command first ends the records that it replaces. Only its next event has its signed paper. */
 const mayPrecedeEntry = ({ type, metadata }: Pick<RecordedEvent, 'type' | 'metadata'>): boolean =>
@@ -142,7 +157,11 @@ function whyUncheckable(event: RecordedEvent, history: History): string | undefi
   return commands.has(command) ? undefined : `this build does not know the command ${command}`;
 }
 
-async function refusalOf(event: RecordedEvent, history: History): Promise<Refusal | undefined> {
+async function refusalOf(
+  event: RecordedEvent,
+  history: History,
+  rulesOf = (definition: AnyCommandDefinition) => definition,
+): Promise<Refusal | undefined> {
   const { metadata, stream, association, recordedAt: now, occurredAt } = event;
   const { command: type, commandId: id, refusal } = metadata;
   const definition = commands.get(type ?? '');
@@ -158,7 +177,8 @@ async function refusalOf(event: RecordedEvent, history: History): Promise<Refusa
     data: { ...bookOfStream(stream), ...commandInput(event) },
   } as Command;
   try {
-    return await foreseenRefusal(definition, command, history.at(stream).state, async (other) => history.at(other));
+    const { state } = history.at(stream);
+    return await foreseenRefusal(rulesOf(definition), command, state, async (other) => history.at(other));
   } catch {
     // The rule needs hidden events, or input that the event does not contain.
     return undefined;
