@@ -97,9 +97,7 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   const paidLater = isLate ? listPaidFromCredit(mending).map((id) => new RegExp(`${id} reliability$`)) : [];
   // Exception: what was really paid by a wrong figure has moved, and the party owes the difference or is owed it.
   const paidWrongly = wasPaidOn ? [movedMoney] : [];
-  // Exception: an advance that is taken back uses up an older credit first, so that credit is paid with the sale's.
-  const paidEarlier = usesOlderCredit(mending) ? [movedMoney] : [];
-  return [...raised.map(commitmentsOf), ...weights, ...paidLater, ...paidWrongly, ...paidEarlier];
+  return [...raised.map(commitmentsOf), ...weights, ...paidLater, ...paidWrongly];
 }
 
 /** Exception: proceeds that are shared later pay a member's other bills later. @returns these members */
@@ -111,14 +109,6 @@ function listSetOffLate({ mending, mistake, variant }: Erring, { world }: Play):
     .filter(({ kind, action, amount }) => kind === 'OBLIGATION' && action?.kind === 'jointSale' && amount.minor < 0)
     .filter(({ action, matches }) => matches.some(({ debit }) => actionOfItem.get(debit) !== action?.id))
     .map(({ party }) => party.id);
-}
-
-function usesOlderCredit({ before, after }: NonNullable<Erring['mending']>): boolean {
-  const actionOfItem = new Map(listItems(after.world).map(({ itemId, action }) => [itemId, action?.id]));
-  return listPostings(after.world)
-    .slice(listPostings(before.world).length)
-    .filter(({ kind, action }) => kind === 'OBLIGATION' && action?.kind === 'jointSale')
-    .some(({ action, matches }) => matches.some(({ credit }) => actionOfItem.get(credit) !== action?.id));
 }
 
 const listPaidFromCredit = ({ before, after }: NonNullable<Erring['mending']>): string[] =>

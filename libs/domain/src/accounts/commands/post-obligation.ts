@@ -1,4 +1,5 @@
 // The system posts what a joint action costs or earns to the accounts of its parties.
+import { omit } from 'es-toolkit';
 import { accept, money, ifSet, type Cause, type Instant, type Money } from '@jointly/kernel';
 import { getRules, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
@@ -11,6 +12,7 @@ import { findBillToDecide, isStandingDecision } from '../rules/dispute-reduction
 import { obligationFields, newDebt, type Obligation } from '../rules/obligation';
 import { Postings } from '../rules/postings';
 import { openAccount, findItem, type AccountState, type OpenAccount } from '../state/account';
+import { getMatches } from '../state/balances';
 import { ownCharges } from '../state/continued-bills';
 import { postingDateField } from '../state/dates';
 import { isChangeByDispute } from '../state/item-ids';
@@ -30,7 +32,7 @@ export const PostObligation = systemCommand({
   lookups: withAssociation,
   decide: (command, state, { association }: AssociationLookups) => {
     const { now, data, cause } = command;
-    const obligation = withCurrentBill(data, state);
+    const obligation = withCurrentBill(withoutPaidCredit(data, state), state);
     const cancelsItem = state.status === 'OPEN' && !isDecisionPosted(state, data, cause);
     const amount = obligation.amount ?? (cancelsItem ? amountToCancel(state, obligation) : undefined);
     if (!amount) return accept(...replacedReductionEvents(state, data));
@@ -83,6 +85,15 @@ const replacedReductionEvents = (state: AccountState, { undoes: itemId = '' }: O
 /** A decision on a dispute is in `decidedBy` once its outcome was posted. Then it is not posted again. */
 const isDecisionPosted = (account: OpenAccount, { undoes }: Obligation, cause?: Cause): boolean =>
   cause !== undefined && findItem(account, undoes)?.decidedBy?.includes(cause.eventId) === true;
+
+function withoutPaidCredit(data: Obligation, state: AccountState): Obligation {
+  const credit = data.keepsPayout && findItem(state, data.undoes);
+  if (!credit || state.status !== 'OPEN') return data;
+  const isPaid = getMatches(state, credit.itemId).some(
+    ({ debit, minor }) => minor > 0 && findItem(state, debit)?.kind === 'PAYMENT',
+  );
+  return isPaid ? omit(data, ['undoes']) : data;
+}
 
 /** A decision on a dispute also changes a bill that replaced the disputed one. */
 const withCurrentBill = (data: Obligation, state: AccountState): Obligation =>

@@ -39,6 +39,8 @@ export const obligationFields = {
   formerDocuments: optional(listSchema(nameSchema, mostFormerDocuments)),
   /** An earlier obligation, or a correction of one, that is cancelled first. */
   undoes: optional(idSchema),
+  /** Set if `undoes` is a credit that stands once any of it was paid out. The amount is then a new debt. */
+  keepsPayout: optionalFlag(),
   /** A line of a batch that was cancelled just before. The new item keeps its due date, and what had settled it. */
   replaces: optional(idSchema),
   /** Set if the item that `replaces` a line has its own due date. */

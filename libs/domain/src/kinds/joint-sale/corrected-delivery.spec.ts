@@ -1,5 +1,8 @@
+import { systemActor } from '@jointly/kernel';
+import { PostObligation } from '../../accounts';
+import { openItems } from '../../accounts/state/balances';
 import { isRefusalOfPerson } from '../../authority';
-import { delegateOf, exporter, idIn, inspector, kg, memberId, SaleStory, treasurer } from '../../testing';
+import { delegateOf, etb, exporter, idIn, inspector, kg, memberId, SaleStory, treasurer } from '../../testing';
 import { CloseSaleDeliveries, SendSaleLot } from './commands';
 
 const [first, second, third] = [memberId(1), memberId(2), memberId(3)];
@@ -21,6 +24,23 @@ describe('A corrected delivery', () => {
     story.does(CloseSaleDeliveries, {});
     story.delivers(1, 50, { corrects: wrong });
     expect([listLots(story), story.owes(first)]).toEqual([[['ordinary', '100', '50']], 78_00]);
+  });
+
+  it('opens the bill again that its wrong advance was set off against', () => {
+    const story = new SaleStory({ terms: { advance: '0.6' } }).contracts(100);
+    const bill = { party: { kind: 'MEMBER', id: first }, itemId: 'bill_1', amount: etb(200) } as const;
+    story.does(PostObligation, { ...bill, action: { kind: 'dues', id: 'batch_1' } }, systemActor);
+    story.delivers(1, 50, { corrects: story.delivers(1, 100) });
+    expect(openItems(story.account(first)).map(({ itemId, open }) => [itemId, open])).toEqual([['bill_1', 122_00]]);
+  });
+
+  it('leaves a debt that the sale waits for, if its wrong advance was paid out', () => {
+    const { story, wrong } = sent();
+    story.pay(first, 156_00, { direction: 'OUT' });
+    story.delivers(1, 50, { corrects: wrong });
+    expect(openItems(story.account(first))).toMatchObject([
+      { kind: 'OBLIGATION', open: 78_00, action: { id: story.id } },
+    ]);
   });
 
   it('keeps a second weight', () => {

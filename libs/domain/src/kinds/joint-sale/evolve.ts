@@ -171,7 +171,8 @@ function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
   const earlier = sale.deliveries.get(corrects ?? '');
   // For a corrected delivery, `amount` is only the change of its advance.
   const advance = earlier ? addMoney(earlier.advance, amount) : amount;
-  const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...ifSet({ plots }) };
+  const details = ifSet({ plots, creditId: amount.minor > 0 ? creditId : earlier?.creditId });
+  const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...details };
   const others = sale.deliveries.delete(corrects ?? '');
   const deliveries = quantity.value === '0' ? others : others.set(deliveryId, delivery);
   const { advances, inAll, ...credit } = creditedTo(sale, enterpriseId);

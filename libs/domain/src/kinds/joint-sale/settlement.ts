@@ -18,8 +18,10 @@ import type { JointSaleEvent } from './events';
 export const saleSettlementProcess = defineProcessManager<JointSaleEvent | AccountEvent>(
   'sale-settlement',
   {
-    SaleDelivered: ({ data: { saleId, enterpriseId, creditId: itemId, amount } }) =>
-      postCredit(memberParty(enterpriseId), { itemId, action: saleAction(saleId), amount }),
+    SaleDelivered: ({ data: { saleId, enterpriseId, creditId: itemId, amount, undoes } }) => {
+      const lowered = undoes !== undefined && { undoes, keepsPayout: true as const };
+      return postCredit(memberParty(enterpriseId), { itemId, action: saleAction(saleId), amount, ...lowered });
+    },
     // A new result for a lot can lower what the buyer owes. `corrects` then reduces the oldest open items first.
     SaleLotJudged: ({ data: { saleId, lotId, buyerId, chargeId: itemId, difference: amount, dueAt } }) =>
       postDebt(supplierParty(buyerId), { itemId, action: saleAction(saleId, lotId), amount, dueAt, corrects: true }),

@@ -41,6 +41,8 @@ export interface Delivery {
   readonly plots?: readonly string[];
   /** The advance that was credited for it. */
   readonly advance: Money;
+  /** The latest item that credited a part of it. */
+  readonly creditId?: string;
 }
 
 export interface Lot {

@@ -2,6 +2,7 @@
 import {
   accept,
   Decimal,
+  ifSet,
   money,
   newId,
   optional,
@@ -138,8 +139,11 @@ const ownerMayAdvance: SaleRule<Weighed, MemberLookups> = (sale, { data }, known
 type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'creditId'>;
 
 function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing): JointSaleEvent {
-  const { advance: before = money(0, sale.currency), plots } = sale.deliveries.get(weighing.corrects ?? '') ?? {};
-  const credited = { amount: subtractMoney(advanceFor(sale, weighing), before), creditId: newId('credit', id) };
+  const wrong = sale.deliveries.get(weighing.corrects ?? '');
+  const { advance: before = money(0, sale.currency), plots } = wrong ?? {};
+  const amount = subtractMoney(advanceFor(sale, weighing), before);
+  const undone = amount.minor < 0 && ifSet({ undoes: wrong?.creditId });
+  const credited = { amount, creditId: newId('credit', id), ...undone };
   // A corrected weight keeps the plots, unless the correction names others.
   const origin = plots && { plots: [...plots] };
   return { type: 'SaleDelivered', data: { ...origin, ...weighing, deliveryId: newId('delivery', id), ...credited } };
@@ -147,9 +151,9 @@ function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weigh
 
 /** Takes a delivery and its advance away from the member for which it was recorded by mistake. */
 function removedEvent(corrects: string, wrong: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
-  const { enterpriseId, grade, weighedAt, advance } = wrong;
+  const { enterpriseId, grade, weighedAt, advance, creditId: undoes } = wrong;
   const ids = { deliveryId: partId('delivery', corrects, 'removal'), creditId: partId('credit', corrects, 'removal') };
-  const nothing = { quantity: { ...wrong.quantity, value: '0' }, amount: negateMoney(advance) };
+  const nothing = { quantity: { ...wrong.quantity, value: '0' }, amount: negateMoney(advance), ...ifSet({ undoes }) };
   return {
     type: 'SaleDelivered',
     data: { saleId, enterpriseId, grade, weighedAt, corrects, consent, ...ids, ...nothing },

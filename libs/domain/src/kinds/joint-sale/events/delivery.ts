@@ -37,6 +37,8 @@ export const SaleDelivered = defineEvent(
     /** The advance for it. Negative if a correction takes back a part. */
     amount: moneySchema,
     creditId: idSchema,
+    /** The earlier credit that a negative amount is taken off, unless it was paid out. */
+    undoes: optional(idSchema),
     consent: consentSchema,
   },
 );
