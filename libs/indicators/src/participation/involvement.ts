@@ -46,6 +46,7 @@ function changesBy(fact: Fact, known: Involvement | undefined): Partial<Involvem
     case 'invited':
       return {};
     case 'responded':
+      if (fact.response === 'NONE') return { response: null, declineReason: null, intended: false };
       return { response: fact.response, declineReason: fact.response === 'DECLINED' ? (fact.reason ?? '') : null };
     case 'intended':
       return { intended: true };

@@ -36,7 +36,8 @@ export type FactBody =
   | {
       readonly fact: 'responded';
       readonly enterprise: EnterpriseId;
-      readonly response: 'JOINED' | 'DECLINED';
+      /** NONE takes back an answer that was entered for the wrong enterprise. */
+      readonly response: 'JOINED' | 'DECLINED' | 'NONE';
       readonly reason?: string;
     }
   | { readonly fact: 'intended'; readonly enterprise: EnterpriseId; readonly quantity?: Quantity }
@@ -155,7 +156,12 @@ export type FactBody =
    */
   | { readonly fact: 'membership'; readonly enterprise: EnterpriseId; readonly active: boolean }
   /** These parties acted together. One fact names all of them; readers derive the pairs. */
-  | { readonly fact: 'tie'; readonly parties: readonly string[] };
+  | {
+      readonly fact: 'tie';
+      readonly parties: readonly string[];
+      /** Set if these parties replace those of the joint action's earlier tie. */
+      readonly isCorrection?: true;
+    };
 
 /** A fact as it is stored. Facts are never changed: a correction names the fact that it supersedes. */
 export type Fact = FactBody & {

@@ -97,7 +97,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 22,
+  foldVersion: 23,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

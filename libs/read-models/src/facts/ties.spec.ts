@@ -1,4 +1,19 @@
-import { AssetStory, memberId, monday } from '@jointly/domain/testing';
+import { allCommands, CorrectCommitment, MovePurchaseOrder, MoveRoundBasket } from '@jointly/domain';
+import {
+  article,
+  AssetStory,
+  idIn,
+  kg,
+  memberId,
+  monday,
+  paper,
+  price,
+  PurchaseStory,
+  RoundStory,
+  treasurer,
+  type Answer,
+  type Story,
+} from '@jointly/domain/testing';
 import { lookAt } from '../testing/look-at';
 
 it('The use of another member’s machine creates a tie, and the owner’s own use does not', async () => {
@@ -9,4 +24,50 @@ it('The use of another member’s machine creates a tie, and the owner’s own u
   story.handsOver(bookingId, monday('10:00')).takesBack(bookingId, monday('12:00'));
   story.uses(2, monday('12:00'), monday('14:00'));
   expect(await hires()).toMatchObject([{ actionId: story.id, isHire: true, parties: [memberId(1), memberId(2)] }]);
+});
+
+describe('An order that is mended', () => {
+  const [first, wrong, right] = [memberId(1), memberId(2), memberId(3)];
+  const move = { fromEnterpriseId: wrong, enterpriseId: right, evidence: paper };
+  const partiesIn = async (story: Story<string>) =>
+    (await lookAt(story, ({ ties }) => ties.all())).map(({ parties }) => parties.toSorted());
+
+  function confirms({ world }: Story<string>, kind: string, recorded: Answer, ids: object): void {
+    const [confirm] = allCommands.filter(({ type }) => type === `Confirm${kind}Word`);
+    const word = { wordId: idIn(recorded, 'wordId'), enterpriseId: idIn(recorded, 'enterpriseId'), ...ids };
+    expect(confirm && world.ask(confirm, word, treasurer)).toMatchObject({
+      events: expect.arrayContaining([expect.anything()]),
+    });
+  }
+
+  it('ties the right member of a billed purchase', async () => {
+    const story = new PurchaseStory({ wants: ['100', '200'] }).charge();
+    const order = { ...move, termsVersion: 1, maximumLandedUnitPrice: price('99') };
+    confirms(story, 'BulkPurchase', story.does(MovePurchaseOrder, order), story.named);
+    expect(await partiesIn(story)).toEqual([[first, right]]);
+  });
+
+  it('is no answer of the wrong member, if nothing of its part is left', async () => {
+    const story = new PurchaseStory({ wants: ['100', '200'] }).demand();
+    confirms(story, 'BulkPurchase', story.does(MovePurchaseOrder, { ...move, termsVersion: 1 }), story.named);
+    const { figure } = await lookAt(story, ({ indicators }) => indicators.participation({}));
+    expect(figure.members.flatMap(({ enterpriseId, responded }) => (responded ? enterpriseId : []))).toEqual([
+      first,
+      right,
+    ]);
+  });
+
+  it('does not tie a member whose order is corrected to zero', async () => {
+    const story = new PurchaseStory({ wants: ['100', '200', '100'] }).charge();
+    const nothing = { enterpriseId: wrong, quantity: kg(0), evidence: paper };
+    confirms(story, 'BulkPurchase', story.does(CorrectCommitment, nothing), story.named);
+    expect(await partiesIn(story)).toEqual([[first, right]]);
+  });
+
+  it('ties the right member of a billed round', async () => {
+    const story = new RoundStory().agreed([article('MILK', '10')]).opened();
+    story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered().received().billed();
+    confirms(story, 'OrderRound', story.does(MoveRoundBasket, move), { roundId: story.round.roundId });
+    expect(await partiesIn(story)).toEqual([[first, right]]);
+  });
 });

@@ -24,10 +24,16 @@ export class TieQueries {
       .where(sql<boolean>`(fact = 'tie' OR body ->> 'of' = 'RETURN')`)
       .orderBy('sequence')
       .execute();
-    return found.map(({ actionId, asOf: recordedAt, body }) => {
+    const ties = new Map<string, Tie>();
+    for (const { actionId, asOf, body } of found) {
       const fact = JSON.parse(body) as Extract<Fact, { fact: 'tie' | 'obligationDue' }>;
       const isHire = fact.fact !== 'tie';
-      return { actionId, recordedAt, isHire, parties: isHire ? [fact.enterprise, fact.counterparty] : fact.parties };
-    });
+      const isOfWholeAction = !isHire && fact.action.part === undefined;
+      // A correction takes the place and the time of the joint action's first tie.
+      const key = isOfWholeAction && (fact.isCorrection ?? !ties.has(actionId)) ? actionId : String(ties.size);
+      const parties = isHire ? [fact.enterprise, fact.counterparty] : fact.parties;
+      ties.set(key, { actionId, recordedAt: ties.get(key)?.recordedAt ?? asOf, isHire, parties });
+    }
+    return [...ties.values()];
   }
 }

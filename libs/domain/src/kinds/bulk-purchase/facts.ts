@@ -7,6 +7,7 @@ import { baselineClass } from '../../parts/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { memberCostWith, memberCostOf } from './state/evolve/settlement';
 import type { Commitment, Purchase } from './state/purchase';
+import { factsOfLeftTie, movedPartFacts } from './moved-facts';
 import { factIds } from '../../parts/fact-ids';
 import { withVerifiedBaseline } from './state/evolve/baseline';
 
@@ -40,7 +41,8 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
   ],
   MemberShareConfirmed: (before, { data: { enterpriseId, quantity, cost } }) =>
     savingFacts(before, 'CONTRACTED', enterpriseId, quantity, cost),
-  CommitmentCorrected: correctedFacts,
+  CommitmentCorrected: (before, event) => [...correctedFacts(before, event), ...factsOfLeftTie(before, event)],
+  PurchasePartMoved: movedPartFacts,
   PurchaseOrderCorrected: (before, { data: { costs } }) =>
     costs.flatMap(({ enterpriseId, minor }) => {
       const { quantity } = getOrThrow(before.commitments, enterpriseId);
@@ -87,7 +89,6 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'CommitmentsClosed',
     'PrepaymentChanged',
     'PurchaseConfirmed',
-    'PurchasePartMoved',
     'DeliveryRecorded',
     'DeliveryInspected',
     'InspectionWithdrawn',

@@ -6,7 +6,8 @@ import { baselineClass } from '../../parts/baseline';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type AgreementState } from './agreement/state';
 import type { RoundData, RoundEvent } from './events';
-import { isInOrder, type Round, type RoundState } from './state';
+import { takenBy } from './rules/quantities';
+import { isInOrder, takersIn, type Basket, type Round, type RoundState } from './state';
 import { factIds } from '../../parts/fact-ids';
 
 const roundFact = ({ roundId }: Round, fact: FactWithoutAction): NewFact => ({
@@ -41,13 +42,21 @@ function savingFacts(round: Round, { enterpriseId: enterprise, sums }: RoundData
   return [roundFact(round, { fact: 'saving', stage: 'REALISED', enterprise, ...against, quantity, ...costs })];
 }
 
+/** There is no tie to correct until the first invoices. */
+function correctedTie(round: Round): NewFact[] {
+  const tookGoods = (basket: Basket) => [...takenBy(round, basket).values()].some((quantity) => quantity !== '0');
+  if (round.bills.isEmpty()) return [];
+  const parties = takersIn(round).flatMap((basket) => (tookGoods(basket) ? basket.enterpriseId : []));
+  return [roundFact(round, { fact: 'tie', parties, isCorrection: true })];
+}
+
 export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketSet: committedFacts,
   BasketDropped: committedFacts,
   BasketLeftOut: committedFacts,
   BasketMoved: (before, event, after) => {
     const ended = { data: { enterpriseId: event.data.fromEnterpriseId }, eventId: `${event.eventId}/from` };
-    return [...committedFacts(before, ended, after), ...committedFacts(before, event, after)];
+    return [...committedFacts(before, ended, after), ...committedFacts(before, event, after), ...correctedTie(after)];
   },
   // A tie connects the members that took goods. It is stated once, with the first invoices.
   RoundBilled: (_before, { data: { members } }, round) =>
