@@ -1,8 +1,11 @@
 // What purchases and rounds have in common: a supplier's invoice is voided, and the same is entered again.
-import { omit } from 'es-toolkit';
+import { difference, omit, uniq } from 'es-toolkit';
 import * as domain from '@jointly/domain';
+import type { RecordedEvent } from '@jointly/kernel';
 import type { Deed, Play } from '../play';
 import { reason } from './course';
+
+type RoundPaper = Parameters<typeof domain.RecordRoundInvoice.decide>[0]['data'];
 
 const isPurchase = (actionId: string): boolean => actionId.startsWith('purchase_');
 
@@ -10,6 +13,21 @@ const isPurchase = (actionId: string): boolean => actionId.startsWith('purchase_
 export function billMembers(play: Play, actionId: string): void {
   if (isPurchase(actionId)) play.officer(domain.AbsorbExcessCost, { purchaseId: actionId, asLoss: true });
   else play.officer(domain.BillRound, { roundId: actionId, isBeforeInvoice: true });
+}
+
+/** A round's invoice covers all that was received, unless it says otherwise. So it must name the goods that came after it. */
+function withoutLaterGoods({ world }: Play, entry: Deed, invoiceId: string) {
+  const { roundId, lines, isPart, credits } = entry.data as Partial<RoundPaper>;
+  const place = world.log.findIndex(
+    ({ type, data }) => type === 'RoundInvoiceRecorded' && data['invoiceId'] === invoiceId,
+  );
+  if (!lines || place < 0 || isPart || credits) return {};
+  const articlesIn = ({ data }: RecordedEvent) => (data['lines'] as RoundPaper['lines']).map(({ article }) => article);
+  const receipts = world.log
+    .slice(place)
+    .filter(({ type, data }) => type === 'RoundReceiptRecorded' && data['roundId'] === roundId);
+  const later = difference(uniq(receipts.flatMap(articlesIn)), world.log.slice(place, place + 1).flatMap(articlesIn));
+  return { lines: [...lines, ...later.map((article) => ({ article, quantity: '0' }))] };
 }
 
 /** Takes the latest invoice or credit note. */
@@ -31,6 +49,10 @@ export function enterAgain(play: Play, actionId: string): void {
     return;
   if (play.dice.oneIn(2)) billMembers(play, actionId);
   // The invoice that a correction named is voided already.
-  play.officer(record as typeof domain.RecordInvoice, omit(entry.data as { corrects?: string }, ['corrects']) as never);
+  const again = {
+    ...omit(entry.data as { corrects?: string }, ['corrects']),
+    ...withoutLaterGoods(play, entry, invoiceId),
+  };
+  play.officer(record as typeof domain.RecordInvoice, again as never);
   billMembers(play, actionId);
 }
