@@ -1,4 +1,4 @@
-import { days, later, money, type EnterpriseId } from '@jointly/kernel';
+import { days, ifSet, later, money, type EnterpriseId } from '@jointly/kernel';
 import { orderRoundStream, priceListStream } from '../framework/streams';
 import {
   agreementIdOf,
@@ -52,9 +52,11 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
   supplierId = supplierId;
   code = 'MILL';
   number = 0;
+  /** The consortium that buys. Absent for the association. */
+  book?: string;
 
   override get named() {
-    const agreementId = agreementIdOf(this.supplierId);
+    const agreementId = agreementIdOf(this.supplierId, this.book);
     return { agreementId, roundId: roundIdOf(agreementId, this.number) };
   }
 
@@ -73,7 +75,8 @@ export class RoundStory extends Story<'roundId' | 'agreementId'> {
   /** The input that proposes these articles and terms. The list is imported first. */
   proposal(articles: readonly Article[], terms: Partial<SupplyTerms> = {}) {
     const { supplierId, code, paper: evidence, currency, world } = this;
-    const imported = this.does(ImportPriceList, { supplierId, articles: [...articles], isLast: true });
+    const list = { supplierId, articles: [...articles], isLast: true, ...ifSet({ book: this.book }) };
+    const imported = this.does(ImportPriceList, list);
     const usual: SupplyTerms = {
       freight: money(0, currency),
       freightTaxRate: '0',

@@ -12,6 +12,7 @@ import { coordinator, idIn, testAssociation, type Answer, type World } from './w
 /** Settings of a sale that differ from the defaults. */
 export interface SaleSetting extends AssociationSetting {
   readonly terms?: Partial<SaleTerms>;
+  readonly book?: string;
 }
 
 /** The buyer in most tests. */
@@ -24,7 +25,7 @@ export const exporter = supplierId;
 export class SaleStory extends Story<'saleId'> {
   readonly id: string;
 
-  constructor({ terms, ...setting }: SaleSetting = {}, world?: World) {
+  constructor({ terms, book, ...setting }: SaleSetting = {}, world?: World) {
     super(setting, world);
     const usual: SaleTerms = {
       target: kg(20_000),
@@ -37,7 +38,7 @@ export class SaleStory extends Story<'saleId'> {
     };
     const item = { name: 'Cocoa beans', unit: 'kg', unitDecimals: 3 };
     const opening = { clusterId: oilCluster, title: 'Cocoa of the harvest', item, terms: { ...usual, ...terms } };
-    this.id = idIn(this.does(sales.OpenJointSale, opening), 'saleId');
+    this.id = idIn(this.does(sales.OpenJointSale, { ...opening, ...(book !== undefined && { book }) }), 'saleId');
   }
 
   /** This id is added to every command of the story. */

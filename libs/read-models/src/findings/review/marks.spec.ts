@@ -1,5 +1,5 @@
 import * as domain from '@jointly/domain';
-import { delegateOf, etb, idIn, memberId, Story, treasurer } from '@jointly/domain/testing';
+import { ConsortiumStory, delegateOf, etb, idIn, memberId, Story, treasurer } from '@jointly/domain/testing';
 import { daysAfter, systemActor } from '@jointly/kernel';
 import { newPaper, wait } from '../findings.fixture';
 import { review, reverseOwn, spend } from './review.fixture';
@@ -21,6 +21,13 @@ describe('The marks say what they saw', () => {
       { mark: 'BACKDATED', days: 75 },
       { mark: 'REFERENCE_REUSED', subject: 'gar 5501', ...earlier },
     ]);
+  });
+
+  it('of a consortium’s expense: that the bank took more than its officers may spend', async () => {
+    const story = new ConsortiumStory().seats();
+    const fee = { account: 'expense:office', amount: etb(5), paidAt: story.world.now, reason: 'Bank fee.' };
+    story.confirm(story.does(domain.EnterIncomeOrExpense, { ...fee, book: story.id, evidence: newPaper() }, treasurer));
+    expect(await detailsIn(story)).toContainEqual(expect.objectContaining({ mark: 'ABOVE_LIMIT' }));
   });
 
   it('of a write-off: the days until it was due, the reversed payment, and what was not entered', async () => {
