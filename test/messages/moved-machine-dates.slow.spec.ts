@@ -48,4 +48,13 @@ test('A member is told once', async () => {
     await receivers.told(phone, 'you can leave it until 15 January');
     expect(timesTold('is now 12 January')).toBe(1);
   });
+
+  await step('that a use was entered for it from the logbook', async () => {
+    const times = { startsAt: local(6, '08:00'), endsAt: local(6, '10:00') };
+    await coordinator.does('recordPastUse', { assetId, enterpriseId, ...times });
+    await moveClock(server, '2026-01-07T11:00:00.000Z');
+    await receivers.told(phone, 'The logbook shows that you used');
+    await moveClock(server, '2026-01-08T11:00:00.000Z');
+    expect([timesTold('The logbook shows'), timesTold('on 6 January')]).toEqual([1, 1]);
+  });
 });

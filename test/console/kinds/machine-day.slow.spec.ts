@@ -4,7 +4,7 @@ import { afterTest, step } from '../../harness/story';
 import { birr, found } from '../../scenes/village';
 import { hourly, local, personOf, press, slot } from '../../scenes/workshop';
 import { send, signIn } from '../driver';
-import { approve, follow, openedForm, openInRow, shows, submit } from './mending';
+import { approve, correct, follow, openedForm, openInRow, shows, submit } from './mending';
 
 test('A machine fits the working day', async () => {
   const server = await SpawnedServer.here();
@@ -72,7 +72,7 @@ test('A machine fits the working day', async () => {
     await coordinator.goto(uses);
     await openInRow(coordinator, 'From the logbook', 'Correct');
     await openedForm(coordinator).getByLabel('Member').selectOption('Presser 1');
-    expect(await submit(coordinator)).toBe('');
+    expect(await correct(coordinator, {})).toMatch(/Presser 0 no longer pays 100\.00 ETB.*pays 100\.00 ETB/);
     await shows(coordinator, uses, /Presser 1\s+From the logbook/);
     expect(await shows(member, uses, 'As booked')).not.toContain('From the logbook');
   });

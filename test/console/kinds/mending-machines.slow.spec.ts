@@ -135,7 +135,7 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await coordinator.goto(`${address}/uses`);
     await openInRow(coordinator, 'Presser 0', 'Correct');
     expect(await openedForm(coordinator).getByLabel('Returned at').inputValue()).toBe('2026-01-05T13:00');
-    expect(await submit(coordinator, { 'Returned at': '2026-01-05T12:54' })).toBe('');
+    expect(await correct(coordinator, { 'Returned at': '2026-01-05T12:54' })).toContain('pays 45.00 ETB');
     await approve(treasurer, address);
     await shows(coordinator, `${address}/uses`, '45.00');
   });

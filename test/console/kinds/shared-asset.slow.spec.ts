@@ -5,7 +5,7 @@ import { birr, found, type Village, evidence } from '../../scenes/village';
 import { pressInService, slot, personOf, press as newPress } from '../../scenes/workshop';
 import { flawsOf, lookAt } from '../browser/browser';
 import { paper, send, signIn, type Locator, type Page } from '../driver';
-import { follow, openInRow } from './mending';
+import { correct, follow, openInRow } from './mending';
 
 test('The page of a shared asset', async () => {
   const server = await SpawnedServer.here();
@@ -164,7 +164,7 @@ test('The page of a shared asset', async () => {
     });
     const day = '2026-01-05';
     const corrects = (from: string, until: string) =>
-      send(coordinator, 'Correct', { 'Handed over at': `${day}T${from}`, 'Returned at': `${day}T${until}` });
+      correct(coordinator, { 'Handed over at': `${day}T${from}`, 'Returned at': `${day}T${until}` });
     await corrects('09:00', '10:00');
     const wrong = await treasurer.ask('{ proposals { id } }');
     await treasurer.does('decide', verdict(wrong, 'AGAINST', 'The paper says eleven.'));

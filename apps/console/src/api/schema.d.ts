@@ -636,6 +636,7 @@ export type introspection_types = {
     'Booking': { kind: 'OBJECT'; name: 'Booking'; fields: { 'asset': { name: 'asset'; type: { kind: 'OBJECT'; name: 'SharedAsset'; ofType: null; } };
       'bill': { name: 'bill'; type: { kind: 'OBJECT'; name: 'UsageBill'; ofType: null; } };
       'confirmedBy': { name: 'confirmedBy'; type: { kind: 'ENUM'; name: 'ConfirmedBy'; ofType: null; } };
+      'correctionQuote': { name: 'correctionQuote'; type: { kind: 'OBJECT'; name: 'Money'; ofType: null; } };
       'cutOffAt': { name: 'cutOffAt'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; }; } };
       'displacement': { name: 'displacement'; type: { kind: 'OBJECT'; name: 'Displacement'; ofType: null; } };
       'dispute': { name: 'dispute'; type: { kind: 'OBJECT'; name: 'UseDispute'; ofType: null; } };

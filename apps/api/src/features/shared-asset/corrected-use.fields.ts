@@ -1,10 +1,17 @@
+import { ID } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
-import { CorrectUse, useToCorrect } from '@jointly/domain';
-import { described, instantSchema, moneySchema, nullable } from '@jointly/kernel';
-import { defineDocument, proposalShape, type ProposalDocument } from '@jointly/read-models';
+import { Matches } from 'class-validator';
+import { CorrectUse, quoteCorrectedTimes, quotePastUse, useToCorrect } from '@jointly/domain';
+import { described, ifSet, instantSchema, moneySchema, nullable, type Instant } from '@jointly/kernel';
+import { bookingShape, defineDocument, directory, proposalShape, sharedAssets } from '@jointly/read-models';
+import type { ProposalDocument } from '@jointly/read-models';
+import { Arg, OptionalArg } from '../../core/fields/arg-decorators';
 import { defineField } from '../../core/fields/define-field';
+import { DateTime } from '../../core/graphql/types/scalars';
 import { defineQuery } from '../../core/queries/query';
 import { loadAsset } from '../../core/queries/states';
+import { assetVisibility } from './asset.fields';
+import { bookingsShownTo } from './booking.fields';
 
 const correctedUseShape = defineDocument('CorrectedUse', 'A use whose times somebody wants to correct.', {
   start: described(instantSchema, 'When the asset was handed over, as it is recorded now.'),
@@ -35,5 +42,47 @@ export const proposalCorrectedUse = defineField(proposalShape, 'correctedUse', {
   async resolve({ data, terms }: ProposalDocument, { ask }): Promise<object | null> {
     const isCorrection = terms.some(({ field, value }) => field === 'command' && value === CorrectUse.type);
     return isCorrection ? ask(correctedUse, data as never) : null;
+  },
+});
+
+const isReading = Matches(/^\d{1,12}(\.\d{1,6})?$/, { message: 'must be a decimal, such as "12.5"' });
+
+class CorrectionArgs {
+  @Arg(DateTime, 'When the use really began.')
+  start!: Instant;
+
+  @Arg(DateTime, 'When it really ended.')
+  end!: Instant;
+
+  @OptionalArg(ID, 'The user of a new entry, as in `recordPastUse`. Absent for new times, as in `correctUse`.')
+  enterpriseId?: string | null;
+
+  @OptionalArg(String, 'For a new entry: the meter before the use.')
+  @isReading
+  firstReading?: string | null;
+
+  @OptionalArg(String, 'For a new entry: the meter after the use.')
+  @isReading
+  lastReading?: string | null;
+}
+
+export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
+  description:
+    'What a billed use would cost after a correction. A downtime can still lower the bill of a new entry. Null if it has no price, or if the viewer does not keep the asset or the books.',
+  type: moneySchema,
+  nullable: true,
+  args: CorrectionArgs,
+  cost: 100,
+  waitsFor: [sharedAssets, directory],
+  async answer(viewer, { id, start, end, enterpriseId, firstReading, lastReading }, models) {
+    const [shown] = await bookingsShownTo(viewer, [id], models);
+    if (!shown || end <= start || !(await assetVisibility(viewer, shown.assetId, models)).all) return null;
+    const asset = await loadAsset(shown.assetId, models);
+    const use = asset.status !== 'ABSENT' && asset.bookings.get(id);
+    if (!use || !use.bill || !use.usage) return null;
+    if (!enterpriseId) return quoteCorrectedTimes(asset, use, { start, end }, models.clock.now()) ?? null;
+    const [user] = await models.directory.enterprisesById([enterpriseId]);
+    const readings = ifSet({ firstReading: firstReading ?? undefined, lastReading: lastReading ?? undefined });
+    return quotePastUse(asset, { startsAt: start, endsAt: end, ...readings }, user?.membership === 'MEMBER') ?? null;
   },
 });

@@ -24,6 +24,7 @@ const weekFields = graphql(`
       }
       entries {
         of
+        start
         end
       }
     }

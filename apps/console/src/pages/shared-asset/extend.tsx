@@ -5,16 +5,23 @@ import type { Asset, AssetProps } from './asset.query';
 import type { Booking } from './booked.query';
 import { joined, listHours, type Slot } from './hours';
 
-const quarterHour = 900_000;
-
-/** The free time after a booking. Free times begin at the next quarter of an hour, so a short delay leaves a gap. */
-function findTimeAfter({ week, weekAfter, rules }: Asset, booking: Slot, now: string): Slot | undefined {
-  const from = booking.end > now ? booking.end : now;
-  const gap = booking.end > shift(now, quarterHour) ? 0 : quarterHour;
-  const free = joined([...week.days, ...weekAfter.days].flatMap((day) => day.free));
-  const next = free.find(({ start, end }) => start <= shift(from, gap) && end > from);
+/**
+ * The open time after a booking, until something else takes the asset. The asset's free times can't tell this, since
+ * they leave out the rest of the day once a return is late.
+ */
+function findTimeAfter(asset: Asset, booking: Slot, now: string): Slot | undefined {
+  const { week, weekAfter, rules, downtime, maintenancePlan } = asset;
+  if (maintenancePlan?.due || (downtime && downtime.expectedEndAt <= now)) return undefined;
+  const days = [...week.days, ...weekAfter.days];
+  const open = joined(days.flatMap((day) => day.open)).find(
+    ({ start, end }) => start <= booking.end && booking.end < end,
+  );
+  if (!open) return undefined;
+  const taken = days.flatMap(({ entries }) => entries).filter(({ end }) => end > booking.end);
   const longest = shift(booking.start, rules.maximumMinutes * 60_000);
-  return next && from < longest ? { start: from, end: next.end < longest ? next.end : longest } : undefined;
+  const [end = open.end] = [open.end, longest, ...taken.map(({ start }) => start)].toSorted();
+  const start = booking.end > now ? booking.end : now;
+  return start < end ? { start, end } : undefined;
 }
 
 /** Keeps the asset for longer, while it is free. Where bookings need approval, the adjoining time is requested. */

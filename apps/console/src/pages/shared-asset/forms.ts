@@ -2,6 +2,7 @@ import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutHirePrice, askAboutTariff } from '../../parts/prices-alone/questions';
 import { leaveOutUnchangedDay } from './day-field';
+import { showBillOfNewEntry, showBillOfNewTimes } from './new-bill';
 import { askAboutLateRelease, showBillDifferences } from './questions';
 import { takeGrantsOffTotal } from './purchase';
 import { askAboutPlannedPrice, showCorrection } from '../../parts/corrections/compared-figures';
@@ -22,7 +23,7 @@ export const sharedAssetForms = [
   defineForm('correctMeterReading', { questions: [showCorrection] }),
   defineForm('correctRunCost', { questions: [showCorrection] }),
   defineForm('correctRunTerms', { questions: [showCorrection], replacesRecord: true }),
-  defineForm('correctUse', { replacesRecord: true }),
+  defineForm('correctUse', { questions: [showBillOfNewTimes], replacesRecord: true }),
   defineForm('declareHireBaseline', { checks: [citeEarlierPaper], questions: [askAboutHirePrice, showCorrection] }),
   defineForm('disputeUse'),
   defineForm('endDowntime'),
@@ -42,7 +43,7 @@ export const sharedAssetForms = [
   defineForm('recordAssetCost', { checks: [leaveOutUnchangedDay], questions: [showCorrection] }),
   defineForm('recordHandOver'),
   defineForm('recordMeterReading'),
-  defineForm('recordPastUse'),
+  defineForm('recordPastUse', { questions: [showBillOfNewEntry] }),
   defineForm('recordReturn'),
   defineForm('registerAsset', { questions: [askAboutSecondAction('SharedAsset')] }),
   defineForm('releaseBooking', { questions: [askAboutLateRelease] }),

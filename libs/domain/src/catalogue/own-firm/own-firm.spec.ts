@@ -3,7 +3,7 @@ import { personalInput } from '../../framework/proposed-changes';
 import { associationStream } from '../../framework/streams';
 import { RecordHandOut, RecordInvoice } from '../../kinds/bulk-purchase';
 import { CancelJointSale, MoveSaleDate } from '../../kinds/joint-sale/commands';
-import { IssueShare, WithdrawShare } from '../../kinds/shared-asset';
+import { IssueShare, SetTariff, WithdrawShare } from '../../kinds/shared-asset';
 import * as cast from '../../testing';
 import { committee, coordinator, delegateOf, memberId, secondTreasurer, treasurer, type Answer } from '../../testing';
 import { allEvents } from '../catalogue';
@@ -117,6 +117,19 @@ describe('An officer can’t be the second person for', () => {
     expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
     expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
   });
+
+  it.each([false, true])(
+    'a corrected price that lowers only her firm’s bills (invoiced monthly: %s)',
+    (isInvoicedMonthly) => {
+      const story = new cast.AssetStory({ rules: { isInvoicedMonthly } });
+      story.uses(1, cast.tomorrow(8), cast.tomorrow(10));
+      appoint(story, treasurer, first);
+      const corrects = story.asset.tariffs.first()?.tariffId ?? '';
+      const waiting = story.does(SetTariff, { ...cast.hourlyTariff, member: cast.price('1'), corrects });
+      expect(decides(story, waiting, treasurer)).toBe('FAVOURS_OWN_FIRM');
+      expect(decides(story, waiting, secondTreasurer)).toBeUndefined();
+    },
+  );
 
   it('withdrawing the shares of her firm’s only partner', () => {
     const story = new cast.AssetStory({ shareCapital: { shares: 100, capPercent: 100 } });

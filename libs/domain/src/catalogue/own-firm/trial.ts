@@ -1,5 +1,6 @@
 // Tries a decision without recording it: its events, the commands that follow from them in joint actions, and what all
 // these would post to accounts.
+import { omit } from 'es-toolkit';
 import {
   decide,
   eventId,
@@ -72,7 +73,7 @@ export class Trial {
       this.events.push({ event, before, after });
     }
     for (const event of events)
-      for (const [index, next] of processes.flatMap(({ react }) => react(event)).entries())
+      for (const [index, next] of processes.flatMap(({ react }) => react(asIfChargedAtOnce(event))).entries())
         this.carryOut(next, index, event, command);
     return this;
   }
@@ -96,6 +97,10 @@ export class Trial {
     return Object.fromEntries(Object.entries(known).map(([name, one]) => [name, tried(one)]));
   }
 }
+
+/** A bill that waits for its monthly invoice posts nothing yet, but it changes what the member will owe. */
+const asIfChargedAtOnce = (event: RecordedEvent): RecordedEvent =>
+  event.type === 'UsageBilled' ? { ...event, data: omit(event.data, ['invoiceAt']) as RecordedEvent['data'] } : event;
 
 /** An event that is only folded and never stored. So its revision, salt and authority are empty values. */
 function asRecorded(event: DomainEvent, index: number, command: Command, stream: StreamId): RecordedEvent {

@@ -12,14 +12,14 @@ export function describeUse({ bookings }: Asset, bookingId: JsonValue | undefine
   return { enterpriseId, startsAt: usage?.handedOverAt, endsAt: usage?.returnedAt, bill: bill?.amount };
 }
 
-/** The price of the use for a member. A downtime during it lowers the bill. */
-export function quotePastUse(asset: Asset, said: JsonObject): Money | undefined {
+/** The price of the use, by default for a member. A downtime during it lowers the bill. */
+export function quotePastUse(asset: Asset, said: JsonObject, isMember = true): Money | undefined {
   const { startsAt: start, endsAt: end, firstReading = '0', lastReading = '0' } = said as Record<string, Instant>;
   if (!start || !end) return undefined;
   const tariff = tariffAt(asset, start);
-  if (tariff?.basis !== 'METER') return expectedCharge(asset, { start, end }, true) ?? undefined;
+  if (tariff?.basis !== 'METER') return expectedCharge(asset, { start, end }, isMember) ?? undefined;
   const units = quantityOf(new Decimal(lastReading).minus(firstReading), asset.meterUnit ?? '');
-  return priceQuantity(tariff, true, units).amount;
+  return priceQuantity(tariff, isMember, units).amount;
 }
 
 /** From when a corrected tariff applies, and what each enterprise then owes more or less. */

@@ -1,7 +1,7 @@
 import { instant } from '@jointly/kernel';
 import { enterpriseStream } from '../../../../framework/streams';
 import { AssetStory, custodian, delegateAppointed, delegateOf, etb, idIn, january } from '../../../../testing';
-import { memberId, price, testAssociation, tomorrow, type AssetSetting } from '../../../../testing';
+import { memberId, monday, price, testAssociation, tomorrow, type AssetSetting } from '../../../../testing';
 import { DisputeUse, RecordPastUse, UpholdUse, WithdrawUse } from '..';
 
 const [first, second] = [memberId(1), memberId(2)];
@@ -86,6 +86,17 @@ describe('A wrong use', () => {
       .does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
     story.at(instant('2026-07-02T08:00:00Z'));
     expect(listInvoices(story)).toMatchObject([invoice(first, 400), invoice(first, -400), invoice(second, 400)]);
+  });
+
+  it('is named on invoices by the time that is billed, and not by the booked one', () => {
+    const story = new AssetStory(monthly);
+    const bookingId = story.book(1, monday('10:00'), monday('12:00'));
+    story.handsOver(bookingId, monday('10:05')).takesBack(bookingId, monday('14:00'));
+    story.at(instant('2026-02-02T08:00:00Z')).does(WithdrawUse, { ...story.naming(bookingId), reason }, custodian);
+    // The asset’s clock is three hours ahead of the story’s.
+    const lines = [{ name: '2026-01-05 13:00–17:00' }];
+    const invoices = listInvoices(story.at(instant('2026-03-02T08:00:00Z')));
+    expect(invoices).toMatchObject([{ memberInvoice: { lines } }, { memberInvoice: { lines } }]);
   });
 
   it('is withdrawn with its bill and its readings', () => {

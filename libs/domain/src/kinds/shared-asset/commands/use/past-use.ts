@@ -1,5 +1,5 @@
 // A custodian enters a use from the logbook, or withdraws one that is wrong.
-import { accept, described, ifSet, newId, optional } from '@jointly/kernel';
+import { accept, described, ifSet, lookUpFurther, newId, optional } from '@jointly/kernel';
 import type { AssociationId, Command, JsonObject, PersonId, StreamState } from '@jointly/kernel';
 import { enterpriseRefusal, getRules, isBookkeeper, listOfficers, needsSecondPerson } from '../../../../authority';
 import type { AssociationLookups, MemberLookups } from '../../../../authority';
@@ -121,10 +121,13 @@ export const RecordPastUse = needsSecondPerson(
     const isOwnMatter = actsForAny(known, ['enterprise', 'lender'], [command.actor]);
     return isOwnMatter || (wrong && (!wrong.isFromLogbook || takesTwoToWithdraw(wrong, command, known, 'formerUser')));
   },
-  (command, asset, known) =>
-    actsForAny(known, ['lender', 'formerUser'], [command.actor])
+  (command, asset, known) => {
+    // The list of a person's approvals checks only the rules, and so has not looked up the former user.
+    const streams = isInService(asset) ? lookUpGainers(asset, command.association, { ...command.data }) : {};
+    return actsForAny(lookUpFurther(known, streams), ['lender', 'formerUser'], [command.actor])
       ? refusal('OWN_MATTER')
-      : isBookkeeper(command, asset, known),
+      : isBookkeeper(command, asset, known);
+  },
 );
 
 export const WithdrawUse = needsSecondPerson(

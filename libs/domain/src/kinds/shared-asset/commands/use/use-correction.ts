@@ -12,7 +12,7 @@ import { otherUse } from '../../rules/excuses';
 import { stateAfter } from '../../rules/freeing';
 import { useIsOver } from '../../rules/past-uses';
 import type { Asset, Booking } from '../../state/asset';
-import { firstHandOver } from '../../state/bookings';
+import { bookingIds, firstHandOver } from '../../state/bookings';
 import { blocksWithin } from '../../state/calendar';
 import { memberAssetCommand } from '../asset-command';
 import { minutesOfUse } from './return';
@@ -89,7 +89,12 @@ export function useToCorrect(asset: Asset, wordId: string, now: Instant): Correc
   const booking = asset.bookings.get(correction.bookingId);
   if (!booking?.usage) return undefined;
   const { handedOverAt: start, returnedAt: end } = booking.usage;
-  const after = stateAfter(asset, correctionEvents(asset, correction, now), now);
-  const { bill } = getOrThrow(after.bookings, booking.bookingId);
-  return { start, end: end!, amount: booking.bill?.amount ?? null, correctedAmount: bill?.amount ?? null };
+  const correctedAmount = quoteCorrectedTimes(asset, booking, correction, now) ?? null;
+  return { start, end: end!, amount: booking.bill?.amount ?? null, correctedAmount };
+}
+
+/** The bill of a use with these times. Undefined if it is not billed yet. */
+export function quoteCorrectedTimes(asset: Asset, use: Booking, { start, end }: Slot, now: Instant): Money | undefined {
+  const events = correctionEvents(asset, { ...bookingIds(asset, use), start, end } as Correction, now);
+  return getOrThrow(stateAfter(asset, events, now).bookings, use.bookingId).bill?.amount;
 }

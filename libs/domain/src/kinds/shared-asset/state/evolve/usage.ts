@@ -1,11 +1,11 @@
 // How hand-overs, returns and bills change the state of an asset.
 import { omit, difference } from 'es-toolkit';
 import { Map, Set } from 'immutable';
-import { ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
+import { earliest, ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { FoldTable } from '../../../../framework/fold-table';
 import { amendedBooking, withBooking } from '../bookings';
-import type { Asset, SharedAssetState } from '../asset';
+import type { Asset, Booking, SharedAssetState } from '../asset';
 import { withoutFalseAlarm } from '../wear';
 import { readingCorrected } from '../readings';
 import type * as usageEvents from '../../events/usage';
@@ -52,9 +52,9 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const bill = { chargeId, amount, ownersAmount, quantity, billedBy: eventId };
     // A corrected bill replaces an earlier one, which has already closed the booking.
     const closed = !replaces && { closedAt: recordedAt };
-    const { start, end } = getOrThrow(asset.bookings, data.bookingId);
+    const time = billedTime(getOrThrow(asset.bookings, data.bookingId));
     const isToBeInvoiced = data.invoiceAt && amount.minor !== (replaces?.amount.minor ?? 0);
-    const waiting = isToBeInvoiced && { uninvoiced: [...(asset.uninvoiced ?? []), { ...data, start, end }] };
+    const waiting = isToBeInvoiced && { uninvoiced: [...(asset.uninvoiced ?? []), { ...data, ...time }] };
     const compared = withComparedRates(asset, data.baselines);
     return amendedBooking({ ...compared, ...waiting }, data, { status: 'BILLED', bill, ...closed });
   },
@@ -81,6 +81,12 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     ...ifSet({ damages: asset.damages?.delete(data.damageId) }),
   }),
 };
+
+/** The time that an invoice names: from the booked start, or an earlier hand-over, until the return. */
+const billedTime = ({ start, end, usage }: Booking) => ({
+  start: earliest(start, usage?.handedOverAt ?? start),
+  end: usage?.returnedAt ?? end,
+});
 
 const withComparedRates = (asset: Asset, compared: readonly { readonly baselineId: string }[]): Asset => ({
   ...asset,
