@@ -37,7 +37,8 @@ export const everyReader: Law = {
     try {
       await writeDataDirectory(play, directory);
       const first = await askServer(directory, query, 20);
-      await compareWithPlay(first.results.total, play);
+      // Figures are judged at the last event. In the fork, that is the reader’s login, which can be days later.
+      await compareWithPlay(first.results.total, played.play);
       audit(directory);
       jointly(directory, 'projections', 'rebuild');
       requireSame('The rebuilt server', await askServer(directory, query, 1), first);
