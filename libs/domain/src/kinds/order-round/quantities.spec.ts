@@ -194,3 +194,10 @@ it.each([
   const { round } = story.billed().received({ HAM: inAll });
   expect(story.members.map((member) => rounds.takenOf(round, member, 'HAM'))).toEqual(takes);
 });
+
+it.each([0, 4])('Late goods don’t go to a member that took only %d of the goods that were there for it', (takes) => {
+  const story = new RoundStory({ members: 3 }).agreed([article('RICE', '10')]).opened();
+  story.closedWith({ RICE: 30 }, { RICE: 20 }, { RICE: 10 }).ordered().received({ RICE: 58 });
+  story.billed().handedOut(memberId(3), { RICE: takes }).billed().received().billed();
+  expect(story.members.map((member) => story.owes(member))).toEqual([300_00, 200_00, takes * 10_00]);
+});

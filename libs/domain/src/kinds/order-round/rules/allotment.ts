@@ -61,7 +61,8 @@ function allot(round: Round, article: Article, claims: readonly Claim[]) {
 export const isPlanFixed = ({ billing, handOuts }: Round): boolean => billing !== undefined || !handOuts.isEmpty();
 
 /**
- * Adds what is left to what members have, in proportion to what they lack of their part of the order.
+ * Adds what is left to what members have, in proportion to what they lack of their part of the order. A member that left
+ * some of its planned goods lacks nothing, unless others took them.
  * @param taken what all members take of the article
  */
 function allotLateGoods(round: Round, article: Article, claims: readonly Claim[], taken: Decimal | 0) {
@@ -70,14 +71,17 @@ function allotLateGoods(round: Round, article: Article, claims: readonly Claim[]
   const ordered = orderedOf(round, code);
   const received = Decimal.min(receivedOf(round, code), heaviestFor(article, ordered));
   const planned = sumDecimalsBy(claims, ({ basket }) => plannedFor(round, basket.enterpriseId, code));
+  const hasLeftovers = planned.gt(taken);
   const lacks = claims.map(({ basket, basket: { enterpriseId } }) => {
     const allotted = allottedTo(round, enterpriseId, code);
     const due = Decimal.max(received, ordered).times(allotted).div(ordered).toNearest(unit, Decimal.ROUND_DOWN);
     const has = Decimal.min(due, takenOf(round, enterpriseId, code));
     const isHandedOut = round.handOuts.get(enterpriseId)?.has(code);
+    const plan = plannedFor(round, enterpriseId, code);
+    const hasDeclined = hasLeftovers && lightestFor(article, plan).gt(takenOf(round, enterpriseId, code));
     // A piece that was weighed a little light lacks nothing.
-    const lacking = isHandedOut && lightestFor(article, allotted).lte(has) ? 0 : due.minus(has);
-    const kept = isHandedOut ? has : plannedFor(round, enterpriseId, code);
+    const lacking = hasDeclined || (isHandedOut && lightestFor(article, allotted).lte(has)) ? 0 : due.minus(has);
+    const kept = isHandedOut ? has : plan;
     return { basket, kept, wanted: new Decimal(lacking).divToInt(unit), more: new Decimal(0) };
   });
   const left = Decimal.max(0, received.minus(Decimal.max(planned, taken)));
