@@ -6,7 +6,7 @@ import { cheeseDelivered } from '../../scenes/cheese';
 import { agreed, opened } from '../../scenes/mill';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 import { paper, send, signIn, type Page } from '../driver';
-import { shows } from '../kinds/mending';
+import { approve, shows } from '../kinds/mending';
 
 /** The treasurer acts for the first member, and the coordinator for the last. */
 async function appointOfficers({ by: { coordinator, treasurer }, members }: Village): Promise<void> {
@@ -26,6 +26,16 @@ async function move(page: Page, url: string, wrong: string, right: string): Prom
   await page.getByLabel('Right member').selectOption({ label: right });
   await page.getByLabel('Photo of what the member signed').setInputFiles(paper);
   await send(page, 'Move to this member');
+}
+
+async function correctOrder(page: Page, url: string, member: string, quantity: string): Promise<void> {
+  await page.goto(url);
+  await page.getByRole('link', { name: `Correct: ${member}` }).click();
+  await page.getByLabel('Quantity').fill(quantity);
+  await page.getByLabel('Photo of what the member signed').setInputFiles(paper);
+  await page.getByRole('button', { name: 'Save correction' }).click();
+  await page.getByLabel('Yes, correct it').check();
+  await send(page, 'Save correction');
 }
 
 test('Two officers whose firms were mixed up in a purchase, and a round for the wrong member', async () => {
@@ -55,11 +65,26 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
     expect(await hisPage.getByRole('row', { name: 'Presser 0' }).count()).toBe(0);
   });
 
+  await step('take an order out, show its goods as left over, and put it back', async () => {
+    await correctOrder(hisPage, url, 'Presser 1', '0');
+    await approve(herPage, tasks);
+    await shows(hisPage, url, /Left over\s+5.kg[^]*Presser 1\s+Taken out/);
+    await correctOrder(hisPage, url, 'Presser 1', '4');
+    await shows(herPage, tasks, /Presser 1[^]*4.kg[^]*40\.00/);
+    await approve(herPage, tasks);
+    await shows(hisPage, url, /Left over\s+1.kg[^]*Presser 1[^]{0,120}\s4 kg\s+40\.00/);
+    const { results } = await treasurer.ask('{ results { total { membersSaved { amount } } } }');
+    expect(results.total.membersSaved.amount).toBe('28.00');
+    await shows(hisPage, `${url}/move/${second?.enterpriseId}`, 'Maximum price (ETB per kg)');
+  });
+
   await step('bill a round’s basket to the right member, with its freight', async () => {
     const roundId = await opened(village, (await agreed({ ...village, by })).agreementId, 1);
     const basket = { roundId, enterpriseId: second?.enterpriseId, lines: [{ article: 'S1', quantity: '100' }] };
     await second?.by.does('setBasket', basket);
     for (const mutation of ['changeRoundDeadline', 'placeRoundOrder']) await coordinator.does(mutation, { roundId });
+    const basketUrl = `${server.url}/village/rounds/${roundId}/members/${second?.enterpriseId}`;
+    await shows(hisPage, basketUrl, 'If the member ordered less or nothing');
     await coordinator.does('recordRoundReceipt', { roundId, lines: [] });
     await treasurer.does('recordRoundInvoice', { roundId, number: 'B', total: birr(530), evidence });
     await treasurer.does('billRound', { roundId });

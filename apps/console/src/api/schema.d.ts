@@ -3345,6 +3345,7 @@ export type introspection_types = {
       'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
       'invited': { name: 'invited'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'isHandedOut': { name: 'isHandedOut'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
+      'isTakenOut': { name: 'isTakenOut'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'Boolean'; ofType: null; }; } };
       'prepayment': { name: 'prepayment'; type: { kind: 'OBJECT'; name: 'Prepayment'; ofType: null; } };
       'response': { name: 'response'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'InvitationResponse'; ofType: null; }; } }; }; };
     'ParticipantConnection': { kind: 'OBJECT'; name: 'ParticipantConnection'; fields: { 'edges': { name: 'edges'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ParticipantEdge'; ofType: null; }; }; }; } };

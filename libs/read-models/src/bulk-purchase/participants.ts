@@ -38,6 +38,7 @@ const newParticipant = {
   confirmedCost: null,
   acceptedQuantity: null,
   isHandedOut: false,
+  isTakenOut: false,
   allocations: [],
 } as const;
 
@@ -102,8 +103,8 @@ export function updateWrongMember(
 ): void {
   participants.update([data.purchaseId, data.fromEnterpriseId], ({ demand, commitment }) =>
     demand || commitment?.status === 'BINDING'
-      ? {}
-      : { response: 'NONE', commitment: null, mended: { how: 'REMOVED', at } },
+      ? { isTakenOut: false }
+      : { response: 'NONE', commitment: null, isTakenOut: false, mended: { how: 'REMOVED', at } },
   );
 }
 
@@ -117,12 +118,18 @@ export const participantFolds = changeFolds(updateParticipant)({
   CommitmentMade: (event) => ({ ...joinedFields, commitment: { ...withConsent(event), status: 'BINDING' } }),
   CommitmentCorrected: ({ data: { quantity, estimatedCost }, occurredAt: at }, part) =>
     Number(quantity.value) === 0
-      ? { ...withStatus(part, 'WITHDRAWN'), ...withoutGoods, mended: { how: 'REMOVED', at } }
+      ? {
+          ...withStatus(part, 'WITHDRAWN'),
+          ...withoutGoods,
+          isTakenOut: part.confirmedCost !== null,
+          mended: { how: 'REMOVED', at },
+        }
       : {
-          commitment: part.commitment && { ...part.commitment, quantity, estimatedCost },
+          commitment: part.commitment && { ...part.commitment, quantity, estimatedCost, status: 'BINDING' },
+          isTakenOut: false,
           mended: { how: 'CORRECTED', at },
         },
-  PurchasePartMoved: ({ occurredAt: at }) => ({ mended: { how: 'ADDED', at } }),
+  PurchasePartMoved: ({ occurredAt: at }) => ({ isTakenOut: false, mended: { how: 'ADDED', at } }),
   CommitmentWithdrawn: (_event, part) => withStatus(part, 'WITHDRAWN'),
   PurchasePartLapsed: (_event, part) => ({
     ...withStatus(part, 'WITHDRAWN'),

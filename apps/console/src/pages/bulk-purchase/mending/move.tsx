@@ -63,6 +63,7 @@ function OrderFields({ purchase: { confirmation, currency, item }, member }: OfM
       )}
       <Input
         name="maximumLandedUnitPrice"
+        label={t('purchase.fields.maximumPrice', { currency, unit: item.unit })}
         hint={t('purchase.move.maximumHint')}
         currency={currency}
         value={maximumLandedUnitPrice}

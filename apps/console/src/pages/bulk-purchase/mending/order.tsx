@@ -17,7 +17,8 @@ import { mendingPage } from './form-page';
 /** `viewerActions` has no command about a member. It lists `absorbExcessCost` for coordinators and treasurers. */
 function mayCorrectOrder({ who }: MemberVisit, purchase: StaffPurchase, member: Participant): boolean {
   const { thresholdMet, phase, viewerActions, participants } = purchase;
-  const isFixed = isBound(member) && thresholdMet !== null && phase !== 'FAILED' && phase !== 'CANCELLED';
+  const hasOrder = isBound(member) || member.isTakenOut;
+  const isFixed = hasOrder && thresholdMet !== null && phase !== 'FAILED' && phase !== 'CANCELLED';
   return (
     isFixed &&
     viewerActions.some(({ command }) => command === 'absorbExcessCost') &&
@@ -61,6 +62,7 @@ export async function correctOrder(visit: MemberVisit, id: string, enterpriseId 
     note: t(`purchase.correct.order.${stage}`),
   };
   const { unit } = ordered;
+  const present = member.isTakenOut ? { value: '0', unit } : ordered;
   return mendingPage(
     visit,
     purchase,
@@ -71,10 +73,10 @@ export async function correctOrder(visit: MemberVisit, id: string, enterpriseId 
         label={t('common.quantity')}
         hint={t('purchase.correct.zeroHint')}
         unit={unit}
-        value={ordered}
+        value={present}
         expected={null}
       />
-      <RecordedFigure path="quantity.value" of={ordered} unit={unit} />
+      <RecordedFigure path="quantity.value" of={present} unit={unit} />
       <SignedPaperInput />
     </>,
   );

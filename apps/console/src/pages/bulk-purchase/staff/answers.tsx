@@ -13,7 +13,7 @@ import { CorrectQuantity, findQuantityForm } from '../mending/order';
 
 /** Whether the member has asked for goods, and has neither ordered nor declined. */
 const hasOnlyRequested = (one: Participant): boolean =>
-  Boolean(one.demand) && !isBound(one) && one.response !== 'DECLINED';
+  Boolean(one.demand) && !isBound(one) && !one.isTakenOut && one.response !== 'DECLINED';
 
 /** The quantity requested by members who have not ordered. For viewers who see only totals, requested minus ordered. */
 export function askedNotOrdered({ participants, demanded, committed }: StaffPurchase): number {
@@ -41,12 +41,14 @@ const tones = {
   ordered: 'good',
   paid: 'good',
   declined: undefined,
+  takenOut: undefined,
 } as const satisfies Record<string, Tone | undefined>;
 type Status = keyof typeof tones;
 const statuses = Object.keys(tones) as Status[];
 
 function getStatus(one: Participant, { phase, answersCountFrom }: StaffPurchase): Status {
   if (dueFrom(one)) return 'unpaid';
+  if (one.isTakenOut) return 'takenOut';
   if (hasBill(one.allocations)) return 'paid';
   if (isBound(one)) return 'ordered';
   if (hasOnlyRequested(one) && phase === 'OPEN' && one.demand!.termsVersion < answersCountFrom) return 'outdated';
@@ -58,11 +60,11 @@ function getStatus(one: Participant, { phase, answersCountFrom }: StaffPurchase)
 const getQuantity = (one: Participant) =>
   one.acceptedQuantity ?? (isBound(one) ? one.commitment : hasOnlyRequested(one) ? one.demand : undefined)?.quantity;
 
-/** After the order, only those who buy are listed. The largest quantities come first. */
+/** After the order, only those who buy or were taken out are listed. The largest quantities come first. */
 function buildRows(purchase: StaffPurchase) {
   const isOrdered = ['ORDERED', 'DELIVERING', 'SETTLING', 'CLOSED'].includes(purchase.phase);
   return purchase.participants
-    .filter((one) => !isOrdered || isBound(one) || hasBill(one.allocations))
+    .filter((one) => !isOrdered || isBound(one) || one.isTakenOut || hasBill(one.allocations))
     .map((one) => ({ ...one, status: getStatus(one, purchase), quantity: getQuantity(one), due: dueFrom(one) }))
     .sort(
       (a, b) =>

@@ -18,6 +18,7 @@ const participantsDocument = graphql(`
             name
           }
           isHandedOut
+          isTakenOut
           demand {
             termsVersion
             flexibleMaximum {

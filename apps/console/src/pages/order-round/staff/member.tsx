@@ -1,6 +1,6 @@
 // One member's part of a round, for officers: its basket from paper, or what it really took.
 import { maySend } from '../../../api/mutations';
-import { Card, EmptyState, Form } from '../../../components';
+import { Card, EmptyState, Form, Notice } from '../../../components';
 import { BasketEditor } from '../basket/editor';
 import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
@@ -63,7 +63,9 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
   const { t, format, linkTo } = visit;
   const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
   if (!basket?.enterprise) return undefined;
-  const isFromPaper = round.phase === 'OPEN' && keepsBooks(visit);
+  const { phase } = round;
+  const isFixed = phase === 'CLOSED' || phase === 'ORDERED';
+  const isFromPaper = phase === 'OPEN' && keepsBooks(visit);
   const editing =
     isFromPaper && (await loadEditing(visit, { roundId: round.id, enterpriseId }, { saved: basket.lines }));
   const note = isFromPaper ? t('round.paper.about') : t(`round.answer.${basket.status}`);
@@ -76,6 +78,7 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
       ) : (
         <EmptyState icon="basket" title={t(`round.answer.${basket.status}`)} />
       )}
+      {isFixed && basket.lines.length > 0 && keepsBooks(visit) && <Notice>{t(`round.wrongBasket.${phase}`)}</Notice>}
       {maySend(round, 'recordRoundHandOut') && <HandOutForm round={round} basket={basket} />}
     </>
   );

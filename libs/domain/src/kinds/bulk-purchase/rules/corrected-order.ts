@@ -4,7 +4,7 @@ import { Decimal, quantityOf, sumDecimalsBy, type EnterpriseId, type Money, type
 import type { Values } from '../../../framework/changes';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { amountRoundedDown } from '../../../framework/price';
-import { findOrder, withCorrectedOrder, withQuantity } from '../state/evolve/commitment';
+import { findOrder, isTakenOut, withCorrectedOrder, withQuantity } from '../state/evolve/commitment';
 import { withCostsToShareAgain } from '../state/evolve/hand-out';
 import type { Purchase } from '../state/purchase';
 import { allocateInvoices, invoicesToShareAgain } from './allocation';
@@ -82,7 +82,7 @@ export function describeSharing(purchase: Purchase, member: EnterpriseId): Value
 
 export function correctionEffects(correction: CorrectedQuantity, purchase: Purchase): Values {
   const { enterpriseId: member } = correction;
-  if (!findOrder(purchase, member) || purchase.sharing) return {};
+  if ((!findOrder(purchase, member) && !isTakenOut(purchase, member)) || purchase.sharing) return {};
   const changed = withQuantity(purchase, correction);
   if (committedPool(changed).members === 0) return {};
   const corrected = withFollowingOrder(changed);

@@ -17,17 +17,17 @@ import { awardedOffer, committedPool } from '../../rules/pool';
 import { prepaymentFor, prepaymentRequestEvents } from '../../rules/prepayment';
 import { everyMemberIsRecorded, isNotCalledOff, type PurchaseRule } from '../../rules/purchase';
 import { frozenBaselines } from '../../state/baseline';
-import { withQuantity } from '../../state/evolve/commitment';
+import { findOrder, isTakenOut, withQuantity } from '../../state/evolve/commitment';
 import type { Purchase } from '../../state/purchase';
 import { memberPurchaseCommand } from '../purchase-command';
 import { deliveryCompletedEvents, isAllInspected } from '../settling/delivery';
 
 type CorrectionRule = PurchaseRule<CorrectedQuantity, MemberLookups>;
 
-const isFixed: CorrectionRule = ({ commitments, thresholdMet }, { data }) => {
-  const commitment = commitments.get(data.enterpriseId);
-  if (!commitment || commitment.released) return refusal('NOT_COMMITTED');
-  return thresholdMet === undefined ? refusal('COMMITMENTS_STILL_OPEN') : undefined;
+const isFixed: CorrectionRule = (purchase, { data: { enterpriseId, quantity } }) => {
+  const comesBack = isTakenOut(purchase, enterpriseId) && !quantityToDecimal(quantity).isZero();
+  if (!findOrder(purchase, enterpriseId) && !comesBack) return refusal('NOT_COMMITTED');
+  return purchase.thresholdMet === undefined ? refusal('COMMITMENTS_STILL_OPEN') : undefined;
 };
 
 /** A hand-out says who took the goods, whatever was ordered. */
@@ -102,7 +102,10 @@ export const CorrectCommitment = memberPurchaseCommand({
   description:
     'A coordinator or treasurer corrects a member’s quantity after commitments have closed, with a signed paper as evidence. The order follows at the tier that it then reaches, and so do members’ parts and bills. Goods that have arrived stay ordered. Nobody pays more than their maximum price. It takes two people.',
   fields: {
-    quantity: described(quantitySchema, 'What the member really meant to buy. Zero takes it out of the order.'),
+    quantity: described(
+      quantitySchema,
+      'What the member really meant to buy. Zero takes it out of the order. Once the goods are ordered, another quantity puts it back.',
+    ),
   },
   mandate: 'COMMIT',
   binds: true,

@@ -111,8 +111,11 @@ describe('An order that was entered for the wrong member', () => {
 });
 
 describe('An order that is corrected to zero', () => {
-  function removes(story: PurchaseStory): PurchaseStory {
-    const recorded = story.does(CorrectCommitment, { enterpriseId: wrong, quantity: kg(0), evidence: paper });
+  const correction = (kilograms: number) => ({ enterpriseId: wrong, quantity: kg(kilograms), evidence: paper });
+  const removes = (story: PurchaseStory) => corrects(story, 0);
+
+  function corrects(story: PurchaseStory, kilograms: number): PurchaseStory {
+    const recorded = story.does(CorrectCommitment, correction(kilograms));
     story.does(confirmPaper, { wordId: idIn(recorded, 'wordId'), enterpriseId: wrong }, treasurer);
     return story;
   }
@@ -123,6 +126,16 @@ describe('An order that is corrected to zero', () => {
     const last = story.tries(CorrectCommitment, { enterpriseId: first, quantity: kg(0), evidence: paper });
     expect(last.refusal?.code).toBe('LAST_ORDER');
     expect(debts(story.charge())).toEqual([9_500, 0, 0]);
+  });
+
+  it('can be put back, before or after the bill', () => {
+    expect(debts(corrects(removes(mistaken().order()), 200).charge())).toEqual([9_500, 19_000, 0]);
+    const story = corrects(removes(mistaken().charge()), 150);
+    expect([debts(story), story.purchase.surplus]).toEqual([[9_500, 14_250, 0], kg(50)]);
+  });
+
+  it('is not taken out twice', () => {
+    expect(removes(mistaken().order()).tries(CorrectCommitment, correction(0)).refusal?.code).toBe('NOT_COMMITTED');
   });
 
   it('is credited after the bill', () => {

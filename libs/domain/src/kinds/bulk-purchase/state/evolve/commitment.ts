@@ -1,4 +1,5 @@
 // How commitments change the state of a purchase.
+import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import { money, quantityOf, quantityToDecimal, type EnterpriseId, type EventOf, type Quantity } from '@jointly/kernel';
 import { updateOrThrow, getOrThrow } from '../../../../framework/get-or-throw';
@@ -72,6 +73,12 @@ export function findOrder({ commitments }: Purchase, member: EnterpriseId): Comm
   return commitment?.released ? undefined : commitment;
 }
 
+/** Whether a correction to zero took the member out of the placed order. That is not so if its whole entry was moved. */
+export function isTakenOut({ commitments, invitations }: Purchase, member: EnterpriseId): boolean {
+  const quantity = commitments.get(member)?.quantity;
+  return !!quantity && quantityToDecimal(quantity).isZero() && invitations.get(member)?.response === 'JOINED';
+}
+
 export function withCommitment(purchase: Purchase, member: EnterpriseId, commitment: Commitment): Purchase {
   const joined = withResponse(withoutCommitment(purchase, member), member, 'JOINED');
   return {
@@ -100,10 +107,11 @@ export function withQuantity(
   purchase: Purchase,
   { enterpriseId, quantity }: { readonly enterpriseId: EnterpriseId; readonly quantity: Quantity },
 ): Purchase {
-  const others = minus(purchase.committedQuantity, getOrThrow(purchase.commitments, enterpriseId).quantity);
-  const commitments = updateOrThrow(purchase.commitments, enterpriseId, { quantity });
+  const earlier = getOrThrow(purchase.commitments, enterpriseId);
+  const others = minus(purchase.committedQuantity, earlier.quantity);
+  const commitments = purchase.commitments.set(enterpriseId, { ...omit(earlier, ['released']), quantity });
   const changed = { ...purchase, commitments, committedQuantity: plus(others, quantity) };
-  if (!quantityToDecimal(quantity).isZero()) return changed;
+  if (!quantityToDecimal(quantity).isZero()) return earlier.released ? withCostsToShareAgain(changed) : changed;
   return {
     ...withCostsToShareAgain(withWaiver(changed, enterpriseId, 0)),
     commitments: purchase.confirmation
