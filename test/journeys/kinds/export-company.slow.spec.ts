@@ -91,6 +91,7 @@ test('an export company buys, sells, goes to a fair, pays its bills and shares i
     const commission = { saleId, what: 'Commission of 15 %', borneBy: 'ALL', amount: birr(6_000) };
     await doesWithApproval(company, chair, 'recordSaleCost', commission);
     expect(await settle()).toBe(8_000 + 40_000 - 2_000);
+    await chair.does('closeSaleDeliveries', { saleId });
     await doesWithApproval(company, keeper, 'shareSaleProceeds', { saleId });
     // (800 × 50 − 2,000 − 6,000) ÷ 8, where traders would have paid 3,500.
     expect(await openAmounts()).toEqual(eachMember(-4_000));
@@ -133,6 +134,24 @@ test('an export company buys, sells, goes to a fair, pays its bills and shares i
     expect(await openAmounts()).toEqual([]);
     expect(await read(campaignId, 'Campaign', 'book { id } phase')).toEqual({ book: { id: book }, phase: 'CLOSED' });
   });
+
+  await step(
+    'shows its officers what members bought, sold and gained, and its members only its own result',
+    async () => {
+      await caughtUp(server);
+      const fields = 'years { profit { amount } bought { amount } sold { amount } membersSaved { amount } }';
+      const [year] = (await read(book, 'Consortium', fields)).years;
+      // Each of eight members gained 500 in the sale.
+      expect(year).toEqual({
+        profit: { amount: '4000.00' },
+        bought: { amount: '840.00' },
+        sold: { amount: '32000.00' },
+        membersSaved: { amount: '4000.00' },
+      });
+      const [shown] = (await read(book, 'Consortium', fields, members[7]?.by)).years;
+      expect(shown).toEqual({ profit: { amount: '4000.00' }, bought: null, sold: null, membersSaved: null });
+    },
+  );
 
   await step('pays out its profit: the commission of 6,000, less its own 2,000 for the fair', async () => {
     const { books } = await read(book, 'Consortium', 'books { netAssets { amount } surplus { amount } }');
