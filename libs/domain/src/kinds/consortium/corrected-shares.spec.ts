@@ -52,6 +52,12 @@ describe('A founder’s shares', () => {
     },
   );
 
+  it.each([5, 60])('leave no request waiting once they are corrected to %d', (shares) => {
+    const story = founded();
+    corrects(story, shares);
+    expect(story.consortium.words.size).toBe(0);
+  });
+
   it('can be raised and lowered again, and cost nothing once the consortium is given up', () => {
     const story = founded();
     for (const shares of [5, 8, 4]) corrects(story, shares);

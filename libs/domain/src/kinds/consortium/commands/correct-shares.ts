@@ -98,8 +98,13 @@ export const CorrectShares = memberConsortiumCommand({
   rules: [notInOwnMatter, isCorrectable, keepsTheLimits],
   decide: ({ id, now, data }, consortium) => {
     const decisionId = newId('correction', id);
-    const lowered = loweredEvents(consortium, data, decisionId);
-    if (lowered.length === 0) return accept(raisedEvent(consortium, data, decisionId, now));
+    // The consent names the record of the paper, which then waits no longer.
+    const withConsent = <E extends ConsortiumEvent>(event: E): E => ({
+      ...event,
+      data: { ...event.data, consent: data.consent },
+    });
+    const lowered = loweredEvents(consortium, data, decisionId).map(withConsent);
+    if (lowered.length === 0) return accept(withConsent(raisedEvent(consortium, data, decisionId, now)));
     return accept<ConsortiumEvent>(...lowered, ...votesEvents(afterEvents(consortium, lowered), data.enterpriseId));
   },
 });

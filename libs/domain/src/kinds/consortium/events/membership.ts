@@ -69,6 +69,8 @@ export const SharesIssued = defineEvent(
      * whole share. The member does not owe this part.
      */
     called: optional(objectSchema({ fundingId: idSchema, rest: amountSchema })),
+    /** Present if the shares correct the number that the member signed for. */
+    consent: optional(consentSchema),
   },
 );
 
@@ -87,6 +89,8 @@ export const SharesCorrected = defineEvent(
     isHeld: optionalFlag(),
     /** The change of what the association holds for the registered consortium, as in `SharesPaid`. */
     held: optional(objectSchema({ enterpriseId: enterpriseIdSchema, amount: moneySchema })),
+    /** Present if the correction was recorded from the member's signed paper. */
+    consent: optional(consentSchema),
   },
 );
 
