@@ -29,11 +29,13 @@ test('A year of an export company, whose two officers are members', async () => 
   async function recordPayment(page: Page, list: string, name: string): Promise<void> {
     await page.goto(book(list));
     await page.getByRole('row').filter({ hasText: name }).getByRole('link', { name: 'Record payment' }).click();
+    await page.getByRole('link', { name: 'In the books of Export Ltd' }).waitFor();
     await page.locator('input[name="payments.0.evidence"]').setInputFiles(paper);
     await send(page, 'Record payment');
   }
   async function recordEntry(category: string, amount: string, hasStatement = true): Promise<void> {
     await bruno.goto(book('entry'));
+    expect(await textOf(bruno)).toMatch(/For the consortium’s own income[^]*In the books of Export Ltd/);
     await bruno.getByLabel('Category').selectOption(category);
     if (hasStatement) await bruno.getByLabel('Receipt or invoice').setInputFiles(paper);
     await send(bruno, 'Record income or an expense', {
@@ -147,6 +149,17 @@ test('A year of an export company, whose two officers are members', async () => 
     await addToAgenda('Pay a dividend', { Amount: '2400' });
     await holdMeeting('2027-01-20');
     await shows(joiner, address, /You will receive 300.00 EUR[^]*Entry of 1200[^]*Approved/);
+  });
+
+  await step('shows a member what it is owed, and an officer the way to the books', async () => {
+    await shows(joiner, `${home}/money`, /Export Ltd owes you 300.00 EUR/);
+    expect(await textOf(joiner)).not.toContain('The books of');
+    await joiner.getByRole('link', { name: 'Statement of account with Export Ltd' }).click();
+    await joiner.getByRole('cell', { name: '300' }).first().waitFor();
+    await bruno.goto(`${home}/money`);
+    await bruno.getByRole('group', { name: 'Acting as' }).getByRole('link', { name: 'Workshop 2' }).click();
+    await bruno.getByRole('link', { name: 'The books of Export Ltd' }).click();
+    await bruno.getByRole('link', { name: 'In the books of Export Ltd' }).waitFor();
   });
 
   await step('pays the dividend, also to the workshops of its officers', async () => {

@@ -1,7 +1,7 @@
 // What gives a page its order: header, tabs, cards and columns.
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { useMemberVisit, useVisit } from '../visit';
+import { useMemberVisit, useVisit, type BookOwner } from '../visit';
 import { classes, Icon, type IconName } from './icon';
 
 export interface WithChildren {
@@ -26,11 +26,15 @@ function TitleExtra({ title, place }: Pick<PageHeaderProps, 'title'> & { readonl
   return <>{extras.title === title && extras[place]}</>;
 }
 
-/** Names the consortium on the pages of its joint actions. */
+/** The consortium whose money a page shows. */
+export const BookShown = createContext<Pick<BookOwner, 'id' | 'title'> | undefined>(undefined);
+
+/** Names the consortium on the pages of its joint actions and of its money. */
 function WhoseBook() {
   const visit = useMemberVisit();
-  if (!visit?.book) return null;
-  const { id, title } = visit.book;
+  const book = useContext(BookShown) ?? visit?.book;
+  if (!book) return null;
+  const { id, title } = book;
   return (
     <p>
       <a href={visit.linkTo('consortia', id)}>{visit.t('book.of', { name: title })}</a>

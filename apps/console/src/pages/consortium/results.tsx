@@ -2,7 +2,7 @@
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
 import { Card, Facts } from '../../components';
-import { isAboveZero, isZero } from '../../parts/money/amounts';
+import { isAboveZero, isZero, withoutSign } from '../../parts/money/amounts';
 import { nameOfYear } from '../../parts/money/year-name';
 import { useVisit } from '../../visit';
 
@@ -59,7 +59,10 @@ function YearCard({ year }: { readonly year: Year }) {
         of={[
           [t('consortium.results.income'), income],
           [t('consortium.results.costs'), costs],
-          [t(isLoss ? 'consortium.results.loss' : 'consortium.results.profit'), <b>{format.money(profit)}</b>],
+          [
+            t(isLoss ? 'consortium.results.loss' : 'consortium.results.profit'),
+            <b>{format.money(withoutSign(profit))}</b>,
+          ],
           [t('consortium.results.bought'), unlessZero(bought)],
           [t('consortium.results.sold'), unlessZero(sold)],
           [t('consortium.results.saved'), unlessZero(membersSaved)],

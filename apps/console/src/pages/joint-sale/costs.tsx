@@ -54,6 +54,7 @@ export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & 
       <Input
         name="supplierId"
         label={t('sale.fields.creditor')}
+        hint={t('sale.fields.commissionHint', { name: book?.title ?? t('sale.fields.owedToUs') })}
         options={creditors}
         blank={book?.title ?? t('sale.fields.owedToUs')}
         value={cost?.supplier?.id ?? ''}

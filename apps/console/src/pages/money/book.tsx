@@ -1,10 +1,13 @@
 // What the pages of one book share: whose it is, the header and the tabs.
 import type { Key } from '@jointly/languages';
+import type { ComponentChildren } from 'preact';
 import { graphql } from '../../api/graphql';
-import { LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
+import { BookShown, LinkButton, Menu, Notice, PageHeader, Tabs } from '../../components';
 import { hasLimitedPermit } from '../../components/shell/sections';
+import type { PageContent } from '../../frame';
+import { speakingOfConsortium } from '../../parts/joint-actions/book';
 import { categoryName } from '../../parts/money/group-name';
-import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { keepsBooks, useMemberVisit, VisitContext, type MemberVisit } from '../../visit';
 
 const document = graphql(`
   query Book($book: ID!, $isConsortium: Boolean!) {
@@ -91,6 +94,23 @@ export async function loadBook(visit: MemberVisit, consortium: string | undefine
 
 export interface InBook {
   readonly book: Book;
+}
+
+/** A page of a consortium's book names the consortium below its heading, and uses the texts for a consortium. */
+export function namingOwner({ consortium: id, name: title }: Book, page: PageContent): PageContent {
+  if (!id) return page;
+  const body = (
+    <BookShown.Provider value={{ id, title }}>
+      <WithTextsOfConsortium>{page.body}</WithTextsOfConsortium>
+    </BookShown.Provider>
+  );
+  return { ...page, body };
+}
+
+function WithTextsOfConsortium({ children }: { readonly children: ComponentChildren }) {
+  const visit = useMemberVisit();
+  const value = { ...visit, t: speakingOfConsortium(visit.t) };
+  return <VisitContext.Provider value={value}>{children}</VisitContext.Provider>;
 }
 
 /** The tabs of a book in their order, with their paths. */

@@ -1,4 +1,5 @@
 import type { PageContent } from '../../frame';
+import { speakingOfConsortium } from '../../parts/joint-actions/book';
 import { isDownload, type MemberVisit } from '../../visit';
 import { ageing } from './open-items/ageing';
 import { bank } from './bank/bank';
@@ -6,7 +7,7 @@ import { chargeDues } from './dues-and-opening-lists/charge-dues';
 import { chargeMembers } from './dues-and-opening-lists/charge-members';
 import { dues } from './dues-and-opening-lists/dues';
 import { opening } from './dues-and-opening-lists/opening';
-import { loadBook, type Book } from './book';
+import { loadBook, namingOwner, type Book } from './book';
 import { categories } from './categories';
 import { cash } from './payments/cash';
 import { cashFile } from './payments/cash-file';
@@ -72,5 +73,7 @@ export async function books(visit: MemberVisit, consortium?: string, part = ''):
     // Saved links to a consortium's forms stay open to all who read its book.
     ...((book.mayRecord || consortium) && { ...forms, ...(consortium ? { lend } : ofAssociation) }),
   };
-  return Object.hasOwn(pages, part) ? pages[part]!(visit, book) : undefined;
+  const t = consortium ? speakingOfConsortium(visit.t) : visit.t;
+  const page = Object.hasOwn(pages, part) ? await pages[part]!({ ...visit, t }, book) : undefined;
+  return page && namingOwner(book, page);
 }

@@ -58,7 +58,7 @@ export async function withBook(visit: MemberVisit, consortiumId: string | undefi
 }
 
 /** A text that says what the association pays or keeps has a twin, `inConsortium.<key>`, for a consortium's book. */
-function speakingOfConsortium(t: Translate): Translate {
+export function speakingOfConsortium(t: Translate): Translate {
   const twin: Translate['optional'] = (key, values) => t.optional(`inConsortium.${key}`, values);
   const optional: Translate['optional'] = (key, values) => twin(key, values) ?? t.optional(key, values);
   return Object.assign((...text: Parameters<Translate>) => twin(...text) ?? t(...text), t, { optional });

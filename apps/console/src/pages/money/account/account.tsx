@@ -10,6 +10,7 @@ import { useMemberVisit, useVisit, type Firm, type MemberVisit } from '../../../
 import { billFor } from '../../../parts/money/bill';
 import { countedFrom, describeDays, entryName, withJoinedSteps } from '../../../parts/money/entry-name';
 import { DueBadge } from '../items/item-words';
+import { accountWith, linksToBooks } from './consortia';
 import { noticeFields } from './notice.query';
 import { cashierFields, PayTo } from '../../../parts/money/pay-to';
 import { ownCapital } from '../../../parts/money/own-capital';
@@ -27,6 +28,7 @@ const document = graphql(
         nodes {
           id
           title
+          viewerRoles
         }
       }
       enterprise(id: $firm) {
@@ -141,6 +143,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
   const nodes = withJoinedSteps((memberStatement?.nodes ?? []).toReversed()).toReversed();
   const papers = (
     <>
+      {linksToBooks(visit, consortia?.nodes ?? [])}
       <LinkButton href={linkAs(firm.id, 'invoices')}>{t('invoices.title')}</LinkButton>
       <LinkButton href={linkAs(firm.id, 'print', 'statement', firm.id)}>{t('print.statementTitle')}</LinkButton>
     </>
@@ -160,6 +163,7 @@ export async function account(visit: MemberVisit, firm: Firm): Promise<PageConte
       {billsOfAssociation.length > 0 && <PayTo bills={billsOfAssociation} association={association} />}
       <Bills firm={firm} bills={billsOfConsortia} />
       {bills.length > 0 && <ReportPayments bills={bills.map((bill) => ({ ...bill, name: billName(visit, bill) }))} />}
+      {await Promise.all((consortia?.nodes ?? []).map((one) => accountWith(visit, firm, one)))}
       {await Promise.all((consortia?.nodes ?? []).map((one) => ownCapital(visit, firm, one)))}
       {memberStatement && nodes.length > 0 && (
         <Table title={t('money.history')} rows={{ ...memberStatement, nodes }} columns={historyColumns(visit, firm)} />

@@ -4,7 +4,7 @@ import type { PageContent } from '../../../frame';
 import { formPage } from '../../../parts/page-content';
 import { joinWithCommas } from '../../../texts/join';
 import type { MemberVisit } from '../../../visit';
-import { loadBook } from '../book';
+import { loadBook, namingOwner } from '../book';
 import { findFlaw, getItemWords } from '../items/item-words';
 import { correctedDocument } from './correct.query';
 import { correctBatchLine, correctOwnEntry, correctTransfer, correctWriteOff } from './entries';
@@ -30,7 +30,10 @@ export async function correctionPage(visit: MemberVisit, id: string): Promise<Pa
   const recorded = joinWithCommas(name, name !== kind && kind, format.money(item.amount));
   const header = { back: [linkTo('money', 'items', id), name] as const, title: t('money.correct.title') };
   if (!mayCorrect(visit, book, item))
-    return formPage(header, <Notice tone="wait">{t(findFlaw(item)?.key ?? 'money.correct.waits')}</Notice>);
+    return namingOwner(
+      book,
+      formPage(header, <Notice tone="wait">{t(findFlaw(item)?.key ?? 'money.correct.waits')}</Notice>),
+    );
   const form = await forms[correction](visit, { book, item });
-  return form && formPage({ ...header, note: `${recorded}. ${t('money.correct.help')}` }, form);
+  return form && namingOwner(book, formPage({ ...header, note: `${recorded}. ${t('money.correct.help')}` }, form));
 }

@@ -6,7 +6,7 @@ import type { PageContent } from '../../../frame';
 import { joinWithCommas } from '../../../texts/join';
 import { useVisit, useMemberVisit, type MemberVisit } from '../../../visit';
 import { proposalFields, ProposalsToDecide, RejectForm } from '../../../parts/approvals/decisions';
-import { loadBook, withQuery, type Book } from '../book';
+import { loadBook, namingOwner, withQuery, type Book } from '../book';
 import { CorrectButton, mayChangeAccount } from '../correct/offer';
 import { DueBadge } from '../items/item-words';
 import { BatchBadge, batchFields, describePeriod } from './batch.query';
@@ -89,7 +89,7 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
   const { dues, status, proposal, reason } = batch;
   const toDecide = proposal?.waitsFor.some((person) => person.id === visit.who.me?.person?.id) ? [proposal] : [];
   const takeBack = book.mayRecord && toDecide.length === 0 && <TakeBack {...props} leaverId={leaverId} />;
-  return withHeader(
+  const page = withHeader(
     {
       back: dues ? book.backTo('dues') : [book.linkTo('opening'), t('opening.page')],
       title: dues?.title ?? t('opening.title'),
@@ -115,6 +115,7 @@ export async function batchPage(visit: MemberVisit, id: string, leaverId?: strin
       {!leaverId && takeBack}
     </>,
   );
+  return namingOwner(book, page);
 }
 
 const describeDecisions = (

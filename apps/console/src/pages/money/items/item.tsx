@@ -5,7 +5,7 @@ import type { PageContent } from '../../../frame';
 import type { Money } from '../../../texts/formatter';
 import { joinWithCommas } from '../../../texts/join';
 import { isViewer, useMemberVisit, type MemberVisit } from '../../../visit';
-import { loadBook, withQuery } from '../book';
+import { loadBook, namingOwner, withQuery } from '../book';
 import { CorrectButton, mayChangeAccount, mayCorrect } from '../correct/offer';
 import { CheckNotice } from './check-notice';
 import { differenceFields, factsOfDifference } from './difference';
@@ -92,7 +92,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
     (t.optional(`money.till.${account.toUpperCase()}`) ?? t.optional(`money.transfer.${account.toUpperCase()}`));
   const isCorrected = item.correction?.status === 'ENTERED';
   const props = { book, item, then: back[0] };
-  return withHeader(
+  const page = withHeader(
     {
       back,
       title: name,
@@ -145,6 +145,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
       )}
     </>,
   );
+  return namingOwner(book, page);
 }
 
 const invoiced: readonly string[] = ['BulkPurchase', 'OrderRound'];
