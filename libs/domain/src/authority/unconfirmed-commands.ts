@@ -9,6 +9,7 @@ import {
   personal,
   type Command,
   type CommandId,
+  type Decision,
   type DomainEvent,
   type EnterpriseId,
   type EventOf,
@@ -120,6 +121,17 @@ const turnedDown =
     type: 'WordTurnedDown',
     data: { wordId, enterpriseId, reason },
   });
+
+/** Adds the ends of the records that a decision replaces. A confirmed record without any effect ends too. */
+export function withEndedPapers<E extends DomainEvent>(
+  decision: Decision<E>,
+  replaced: readonly PaperEvent[],
+  confirmed: UnconfirmedCommand | undefined,
+): Decision<E | PaperEvent> {
+  if (decision.refusal) return decision;
+  const idle = confirmed && decision.events.length === 0 ? [turnedDown('It changes nothing.')(confirmed)] : [];
+  return { ...decision, events: [...replaced, ...idle, ...decision.events] };
+}
 
 /** Rejects all that is not confirmed yet, when it is too late to confirm it. */
 export const rejectLapsedPapers = ({ words: unconfirmed }: HasUnconfirmedCommands): PaperEvent[] =>

@@ -28,6 +28,7 @@ import {
   witnessedBy,
   rejectReplacedPapers,
   paperRecordedEvent,
+  withEndedPapers,
   withoutFreeText,
   type AssociationLookups,
   type MemberLookups,
@@ -286,11 +287,10 @@ const withConsent =
     const isReplaced = (paper: UnconfirmedCommand) =>
       paper.wordId !== confirmed?.wordId && (replacesUnconfirmed === true || isSameMatter(paper, command.type, input));
     const replaced = replacesUnconfirmed ? rejectReplacedPapers(action, input.enterpriseId, isReplaced) : [];
-    const needsConfirmation = typeof binds === 'function' ? binds(action) : binds;
-    if (needsConfirmation && consent.how === 'RECORDED_ON_BEHALF')
+    if (consent.how === 'RECORDED_ON_BEHALF' && (typeof binds === 'function' ? binds(action) : binds))
       return accept(...replaced, paperRecordedEvent(command, withoutFreeText(input, fields), consent.evidence));
     const decision = decide({ ...command, data: { ...input, consent } as Data & MemberData }, action, known);
-    return decision.refusal ? decision : { ...decision, events: [...replaced, ...decision.events] };
+    return withEndedPapers(decision, replaced, confirmed);
   };
 
 /** What the decision of a member's command gets beside its input. */
