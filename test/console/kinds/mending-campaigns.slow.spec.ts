@@ -138,6 +138,32 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     await shows(member, address, 'Corrected after spending');
   });
 
+  await step('a line with costs gets another name, and keeps its costs and its mark', async () => {
+    await coordinator.goto(address);
+    await coordinator
+      .locator('section', { hasText: 'Price alone' })
+      .getByRole('link', { name: 'Correct' })
+      .first()
+      .click();
+    await openedForm(coordinator).getByLabel('Item').first().fill('Booths');
+    expect(await submit(coordinator)).toBe('');
+    await shows(treasurer, address, /Stands[^]*Booths/);
+    await approve(treasurer, address);
+    await shows(coordinator, address, /Booths\s+1,400\.00\s+Corrected after spending\s+2,400\.00\s+180\.00/);
+  });
+
+  await step('a grant that is withdrawn after the call leaves the target unreached', async () => {
+    const other = await raising('Fair of Jimma');
+    await coordinator.goto(other.address);
+    await send(coordinator, 'Record grant', { Grantor: 'Town hall', Amount: '2,400' });
+    await by.coordinator.does('closeFunding', { actionId: other.actionId });
+    await coordinator.goto(other.address);
+    await openInRow(coordinator, 'Town hall', 'Withdraw');
+    expect(await submit(coordinator, { Why: 'Entered twice.' })).toBe('');
+    await approve(treasurer, other.address);
+    await shows(coordinator, other.address, /^(?![^]*Target reached)[^]*less than the target is raised/);
+  });
+
   await step('a campaign that is called off leaves the members’ list and tasks', async () => {
     const twice = await raising('Fair of Hawassa');
     await shows(member, `${server.url}/village`, 'Fair of Hawassa');

@@ -33,6 +33,7 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     await openTask(treasurer, 'Record a check of products');
     await treasurer.getByLabel('Result').selectOption({ label: 'Criteria not met' });
     await send(treasurer, 'Record check', { Findings: 'No additives.' });
+    expect(await treasurer.getByRole('main').innerText()).toContain('No applications yet');
     const wrong = rowOf(treasurer, 'Checks', 'Presser 0');
     expect(await mend(treasurer, wrong, 'Correct', { Result: { label: 'Criteria met' } })).toEqual([]);
     await openTask(coordinator, 'Approve this decision on the quality mark?');
@@ -50,6 +51,16 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     expect(await treasurer.getByRole('main').innerText()).toMatch(/Niger seed oil[^]*Noug oil/);
     await send(treasurer, 'Approve');
     expect(await standing()).toMatch(/Noug oil[^]*valid[^]*5 Jan 2027/);
+  });
+
+  await step('was given for too long, and two officers move its last day', async () => {
+    await coordinator.goto(mark);
+    const holder = rowOf(coordinator, 'Pure oil', 'Presser 0');
+    expect(await mend(coordinator, holder, 'Move date', { 'Valid until': '2026-06-30' })).toEqual([]);
+    await treasurer.goto(mark);
+    expect(await treasurer.getByRole('main').innerText()).toMatch(/5 January 2027[^]*30 June/);
+    await send(treasurer, 'Approve');
+    expect(await standing()).toMatch(/Noug oil[^]*valid[^]*30 Jun/);
   });
 
   await step('is renewed by another application, which the member can withdraw', async () => {

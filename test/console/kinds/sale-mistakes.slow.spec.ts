@@ -54,6 +54,14 @@ test('The mistakes in a joint sale are mended on their rows', async () => {
     await send(await at(second), 'Promise this for Presser 1', { 'Quantity (chair)': '70' });
   });
 
+  await step('a promise is recorded from paper, and withdrawn again', async () => {
+    await send(await at(coordinator), 'Record promise', { 'Quantity (chair)': '5' });
+    await approve();
+    expect(await shown('Members', 'Presser 2')).toMatch(/\b5 chair/);
+    await corrects(coordinator, 'Members', 'Presser 2', { 'Quantity (chair)': '' });
+    await approve();
+  });
+
   await step('an offer replaces the contract that waits, and gate prices are marked', async () => {
     await send(await at(verifier), 'Save prices', { 'plain (ETB': '80', 'carved (ETB': '90' });
     await (await at(coordinator)).getByLabel('Buyer').first().selectOption({ label: 'Seed Union' });

@@ -342,6 +342,10 @@ const BudgetLineInput: Fields = [
   { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },
   { name: 'name', type: 'String', isRequired: true },
 ];
+const RenamedLineInput: Fields = [
+  { name: 'formerName', type: 'String', isRequired: true },
+  { name: 'name', type: 'String', isRequired: true },
+];
 const EnterpriseKind = ['ARTISAN', 'CONSORTIUM', 'FAMILY', 'FIRM'];
 const EnterpriseSize = ['MEDIUM', 'MICRO', 'SMALL'];
 const DuesRateInput: Fields = [
@@ -1009,6 +1013,7 @@ export const forms = {
     { name: 'title', type: 'String', isRequired: true },
   ] as Fields,
   editMarkProducts: [
+    { name: 'endsAt', type: 'DateTime' },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'markId', type: 'ID', isRequired: true },
     { name: 'products', type: 'String', isRequired: true, isList: true },
@@ -1375,6 +1380,7 @@ export const forms = {
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
     { name: 'isCorrection', type: 'Boolean' },
     { name: 'lines', type: 'BudgetLineInput', isRequired: true, isList: true, fields: BudgetLineInput },
+    { name: 'renamed', type: 'RenamedLineInput', isList: true, fields: RenamedLineInput },
   ] as Fields,
   proposeCharges: [
     { name: 'account', type: 'String', isRequired: true },

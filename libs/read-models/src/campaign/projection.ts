@@ -1,5 +1,13 @@
 // Computes the read model of campaigns from the events of campaigns, fundings and accounts.
-import { account, campaign, funding, type AccountEvent, type CampaignEvent, type FundingEvent } from '@jointly/domain';
+import {
+  account,
+  campaign,
+  funding,
+  newNameOfLine,
+  type AccountEvent,
+  type CampaignEvent,
+  type FundingEvent,
+} from '@jointly/domain';
 import { parseStreamId } from '@jointly/kernel';
 import { defineProjection, withChange, type Recorded, type Change, type RecordedOfType } from '@jointly/projections';
 import { bookIdOf } from '../document';
@@ -22,11 +30,16 @@ const folds: {
       ? { purpose: text }
       : { salesRule: text, ...(phase !== 'PLANNED' && { salesRuleEditedAt: occurredAt }) },
   CampaignBudgetProposed: (event, { budget }) => {
-    const { lines, assetIds, evidence, correctedAfterSpending: corrected = [] } = dataWithSealPlaces(event);
-    const correctedAfterSpending = union(budget?.correctedAfterSpending ?? [], corrected);
+    const { lines, assetIds, evidence, renamed, correctedAfterSpending: corrected = [] } = dataWithSealPlaces(event);
+    const marked = budget?.correctedAfterSpending.map((line) => newNameOfLine(renamed, line));
+    const correctedAfterSpending = union(marked ?? [], corrected);
     return { proposedBudget: { lines, assetIds, evidence, correctedAfterSpending } };
   },
-  CampaignBudgetApproved: (_event, { proposedBudget: budget }) => ({ budget, proposedBudget: null }),
+  CampaignBudgetApproved: ({ data: { renamed } }, { proposedBudget: budget, costs }) => ({
+    budget,
+    proposedBudget: null,
+    costs: costs.map((cost) => ({ ...cost, line: newNameOfLine(renamed, cost.line) })),
+  }),
   CampaignBudgetRejected: () => ({ proposedBudget: null }),
   CampaignCostRecorded: (event, { costs }) => {
     const { costId: id, awaitsApproval, ...cost } = dataWithSealPlaces(event);
@@ -97,7 +110,7 @@ function phaseOf({ ended, open, isFunding, budget }: CampaignDocument): Campaign
 /** Campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),

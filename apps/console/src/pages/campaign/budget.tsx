@@ -2,6 +2,7 @@ import {
   Badge,
   CheckboxList,
   FieldGroup,
+  Hidden,
   Input,
   Meter,
   present,
@@ -15,6 +16,8 @@ import { useVisit, type Visit } from '../../visit';
 import { isAboveZero, plus, priced, subtract, withoutSign } from '../../parts/money/amounts';
 import type { Campaign, CampaignData, CampaignProps } from './query';
 import type { ComponentChildren } from 'preact';
+import type { Check } from '../../forms/define-form';
+import { readText } from '../../forms/form-text';
 import { maySend } from '../../api/mutations';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -119,20 +122,40 @@ export function Budget({ campaign, fields }: BudgetProps) {
   );
 }
 
+/** A line with costs is renamed if its field has a name that no line with costs had, and its old name is gone. */
+export const noteRenamedLines: Check = (form) => {
+  const textsOf = (fields: RegExp) =>
+    [...form.keys()].filter((field) => fields.test(field)).map((field) => readText(form, field).trim());
+  const [names, formerNames] = [textsOf(/^lines\.\d+\.name$/), textsOf(/\.formerName$/)];
+  const noted = new FormData();
+  for (const [field, value] of form) {
+    const place = /^renamed\.(\d+)\./.exec(field)?.[1];
+    const name = place && readText(form, `lines.${place}.name`).trim();
+    const isRenamed = name && value && !formerNames.includes(name) && !names.includes(readText(form, field));
+    if (isRenamed) noted.append(`renamed.${place}.name`, name);
+    if (isRenamed || !place) noted.append(field, value);
+  }
+  return noted;
+};
+
 const mostLines = 50;
 const newLines = 12;
 
 /** A new budget replaces the whole of the last one. So the form shows all of that, and begins with its values. */
 export function BudgetFields({ data }: { readonly data: CampaignData }) {
   const { t } = useVisit();
-  const { currency, budget, proposedBudget } = data.campaign!;
+  const { currency, budget, proposedBudget, costs } = data.campaign!;
   const { lines = [], assets = [], evidence } = proposedBudget ?? budget ?? {};
   const bookable = [...assets, ...(data.sharedAssets?.nodes ?? [])].map(({ id, title }) => ({ id, name: title }));
   const rows = Array.from({ length: Math.min(mostLines, lines.length + newLines) }, (_, place) => lines[place]);
+  // A budget that waits may have renamed the line in this place already.
+  const formerNameAt = (place: number) =>
+    [lines[place]?.name, budget?.lines[place]?.name].find((name) => costs.some(({ line }) => line === name));
   return (
     <>
       {rows.map((line, place) => (
         <FieldGroup label={t('campaign.lineNumber', { number: place + 1 })}>
+          <Hidden values={{ [`renamed.${place}.formerName`]: formerNameAt(place) }} />
           <Input
             name={`lines.${place}.name`}
             label={t('campaign.line')}

@@ -3,12 +3,13 @@ import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-alone/questions';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
+import { noteRenamedLines } from './budget';
 
 export const campaignForms = [
   defineForm('endCampaign', { questions: [askAboutCostPerMember] }),
   defineForm('openCampaign', { questions: [askAboutSecondAction('Campaign')] }),
   defineForm('proposeCampaignBudget', {
-    checks: [citeEarlierPaper],
+    checks: [citeEarlierPaper, noteRenamedLines],
     questions: [askAboutBudgetLines, showCorrection],
     replacesRecord: true,
   }),

@@ -1,12 +1,12 @@
-// The forms on a member's row: its promise is corrected, or a shortfall is excused.
+// The forms by which an officer records or corrects a member's promise, or excuses a shortfall.
 import { maySend } from '../../api/mutations';
 import { FoldedForm, Input, SignedPaperInput } from '../../components';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
-import { useMemberVisit, useVisit } from '../../visit';
+import { isCoordinator, useMemberVisit, useVisit } from '../../visit';
 import { actsFor } from './deliveries';
 import { inGrade } from './grades';
 import { PromiseFields } from './promise';
-import type { OfSale, StaffSale } from './staff.query';
+import type { OfSale, StaffData, StaffSale } from './staff.query';
 
 type PartProps = OfSale & { readonly part: StaffSale['parts'][number] };
 
@@ -17,6 +17,28 @@ export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort
       {part.promised.length > 0 && <CorrectPromise sale={sale} part={part} />}
       {(isShort || part.isExcused) && maySend(sale, 'excuseSalePromise') && <Excuse sale={sale} part={part} />}
     </>
+  );
+}
+
+/** A coordinator records the first promise of a member that signed a paper. */
+export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'members'>) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const promising = new Set(sale.parts.flatMap(({ enterprise, promised }) => promised.map(() => enterprise?.id)));
+  const options = members.filter(({ id }) => !promising.has(id) && !actsFor(visit, id));
+  if (!isCoordinator(visit) || options.length === 0 || !maySend(sale, 'promiseToSell')) return null;
+  return (
+    <FoldedForm
+      title={t('sale.promise.onPaper')}
+      mutation="promiseToSell"
+      values={{ saleId: sale.id, form: 'paper' }}
+      submit={t('sale.promise.record')}
+      done={t('sale.promise.recorded')}
+    >
+      <Input name="enterpriseId" options={options} />
+      <PromiseFields sale={sale} promised={undefined} />
+      <SignedPaperInput />
+    </FoldedForm>
   );
 }
 

@@ -137,13 +137,21 @@ const isEmptyShare = ({ quantity, proceeds, costs, due, amount }: Share): boolea
 export const sharesToShow = <Row extends Share>(shares: readonly Row[]): readonly Row[] =>
   shares.some(({ proceeds }) => isAboveZero(proceeds)) ? shares.filter((share) => !isEmptyShare(share)) : [];
 
+const isOvercredited = ({ proceeds, costs, due }: Share): boolean =>
+  Decimal.sub(proceeds.amount, costs.amount).lt(due.amount);
+
 /** Who gets how much of what the buyer has paid, before the proceeds are shared and afterwards. */
-export function Shares({ sale: { shares } }: OfSale) {
+export function Shares({ sale: { shares, phase } }: OfSale) {
   const visit = useMemberVisit();
   return (
     <Table<Share>
       id="shares"
       title={visit.t('sale.shares.title')}
+      note={
+        ['COLLECTING', 'DELIVERED'].includes(phase) &&
+        sharesToShow(shares).some(isOvercredited) &&
+        visit.t('sale.shares.overcredited')
+      }
       rows={sharesToShow(shares)}
       download="saleShares"
       empty={false}

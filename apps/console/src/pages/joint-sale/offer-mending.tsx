@@ -51,6 +51,7 @@ export function MendOffer({
         done={t('sale.correct.offerDone')}
       >
         {mayBeChosen && <small>{t('sale.correct.offerHelp')}</small>}
+        {isContracted && sale.lots.some(({ result }) => result) && <small>{t('sale.correct.billedLots')}</small>}
         <OfferFields sale={sale} suppliers={suppliers} wrong={offer} />
       </FoldedForm>
       {/* Without prices, the mutation withdraws the offer. */}

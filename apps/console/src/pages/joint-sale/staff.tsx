@@ -11,6 +11,7 @@ import { Waiting } from '../../parts/tasks/due';
 import { Costs } from './costs';
 import { Deliveries } from './deliveries';
 import { Lots } from './lots';
+import { PromiseOnPaper } from './member-mending';
 import { Members, Shares } from './members';
 import { Offers } from './offers';
 import { loadStaffData, type OfSale } from './staff.query';
@@ -41,6 +42,7 @@ export async function staffSale(visit: MemberVisit, id: string): Promise<PageCon
       <Shares sale={sale} />
       <Waiting of={sale} />
       <Steps {...data} />
+      <PromiseOnPaper {...data} />
       <Lots sale={sale} />
       <Deliveries {...data} />
       <Costs {...data} />

@@ -10,7 +10,7 @@ import type { Named } from '../../parts/pickers/parties';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { Apply, ApplyOnPaper, EditOnPaper } from './apply';
 import { Audit, Audits } from './audit';
-import { CallOff, Criteria, EditLicence, mayEditLicence, WithdrawOnPaper } from './mending';
+import { CallOff, Criteria, EditLicence, mayEditLicence, MoveLicenceEnd, WithdrawOnPaper } from './mending';
 import { markDocument, type Holder, type Mark } from './query';
 import { withHeader } from '../../parts/page-content';
 import { nameColumn } from '../../parts/members/member-column';
@@ -90,7 +90,9 @@ export function holderColumns(visit: Visit): Record<string, Column<ListedHolder>
 
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
 function Holders({ mark, members }: { readonly mark: Mark; readonly members: readonly Named[] }) {
-  const { title, holders } = mark;
+  const { title } = mark;
+  // An application that was withdrawn or has failed leaves nothing to show.
+  const holders = mark.holders.filter(({ application, licences }) => application || licences.length > 0);
   const visit = useMemberVisit();
   const { t } = visit;
   const isOnPaper = ({ application, enterprise }: Holder) =>
@@ -110,6 +112,7 @@ function Holders({ mark, members }: { readonly mark: Mark; readonly members: rea
           cell: (holder) => (
             <FormsInCell>
               <EditLicence mark={mark} holder={holder} />
+              <MoveLicenceEnd mark={mark} holder={holder} />
               {holder.application && holder.enterprise && isOnPaper(holder) && (
                 <>
                   <EditOnPaper mark={mark} enterpriseId={holder.enterprise.id} products={holder.application.products} />

@@ -80,6 +80,26 @@ export function EditLicence({ mark, holder }: OfMark & { readonly holder: Holder
   );
 }
 
+export function MoveLicenceEnd({ mark, holder }: OfMark & { readonly holder: Holder }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const licence = holder.licences.at(-1);
+  if (!holder.enterprise || !licence || !mayEditLicence(visit, mark, holder)) return null;
+  const products = Object.fromEntries(licence.products.map((product, place) => [`products.${place}`, product]));
+  return (
+    <FoldedForm
+      title={t('mend.moveDate')}
+      mutation="editMarkProducts"
+      values={{ markId: mark.id, enterpriseId: holder.enterprise.id, form: 'end', ...products }}
+      submit={t('common.sendForApproval')}
+      look="plain"
+    >
+      <small>{t('qualityMark.editLicence.endHelp')}</small>
+      <Input name="endsAt" day="end" label={t('common.validUntil')} value={licence.endsAt} required />
+    </FoldedForm>
+  );
+}
+
 /** Without products, the mutation withdraws the application. */
 export function WithdrawOnPaper({ mark, enterpriseId }: OfMark & { readonly enterpriseId: string }) {
   const { t } = useVisit();

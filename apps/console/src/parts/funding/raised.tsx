@@ -48,7 +48,8 @@ export function Raised({ action }: { readonly action: Funded }) {
   const forms = wholeFundingForms(visit, action, funding);
   const { target, outcome, closesAt } = funding;
   const raised = raisedBy(funding);
-  const status = (
+  const isLowered = outcome === 'REACHED' && raised !== undefined && isAboveZero(subtract(target, raised));
+  const status = !isLowered && (
     <Badge tone={outcome ? outcomeTones[outcome] : 'wait'}>
       {outcome ? t(`funding.outcomes.${outcome}`) : t('common.closes', { day: format.lastDay(closesAt) })}
     </Badge>
@@ -61,6 +62,7 @@ export function Raised({ action }: { readonly action: Funded }) {
         {!raised && <small>{t('funding.totalHidden')}</small>}
         {waitsForWithdrawals(action) && <p>{t('funding.waitsForWithdrawals')}</p>}
         {outcome === 'FAILED' && <p>{t('funding.failed')}</p>}
+        {isLowered && <p>{t('funding.lowered')}</p>}
         <FormLinks row={funding} forms={forms} />
       </Card>
       <OpenedForm rows={[funding]} formsOf={() => forms} />

@@ -31,8 +31,16 @@ import { commandsOn, type ActionRule } from '../../joint-action/commands-on';
 import { moneyRefusal } from '../../parts/amounts';
 import { evidenceSchema } from '../../parts/evidence';
 import { higherCostsRefusal } from '../../parts/higher-costs';
-import { budgetFields, campaignFields, type BudgetLine, type CampaignEvent } from './events';
+import {
+  budgetFields,
+  campaignFields,
+  renamingFields,
+  type BudgetLine,
+  type CampaignData,
+  type CampaignEvent,
+} from './events';
 import { refusal } from './refusals';
+import { renamingRefusal, withRenamedLines } from './renamed-lines';
 import type { Campaign, CampaignState } from './state';
 import type { FundingLookups } from '../../funding/state';
 import { recountEvents, withCampaignFunding } from './savings';
@@ -82,6 +90,7 @@ interface Budgeted {
   readonly lines: readonly BudgetLine[];
   readonly assetIds: readonly string[];
   readonly isCorrection?: boolean;
+  readonly renamed?: CampaignData<'CampaignBudgetProposed'>['renamed'];
 }
 type AssetsLookups = AssociationLookups & Readonly<Record<string, StreamState<{ readonly status: string }>>>;
 
@@ -95,19 +104,21 @@ const hasValidLines: CampaignRule<Budgeted> = (campaign, { data: { lines } }) =>
 };
 
 /** The lines with costs that a new budget removes, or gives another price alone. */
-const linesChangedAfterSpending = (campaign: Campaign, lines: readonly BudgetLine[]): string[] =>
-  campaign.lines
+function linesChangedAfterSpending(before: Campaign, { lines, renamed }: Omit<Budgeted, 'assetIds'>): string[] {
+  const campaign = withRenamedLines(before, renamed);
+  return campaign.lines
     .filter(({ name, alone }) => !lines.some((line) => line.name === name && line.alone?.minor === alone?.minor))
     .filter(({ name }) => campaign.costs.some(({ line }) => line === name))
     .map(({ name }) => name);
+}
 
 /**
  * A budget line can't be removed once money was spent on it. The price that members would pay alone could then be chosen
  * to give a better result, so it changes only by a correction, which is marked.
  */
-const keepsWhatWasSpentOn: CampaignRule<Pick<Budgeted, 'lines' | 'isCorrection'>> = (campaign, { data }) => {
+const keepsWhatWasSpentOn: CampaignRule<Budgeted> = (campaign, { data }) => {
   const isCorrected = (line: string) => data.isCorrection && data.lines.some(({ name }) => name === line);
-  const line = linesChangedAfterSpending(campaign, data.lines).find((name) => !isCorrected(name));
+  const line = linesChangedAfterSpending(campaign, data).find((name) => !isCorrected(name));
   return line === undefined ? undefined : refusal('LINE_SPENT_ON', { line });
 };
 
@@ -119,6 +130,7 @@ function budgetRefusal(campaign: Campaign, lines: readonly BudgetLine[], known: 
 
 const proposalFields = {
   ...budgetFields,
+  ...renamingFields,
   isCorrection: optional(
     Type.Boolean(),
     'Set to correct a price alone after money was spent on its line. The line is then marked.',
@@ -143,13 +155,14 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
   allowed: coordinatorsAndTreasurers,
   rules: [
     hasValidLines,
+    (campaign, { data }) => renamingRefusal(campaign, data.lines, data.renamed),
     keepsWhatWasSpentOn,
     assetsExist,
     (campaign, { data }, known) => budgetRefusal(campaign, data.lines, known),
   ],
   decide: ({ id, data: { isCorrection: _, ...data } }, campaign) => {
     const { currency, proposed } = campaign;
-    const corrected = linesChangedAfterSpending(campaign, data.lines);
+    const corrected = linesChangedAfterSpending(campaign, data);
     const marks = corrected.length > 0 && { correctedAfterSpending: corrected };
     const replaces = proposed && { replaces: proposed.budgetId };
     const total = sumMoney(
@@ -165,8 +178,8 @@ export const ProposeCampaignBudget = campaignCommand<AssetsLookups, typeof propo
 
 /** Money may have been spent since the budget was proposed. */
 const stillKeepsWhatWasSpentOn: CampaignRule<object> = (campaign) => {
-  const { lines, correctedAfterSpending = [] } = campaign.proposed!;
-  const line = linesChangedAfterSpending(campaign, lines).find((name) => !correctedAfterSpending.includes(name));
+  const { correctedAfterSpending = [], ...budget } = campaign.proposed!;
+  const line = linesChangedAfterSpending(campaign, budget).find((name) => !correctedAfterSpending.includes(name));
   return line === undefined ? undefined : refusal('LINE_SPENT_ON', { line });
 };
 
@@ -181,10 +194,13 @@ export const [ApproveCampaignBudget, RejectCampaignBudget] = campaignApproval({
     rules: [stillKeepsWhatWasSpentOn],
     lookups: withCampaignFunding,
     decide: ({ data }, campaign, known: AssociationLookups & FundingLookups) => {
-      const { lines, assetIds, correctedAfterSpending } = campaign.proposed!;
+      const { lines, assetIds, correctedAfterSpending, renamed } = campaign.proposed!;
       return accept<CampaignEvent>(
-        { type: 'CampaignBudgetApproved', data: { ...data, lines, assetIds, ...ifSet({ correctedAfterSpending }) } },
-        ...recountEvents(campaign, { ...campaign, lines }, known),
+        {
+          type: 'CampaignBudgetApproved',
+          data: { ...data, lines, assetIds, ...ifSet({ correctedAfterSpending, renamed }) },
+        },
+        ...recountEvents(campaign, { ...withRenamedLines(campaign, renamed), lines }, known),
       );
     },
   },

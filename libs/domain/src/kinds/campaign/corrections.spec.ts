@@ -11,7 +11,7 @@ import {
   treasurer,
   type Answer,
 } from '../../testing';
-import { ProposeCampaignBudget, RecordCampaignCost } from '.';
+import { ProposeCampaignBudget, RecordCampaignCost, spentOn } from '.';
 
 const debts = (story: CampaignStory) => story.members.map((member) => story.owes(member) / 100);
 const funded = () => new CampaignStory().budgets(2_100).raises(700, 0);
@@ -79,6 +79,31 @@ it('A price alone that is corrected after spending is marked, and changes the sa
   const approved = story.approves(story.does(ProposeCampaignBudget, { ...budget, isCorrection: true }));
   expect(approved.events[0]!.data).toMatchObject({ correctedAfterSpending: ['Stands'] });
   expect(story.campaign.ended!.parts[0]).toMatchObject({ alone: etb(600), cost: etb(400) });
+});
+
+describe('A budget line with costs', () => {
+  const lines = [
+    { name: 'Booths', amount: etb(2_100), alone: etb(900) },
+    { name: 'Posters', amount: etb(100) },
+  ];
+  const renames = (story: CampaignStory, formerName: string, name: string) =>
+    story.tries(ProposeCampaignBudget, { lines, renamed: [{ formerName, name }], assetIds: [], evidence: paper });
+
+  it('keeps its costs and its savings under a new name', () => {
+    const story = funded();
+    story.spends(1_200);
+    story.ends();
+    const { ended } = story.campaign;
+    story.approves(renames(story, 'Stands', 'Booths'));
+    expect([spentOn(story.campaign, 'Booths'), story.campaign.ended]).toEqual([1_200_00, ended]);
+  });
+
+  it('can’t take the name of another line, or one that the budget lacks', () => {
+    const story = funded();
+    story.spends(1_200);
+    const refused = ['Posters', 'Tents'].map((name) => renames(story, 'Stands', name).refusal?.field);
+    expect(refused).toEqual(['renamed', 'renamed']);
+  });
 });
 
 it('A campaign that is called off ends its open funding and its waiting budget', () => {

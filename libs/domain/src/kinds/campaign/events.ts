@@ -18,6 +18,7 @@ import {
   enterpriseIdSchema,
   idSchema,
   instantSchema,
+  listSchema,
   nameSchema,
   nonEmptyListSchema,
   optionalFlag,
@@ -70,12 +71,30 @@ export const budgetFields = {
     'The shared assets of the campaign, such as the stands at a fair. Members book them like any other asset.',
   ),
 };
+
+export const renamingFields = {
+  renamed: optional(
+    listSchema(
+      named(
+        'RenamedLine',
+        'A line of the approved budget that gets another name.',
+        objectSchema({
+          formerName: described(nameSchema, 'What it is called in the approved budget.'),
+          name: described(nameSchema, 'What it is called in the new one.'),
+        }),
+      ),
+      50,
+    ),
+    'The lines that only get another name. They keep their costs.',
+  ),
+};
 export type BudgetLine = Static<typeof budgetFields.lines>[number];
 
 const budget = {
   ...ofCampaign,
   budgetId: idSchema,
   ...budgetFields,
+  ...renamingFields,
   correctedAfterSpending: optional(
     Type.Array(nameSchema, { maxItems: 50 }),
     'The lines whose price alone is corrected after money was spent on them.',

@@ -10,6 +10,7 @@ import { evolveCampaign, type CampaignState } from './state';
 export { newCampaignId, OpenCampaign, ProposeCampaignBudget, ApproveCampaignBudget } from './budget';
 export { EndCampaign } from './ending';
 export * from './events';
+export { newNameOfLine } from './renamed-lines';
 export * from './sales';
 export * from './spending';
 export { spentOn, type Campaign, type CampaignState } from './state';

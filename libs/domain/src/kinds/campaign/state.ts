@@ -15,6 +15,7 @@ import { updateOrThrow, getOrThrow } from '../../framework/get-or-throw';
 import type { JudgedCost } from '../../parts/cost';
 import type { BudgetLine, CampaignEvent, CampaignData } from './events';
 import { withCorrectedCluster, withCorrectedTitle } from '../../parts/title';
+import { withRenamedLines } from './renamed-lines';
 import type { Absent } from '../../framework/existing';
 
 type Proposal = CampaignData<'CampaignBudgetProposed'>;
@@ -73,7 +74,10 @@ const evolveCampaignEvents = evolveByType<CampaignState, CampaignEvent>({
     ...campaign,
     proposed: { ...data, proposedBy },
   }),
-  CampaignBudgetApproved: ({ proposed: _, ...campaign }, { data: { lines } }) => ({ ...campaign, lines }),
+  CampaignBudgetApproved: ({ proposed: _, ...campaign }, { data: { lines, renamed } }) => ({
+    ...withRenamedLines(campaign, renamed),
+    lines,
+  }),
   CampaignBudgetRejected: ({ proposed: _, ...campaign }) => campaign,
   CampaignCostRecorded: (campaign, { data, metadata: { actor: by } }) => {
     const { costId, ...cost } = omit(data, ['campaignId', 'evidence']);

@@ -1,4 +1,5 @@
 import { days, later } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
 import {
   committee,
   delegateOf,
@@ -13,7 +14,14 @@ import {
   treasurer,
   verifier,
 } from '../../testing';
-import { ApproveSaleContract, CorrectSalePromise, NoteGatePrices, RecordSaleCost } from './commands';
+import {
+  ApproveSaleContract,
+  CorrectSalePromise,
+  NoteGatePrices,
+  PromiseToSell,
+  RecordSaleCost,
+  RecordSaleOffer,
+} from './commands';
 
 const first = memberId(1);
 
@@ -45,6 +53,12 @@ describe('A promise under a contract', () => {
   });
 });
 
+it('A paper that changes no promise no longer waits once it is confirmed', () => {
+  const story = new SaleStory();
+  story.confirms(story.does(PromiseToSell, { enterpriseId: first, promised: [], evidence: paper }));
+  expect([story.sale.words.size, story.sale.promises.size]).toEqual([0, 0]);
+});
+
 describe('A corrected offer', () => {
   it('takes the place of the contract that waits', () => {
     const story = new SaleStory().gate();
@@ -66,6 +80,32 @@ describe('A corrected offer', () => {
       price('2.6'),
       etb(290),
     ]);
+  });
+});
+
+describe('A contract whose last day has passed', () => {
+  function corrects(story: SaleStory, unitPrice: string) {
+    const { buyerId, deliveryDueAt, expiresAt } = getOrThrow(story.sale.offers, exporter);
+    const prices = [{ grade: 'ordinary', unitPrice: price(unitPrice) }];
+    const offer = { buyerId, deliveryDueAt, expiresAt, prices, corrects: buyerId, evidence: paper };
+    return story.tries(RecordSaleOffer, offer);
+  }
+
+  it('gets its right price from two people, and the deliveries stay closed', () => {
+    const story = new SaleStory().contracts(100).ends();
+    const contractId = idIn(corrects(story, '2.9'), 'contractId');
+    expect(story.sale.contract?.prices[0]?.unitPrice).toEqual(price('2.6'));
+    story.does(ApproveSaleContract, { contractId }, committee);
+    expect([story.sale.contract?.prices[0]?.unitPrice, story.sale.ended]).toEqual([price('2.9'), true]);
+  });
+
+  it('needs a new last day if the right price binds a further member', () => {
+    const story = new SaleStory().gate();
+    story.promises(1, 100);
+    story.promises(2, 100, { leastPrice: price('2.8') });
+    story.offers('2.6');
+    story.does(ApproveSaleContract, { contractId: idIn(story.proposes(), 'contractId') }, committee);
+    expect(corrects(story.ends(), '2.9').refusal?.code).toBe('DEADLINE_PASSED');
   });
 });
 

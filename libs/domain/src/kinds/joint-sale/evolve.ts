@@ -70,7 +70,8 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
     contract,
     contractedAt,
-    ended: false,
+    // Prices that are corrected after the last day don't open the deliveries again.
+    ended: sale.ended && contract.deliveryDueAt <= contractedAt,
     gatePricesThen: { contracted: sale.gatePrices.at(-1) },
   }),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,

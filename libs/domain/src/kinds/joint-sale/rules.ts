@@ -1,4 +1,5 @@
 // Rules and calculations that several commands on joint sales share.
+import { isEqual } from 'es-toolkit';
 import {
   Decimal,
   roundMoney,
@@ -18,7 +19,7 @@ import { moneyRefusal } from '../../parts/amounts';
 import { toBookCurrency } from '../../parts/exchange';
 import type { PriceList, Promised } from './events';
 import { refusal } from './refusals';
-import type { Sale } from './state';
+import type { Offer, Sale } from './state';
 
 /** A rule about the sale itself. */
 export type SaleRule<Data = unknown, Lookups = unknown> = ActionRule<Sale, Data, Lookups>;
@@ -133,6 +134,18 @@ export const findShortMembers = (sale: Sale): EnterpriseId[] => {
 /** After the deadline, a new one is only a second chance. Nobody is bound for longer by it. */
 export const movesDeadline = ({ contract, ended }: Sale, deliveryDueAt: Instant): boolean =>
   contract !== undefined && !ended && contract.deliveryDueAt !== deliveryDueAt;
+
+/**
+ * Whether an offer only corrects the prices of a contract whose last day has passed. Nobody can deliver in time any more,
+ * so it must bind the members to the same quantities.
+ */
+export function correctsPastContract(sale: Sale, offer: Omit<Offer, 'expiresAt'>, now: Instant): boolean {
+  const { contract, promises } = sale;
+  if (contract?.buyerId !== offer.buyerId || contract.deliveryDueAt !== offer.deliveryDueAt) return false;
+  const bindsAlike = (id: EnterpriseId) =>
+    isEqual(findBindingPromises(sale, contract, id), findBindingPromises(sale, offer, id));
+  return contract.deliveryDueAt <= now && promises.keySeq().every(bindsAlike);
+}
 
 /** The value at these prices of everything that members have promised. */
 export const poolValue = (sale: Sale, prices: PriceList): Money =>

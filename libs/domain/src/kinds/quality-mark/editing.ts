@@ -1,9 +1,9 @@
-// Edits the names of the products on a licence.
+// Edits the names of the products on a licence, and moves its end.
 import { isEqual } from 'es-toolkit';
-import { accept, described, firstRefusal, type EnterpriseId } from '@jointly/kernel';
+import { accept, described, firstRefusal, optional, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { isNotClusterAgent, needsSecondPerson, requiresRole } from '../../authority';
 import { withEnterprise } from '../../framework/lookups';
-import { enterpriseIdSchema } from '../../framework/schemas';
+import { enterpriseIdSchema, instantSchema } from '../../framework/schemas';
 import { notInOwnMatter } from '../../parts/another-person';
 import { markCommand, type MarkRule } from './applying';
 import { licenceFields } from './events';
@@ -23,25 +23,36 @@ const editsRunningLicence: MarkRule<Edit> = (mark, { data, now }) => {
   return data.products.length > licence.products.length ? refusal('PRODUCT_NOT_CHECKED') : undefined;
 };
 
+/** A longer time needs a check, so the end moves only within the time that was granted. */
+const endsInGrantedTime: MarkRule<Edit & { readonly endsAt?: Instant }> = (mark, { data, now }) => {
+  const { enterpriseId, endsAt } = data;
+  if (endsAt === undefined) return undefined;
+  if (endsAt <= now) return refusal('DEADLINE_PASSED', { field: 'endsAt' });
+  const isGranted = holderIn(mark, enterpriseId).licences.some((licence) => endsAt <= licence.endsAt);
+  return isGranted ? undefined : refusal('TIME_NOT_GRANTED');
+};
+
 export const EditMarkProducts = needsSecondPerson(
   markCommand({
     type: 'EditMarkProducts',
     description:
-      'A coordinator, the commission, an inspector or a verifier edits the names of the products on a licence, or removes some. The licence keeps its code and its end, and needs no new check. It takes two people who do not act for the member.',
+      'A coordinator, the commission, an inspector or a verifier edits the names of the products on a licence, removes some, or moves its end within the time that was granted. The licence keeps its code, and needs no new check. It takes two people who do not act for the member.',
     fields: {
       enterpriseId: described(enterpriseIdSchema, 'The member whose licence it is.'),
       products: described(
         { ...licenceFields.products, minItems: 1 },
         'All products of the licence, as they should read.',
       ),
+      endsAt: optional(instantSchema, 'The new end of the licence. Absent to keep the present one.'),
     },
     lookups: withEnterprise,
     allowed: certifiers,
-    rules: [notInOwnMatter, editsRunningLicence],
-    decide: ({ data }, mark) =>
-      isEqual(holderIn(mark, data.enterpriseId).licences.at(-1)?.products, data.products)
-        ? accept()
-        : accept({ type: 'MarkProductsEdited', data }),
+    rules: [notInOwnMatter, editsRunningLicence, endsInGrantedTime],
+    decide: ({ data }, mark) => {
+      const { products, endsAt } = holderIn(mark, data.enterpriseId).licences.at(-1) ?? {};
+      const isSame = isEqual([products, endsAt], [data.products, data.endsAt ?? endsAt]);
+      return isSame ? accept() : accept({ type: 'MarkProductsEdited', data });
+    },
   }),
   () => true,
   (command, mark, known) => firstRefusal(certifiers, command, mark, known),

@@ -147,8 +147,8 @@ export const MarkDecisionTurnedDown = defineEvent(
 
 export const MarkProductsEdited = defineEvent(
   'MarkProductsEdited',
-  'Two people edited the names of the products on a licence. Its standing and its end stay.',
-  { ...ofHolder, products: licenceFields.products },
+  'Two people edited the names of the products on a licence, or moved its end. Its standing stays.',
+  { ...ofHolder, products: licenceFields.products, endsAt: optional(instantSchema) },
 );
 
 export type QualityMarkEvent = EventOf<typeof import('./events')> | TitleEvent;

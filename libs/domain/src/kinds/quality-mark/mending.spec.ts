@@ -1,3 +1,4 @@
+import { daysAfter } from '@jointly/kernel';
 import { coordinator, delegateOf, idIn, MarkStory, memberId, verifier } from '../../testing';
 import { allCommands } from '../../catalogue/catalogue';
 import { CallOffQualityMark, EditMarkProducts } from '.';
@@ -75,5 +76,27 @@ describe('The products on a licence', () => {
       story.tries(EditMarkProducts, { ...edit, enterpriseId: memberId(2) }).refusal?.code,
       story.tries(EditMarkProducts, edit, delegateOf(memberId(1))).refusal?.code,
     ]).toEqual(['PRODUCT_NOT_CHECKED', 'NOT_LICENSED', 'NOT_PERMITTED']);
+  });
+});
+
+describe('The end of a licence', () => {
+  function moves(story: MarkStory, days: number) {
+    story.approvesChanges = false;
+    const move = { enterpriseId: memberId(1), products: ['Sandals'], endsAt: daysAfter(story.world.now, days) };
+    const { refusal, events } = story.tries(EditMarkProducts, move);
+    const { changeId, said } = events[0]?.data ?? {};
+    const approval = allCommands.find(({ type }) => type === 'ApproveEditMarkProducts');
+    return (refusal ?? (approval && story.world.ask(approval, { changeId, said }, verifier).refusal))?.code;
+  }
+
+  it('moves within the time that was granted', () => {
+    const story = new MarkStory().licenses(1);
+    expect([10, 20, 0, 10_000].map((days) => moves(story, days))).toEqual([
+      undefined,
+      undefined,
+      'DEADLINE_PASSED',
+      'TIME_NOT_GRANTED',
+    ]);
+    expect([story.wait(19).licence(1)?.standing, story.wait(1).licence(1)?.standing]).toEqual(['VALID', 'EXPIRED']);
   });
 });

@@ -32,9 +32,10 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
   },
   changesOfPapers: {
     EditMarkProducts: {
-      before: ({ enterpriseId }, mark) => ({
-        products: holderIn(mark, enterpriseId as EnterpriseId).licences.at(-1)?.products,
-      }),
+      before: ({ enterpriseId, endsAt }, mark) => {
+        const licence = holderIn(mark, enterpriseId as EnterpriseId).licences.at(-1);
+        return { products: licence?.products, ...(endsAt !== undefined && { endsAt: licence?.endsAt }) };
+      },
     },
   },
   approved: {

@@ -17,6 +17,10 @@ export const markRefusals = {
     'Only its auditor can correct an audit, and only until something else has happened to the application or licence. Record a new audit.',
     'corrects',
   ],
+  TIME_NOT_GRANTED: [
+    'The licence was not granted for so long. Choose an earlier day, or let the member apply again.',
+    'endsAt',
+  ],
   PRODUCT_NOT_CHECKED: ['A further product needs a check. The member can apply for it.', 'products'],
   NO_NOTICE: 'No finding waits for an answer here.',
   NOTICE_RUNS: ['The member can answer until {until}. Decide after that, or as soon as it has answered.', 'WAIT'],

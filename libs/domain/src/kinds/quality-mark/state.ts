@@ -2,6 +2,7 @@
 import type { Static } from '@sinclair/typebox';
 import { Map } from 'immutable';
 import {
+  ifSet,
   partId,
   enumSchema,
   type EnterpriseId,
@@ -154,11 +155,11 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
   }),
   // Whoever checks the licence for an earlier day still reads the earlier names.
-  MarkProductsEdited: onHolder((holder, { data: { products }, occurredAt: decidedAt }) => ({
+  MarkProductsEdited: onHolder((holder, { data: { products, endsAt }, occurredAt: decidedAt }) => ({
     ...holder,
     licences: [
       ...holder.licences,
-      ...holder.licences.slice(-1).map((licence) => ({ ...licence, products, decidedAt })),
+      ...holder.licences.slice(-1).map((licence) => ({ ...licence, products, decidedAt, ...ifSet({ endsAt }) })),
     ],
   })),
   MarkApplicationLapsed: onHolder((holder) => withoutPending(holder, 'APPLICATION')),

@@ -7,7 +7,15 @@ import { idSchema, reasonSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../parts/amounts';
 import type { JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
-import { findShortMembers, hasAllGatePrices, movesDeadline, noContractWaits, poolValue, type SaleRule } from '../rules';
+import {
+  correctsPastContract,
+  findShortMembers,
+  hasAllGatePrices,
+  movesDeadline,
+  noContractWaits,
+  poolValue,
+  type SaleRule,
+} from '../rules';
 import type { Offer, Sale } from '../state';
 import { saleCommand, saleApproval } from './sale-command';
 
@@ -46,10 +54,13 @@ export const ProposeSaleContract = saleCommand({
     accept(contractProposedEvent(sale, getOrThrow(sale.offers, data.buyerId), id, data.reason)),
 });
 
-const isNotExpired: SaleRule = ({ proposed }, { now }) =>
-  proposed!.expiresAt > now && proposed!.deliveryDueAt > now
+const isNotExpired: SaleRule = (sale, { now }) => {
+  const offer = sale.proposed!;
+  const isValid = offer.expiresAt > now && offer.deliveryDueAt > now;
+  return isValid || correctsPastContract(sale, offer, now)
     ? undefined
     : refusal('OFFER_EXPIRED', { field: 'contractId' });
+};
 
 export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
   fields: { contractId: described(idSchema, 'The proposal.') },

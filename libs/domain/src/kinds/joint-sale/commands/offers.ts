@@ -20,7 +20,7 @@ import { isPast } from '../../../parts/baseline';
 import { evidenceSchema } from '../../../parts/evidence';
 import { gatePriceFields, newSaleOfferFields, type JointSaleEvent, type PriceList } from '../events';
 import { refusal } from '../refusals';
-import { arePrices, poolValue, type SaleRule } from '../rules';
+import { arePrices, correctsPastContract, poolValue, type SaleRule } from '../rules';
 import type { Offer, Sale } from '../state';
 import { contractProposedEvent } from './contract';
 import { saleCommand } from './sale-command';
@@ -35,12 +35,10 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
   buyerIsActive,
 ];
 
-const isInTheFuture: SaleRule<PriceList & { readonly deliveryDueAt: Instant; readonly expiresAt: Instant }> = (
-  _sale,
-  { data, now },
-) => {
+const isInTheFuture: SaleRule<Offer & { readonly corrects?: string }> = (sale, { data, now }) => {
   // An offer can be withdrawn after it has expired.
   if (data.prices.length === 0) return undefined;
+  if (data.corrects === data.buyerId && correctsPastContract(sale, data, now)) return undefined;
   if (data.deliveryDueAt <= now) return refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
   return data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined;
 };

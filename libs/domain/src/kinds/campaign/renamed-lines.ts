@@ -1,0 +1,35 @@
+// A budget line that gets another name keeps its costs.
+import { uniq } from 'es-toolkit';
+import { inputRefusal, type Refusal } from '@jointly/kernel';
+import type { BudgetLine } from './events';
+import type { Campaign } from './state';
+
+type Renamed = readonly { readonly formerName: string; readonly name: string }[] | undefined;
+
+export const newNameOfLine = (renamed: Renamed, line: string): string =>
+  renamed?.find(({ formerName }) => formerName === line)?.name ?? line;
+
+export function withRenamedLines(campaign: Campaign, renamed: Renamed): Campaign {
+  if (!renamed) return campaign;
+  return {
+    ...campaign,
+    lines: campaign.lines.map((line) => ({ ...line, name: newNameOfLine(renamed, line.name) })),
+    costs: campaign.costs.map((cost) => ({ ...cost, line: newNameOfLine(renamed, cost.line) })),
+  };
+}
+
+/** Lines can neither merge nor swap their names, since costs would then be compared with another price alone. */
+export function renamingRefusal(
+  campaign: Campaign,
+  lines: readonly BudgetLine[],
+  renamed: Renamed = [],
+): Refusal | undefined {
+  const isIn = (budget: readonly BudgetLine[], name: string) => budget.some((line) => line.name === name);
+  const names = renamed.flatMap(({ formerName, name }) => [formerName, name]);
+  const areValid = renamed.every(
+    ({ formerName, name }) => isIn(campaign.lines, formerName) && !isIn(campaign.lines, name) && isIn(lines, name),
+  );
+  return areValid && uniq(names).length === names.length
+    ? undefined
+    : inputRefusal('renamed', 'must give approved lines new names that no other line has');
+}
