@@ -53,6 +53,19 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     expect(await standing()).toMatch(/Noug oil[^]*valid[^]*5 Jan 2027/);
   });
 
+  await step('has a typo in its requirements, which two officers correct in the version of the licence', async () => {
+    const versions = async () =>
+      (await by.treasurer.ask(`{ qualityMark(id: "${mark.split('/').at(-1)}") { criteria { requirements } } }`))
+        .qualityMark.criteria;
+    await coordinator.goto(mark);
+    await send(coordinator, 'Save the correction', { 'Corrected words': 'No additives at all.' });
+    expect(await versions()).toEqual([{ requirements: 'No additives.' }]);
+    await treasurer.goto(mark);
+    expect(await treasurer.getByRole('main').innerText()).toContain('No additives at all.');
+    await send(treasurer, 'Approve');
+    expect(await versions()).toEqual([{ requirements: 'No additives at all.' }]);
+  });
+
   await step('was given for too long, and two officers move its last day', async () => {
     await coordinator.goto(mark);
     const holder = rowOf(coordinator, 'Pure oil', 'Presser 0');

@@ -50,7 +50,8 @@ export const selling: Area = {
   WithdrawOfficerDecision: by('MakeOfficerDecision'),
 
   SetUpQualityMark: by('CorrectEntry', 'ChangeMarkCriteria', 'CallOffQualityMark'),
-  ChangeMarkCriteria: sentAgain(),
+  ChangeMarkCriteria: sentAgain('EditMarkRequirements'),
+  EditMarkRequirements: sentAgain(),
   ApplyForMark: sentAgain('EditMarkProducts'),
   EditMarkProducts: sentAgain(),
   RecordMarkAudit: sentAgain('RecordMarkAudit.corrects'),

@@ -1018,6 +1018,11 @@ export const forms = {
     { name: 'markId', type: 'ID', isRequired: true },
     { name: 'products', type: 'String', isRequired: true, isList: true },
   ] as Fields,
+  editMarkRequirements: [
+    { name: 'criteriaVersion', type: 'Int', isRequired: true },
+    { name: 'markId', type: 'ID', isRequired: true },
+    { name: 'requirements', type: 'String', isRequired: true },
+  ] as Fields,
   electLeader: [
     { name: 'end', type: 'DateTime', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },

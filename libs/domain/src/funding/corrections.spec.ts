@@ -83,6 +83,22 @@ describe('A corrected target', () => {
     expect(story.tries(CloseFunding, {}).refusal).toBeUndefined();
   });
 
+  it('changes what members owe after the call, once a second person has approved it', () => {
+    const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
+    story.pay(first, 300_00);
+    story.approvesChanges = false;
+    const proposed = story.does(CorrectFundingTarget, { target: etb(1_800) });
+    expect(debts(story)).toEqual([0, 300, 300]);
+    story.world.approved(proposed);
+    expect([debts(story), story.world.startOver()]).toEqual([[-100, 200, 200], []]);
+  });
+
+  it('makes nobody owe more than was pledged', () => {
+    const story = new CampaignStory().budgets(2_100).raises(300, 1_200);
+    story.does(CorrectFundingTarget, { target: etb(9_000) });
+    expect(debts(story)).toEqual([300, 300, 300]);
+  });
+
   it('moves a deadline that is less than a day away', () => {
     const story = open();
     story.world.now = daysAfter(story.world.now, 9.5);

@@ -15,25 +15,33 @@ import { timeToWithdraw } from './state';
 const isNotSetByMotion: FundRule = ({ action }) =>
   isFundedByMotion(action.id) ? refusal('DECIDED_BY_CONSORTIUM') : undefined;
 
+const targetCanChange: FundRule = (fund) => {
+  const funding = currentFunding(fund);
+  return finalRefusal(fund, funding) ?? (hasGoneBack(funding) ? refusal('FUNDING_OVER') : undefined);
+};
+
 export const CorrectFundingTarget = needsSecondPerson(
   fundingCommand({
     type: 'CorrectFundingTarget',
     description:
-      'A coordinator corrects the target of an open funding. Pledges stay. Members are told, and the funding stays open for a day at least, so that they can withdraw. It takes two people once a member has pledged.',
+      'A coordinator corrects the target of a funding. Pledges stay. Members are told, and an open funding stays open for a day at least, so that they can withdraw. After the call, contributions are calculated again, within the pledges. It takes two people once a member has pledged.',
     fields: { target: FundingOpened.schema.properties.target },
     allowed: coordinatorsOnly,
-    rules: [isNotSetByMotion, isAnAmount('target')],
-    decide: ({ now, data: { target: amount } }, fund) => {
+    rules: [isNotSetByMotion, targetCanChange, isAnAmount('target')],
+    allowedWhenClosed: true,
+    decide: (command, fund) => {
+      const { target } = command.data;
       const funding = currentFunding(fund);
       const ids = fundingIds(fund, funding);
-      const closesAt = timeToWithdraw(funding, now) ?? funding.closesAt;
+      const closesAt = (!funding.outcome && timeToWithdraw(funding, command.now)) || funding.closesAt;
       return accept<FundingEvent>(
-        { type: 'FundingTargetCorrected', data: { ...ids, was: funding.target, amount } },
+        { type: 'FundingTargetCorrected', data: { ...ids, was: funding.target, amount: target } },
         ...(closesAt > funding.closesAt ? [{ type: 'FundingDeadlineMoved' as const, data: { ...ids, closesAt } }] : []),
+        ...recalculationEvents(command, fund, { ...funding, target }),
       );
     },
   }),
-  (fund) => fund.status !== 'ABSENT' && !currentFunding(fund).contributions.isEmpty(),
+  (fund) => fund.status !== 'ABSENT' && (currentFunding(fund).outcome ?? !currentFunding(fund).contributions.isEmpty()),
 );
 
 const grantCanChange: FundRule<{ readonly grantId: string }> = (fund, { data }) => {

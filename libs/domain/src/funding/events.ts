@@ -210,7 +210,7 @@ export const FundingDeadlineMoved = defineEvent(
 
 export const FundingTargetCorrected = defineEvent(
   'FundingTargetCorrected',
-  'The target of an open funding was corrected.',
+  'The target of a funding was corrected. After the call, a ContributionRecalculated follows for each member whose contribution changes.',
   { ...ofFunding, ...corrected },
 );
 

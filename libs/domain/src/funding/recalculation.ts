@@ -1,4 +1,4 @@
-// Calculates members' contributions again, after a pledge or a grant was corrected or added.
+// Calculates members' contributions again, after the target, a pledge or a grant was corrected or added.
 import { daysAfter, ifSet, money, newId, partId, subtractMoney, type Command, type Refusal } from '@jointly/kernel';
 import type { Consent } from '../parts/evidence';
 import { returnEvents } from './closing-events';

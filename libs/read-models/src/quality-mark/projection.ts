@@ -33,7 +33,7 @@ const tables = {
  */
 export const qualityMarks = defineProjection({
   name: 'quality-marks',
-  foldVersion: 3,
+  foldVersion: 4,
   categories: [qualityMark.category],
   aggregates: [qualityMark],
   tables,
@@ -47,6 +47,7 @@ export const qualityMarks = defineProjection({
       tables.marks.put(markId, { id: markId, title, since, criteria: [...criteria, toCriteria(event, mark)] });
       return;
     }
+    if (event.type === 'MarkRequirementsEdited') return putRequirements(tables, event.data);
     if (event.type === 'TitleCorrected' || event.type === 'TextEdited') return tables.marks.update(markId, { title });
     if (event.type !== 'QualityMarkCalledOff') return putHolder(tables, mark, event.data.enterpriseId, event);
     const { applicantIds } = event.data;
@@ -54,6 +55,16 @@ export const qualityMarks = defineProjection({
     for (const enterpriseId of mark.holders.keys()) putHolder(tables, mark, enterpriseId, event);
   },
 });
+
+function putRequirements(
+  { marks }: Writers<typeof tables>,
+  { markId, criteriaVersion, requirements }: RecordedOfType<QualityMarkEvent, 'MarkRequirementsEdited'>['data'],
+): void {
+  const criteria = marks.get(markId)?.criteria ?? [];
+  marks.update(markId, {
+    criteria: criteria.map((one) => (one.version === criteriaVersion ? { ...one, requirements } : one)),
+  });
+}
 
 function putHolder(
   { holders }: Writers<typeof tables>,

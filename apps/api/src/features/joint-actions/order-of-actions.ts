@@ -22,6 +22,7 @@ const laterActions = new Set([
   'correctSaleTerms',
   'correctShares',
   'editMarkProducts',
+  'editMarkRequirements',
   'moveBidDeadline',
   'moveFundingDeadline',
   'moveMaintenance',

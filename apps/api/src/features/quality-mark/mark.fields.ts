@@ -4,6 +4,7 @@ import {
   CallOffQualityMark,
   ChangeMarkCriteria,
   EditMarkProducts,
+  EditMarkRequirements,
   licenceAt,
   qualityMark,
   RecordMarkAudit,
@@ -58,6 +59,7 @@ const actions = [
   AnswerMarkNotice,
   CallOffQualityMark,
   EditMarkProducts,
+  EditMarkRequirements,
 ].map(({ type }) => fieldName(type));
 
 const target: CommandTarget = {

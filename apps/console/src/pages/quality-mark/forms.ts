@@ -6,6 +6,7 @@ export const qualityMarkForms = [
   defineForm('applyForMark', { replacesRecord: true }),
   defineForm('callOffQualityMark'),
   defineForm('changeMarkCriteria', { checks: [citeEarlierPaper], replacesRecord: true }),
+  defineForm('editMarkRequirements'),
   defineForm('editMarkProducts', { replacesRecord: true }),
   defineForm('recordMarkAudit', { checks: [citeEarlierPaper] }),
   defineForm('setUpQualityMark'),

@@ -27,7 +27,26 @@ export function Criteria({ mark }: OfMark) {
         <Input name="years" label={t('qualityMark.create.years')} inputMode="numeric" value={latest.years} />
         <EarlierPaper of={latest.evidence} label={t('qualityMark.create.paper')} />
       </FoldedForm>
+      {maySend(mark, 'editMarkRequirements') && mark.criteria.map((one) => <EditWording mark={mark} criteria={one} />)}
     </Card>
+  );
+}
+
+/** Unlike new requirements, this reaches the licences that were given under a version. */
+function EditWording({ mark, criteria }: OfMark & { readonly criteria: Mark['criteria'][number] }) {
+  const { t } = useVisit();
+  const { version, requirements } = criteria;
+  return (
+    <FoldedForm
+      title={t('qualityMark.wording.title', { version, versions: mark.criteria.length })}
+      mutation="editMarkRequirements"
+      values={{ markId: mark.id, criteriaVersion: version }}
+      submit={t('qualityMark.wording.submit')}
+      look="plain"
+    >
+      <small>{t('qualityMark.wording.help')}</small>
+      <Input name="requirements" label={t('qualityMark.wording.label')} type="textarea" value={requirements} />
+    </FoldedForm>
   );
 }
 

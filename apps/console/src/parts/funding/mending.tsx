@@ -27,11 +27,11 @@ export function wholeFundingForms(visit: MemberVisit, action: Funded, funding: F
         values: { actionId },
         fields: <Input name="closesAt" day="end" label={t('funding.lastDay')} value={closesAt} />,
       },
-    !outcome &&
+    (!outcome || (outcome === 'REACHED' && funding === action.fundings.at(-1))) &&
       maySend(action, 'correctFundingTarget') && {
         ...mendingWords(visit, 'correct', t('funding.target')),
         mutation: 'correctFundingTarget',
-        note: t('funding.targetHelp'),
+        note: t(outcome ? 'funding.targetHelpAfterCall' : 'funding.targetHelp'),
         values: { actionId },
         fields: (
           <CorrectedInput

@@ -1,12 +1,13 @@
-// Edits the names of the products on a licence, and moves its end.
+// Edits what a licence shows: its products, its end, and the wording of its requirements.
 import { isEqual } from 'es-toolkit';
 import { accept, described, firstRefusal, optional, type EnterpriseId, type Instant } from '@jointly/kernel';
 import { isNotClusterAgent, needsSecondPerson, requiresRole } from '../../authority';
 import { withEnterprise } from '../../framework/lookups';
+import { noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, instantSchema } from '../../framework/schemas';
 import { notInOwnMatter } from '../../parts/another-person';
 import { markCommand, type MarkRule } from './applying';
-import { licenceFields } from './events';
+import { criteriaFields, licenceFields } from './events';
 import { refusal } from './refusals';
 import { holderIn, licenceAt } from './state';
 
@@ -53,6 +54,23 @@ export const EditMarkProducts = needsSecondPerson(
       const isSame = isEqual([products, endsAt], [data.products, data.endsAt ?? endsAt]);
       return isSame ? accept() : accept({ type: 'MarkProductsEdited', data });
     },
+  }),
+  () => true,
+  (command, mark, known) => firstRefusal(certifiers, command, mark, known),
+);
+
+const namesAVersion: MarkRule<{ readonly criteriaVersion: number }> = ({ years }, { data }) =>
+  data.criteriaVersion <= years.length ? undefined : noSuch('version of the criteria', 'criteriaVersion');
+
+export const EditMarkRequirements = needsSecondPerson(
+  markCommand({
+    type: 'EditMarkRequirements',
+    description:
+      'A coordinator, the commission, an inspector or a verifier edits the wording of one version of the criteria. Licences under that version show the new words. For other criteria, use `changeMarkCriteria`. It takes two people.',
+    fields: { criteriaVersion: licenceFields.criteriaVersion, requirements: criteriaFields.requirements },
+    allowed: certifiers,
+    rules: [namesAVersion],
+    decide: ({ data }) => accept({ type: 'MarkRequirementsEdited', data }),
   }),
   () => true,
   (command, mark, known) => firstRefusal(certifiers, command, mark, known),

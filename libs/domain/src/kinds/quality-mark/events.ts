@@ -151,4 +151,10 @@ export const MarkProductsEdited = defineEvent(
   { ...ofHolder, products: licenceFields.products, endsAt: optional(instantSchema) },
 );
 
+export const MarkRequirementsEdited = defineEvent(
+  'MarkRequirementsEdited',
+  'Two people edited the wording of one version of the criteria. The paper with the full criteria stays.',
+  { ...ofMark, criteriaVersion: licenceFields.criteriaVersion, requirements: criteriaFields.requirements },
+);
+
 export type QualityMarkEvent = EventOf<typeof import('./events')> | TitleEvent;

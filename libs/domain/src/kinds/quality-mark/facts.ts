@@ -12,6 +12,7 @@ export const qualityMarkFacts: FactTable<QualityMarkState, QualityMarkEvent> = w
   'MarkAppliedFor',
   'MarkGivenUp',
   'MarkProductsEdited',
+  'MarkRequirementsEdited',
   'MarkApplicationLapsed',
   'MarkAudited',
   'MarkAuditVoided',

@@ -139,6 +139,7 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
   },
   TitleCorrected: withCorrectedTitle,
   TextEdited: unchanged,
+  MarkRequirementsEdited: unchanged,
   MarkCriteriaChanged: (mark, { data }) => ({ ...mark, years: [...mark.years, data.years] }),
   QualityMarkCalledOff: (mark) => ({
     ...mark,
