@@ -40,7 +40,7 @@ export function BeforeOrder({ purchase }: OfPurchase) {
         unit={
           participants.length >= reached.members && t('common.ofTotal', { figure: format.number(participants.length) })
         }
-        note={missingMembers > 0 && t('purchase.figures.missingMembers', { count: missingMembers })}
+        note={missingMembers > 0 && t('purchase.missingMembers', { count: missingMembers })}
       />
       {unanswered > 0 && <Stat label={t('purchase.status.noAnswer')} value={unanswered} />}
     </Stats>
