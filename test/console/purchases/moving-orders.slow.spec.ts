@@ -5,6 +5,7 @@ import { afterTest, step } from '../../harness/story';
 import { cheeseDelivered } from '../../scenes/cheese';
 import { agreed, opened } from '../../scenes/mill';
 import { birr, evidence, found, type Village } from '../../scenes/village';
+import { lookAt } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 import { approve, shows } from '../kinds/mending';
 
@@ -56,6 +57,17 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
   ]);
   const [url, tasks] = [`${server.url}/village/purchases/${purchaseId}`, `${server.url}/village/tasks`];
 
+  await step('keep the two links of a row apart on a wide screen', async () => {
+    await hisPage.goto(url);
+    await lookAt(hisPage, async (shown) => {
+      await shown.setViewportSize({ width: 1280, height: 800 });
+      const boxOf = (name: string) => shown.getByRole('link', { name }).boundingBox();
+      const [left, right] = [await boxOf('Correct: Presser 0'), await boxOf('Wrong member? Presser 0')];
+      const gaps = left && right ? [right.x - left.x - left.width, right.y - left.y - left.height] : [];
+      expect(Math.max(...gaps)).toBeGreaterThanOrEqual(8);
+    });
+  });
+
   await step('have a third member’s delegate approve the move of the billed order', async () => {
     await move(hisPage, url, 'Presser 0', 'Presser 3');
     expect((await treasurer.ask('{ proposals { id } }')).proposals).toEqual([]);
@@ -84,7 +96,7 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
     await second?.by.does('setBasket', basket);
     for (const mutation of ['changeRoundDeadline', 'placeRoundOrder']) await coordinator.does(mutation, { roundId });
     const basketUrl = `${server.url}/village/rounds/${roundId}/members/${second?.enterpriseId}`;
-    await shows(hisPage, basketUrl, 'If the member ordered less or nothing');
+    await shows(hisPage, basketUrl, 'a coordinator takes the basket out here');
     await coordinator.does('recordRoundReceipt', { roundId, lines: [] });
     await treasurer.does('recordRoundInvoice', { roundId, number: 'B', total: birr(530), evidence });
     await treasurer.does('billRound', { roundId });

@@ -33,7 +33,7 @@ test('Sealed bids from phones', async () => {
     for (const box of await coordinator.locator('[name=supplierIds]').all()) await box.check();
     await send(coordinator, 'Prepare invitation', {
       'Where and when to deliver': 'Our store, first week of March',
-      'Deadline for bids': '2026-01-10T18:00',
+      'Deadline for bids': '2026-01-14T18:00',
     });
     expect(await halves(coordinator)).toEqual([]);
     await approver.goto(purchase);

@@ -35,6 +35,15 @@ function storeAnswer(
   });
 }
 
+/** After the order, a basket can only be taken out. Its member is told. */
+function setBasket(event: Event<'BasketSet'>, tables: RoundTables): void {
+  const { orderedAt } = tables.rounds.getOrThrow(event.data.roundId);
+  storeAnswer(event, tables, {
+    status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY',
+    ...(orderedAt && { mended: { how: 'REMOVED', at: event.occurredAt } }),
+  });
+}
+
 function moveBasket(event: Event<'BasketMoved'>, tables: RoundTables): void {
   const { roundId, fromEnterpriseId } = event.data;
   const status = tables.answers.get([roundId, fromEnterpriseId])?.status === 'FILLED' ? 'FILLED' : 'EMPTY';
@@ -102,8 +111,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   OrderRoundOpened: openRound,
   PhoneOrderRecorded: documentsUnchanged,
   PhoneOrderTold: documentsUnchanged,
-  BasketSet: (event, tables) =>
-    storeAnswer(event, tables, { status: event.data.lines.length > 0 ? 'FILLED' : 'EMPTY' }),
+  BasketSet: setBasket,
   BasketDropped: (event, tables) => storeAnswer(event, tables, { status: 'EMPTY' }),
   BasketLeftOut: (event, tables) =>
     storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: dataWithSealPlaces(event).reason }),

@@ -63,6 +63,8 @@ export const purchaseRefusals = {
     'What was entered from a bid on paper waits for another person. Ask somebody to compare it with the paper.',
     'ASK_SOMEBODY',
   ],
+  TOO_LITTLE_TIME_TO_BID:
+    'An earlier deadline has to leave suppliers {days} days from its approval. Propose a later one.',
   BIDS_CLOSED: 'The deadline for bids has passed.',
   BID_IS_LATE: 'The deadline has passed. It is on record that you tried later, and this does not count.',
   BIDS_WERE_OPENED:

@@ -59,7 +59,7 @@ export const withOrder = (round: Round, { lines, goods, freight, total }: OrderF
   ),
 });
 
-function withAllotment(round: Round, { article, of, shares }: RoundData<'ArticleAllotted'>): Round {
+function withAllotment(round: Round, { article, of, shares, othersStay }: RoundData<'ArticleAllotted'>): Round {
   const field = of === 'ORDER' ? 'allotted' : 'replanned';
   const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
   const { articles, done } = round.allotting!;
@@ -71,8 +71,21 @@ function withAllotment(round: Round, { article, of, shares }: RoundData<'Article
       (line) => line && { ...line, quantity: Decimal.max(line.quantity, quantities.get(member) ?? 0).toFixed() },
     ),
   );
-  return { ...round, [field]: round[field].set(article, quantities), allotting, handOuts };
+  const staying = othersStay && (round.replanned.get(article) ?? round.allotted.get(article));
+  return {
+    ...round,
+    [field]: round[field].set(article, staying?.merge(quantities) ?? quantities),
+    allotting,
+    handOuts,
+  };
 }
+
+/** The goods of a basket that is taken out after the order become leftovers. */
+const withoutPlan = (round: Round, member: EnterpriseId): Round => ({
+  ...round,
+  allotted: round.allotted.map((shares) => shares.delete(member)),
+  replanned: round.replanned.map((shares) => shares.delete(member)),
+});
 
 /** A member that takes goods without having ordered gets an empty basket with the next number. */
 function withTaker(round: Round, enterpriseId: EnterpriseId): Round {
@@ -164,6 +177,7 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
     const waived = withWaiver(round, enterpriseId, waiver?.amount.minor ?? 0);
     const basket = { enterpriseId, lines, goods: goods.minor, limit: limit.minor, ...ifSet({ byPhone }) };
     const next = withBasket(waived, basket, event.eventId);
+    if (round.order) return withoutPlan(next, enterpriseId);
     // Only a changed amount counts towards publishing the progress. Otherwise a step could be published after just one
     // member has really changed its part.
     const isChanged = goods.minor !== (round.baskets.get(enterpriseId)?.goods ?? 0);

@@ -201,3 +201,11 @@ it.each([0, 4])('Late goods don’t go to a member that took only %d of the good
   story.billed().handedOut(memberId(3), { RICE: takes }).billed().received().billed();
   expect(story.members.map((member) => story.owes(member))).toEqual([300_00, 200_00, takes * 10_00]);
 });
+
+it.each([0, 4])('A second lot of late goods doesn’t go to a member that took only %d either', (takes) => {
+  const story = new RoundStory({ members: 3 }).agreed([article('RICE', '10')]).opened();
+  story.closedWith({ RICE: 30 }, { RICE: 20 }, { RICE: 10 }).ordered().received({ RICE: 54 });
+  story.billed().handedOut(memberId(3), { RICE: takes }).billed();
+  story.received({ RICE: 56 }).billed().received({ RICE: 58 }).billed().received().billed();
+  expect(story.members.map((member) => story.owes(member))).toEqual([300_00, 200_00, takes * 10_00]);
+});

@@ -77,6 +77,8 @@ export const roundRefusals = {
     'This member has answered itself, and an order by phone can’t replace that. Ask the member to change its basket, or attach a signed paper.',
     'ASK_SOMEBODY',
   ],
+  BASKET_HAS_GOODS:
+    'The goods of this basket have arrived. Record first that the member took none of them, and then take the basket out.',
   NO_BASKET: 'This member has no basket in this round, or its basket was left out.',
   PAPER_BASKETS_WAIT: [
     'Some baskets on paper or by phone are not decided yet. Another person has to confirm or reject them first.',

@@ -131,10 +131,12 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
         correct: rows.some((row) => findQuantityForm(visit, purchase, row) ?? mayMoveOrder(purchase, row)) && {
           label: t('mend.correct'),
           cell: (row) => (
-            <div><div class="row ends">
-              <CorrectQuantity purchase={purchase} member={row} />
-              <MoveOrder purchase={purchase} member={row} />
-            </div></div>
+            <div>
+              <div class="row ends">
+                <CorrectQuantity purchase={purchase} member={row} />
+                <MoveOrder purchase={purchase} member={row} />
+              </div>
+            </div>
           ),
           place: 'end',
         },

@@ -9,6 +9,7 @@ import { isPositive } from '../words';
 import { subpage, type RoundPage } from './head';
 import { OtherArticles } from './other-articles';
 import type { StaffProps } from './query';
+import { TakeOutBasket } from './take-out';
 import { keepsBooks, useMemberVisit } from '../../../visit';
 import { LineInput, SlipInput, TreasurerWarning } from '../article-lines';
 import { graphql } from '../../../api/graphql';
@@ -80,6 +81,7 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
       )}
       {isFixed && basket.lines.length > 0 && keepsBooks(visit) && <Notice>{t(`round.wrongBasket.${phase}`)}</Notice>}
       {maySend(round, 'recordRoundHandOut') && <HandOutForm round={round} basket={basket} />}
+      <TakeOutBasket round={round} basket={basket} />
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;

@@ -49,7 +49,7 @@ export const InvitationWithdrawn = defineEvent(
 
 export const BidDeadlineMoved = defineEvent(
   'BidDeadlineMoved',
-  'Two people moved the deadline for bids to a later time, before it had passed. Links and bids stay.',
+  'Two people moved the deadline for bids, before it had passed. Links and bids stay.',
   { ...tender, closesAt: invitationFields.closesAt },
 );
 

@@ -12,9 +12,9 @@ describe('moving the deadline for bids', () => {
   const propose = (story: PurchaseStory, day: number) =>
     story.world.ask(MoveBidDeadline, { ...story.named, closesAt: daysAfter(morning, day) }, coordinator);
 
-  /** Proposes the tenth day, and returns a function that approves it. */
-  function proposed(story: PurchaseStory) {
-    const { changeId, said } = propose(story, 10).events[0]?.data ?? {};
+  /** Proposes a day, and returns a function that approves it. */
+  function proposed(story: PurchaseStory, day = 10) {
+    const { changeId, said } = propose(story, day).events[0]?.data ?? {};
     const [approve] = MoveBidDeadline.steps ?? [];
     return (actor = committee) => approve && story.world.ask(approve, { changeId, said }, actor).refusal?.code;
   }
@@ -35,7 +35,16 @@ describe('moving the deadline for bids', () => {
     expect([approve(), propose(story, 12).refusal?.code]).toEqual(['BIDS_CLOSED', 'BIDS_CLOSED']);
   });
 
-  it.each([5, 61])('is refused for day %i, which is too early or too late', (day) => {
+  it('brings it forward with a second person, who has to approve while three days are left', () => {
+    const [prompt, slow] = [tendered(), tendered()];
+    const [approve, approveLate] = [proposed(prompt, 4), proposed(slow, 4)];
+    expect(prompt.purchase.tender?.closesAt).toBe(daysAfter(morning, 7));
+    slow.wait(2);
+    expect([approve(), approveLate()]).toEqual([undefined, 'TOO_LITTLE_TIME_TO_BID']);
+    expect(prompt.purchase.tender).toMatchObject({ closesAt: daysAfter(morning, 4), linksSentByIds: [] });
+  });
+
+  it.each([2, 7, 61])('is refused for day %i, which is too early, the same or too late', (day) => {
     expect(propose(tendered(), day).refusal?.field).toBe('closesAt');
   });
 });

@@ -1,7 +1,8 @@
 // A member fills its basket. It binds from the deadline on.
 import { accept, Decimal, described, money, type EnterpriseId, type Refusal } from '@jointly/kernel';
 import { waiverFields, withAccount } from '../../../accounts/member-record/allowance';
-import { isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
+import { consentOf, isWithinMandate, requiresMembership, type MemberLookups, type OnBehalf } from '../../../authority';
+import { notInOwnMatter } from '../../../parts/another-person';
 import { largeQuantityRefusal } from '../../../parts/item';
 import { basketLinesSchema, type BasketLine } from '../events/ordering';
 import { minorAt, partRefusal, type Article } from '../price-list/article';
@@ -9,8 +10,16 @@ import { millionths } from '../price-list/millionths';
 import { articlesOf, type Articles } from '../price-list/price-list';
 import { refusal } from '../refusals';
 import { basketValue, isWaivedByRecord, limitWithTax } from '../rules/order';
+import { takenBy } from '../rules/quantities';
 import { isCalledOff, isInOrder, type Round } from '../state';
-import { leavingCommand, linesRefusal, memberRoundCommand, roomRefusal, type RoundRule } from './round-command';
+import {
+  isNotBusy,
+  leavingCommand,
+  linesRefusal,
+  memberRoundCommand,
+  roomRefusal,
+  type RoundRule,
+} from './round-command';
 
 export const basketInput = {
   lines: described(
@@ -63,13 +72,22 @@ const isCoveredByMandate: BasketRule = (round, command, known) => {
   return isWithinMandate('COMMIT', limit)(round, command, known);
 };
 
-/** What every basket has to meet, whoever enters it. */
-export const basketRules: readonly BasketRule[] = [
-  (round, command, known) => requiresMembership(command, round, known),
-  basketsAreOpen,
-  hasRoom,
-  hasValidLines,
-];
+const isMember: BasketRule = (round, command, known) => requiresMembership(command, round, known);
+
+/** What every basket has to meet before the order, whoever enters it. */
+export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, hasRoom, hasValidLines];
+
+/** After the order, a basket can only be taken out, and not by its member. After the delivery, a hand-out comes first. */
+const isOpenOrTakenOut: BasketRule = (round, command, known) => {
+  const { enterpriseId, lines } = command.data;
+  const isTakenOut = round.order && lines.length === 0 && consentOf(command, known, 'COMMIT').how !== 'DELEGATE';
+  if (!isTakenOut) return basketsAreOpen(round, command, known);
+  const basket = round.baskets.get(enterpriseId);
+  if (!isInOrder(basket)) return refusal('NO_BASKET');
+  if (round.receipt && [...takenBy(round, basket).values()].some((quantity) => quantity !== '0'))
+    return refusal('BASKET_HAS_GOODS');
+  return notInOwnMatter(round, command, known) ?? isNotBusy(round, command, known);
+};
 
 /** The lines as events store them, with their value and the most that they can cost. */
 export function pricedBasket(round: Round, articles: Articles, given: readonly BasketLine[]) {
@@ -81,7 +99,7 @@ export function pricedBasket(round: Round, articles: Articles, given: readonly B
 export const SetBasket = memberRoundCommand({
   type: 'SetBasket',
   description:
-    'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices. It takes two people unless the member’s own delegate does it.',
+    'A member fills, changes or empties its basket. From the deadline on, it is bound to take anything from nothing to the most that it accepts, at no more than list prices. After the order, a coordinator can only empty a basket that the member never ordered, and its goods become leftovers. It takes two people unless the member’s own delegate does it.',
   fields: basketInput,
   mandate: 'COMMIT',
   binds: true,
@@ -89,7 +107,7 @@ export const SetBasket = memberRoundCommand({
 
   lookupsOf: (round, association, data) =>
     isWaivedByRecord(round) ? withAccount(association, round.roundId, data) : {},
-  rules: [...basketRules, isCoveredByMandate],
+  rules: [isMember, isOpenOrTakenOut, hasRoom, hasValidLines, isCoveredByMandate],
   decide: ({ now, data }, round, known) => {
     const { lines, ...value } = pricedBasket(round, articlesOf(known), data.lines);
     const waiver =

@@ -165,6 +165,8 @@ export const ArticleAllotted = defineEvent('ArticleAllotted', 'One article was s
   article: articleCodeSchema,
   of: enumSchema('Allotted', 'What is shared.', { ORDER: 'What was ordered.', RECEIPT: 'What arrived.' }),
   shares: Type.Array(objectSchema({ enterpriseId: enterpriseIdSchema, quantity: quantityValueSchema })),
+  /** Set if members that are not listed keep their plan. They left goods that were there for them, and get no more. */
+  othersStay: optionalFlag(),
   goesOn,
 });
 

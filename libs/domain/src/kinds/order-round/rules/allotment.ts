@@ -62,7 +62,8 @@ export const isPlanFixed = ({ billing, handOuts }: Round): boolean => billing !=
 
 /**
  * Adds what is left to what members have, in proportion to what they lack of their part of the order. A member that left
- * some of its planned goods lacks nothing, unless others took them.
+ * some of its planned goods lacks nothing, unless others took them. It is not listed, and keeps its plan, so that the next
+ * late goods pass it by as well.
  * @param taken what all members take of the article
  */
 function allotLateGoods(round: Round, article: Article, claims: readonly Claim[], taken: Decimal | 0) {
@@ -72,15 +73,15 @@ function allotLateGoods(round: Round, article: Article, claims: readonly Claim[]
   const received = Decimal.min(receivedOf(round, code), heaviestFor(article, ordered));
   const planned = sumDecimalsBy(claims, ({ basket }) => plannedFor(round, basket.enterpriseId, code));
   const hasLeftovers = planned.gt(taken);
-  const lacks = claims.map(({ basket, basket: { enterpriseId } }) => {
+  const lacks = claims.flatMap(({ basket, basket: { enterpriseId } }) => {
     const allotted = allottedTo(round, enterpriseId, code);
     const due = Decimal.max(received, ordered).times(allotted).div(ordered).toNearest(unit, Decimal.ROUND_DOWN);
     const has = Decimal.min(due, takenOf(round, enterpriseId, code));
     const isHandedOut = round.handOuts.get(enterpriseId)?.has(code);
     const plan = plannedFor(round, enterpriseId, code);
-    const hasDeclined = hasLeftovers && lightestFor(article, plan).gt(takenOf(round, enterpriseId, code));
+    if (hasLeftovers && lightestFor(article, plan).gt(takenOf(round, enterpriseId, code))) return [];
     // A piece that was weighed a little light lacks nothing.
-    const lacking = hasDeclined || (isHandedOut && lightestFor(article, allotted).lte(has)) ? 0 : due.minus(has);
+    const lacking = isHandedOut && lightestFor(article, allotted).lte(has) ? 0 : due.minus(has);
     const kept = isHandedOut ? has : plan;
     return { basket, kept, wanted: new Decimal(lacking).divToInt(unit), more: new Decimal(0) };
   });
@@ -110,11 +111,15 @@ export function allotmentEvents(round: Round, articles: Articles): RoundEvent[] 
     const parts = takenSoFar
       ? allotLateGoods(round, article, claims, takenSoFar.get(code) ?? 0)
       : allot(round, article, claims);
+    const othersStay = takenSoFar && parts.length < claims.length && { othersStay: true as const };
     const shares = parts
-      .filter(({ quantity }) => !quantity.isZero())
+      .filter(({ quantity }) => othersStay || !quantity.isZero())
       .map(({ basket: { enterpriseId }, quantity }) => ({ enterpriseId, quantity: quantity.toFixed() }));
     const goesOn = index === articlesThatFit.length - 1 &&
       articlesThatFit.length < claimants.size && { goesOn: true as const };
-    return { type: 'ArticleAllotted', data: { roundId: round.roundId, article: code, of, shares, ...goesOn } };
+    return {
+      type: 'ArticleAllotted',
+      data: { roundId: round.roundId, article: code, of, shares, ...othersStay, ...goesOn },
+    };
   });
 }

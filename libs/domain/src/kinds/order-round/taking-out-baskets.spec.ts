@@ -1,0 +1,69 @@
+import { indexBy } from '@jointly/kernel';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { article, coordinator, delegateOf, idIn, memberId, paper, RoundStory, treasurer } from '../../testing';
+import { orderRound } from './aggregate';
+import { RecordRoundHandOut, SetBasket } from './commands';
+
+const [first, wrong] = [memberId(1), memberId(2)];
+const confirmPaper = getOrThrow(indexBy(orderRound.commands, 'type'), 'ConfirmOrderRoundWord');
+const emptied = { enterpriseId: wrong, lines: [], evidence: paper };
+
+const ordered = () =>
+  new RoundStory()
+    .agreed([article('MILK', '10')])
+    .opened()
+    .closedWith({ MILK: 4 }, { MILK: 8 })
+    .ordered();
+
+const proposes = (story: RoundStory) => ({
+  wordId: idIn(story.does(SetBasket, emptied), 'wordId'),
+  enterpriseId: wrong,
+});
+
+function takesOut(story: RoundStory): RoundStory {
+  story.does(confirmPaper, proposes(story), treasurer);
+  return story;
+}
+
+const debts = (story: RoundStory) => [first, wrong].map((id) => story.balance(`party:${id}`) / 100);
+
+describe('A basket that its member never ordered', () => {
+  it('is not billed once it is taken out, and its goods stay ordered', () => {
+    const story = takesOut(ordered()).received().billed();
+    expect([debts(story), story.round.billing?.borne.minor]).toEqual([[40, 0], 80_00]);
+  });
+
+  it('leaves its goods to the others if the delivery is short', () => {
+    expect(debts(takesOut(ordered()).received({ MILK: 6 }).billed())).toEqual([40, 0]);
+  });
+
+  it('leaves leftovers that any member can take', () => {
+    const story = takesOut(ordered()).received();
+    const members = [first, wrong].map((enterpriseId) => ({
+      enterpriseId,
+      lines: [{ article: 'MILK', quantity: '1' }],
+    }));
+    story.does(RecordRoundHandOut, { members, isAdded: true, evidence: paper });
+    expect(debts(story.billed())).toEqual([50, 10]);
+  });
+
+  it('stays until a second person confirms', () => {
+    const story = ordered();
+    expect(story.tries(confirmPaper, proposes(story), coordinator).refusal?.code).toBe('SAME_PERSON');
+    expect(story.round.baskets.get(wrong)?.lines).toHaveLength(1);
+  });
+
+  it('is neither taken out by its member, nor changed otherwise', () => {
+    const story = ordered();
+    const smaller = { ...emptied, lines: [{ article: 'MILK', quantity: '1' }] };
+    const answers = [story.tries(SetBasket, emptied, delegateOf(wrong)), story.tries(SetBasket, smaller)];
+    expect(answers.map(({ refusal }) => refusal?.code)).toEqual(['BASKETS_CLOSED', 'BASKETS_CLOSED']);
+  });
+
+  it('is taken out after the delivery only with a hand-out of nothing, and is then credited', () => {
+    const story = ordered().received().billed();
+    expect(story.tries(SetBasket, emptied).refusal?.code).toBe('BASKET_HAS_GOODS');
+    takesOut(story.handedOut(wrong, { MILK: 0 })).billed();
+    expect([debts(story), story.round.baskets.get(wrong)?.lines]).toEqual([[40, 0], []]);
+  });
+});

@@ -1,0 +1,42 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { agreed, millPrices, opened } from '../../scenes/mill';
+import { found } from '../../scenes/village';
+import { paper, send, signIn } from '../driver';
+
+let server: SpawnedServer;
+afterAll(() => server?.discard());
+
+test('A coordinator takes out a basket after the order, and a treasurer approves', async () => {
+  server = await SpawnedServer.here();
+  const village = await found(server, 'mill', 2);
+  const { agreementId } = await agreed(village, millPrices);
+  const round = `${server.url}/mill/rounds/${await opened(village, agreementId, 1)}`;
+  const { by, members } = village;
+  const people = [by.coordinator, by.treasurer, members[0]?.by ?? by.treasurer] as const;
+  const [coordinator, treasurer, member] = await signIn(server, village, people);
+  async function openBasket() {
+    await coordinator.goto(`${round}/baskets`);
+    await coordinator.getByRole('link', { name: 'Presser 0' }).first().click();
+  }
+  async function sendPaper(button: string) {
+    await coordinator.locator('[name=evidence]').setInputFiles(paper);
+    await send(coordinator, button);
+    await treasurer.goto(round);
+    await send(treasurer, 'Approve');
+  }
+
+  await member.goto(round);
+  await send(member, 'Not ordering this time');
+  await openBasket();
+  await coordinator.getByLabel('White flour', { exact: true }).fill('4');
+  await sendPaper('Save basket');
+  await coordinator.goto(round);
+  await send(coordinator, 'Close ordering now');
+  await send(coordinator, 'Place order for 470.00 ETB');
+
+  await openBasket();
+  await coordinator.getByText('This member never ordered').click();
+  await sendPaper('Take the basket out');
+  await coordinator.goto(`${round}/baskets`);
+  expect(await coordinator.getByRole('row', { name: 'Presser 0' }).innerText()).toContain('Not ordering');
+}, 120_000);
