@@ -36,6 +36,7 @@ test('A machine fits the working day', async () => {
     await member.getByLabel('Yes, give the time back').check();
     await send(member, 'Cancel booking');
     await shows(coordinator, address, /late cancellations[^]*Presser 0/);
+    await shows(member, `${server.url}/village/money`, 'Planer, Late cancellation fee, 5 January');
   });
 
   await step('a running booking is extended, and is then listed among the uses', async () => {
@@ -57,6 +58,7 @@ test('A machine fits the working day', async () => {
     await follow(custodian, 'Enter a use from the logbook');
     await openedForm(custodian).getByLabel('Member').selectOption('Presser 0');
     expect(await submit(custodian, { From: '2026-01-06T08:00', Until: '2026-01-06T10:00' })).toBe('');
+    await shows(member, `${server.url}/village`, /Uses entered from the logbook\s+Planer, 6 January, 8:00 – 10:00/);
     await shows(member, uses, /From the logbook\s+100\.00/);
     await openInRow(member, 'From the logbook', 'Dispute');
     expect(await submit(member, { 'What is wrong?': 'We were closed.' })).toBe('');
@@ -75,6 +77,9 @@ test('A machine fits the working day', async () => {
     expect(await correct(coordinator, {})).toMatch(/Presser 0 no longer pays 100\.00 ETB.*pays 100\.00 ETB/);
     await shows(coordinator, uses, /Presser 1\s+From the logbook/);
     expect(await shows(member, uses, 'As booked')).not.toContain('From the logbook');
+    // A controlled clock passes deadlines only when it is moved.
+    await moveClock(server, '2026-02-02T09:00:01.000Z');
+    await shows(member, `${server.url}/village/money`, /You owe\s+160\.00 ETB[^]*Credit note/);
   });
 
   await step('a wrong price is corrected, and its uses are billed again', async () => {
@@ -84,7 +89,7 @@ test('A machine fits the working day', async () => {
     expect(asked).toMatch(/Presser 0 pays 30\.00 ETB less for 1 use\. Presser 1 pays 20\.00 ETB less/);
     for (const answer of ['Yes, correct it', 'Yes, bill them again']) await coordinator.getByLabel(answer).check();
     expect(await submit(coordinator)).toBe('');
-    await shows(treasurer, address, /Presser 0[^]*30\.00/);
+    expect(await shows(treasurer, address, /Presser 0[^]*30\.00/)).not.toMatch(/Based on\s+hour\b/);
     await approve(treasurer, address);
     await shows(member, uses, /120\.00\s+In place of 150\.00/);
   });

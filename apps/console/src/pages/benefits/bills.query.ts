@@ -46,6 +46,12 @@ const itemsDocument = graphql(`
         booking {
           start
           end
+          fee {
+            cause
+            charge {
+              id
+            }
+          }
         }
       }
     }

@@ -10,6 +10,7 @@ import { RecordCard, loadRecord } from '../../parts/members/record';
 import { loadOwnTasks } from '../../parts/tasks/own';
 import type { ToDo } from '../../parts/tasks/to-do';
 import type { Waiting } from '../../parts/tasks/to-do.query';
+import { EnteredUses, loadEnteredUses } from './entered-uses';
 import { FirstSteps, firstSteps } from './first-steps';
 import { OwnTasks } from './own-tasks';
 import { withHeader } from '../../parts/page-content';
@@ -49,11 +50,12 @@ interface Props {
 
 export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageContent> {
   const { format } = visit;
-  const [data, { toDos, waiting }, steps, record] = await Promise.all([
+  const [data, { toDos, waiting }, steps, record, uses] = await Promise.all([
     visit.query(document, { firm: firm.id }),
     loadOwnTasks(visit),
     firstSteps(visit),
     loadRecord(visit, firm.id),
+    loadEnteredUses(visit, firm),
   ]);
   const props = { firm, data };
   return withHeader(
@@ -61,6 +63,7 @@ export async function memberHome(visit: MemberVisit, firm: Firm): Promise<PageCo
     <>
       <FirstSteps steps={steps} />
       <OwnTasks all={[...toDos, ...toCollect(visit, props)]} />
+      <EnteredUses all={uses} />
       <Owed {...props} waiting={waiting} />
       {data.enterprise && (
         <WorthInBrief

@@ -1,5 +1,5 @@
 import { visitBy } from '../../shown-pages.fixture';
-import { valueInWords, type Value } from './change-words';
+import { combineChanges, valueInWords, type Value } from './change-words';
 
 it.each([
   ['number', '008812', '008812'],
@@ -14,4 +14,9 @@ it.each([
 
 it('valueInWords writes the payment terms of an offer in words', () => {
   expect(valueInWords(visitBy([]), { field: 'payment', type: 'CODE', text: 'IN_30_DAYS' } as Value)).toBe('in 30 days');
+});
+
+it('An approval has the end of a time right after its start', () => {
+  const changes = ['endsAt', 'enterpriseId', 'startsAt'].map((field) => ({ field, label: '', before: [], after: [] }));
+  expect(combineChanges(visitBy([]), changes).map(({ field }) => field)).toEqual(['enterpriseId', 'start', 'endsAt']);
 });

@@ -121,15 +121,21 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
   return [name, ...changes.filter((one) => !parts.includes(one))];
 }
 
+/** A time reads "From" and then "Until", with nothing between them. */
+function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
+  const [start, end] = ['startsAt', 'endsAt'].map((name) => changes.find(({ field }) => field === name));
+  if (!start || !end) return changes;
+  const asStart = <One extends { readonly field: string }>(one: One): One => ({ ...one, field: 'start' });
+  const from = { ...asStart(start), before: start.before.map(asStart), after: start.after.map(asStart) };
+  return changes.flatMap((one) => (one === start ? [from, end] : one === end ? [] : one));
+}
+
 /** The address and the hash of a paper tell a reader nothing. Its page links to the paper. */
 const isPartOfPaper = ({ field }: Change): boolean => /\bevidence\.(sha256|uri)$/.test(field);
 
 /** Combines values that people read as one: the name of an entry, and an article with its code and unit. */
 export const combineChanges = (visit: Visit, changes: readonly Change[]): Change[] =>
-  withEntryName(
-    visit,
-    changes.filter((change) => !isPartOfPaper(change)),
-  ).map((one) => ({
+  withEntryName(visit, withTimeInOrder(changes.filter((change) => !isPartOfPaper(change)))).map((one) => ({
     ...one,
     before: withArticle(visit, one.before),
     after: withArticle(visit, one.after),

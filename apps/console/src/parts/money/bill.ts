@@ -1,14 +1,23 @@
 import { joinWithCommas } from '../../texts/join';
 import type { MemberVisit } from '../../visit';
 
+interface Booking {
+  readonly start: string;
+  readonly end: string;
+  readonly fee?: { readonly cause: keyof typeof feeNames; readonly charge: { readonly id: string } | null } | null;
+}
+
+const feeNames = { NO_SHOW: 'equipment.prices.noShowFee', LATE_RELEASE: 'equipment.prices.lateReleaseFee' } as const;
+
 export interface Bill {
+  readonly id?: string;
   readonly action: { readonly title?: string | null; readonly timeZone?: string } | null;
   /** For dues: the title of their run. For a consortium's decision to spend: what it is for. */
   readonly purpose?: string | null;
   readonly invoiceNumber?: string | null;
   readonly memberInvoice?: { readonly id: string; readonly kind?: 'INVOICE' | 'CREDIT_NOTE' } | null;
   /** For the use of an asset. */
-  readonly booking?: { readonly start: string; readonly end: string } | null;
+  readonly booking?: Booking | null;
 }
 
 /**
@@ -17,12 +26,15 @@ export interface Bill {
  */
 export function billFor(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
-  { action, purpose, invoiceNumber, memberInvoice, booking }: Bill,
+  { id, action, purpose, invoiceNumber, memberInvoice, booking }: Bill,
 ): string {
   // An asset can have a time zone of its own.
   const local = action?.timeZone ? format.inZone(action.timeZone) : format;
+  // A booking that was shortened late has both a fee and a bill for its use.
+  const fee = booking?.fee;
   return joinWithCommas(
     purpose ?? action?.title,
+    fee?.charge && fee.charge.id === id ? t(feeNames[fee.cause]) : undefined,
     booking && `${local.day(booking.start)}, ${local.span(booking)}`,
     invoiceNumber &&
       (memberInvoice?.kind === 'CREDIT_NOTE'

@@ -29,7 +29,7 @@ export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
         fact: 'invoiced',
         action: partOf(asset, bookingId),
         enterprise,
-        invoice: memberInvoice.billingId,
+        invoice: memberInvoice.corrects ?? memberInvoice.billingId,
       })),
 
   RunCompleted: (asset, { data: { runId, at, absent } }) =>

@@ -20,17 +20,7 @@ import { priceOf } from './rules/depreciation';
  */
 export const assetSettlementProcess = defineProcessManager<SharedAssetEvent>('asset-settlement', {
   UsageBilled: ({ data }) => (data.invoiceAt ? [] : postUseCharge(data)),
-  // A monthly invoice is one charge, and takes the place of a booking as the part of the asset.
-  UsesInvoiced: ({ data }) => {
-    const { billingId: bookingId, total: amount, dueAt } = data.memberInvoice;
-    return postUseCharge({
-      ...data,
-      bookingId,
-      amount,
-      dueAt,
-      chargeId: partId('charge', bookingId, data.enterpriseId),
-    });
-  },
+  UsesInvoiced: ({ data }) => postMonthlyInvoice(data),
   UseComparedAgain: ({ data: { assetId, bookingId: afterBookingId, continuesWith: baselineId } }) =>
     baselineId === undefined ? [] : [{ type: 'ContinueComparingUses', data: { assetId, baselineId, afterBookingId } }],
   // Only the enterprise's own record says whether it is still a member.
@@ -113,6 +103,20 @@ function postUseCharge(
     }),
     ...postTransfer({ itemId: `${chargeId}_fee`, action, amount: associationsPart, against: 'reserve', to: 'action' }),
   ];
+}
+
+/**
+ * A monthly invoice is one charge, and takes the place of a booking as the part of the asset. A credit note is taken off
+ * the invoice that it corrects.
+ */
+function postMonthlyInvoice(bill: RecordedSharedAssetEvent<'UsesInvoiced'>['data']): Reaction[] {
+  const { billingId, corrects, total: amount, dueAt } = bill.memberInvoice;
+  const chargeOf = (billing: string) => partId('charge', billing, bill.enterpriseId);
+  // The total of a credit note is the difference already.
+  const nothing = money(0, amount.currency);
+  const credit = corrects && { replaces: { chargeId: chargeOf(corrects), amount: nothing, ownersAmount: nothing } };
+  const charge = { bookingId: corrects ?? billingId, chargeId: chargeOf(billingId), amount, dueAt };
+  return postUseCharge({ ...bill, ...charge, ...credit });
 }
 
 /** The cost of a run is owed to its supplier, or posted to the book's own account. */

@@ -56,6 +56,12 @@ const document = graphql(
           booking {
             start
             end
+            fee {
+              cause
+              charge {
+                id
+              }
+            }
           }
           action {
             id
@@ -105,6 +111,12 @@ const document = graphql(
             booking {
               start
               end
+              fee {
+                cause
+                charge {
+                  id
+                }
+              }
             }
           }
           action {

@@ -35,6 +35,12 @@ const pageFields = graphql(`
         booking {
           start
           end
+          fee {
+            cause
+            charge {
+              id
+            }
+          }
         }
         standing
         paymentReference

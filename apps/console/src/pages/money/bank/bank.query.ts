@@ -51,6 +51,12 @@ const document = graphql(
           booking {
             start
             end
+            fee {
+              cause
+              charge {
+                id
+              }
+            }
           }
           action {
             title

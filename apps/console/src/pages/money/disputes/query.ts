@@ -74,6 +74,7 @@ export const disputeDocument = graphql(
           ...DisputeFields
         }
         ... on AccountItem {
+          id
           kind
           charged: amount {
             amount
@@ -83,6 +84,12 @@ export const disputeDocument = graphql(
           booking {
             start
             end
+            fee {
+              cause
+              charge {
+                id
+              }
+            }
           }
           action {
             title

@@ -87,6 +87,15 @@ export const invoiceFields = graphql(`
 `);
 export type Invoice = ResultOf<typeof invoiceFields>;
 
+/** Hours with endless decimals are clearer in minutes: 1.116667 h is "1 h 7 min". */
+export function inMinutesIfUneven(value: string, unit: string) {
+  const minutes = Math.round(Number(value) * 60);
+  const isUneven = unit === 'h' && /\.\d{6}$/.test(value) && Math.abs(minutes / 60 - Number(value)) < 1e-6;
+  if (!isUneven) return { value, unit };
+  const [sign, length] = [minutes < 0 ? '−' : '', Math.abs(minutes)];
+  return `${sign}${length < 60 ? '' : `${Math.floor(length / 60)} h `}${length % 60} min`;
+}
+
 function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice: Invoice }) {
   const { t, format } = useVisit();
   return (
@@ -105,7 +114,7 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
         },
         quantity: {
           label: t('common.quantity'),
-          value: ({ quantity, unit }) => (quantity === null ? null : { value: quantity, unit: unit ?? '' }),
+          value: ({ quantity, unit }) => (quantity === null ? null : inMinutesIfUneven(quantity, unit ?? '')),
           place: 'brief',
         },
         price: {

@@ -49,6 +49,12 @@ export const itemFields = graphql(`
     booking {
       start
       end
+      fee {
+        cause
+        charge {
+          id
+        }
+      }
     }
     paymentNotice {
       status

@@ -142,6 +142,8 @@ export const UsageBilled = defineEvent(
     revises: optionalFlag('Set if what a dispute decided on the earlier bill still counts.'),
     /** Set if a monthly invoice charges it, at this time. */
     invoiceAt: optional(instantSchema),
+    /** The billing of the monthly invoice that this bill lowers. Its credit note does not wait for the month's end. */
+    credits: optional(idSchema),
     /** The meter readings, if the asset has a meter. */
     interval: optional(objectSchema({ from: readingSchema, to: readingSchema })),
     ...bill,

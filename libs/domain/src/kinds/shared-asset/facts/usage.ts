@@ -109,7 +109,7 @@ export function saved(
 /** Links each booking to the monthly invoice that bills it. */
 export const invoiced = (asset: Asset, { data }: RecordedSharedAssetEvent<'UsesInvoiced'>): NewFact[] =>
   usesOfNextInvoice(asset).map(({ bookingId: obligation, enterpriseId: enterprise }) => {
-    const invoice = data.memberInvoice.billingId;
+    const invoice = data.memberInvoice.corrects ?? data.memberInvoice.billingId;
     return assetFact(asset, { fact: 'obligationInvoiced', obligation, enterprise, invoice }, obligation);
   });
 

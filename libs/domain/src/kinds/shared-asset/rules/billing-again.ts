@@ -6,6 +6,7 @@ import type { TariffTerms } from '../events/schemas';
 import type { Asset, Booking, Tariff } from '../state/asset';
 import { isCorrectable } from '../state/old-bookings';
 import { tariffAt } from '../state/tariffs';
+import { differenceOf } from '../state/uninvoiced';
 import { billEvents } from './billing';
 
 /** One append has room for this many bills. The same correction then bills the next ones. */
@@ -35,8 +36,6 @@ export function billedAgainEvents(asset: Asset, wrong: Tariff, right: Tariff, no
 }
 
 type Rebilled = RecordedSharedAssetEvent<'UsageBilled'>['data'];
-
-const differenceOf = ({ amount, replaces }: Rebilled): number => amount.minor - (replaces?.amount.minor ?? 0);
 
 export interface BillDifference {
   readonly enterpriseId: EnterpriseId;

@@ -25,6 +25,7 @@ import { amountRefusal } from '../../../parts/amounts';
 import { bookingIds } from '../state/bookings';
 import { minutesDown } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
+import { sumUninvoiced } from '../state/uninvoiced';
 import { periodEnd } from './local-time';
 import { otherUse } from './excuses';
 
@@ -48,12 +49,12 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, billedAt
     amount: earlierBill.amount,
     ownersAmount: earlierBill.ownersAmount,
   };
-  // The invoice is issued in the last moment of the month, so that December's uses count for the old year.
-  const invoiceAt = booking.isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, asset.timeZone), -1) : undefined;
+  const credits = findCreditedBilling(asset, booking, current.amount);
+  const invoiceAt = credits ? at : findInvoiceTime(asset, booking, billedAt);
   const charge = {
     chargeId,
     dueAt: dueAt(booking, latest(invoiceAt ?? at, at)),
-    ...ifSet({ invoiceAt }),
+    ...ifSet({ invoiceAt, credits }),
     member: isMember,
     ...(replaces && { replaces, revises: true as const }),
   };
@@ -65,13 +66,23 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, billedAt
   ];
 }
 
+/** The invoice is issued in the last moment of the month, so that December's uses count for the old year. */
+const findInvoiceTime = ({ timeZone }: Asset, { isInvoicedMonthly }: Booking, billedAt: Instant): Instant | undefined =>
+  isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
+
+/** The monthly invoice of the use, if the new amount is less than what was invoiced. */
+function findCreditedBilling(asset: Asset, use: Booking, amount: Money): string | undefined {
+  const invoiced = (use.bill?.amount.minor ?? 0) - sumUninvoiced(asset, use.bookingId);
+  return amount.minor < invoiced ? use.billingId : undefined;
+}
+
 /** The owner of the asset earns the charge, minus the part that the association keeps. */
 export function ownersPart({ owner, rules }: Asset, { minor, currency }: Money): Pick<Billed, 'owner'> {
   const { enterpriseId } = owner;
   if (enterpriseId === undefined) return {};
   const fee = new Decimal(minor)
     .times(rules.associationFee ?? 0)
-    .floor()
+    .trunc()
     .toNumber();
   return { owner: { enterpriseId, amount: money(minor - fee, currency) } };
 }

@@ -57,6 +57,8 @@ export interface Booking extends BookingTerms {
   readonly cutOffPassed: boolean;
   readonly usage?: Usage;
   readonly bill?: Bill;
+  /** The billing of the first monthly invoice that has the use. */
+  readonly billingId?: string;
   readonly fee?: Fee;
   /** The latest event that judged whether the booking was kept: a no-show, a late release or an excuse. */
   readonly blamedBy?: EventId;

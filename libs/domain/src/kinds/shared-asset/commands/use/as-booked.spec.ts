@@ -34,7 +34,7 @@ describe('An asset whose booked time is billed', () => {
   });
 });
 
-it('A monthly invoice lists a member’s uses of the month, and the next one has a later correction', () => {
+it('A monthly invoice lists a member’s uses of the month, and a credit note has a later correction', () => {
   const story = new AssetStory({ rules: { isBilledAsBooked: true, isInvoicedMonthly: true } });
   const books = (member: number, day: number) => story.book(member, january(day, '06:00'), january(day, '08:00'));
   const [, , last] = [books(1, 6), books(2, 7), books(1, 30)];

@@ -88,6 +88,25 @@ describe('A wrong use', () => {
     expect(listInvoices(story)).toMatchObject([invoice(first, 400), invoice(first, -400), invoice(second, 400)]);
   });
 
+  it('is credited at once after its invoice, and the right member pays at the end of the month', () => {
+    const { story, bookingId: corrects } = withEntry(monthly);
+    const now = instant('2026-02-02T08:00:00Z');
+    story.at(now).does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
+    const [issued, note] = listInvoices(story.at(now)).map((data) => data['memberInvoice'] as { billingId: string });
+    expect(note).toMatchObject({ corrects: issued?.billingId, total: etb(-400) });
+    expect([story.owes(first), story.owes(second)]).toEqual([0, 0]);
+    expect(story.at(instant('2026-03-02T08:00:00Z')).owes(second)).toBe(400_00);
+  });
+
+  it('is credited at once while other uses wait for their invoice, and its owner earns nothing', () => {
+    const { story, use } = withEntry({ ...monthly, owner: { kind: 'ENTERPRISE', enterpriseId: second } });
+    const now = instant('2026-02-02T08:00:00Z');
+    story.at(now).does(RecordPastUse, { ...entry, startsAt: tomorrow(11), endsAt: tomorrow(12) }, custodian);
+    story.does(WithdrawUse, { ...use, reason }, custodian);
+    expect([story.at(now).owes(first), story.owes(second)]).toEqual([0, 0]);
+    expect(story.at(instant('2026-03-02T08:00:00Z')).owes(first)).toBe(200_00);
+  });
+
   it('is named on invoices by the time that is billed, and not by the booked one', () => {
     const story = new AssetStory(monthly);
     const bookingId = story.book(1, monday('10:00'), monday('12:00'));

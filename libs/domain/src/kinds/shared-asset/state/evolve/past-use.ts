@@ -1,5 +1,5 @@
 // How entered, disputed and withdrawn uses change the state of an asset.
-import { omit, sumBy } from 'es-toolkit';
+import { omit } from 'es-toolkit';
 import { ifSet, money, type EventOf } from '@jointly/kernel';
 import { addDelegate } from '../../../../authority/delegates';
 import type { FoldTable } from '../../../../framework/fold-table';
@@ -8,6 +8,7 @@ import type { RecordedSharedAssetEvent } from '../../events';
 import type * as pastUseEvents from '../../events/past-use';
 import type { Asset, Booking, SharedAssetState } from '../asset';
 import { amendedBooking, minutesOf, withBooking } from '../bookings';
+import { sumUninvoiced } from '../uninvoiced';
 import { withoutFalseAlarm } from '../wear';
 
 export const pastUseFolds: FoldTable<SharedAssetState, EventOf<typeof pastUseEvents>> = {
@@ -63,8 +64,6 @@ function withReadings({ readings }: Asset, { bookingId, start, end, readings: re
 /** A use that was on no invoice yet needs neither a line nor a second one that takes it back. */
 function withoutCancelledLines(asset: Asset, bookingId: string): Asset {
   const { uninvoiced = [] } = asset;
-  const lines = uninvoiced.filter((use) => use.bookingId === bookingId);
-  const total = sumBy(lines, ({ amount, replaces }) => amount.minor - (replaces?.amount.minor ?? 0));
-  if (lines.length === 0 || total !== 0) return asset;
+  if (uninvoiced.length === 0 || sumUninvoiced(asset, bookingId) !== 0) return asset;
   return { ...asset, uninvoiced: uninvoiced.filter((use) => use.bookingId !== bookingId) };
 }

@@ -1,5 +1,5 @@
 // How hand-overs, returns and bills change the state of an asset.
-import { omit, difference } from 'es-toolkit';
+import { omit } from 'es-toolkit';
 import { Map, Set } from 'immutable';
 import { earliest, ifSet, money, type EventOf, type Instant } from '@jointly/kernel';
 import { getOrThrow } from '../../../../framework/get-or-throw';
@@ -9,7 +9,7 @@ import type { Asset, Booking, SharedAssetState } from '../asset';
 import { withoutFalseAlarm } from '../wear';
 import { readingCorrected } from '../readings';
 import type * as usageEvents from '../../events/usage';
-import { usesOfNextInvoice } from '../uninvoiced';
+import { addUninvoiced, withNextInvoiceIssued } from '../uninvoiced';
 
 export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>> = {
   AssetHandedOver: (asset, { data }) => {
@@ -54,7 +54,7 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const closed = !replaces && { closedAt: recordedAt };
     const time = billedTime(getOrThrow(asset.bookings, data.bookingId));
     const isToBeInvoiced = data.invoiceAt && amount.minor !== (replaces?.amount.minor ?? 0);
-    const waiting = isToBeInvoiced && { uninvoiced: [...(asset.uninvoiced ?? []), { ...data, ...time }] };
+    const waiting = isToBeInvoiced && { uninvoiced: addUninvoiced(asset, { ...data, ...time }) };
     const compared = withComparedRates(asset, data.baselines);
     return amendedBooking({ ...compared, ...waiting }, data, { status: 'BILLED', bill, ...closed });
   },
@@ -62,7 +62,7 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     const { bill } = getOrThrow(asset.bookings, data.bookingId);
     return bill ? amendedBooking(asset, data, { bill: { ...bill, billedBy } }) : asset;
   },
-  UsesInvoiced: (asset) => ({ ...asset, uninvoiced: difference(asset.uninvoiced!, usesOfNextInvoice(asset)) }),
+  UsesInvoiced: (asset, { data }) => withNextInvoiceIssued(asset, data.memberInvoice.billingId),
   BookingFeeCharged: (asset, { data }) => {
     const { chargeId, amount } = data;
     return amendedBooking(asset, data, { fee: { chargeId, amount } });
