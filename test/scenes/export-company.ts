@@ -35,7 +35,7 @@ export async function foundExportCompany(server: SpawnedServer): Promise<ExportC
 export const meetingOn = (day: string) => ({ startsAt: `${day}T08:00:00Z`, endsAt: `${day}T10:00:00Z` });
 
 /** The other officer approves each proposal. If it is about an officer's own firm, another member or the association’s treasurer does. */
-export async function approve({ members, by }: ExportCompany, { proposals: waiting }: Payload): Promise<void> {
+async function approve({ members, by }: ExportCompany, { proposals: waiting }: Payload): Promise<void> {
   for (const proposal of waiting) {
     const decision = verdict({ proposals: [proposal] });
     const refusals: (string | undefined)[] = [];

@@ -2,7 +2,7 @@ import { textsOf } from './files';
 import { Messages } from './messages';
 
 const say = (language: string, message: string, name: string) =>
-  new Messages(language, { key: message } as never).format('key', { name });
+  new Messages(language, { key: message }).format('key', { name });
 
 it.each([
   ['fr', 'Facture de {name}', 'Anna', 'Facture d’Anna'],

@@ -76,3 +76,7 @@ export class MemberPageArgs extends PageArgs {
   @OptionalArg(MemberOrder, 'The order. Absent for the list’s own.')
   orderBy?: 'NAME' | null;
 }
+
+/** For lists that have the entries of all books unless one is named. */
+export const OnlyBookArg = (): PropertyDecorator =>
+  OptionalArg(ID, 'Only those in this book: the id of a consortium, or "association" for the association’s own.');

@@ -10,10 +10,6 @@ import { DateTime } from '../../core/graphql/types/scalars';
 export const BookArg = (): PropertyDecorator =>
   OptionalArg(ID, 'The book, by the id of a registered consortium. Absent for the association’s own.');
 
-/** For lists that have the entries of all books unless one is named. */
-export const OnlyBookArg = (): PropertyDecorator =>
-  OptionalArg(ID, 'Only those in this book: the id of a consortium, or "association" for the association’s own.');
-
 export class BookArgs {
   @BookArg()
   book?: string | null;

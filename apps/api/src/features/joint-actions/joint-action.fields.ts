@@ -10,7 +10,7 @@ import { enumType } from '../../core/graphql/types/enums';
 import { JointAction } from '../../core/graphql/types/interfaces';
 import { DateTime } from '../../core/graphql/types/scalars';
 import { forbidden } from '../../core/http/fault';
-import { type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
+import { OnlyBookArg, type PageArgs, SortedPageArgs } from '../../core/fields/general.args';
 import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
 import { connectionOf, mergePages } from '../../core/lists/paging';
@@ -20,7 +20,6 @@ import { matchesSearch, matchingPage } from '../../core/lists/search';
 import { languageOf, sortedPage, readToSort, type Order } from '../../core/lists/sorting';
 import type { Viewer } from '../../core/rights/viewer';
 import { actionStageSchema, type ActionStage, type Listed } from './kind';
-import { OnlyBookArg } from '../accounts/book.args';
 import { kindOf, kinds, stageOf, readModelsOfKinds } from './kinds';
 
 const actionOrders = {

@@ -5,8 +5,7 @@ import { basketLineSchema } from '@jointly/domain';
 import { roundPhaseSchema } from '@jointly/read-models';
 import { Arg, OptionalArg, SearchArg } from '../../core/fields/arg-decorators';
 import { nestedInputType } from '../../core/graphql/types/input';
-import { MemberPageArgs, PageArgs } from '../../core/fields/general.args';
-import { OnlyBookArg } from '../accounts/book.args';
+import { OnlyBookArg, MemberPageArgs, PageArgs } from '../../core/fields/general.args';
 import { basketStatusSchema, type BasketStatus } from './basket-shapes';
 
 const BasketLineInput = nestedInputType(basketLineSchema, 'lines');

@@ -48,7 +48,7 @@ import { recountEvents, withCampaignFunding } from './savings';
 export type CampaignRule<Data = unknown, Lookups = unknown> = ActionRule<Campaign, Data, Lookups>;
 
 /** The id of the campaign that this command opens. */
-export const newCampaignId = newOwnedIdOf('campaign');
+const newCampaignId = newOwnedIdOf('campaign');
 
 const opening = objectSchema({ ...campaignFields, ...bookField });
 

@@ -7,7 +7,7 @@ import * as sales from './sales';
 import * as spending from './spending';
 import { evolveCampaign, type CampaignState } from './state';
 
-export { newCampaignId, OpenCampaign, ProposeCampaignBudget, ApproveCampaignBudget } from './budget';
+export { OpenCampaign, ProposeCampaignBudget, ApproveCampaignBudget } from './budget';
 export { EndCampaign } from './ending';
 export * from './events';
 export { newNameOfLine } from './renamed-lines';

@@ -1,15 +1,21 @@
 // A budget line that gets another name keeps its costs.
 import { uniq } from 'es-toolkit';
+import type { Map } from 'immutable';
 import { inputRefusal, type Refusal } from '@jointly/kernel';
 import type { BudgetLine } from './events';
-import type { Campaign } from './state';
 
 type Renamed = readonly { readonly formerName: string; readonly name: string }[] | undefined;
+
+/** What a campaign has under the names of lines. */
+interface WithLines {
+  readonly lines: readonly BudgetLine[];
+  readonly costs: Map<string, { readonly line: string }>;
+}
 
 export const newNameOfLine = (renamed: Renamed, line: string): string =>
   renamed?.find(({ formerName }) => formerName === line)?.name ?? line;
 
-export function withRenamedLines(campaign: Campaign, renamed: Renamed): Campaign {
+export function withRenamedLines<Campaign extends WithLines>(campaign: Campaign, renamed: Renamed): Campaign {
   if (!renamed) return campaign;
   return {
     ...campaign,
@@ -20,7 +26,7 @@ export function withRenamedLines(campaign: Campaign, renamed: Renamed): Campaign
 
 /** Lines can neither merge nor swap their names, since costs would then be compared with another price alone. */
 export function renamingRefusal(
-  campaign: Campaign,
+  campaign: WithLines,
   lines: readonly BudgetLine[],
   renamed: Renamed = [],
 ): Refusal | undefined {

@@ -39,7 +39,7 @@ import { totalCost } from '../sharing';
 const opening = objectSchema({ ...saleFields, ...bookField });
 
 /** The id of the sale that this command opens. */
-export const newSaleId = newOwnedIdOf('sale');
+const newSaleId = newOwnedIdOf('sale');
 
 export const OpenJointSale = defineCommand<
   Static<typeof opening>,

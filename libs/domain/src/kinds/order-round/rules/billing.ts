@@ -92,7 +92,7 @@ export function borneIn(round: Round, articles: Articles, { goods, freight, othe
  * The figures of a billing.
  * @param reserve the association's free reserve in minor units, without what this round added to it
  */
-export function billingOf(round: Round, articles: Articles, reserve: number): Omit<Billed, 'billingId' | 'dueAt'> {
+function billingOf(round: Round, articles: Articles, reserve: number): Omit<Billed, 'billingId' | 'dueAt'> {
   const { roundId, currency, billing: lastBilling, salesTax } = round;
   const { weights, invoiceWeights, bills, sums } = billsIn(round, articles);
   const members = bills

@@ -1,4 +1,4 @@
-import { AssetStory, delegateOf, etb, memberId, monday } from '../../../../testing';
+import { AssetStory, delegateOf, etb, idIn, memberId, monday } from '../../../../testing';
 import { ChangeBooking, quoteRelease, ReleaseBooking } from '..';
 
 const member = memberId(1);
@@ -29,9 +29,9 @@ describe('A booking that is made after its cut-off', () => {
   it('gets no more minutes by being shortened', () => {
     const story = new AssetStory();
     const shorter = { ...story.naming(book(story)), start: monday('10:00'), end: monday('12:00') };
-    const { events } = story.at(monday('08:04')).does(ChangeBooking, shorter, delegateOf(member));
+    const shortened = story.at(monday('08:04')).does(ChangeBooking, shorter, delegateOf(member));
     expect(story.owes(member)).toBe(0);
-    release(story.at(monday('08:06')), String(events.at(-1)?.data['bookingId']));
+    release(story.at(monday('08:06')), idIn(shortened, 'bookingId'));
     expect(story.owes(member)).toBe(50_00);
   });
 
