@@ -3,6 +3,7 @@ import { jointly } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { cheeseDelivered } from '../../scenes/cheese';
+import { layoutFaultsOf } from '../browser/faults';
 import { agreed, opened } from '../../scenes/mill';
 import { birr, evidence, found, type Village } from '../../scenes/village';
 import { lookAt } from '../browser/browser';
@@ -57,7 +58,7 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
   ]);
   const [url, tasks] = [`${server.url}/village/purchases/${purchaseId}`, `${server.url}/village/tasks`];
 
-  await step('keep the two links of a row apart on a wide screen', async () => {
+  await step('keep the two links of a row apart, and within a phone’s screen', async () => {
     await hisPage.goto(url);
     await lookAt(hisPage, async (shown) => {
       await shown.setViewportSize({ width: 1280, height: 800 });
@@ -65,6 +66,7 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
       const [left, right] = [await boxOf('Correct: Presser 0'), await boxOf('Wrong member? Presser 0')];
       const gaps = left && right ? [right.x - left.x - left.width, right.y - left.y - left.height] : [];
       expect(Math.max(...gaps)).toBeGreaterThanOrEqual(8);
+      expect(await layoutFaultsOf(shown, 360)).toEqual([]);
     });
   });
 
