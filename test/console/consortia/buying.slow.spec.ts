@@ -73,7 +73,7 @@ test('A consortium’s chair and treasurer buy in its name, with the association
     await chair.getByLabel('Supplier', { exact: true }).first().selectOption({ label: 'Gojam Traders' });
     await send(chair, 'Add offer', { 'From quantity (kg)': '1', 'ETB per kg': '10', 'Valid until': '2026-03-30' });
     await send(chair, 'Propose this offer');
-    await openTask(treasurer, 'Oilseed');
+    await openTask(treasurer, 'Oilseed (Export plc)');
     await send(treasurer, 'Approve');
   });
 

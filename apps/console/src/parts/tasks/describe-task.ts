@@ -2,7 +2,7 @@
 import type { MemberVisit } from '../../visit';
 import { getQuestion } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
-import { getDecisionPath, titleAbout } from './proposal-place';
+import { getDecisionPath, titleAbout, titleWithBook } from './proposal-place';
 import type { Waiting } from './to-do.query';
 
 export interface TaskWords {
@@ -24,7 +24,7 @@ export function nameSubject({ subject }: Waiting): string | undefined {
   if (subject?.__typename === 'Booking') return subject.asset?.title;
   if (subject?.__typename === 'Cluster') return subject.name;
   if (!subject || !('title' in subject)) return undefined;
-  return 'book' in subject && subject.book ? `${subject.title} (${subject.book.title})` : subject.title;
+  return titleWithBook(subject);
 }
 
 const clusterTabs: Readonly<Record<string, readonly string[]>> = {
@@ -114,5 +114,7 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
   if (item.paymentNotice) return { title: t('task.checkNotice', { member: party ?? '' }), path };
   // A cost can be recorded without a supplier.
   const title = party ? t('task.paySupplier', { amount, supplier: party }) : t('task.payCost', { amount });
-  return { title, as: item.action?.title, about: nameDebtor(visit, item.book), path };
+  // A dividend's joint action is the consortium that owes it.
+  const action = item.action?.title === item.book?.title ? undefined : item.action?.title;
+  return { title, as: action, about: nameDebtor(visit, item.book), path };
 }

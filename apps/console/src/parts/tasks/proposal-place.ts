@@ -15,7 +15,18 @@ const findFunded = (subject: Proposal['subject']) =>
 const findAction = ({ purchase, round, sale, consortium, campaign, asset, mark, subject }: Proposal) =>
   purchase ?? round ?? sale ?? consortium ?? campaign ?? asset ?? mark ?? findFunded(subject);
 
-export const titleAbout = (proposal: Proposal) => findAction(proposal)?.title;
+interface Titled {
+  readonly title: string;
+  readonly book?: { readonly title: string } | null;
+}
+
+/** "Oilseed (Export plc)" for a joint action in a consortium's book. */
+export const titleWithBook = ({ title, book }: Titled): string => (book ? `${title} (${book.title})` : title);
+
+export function titleAbout(proposal: Proposal): string | undefined {
+  const action = findAction(proposal);
+  return action ? titleWithBook(action) : undefined;
+}
 
 /** The path of the page on which a proposal is decided: of its joint action, mark or dispute, or else `tasks`. */
 export function getDecisionPath(proposal: Proposal): readonly string[] {

@@ -26,16 +26,25 @@ export const proposalTaskFields = graphql(`
       __typename
       id
       title
+      book {
+        title
+      }
     }
     round {
       __typename
       id
       title
+      book {
+        title
+      }
     }
     sale {
       __typename
       id
       title
+      book {
+        title
+      }
     }
     consortium {
       __typename
@@ -46,11 +55,17 @@ export const proposalTaskFields = graphql(`
       __typename
       id
       title
+      book {
+        title
+      }
     }
     asset {
       __typename
       id
       title
+      book {
+        title
+      }
     }
     mark {
       __typename
