@@ -79,10 +79,10 @@ export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, has
 
 /** After the order, a basket can only be taken out, and not by its member. After the delivery, a hand-out comes first. */
 const isOpenOrTakenOut: BasketRule = (round, command, known) => {
-  const { enterpriseId, lines } = command.data;
-  const isTakenOut = round.order && lines.length === 0 && consentOf(command, known, 'COMMIT').how !== 'DELEGATE';
-  if (!isTakenOut) return basketsAreOpen(round, command, known);
-  const basket = round.baskets.get(enterpriseId);
+  // The lines are read last, since `viewerActions` asks without them.
+  const isByOfficer = round.order && consentOf(command, known, 'COMMIT').how !== 'DELEGATE';
+  if (!isByOfficer || command.data.lines.length > 0) return basketsAreOpen(round, command, known);
+  const basket = round.baskets.get(command.data.enterpriseId);
   if (!isInOrder(basket)) return refusal('NO_BASKET');
   if (round.receipt && [...takenBy(round, basket).values()].some((quantity) => quantity !== '0'))
     return refusal('BASKET_HAS_GOODS');
