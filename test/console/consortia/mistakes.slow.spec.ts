@@ -57,7 +57,9 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
     expect(await mend(coordinator, card, 'Correct', { 'Registration number': 'MT-71' })).toEqual([]);
     expect(await text(coordinator)).toContain('Number MT-71');
     const row = rowOf(coordinator, 'Shareholders', /^\s*Presser 0/);
-    expect(await mend(coordinator, row, 'Related to another firm?', { 'Related to': { label: 'Presser 1' } })).toEqual([]);
+    expect(await mend(coordinator, row, 'Related to another firm?', { 'Related to': { label: 'Presser 1' } })).toEqual(
+      [],
+    );
     expect(await mend(coordinator, row, 'Correct relation', { 'Kind of outside': { label: 'Investor' } })).toEqual([]);
     expect(await row.innerText()).toContain('Related to Presser 1, Investor');
   });

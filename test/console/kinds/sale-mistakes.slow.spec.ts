@@ -39,6 +39,10 @@ test('The mistakes in a joint sale are mended on their rows', async () => {
   ) => expect(await mend(await at(page), rowOf(page, table, text), title, fields)).toEqual([]);
   const shown = async (table: string, text: string) => rowOf(await at(coordinator), table, text).innerText();
 
+  await step('the very first promise can be recorded from paper', async () => {
+    expect(await (await at(coordinator)).getByRole('main').innerText()).toContain('Record a promise from paper');
+  });
+
   await step('a promise above the target is asked about once, and its correction is not', async () => {
     await (await at(first)).getByLabel('Quantity (chair)').first().fill('400');
     await first.getByRole('button', { name: 'Promise this' }).click();
@@ -73,6 +77,14 @@ test('The mistakes in a joint sale are mended on their rows', async () => {
     await corrects(verifier, 'Offers', 'alone', { 'plain (ETB': '85' });
     expect(await shown('Offers', 'Contract')).toContain('100.00');
     expect(await shown('Offers', 'alone')).toMatch(/Corrected after an offer[^]*85\.00/);
+  });
+
+  await step('a promise that was left out of the contract is added, and removed again', async () => {
+    await send(await at(coordinator), 'Record promise', { 'Quantity (chair)': '5' });
+    await approve();
+    expect(await shown('Members', 'Presser 2')).toMatch(/\b5 chair/);
+    await corrects(coordinator, 'Members', 'Presser 2', { 'Quantity (chair)': '' });
+    await approve();
   });
 
   await step('a binding promise is corrected, and the last day moves', async () => {

@@ -20,17 +20,20 @@ export function MendPart({ sale, part, isShort }: PartProps & { readonly isShort
   );
 }
 
-/** A coordinator records the first promise of a member that signed a paper. */
+/** A coordinator records the first promise of a member that signed a paper, also one that was left out of a contract. */
 export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'members'>) {
   const visit = useMemberVisit();
   const { t } = visit;
   const promising = new Set(sale.parts.flatMap(({ enterprise, promised }) => promised.map(() => enterprise?.id)));
   const options = members.filter(({ id }) => !promising.has(id) && !actsFor(visit, id));
-  if (!isCoordinator(visit) || options.length === 0 || !maySend(sale, 'promiseToSell')) return null;
+  const mutation = sale.contract ? 'correctSalePromise' : 'promiseToSell';
+  // The API tries these mutations with members that have promised, so it says nothing about the very first promise.
+  const isPossible = maySend(sale, mutation) || (promising.size === 0 && sale.phase === 'OPEN');
+  if (!isCoordinator(visit) || options.length === 0 || !isPossible) return null;
   return (
     <FoldedForm
       title={t('sale.promise.onPaper')}
-      mutation="promiseToSell"
+      mutation={mutation}
       values={{ saleId: sale.id, form: 'paper' }}
       submit={t('sale.promise.record')}
       done={t('sale.promise.recorded')}

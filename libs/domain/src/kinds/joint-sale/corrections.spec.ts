@@ -45,6 +45,14 @@ describe('A promise under a contract', () => {
     expect([outcome(story), contractedGain(story)?.jointCost]).toEqual(['1', etb(104)]);
   });
 
+  it('is added by two people if it was left out, and then counts as kept', () => {
+    const story = new SaleStory();
+    story.promises(2, 100);
+    story.contracts().delivers(1, 40);
+    story.confirms(corrects(story.ends(), 40));
+    expect([outcome(story), contractedGain(story)?.jointCost]).toEqual(['1', etb(104)]);
+  });
+
   it('leaves no commitment and no expected gain if it is removed', () => {
     const story = new SaleStory().contracts(400, 100).ends();
     story.confirms(corrects(story));

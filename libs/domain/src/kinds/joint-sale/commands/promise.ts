@@ -110,19 +110,19 @@ export const PromiseToSell = memberSaleCommand({
     data.promised.length > 0 || promises.has(data.enterpriseId) ? accept({ type: 'SalePromised', data }) : accept(),
 });
 
-const hasPromised: SaleRule<Promising> = ({ promises }, { data }) =>
-  promises.has(data.enterpriseId) ? undefined : noSuch('promise', 'enterpriseId');
+const hasSomethingToCorrect: SaleRule<Promising> = ({ promises }, { data }) =>
+  promises.has(data.enterpriseId) || data.promised.length > 0 ? undefined : noSuch('promise', 'enterpriseId');
 
 export const CorrectSalePromise = memberSaleCommand({
   type: 'CorrectSalePromise',
   description:
-    'A coordinator corrects a wrong promise that a contract has made binding, by the member’s signed paper. It counts once another person who does not act for the member has confirmed it.',
+    'A coordinator corrects a wrong promise that a contract has made binding, or adds one that was left out, by the member’s signed paper. It counts once another person who does not act for the member has confirmed it.',
   fields: promiseFields,
   mandate: 'COMMIT',
   binds: true,
   replacesUnconfirmed: 'SAME_MATTER',
   witnesses: ['COORDINATOR'],
-  rules: [notInOwnMatter, isContracted, noContractWaits, isNotShared, hasPromised, isValidPromise],
+  rules: [notInOwnMatter, isContracted, noContractWaits, isNotShared, hasSomethingToCorrect, isValidPromise],
   decide: recordAs('SalePromised'),
 });
 
