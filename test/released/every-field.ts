@@ -70,8 +70,14 @@ function selected(
   return everyField(schema, type, given, inside, descend).map((selection) => `${asked} { ${selection} }`);
 }
 
+/** Arguments whose names mean something else in other fields. */
+const givenByField: Readonly<Record<string, Given>> = {
+  tariffDifferences: { tariffId: '"tariff_1"', basis: 'HOUR', member: '"30"', nonMember: '"40"', minimumCharge: '"0"' },
+};
+
 /** @param all also those that can be left out, where there is a value */
-export function argumentsOf({ name, args }: GraphQLField<unknown, unknown>, given: Given, all = false): string {
+export function argumentsOf({ name, args }: GraphQLField<unknown, unknown>, forAll: Given, all = false): string {
+  const given = { ...forAll, ...givenByField[name] };
   // A bank's list comes as `text` or as a file, so neither is required.
   // A cluster's months need one of two pairs of times.
   const needed = ['first', 'text', ...(name === 'months' ? ['start', 'end'] : [])];
