@@ -52,7 +52,9 @@ const longest: Readonly<Record<string, number>> = {
   // Nothing limits these, but they follow from a booking's days, a member's people or a bill's payments.
   'BookingRequested.quotaParts': 1_000,
   'WaitlistJoined.quotaParts': 1_000,
+  'BookingExtended.quotaParts': 1_000,
   'AssetHandedOver.otherDelegateIds': 1_000,
+  'UseEntered.otherDelegateIds': 1_000,
   'DowntimeReported.actsFor': 1_000,
   'AdvancesReleased.parties': members,
   'PaymentRecordIssued.figures.bills.payments': 10,

@@ -7,7 +7,7 @@ import { cachedFormat } from './cached-format';
 import { DateFormatter } from './date-formatter';
 import { countDecimals } from './decimals';
 import { readFigure } from './typed';
-import { unitFor } from './units';
+import { knownUnitFor, unitFor } from './units';
 
 export interface Money {
   readonly amount: string;
@@ -97,7 +97,7 @@ export class Formatter extends DateFormatter {
     const withPlural = (sentence: string, { text }: { readonly text: string }) => {
       const [, figure, unit] = /^(\d+(?:\.\d+)?) (\D+)$/.exec(text) ?? [];
       return unit
-        ? sentence.replace(text, () => `${figure} ${unitFor(Number(figure), unit, this.language)}`)
+        ? sentence.replace(text, () => `${figure} ${knownUnitFor(Number(figure), unit, this.language)}`)
         : sentence;
     };
     return this.withMoments((refusal.values ?? []).reduce(withPlural, this.t.refusal(refusal)));

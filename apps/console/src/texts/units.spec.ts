@@ -32,6 +32,11 @@ it('A refusal has its quantities and moments as people write them', () => {
   expect(formatIn('en').refusal(refusal)).toMatch(/^Offer at most 40 chairs before March 2, 9:30\sAM\.$/);
 });
 
+it('A day in a refusal is no quantity', () => {
+  const refusal = { code: 'NEW', message: 'Pay by 18 February.', values: [{ name: 'day', text: '18 February' }] };
+  expect(formatIn('en').refusal(refusal)).toBe('Pay by 18 February.');
+});
+
 it.each([
   ['en', '50%', '0.5'],
   ['en', '50', '0.5'],

@@ -34,10 +34,14 @@ const countedWord = /\p{L}+(?= (?:of|de|en|à) | d[’']|,| \(|$)/u;
 /** A noun in the singular, as far as its spelling tells. Symbols such as "kg" and "kWh" are shorter. */
 const singularNoun = /^[a-zà-ÿ]{3,}[^sx\P{L}]$/iu;
 
+/** A text that is no known unit stays as it is, such as the month in "18 February". */
+export const knownUnitFor = (count: number, unit: string, locale: string): string =>
+  unit.replace(countedWord, (word) => inflect(count, word, locale) ?? word);
+
 /** The form of a unit that goes with this number. The plural of an unknown word is not guessed: "40 × lectern". */
 export function unitFor(count: number, unit: string, locale: string): string {
   if (/\p{N}/u.test(unit.charAt(0))) return unit;
   const isUnknown = singularNoun.test(unit) && !inflect(count, unit, locale);
   if (isUnknown) return count === 1 ? unit : `× ${unit}`;
-  return unit.replace(countedWord, (word) => inflect(count, word, locale) ?? word);
+  return knownUnitFor(count, unit, locale);
 }
