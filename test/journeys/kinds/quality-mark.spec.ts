@@ -44,4 +44,15 @@ test('a quality mark, from an application to a licence that is suspended and giv
     await coordinator.does('decide', await recordAudit(verifier, holder, 'LICENCE', true));
     expect(await readHolders(member.by, markId)).toMatchObject([{ standing: 'VALID' }]);
   });
+
+  await step('shows the old wording of its requirements to whoever approves a new one', async () => {
+    const edit = { markId, criteriaVersion: 1, requirements: 'No additives at all.' };
+    const selection = 'proposals { changes { field before { text } after { text } } }';
+    const edited = await coordinator.does('editMarkRequirements', edit, selection);
+    expect(edited.proposals[0].changes).toContainEqual({
+      field: 'requirements',
+      before: [{ text: 'No additives.' }],
+      after: [{ text: 'No additives at all.' }],
+    });
+  });
 });

@@ -1,4 +1,5 @@
 import { Decimal } from 'decimal.js';
+import { escapeRegExp } from 'es-toolkit';
 import { currencyDigits, isCurrency, withUnit } from '@jointly/kernel';
 import type { Refusal, Translate } from '@jointly/languages';
 import { intendedValue, writtenFigure } from '@jointly/tables';
@@ -20,6 +21,8 @@ export interface Quantity {
 interface Named {
   readonly name?: string | null | undefined;
 }
+
+const figureWithUnit = /^(-?\d+(?:\.\d+)?) (\D+)$/;
 
 /** Puts names, figures and dates into words. Decimal text of the API is never converted to a floating-point number. */
 export class Formatter extends DateFormatter {
@@ -92,15 +95,22 @@ export class Formatter extends DateFormatter {
     return withUnit(this.number(value, options), unitFor(Number(value), unit, this.language));
   }
 
-  /** The sentence of a refusal, with its quantities and moments as people write them. */
+  /** The sentence of a refusal, with its amounts, quantities and moments as people write them. */
   refusal(refusal: Refusal): string {
-    const withPlural = (sentence: string, { text }: { readonly text: string }) => {
-      const [, figure, unit] = /^(\d+(?:\.\d+)?) (\D+)$/.exec(text) ?? [];
-      return unit
-        ? sentence.replace(text, () => `${figure} ${knownUnitFor(Number(figure), unit, this.language)}`)
-        : sentence;
-    };
-    return this.withMoments((refusal.values ?? []).reduce(withPlural, this.t.refusal(refusal)));
+    const values = new Set(refusal.values?.map(({ text }) => text));
+    const figures = [...values].filter((text) => figureWithUnit.test(text)).map(escapeRegExp);
+    const sentence = this.t.refusal(refusal);
+    if (figures.length === 0) return this.withMoments(sentence);
+    // "5 kg" is also the end of "15 kg" and of "2.5 kg".
+    const anyFigure = new RegExp(`(?<![\\d.])(?:${figures.join('|')})`, 'g');
+    return this.withMoments(sentence.replace(anyFigure, (text) => this.figureOfRefusal(text)));
+  }
+
+  private figureOfRefusal(text: string): string {
+    const [, figure = '', unit = ''] = figureWithUnit.exec(text) ?? [];
+    if (isCurrency(unit)) return this.money({ amount: figure, currency: unit });
+    // The figure stays as it is, since the text may be a title, such as "2026 harvest".
+    return `${figure} ${knownUnitFor(Number(figure), unit, this.language)}`;
   }
 
   /** A fraction as "12.5%". */

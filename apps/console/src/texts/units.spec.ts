@@ -32,6 +32,15 @@ it('A refusal has its quantities and moments as people write them', () => {
   expect(formatIn('en').refusal(refusal)).toMatch(/^Offer at most 40 chairs before March 2, 9:30\sAM\.$/);
 });
 
+it.each([
+  ['en', '11,000.00 EUR, 1,000.00 EUR, 2026 harvest'],
+  ['fr', '11\u202f000,00 EUR, 1\u202f000,00 EUR, 2026 harvest'],
+])('In %s, a refusal has amounts as the language writes them', (language, sentence) => {
+  const texts = ['11000.00 EUR', '1000.00 EUR', '2026 harvest'];
+  const values = texts.toReversed().map((text) => ({ name: text, text }));
+  expect(formatIn(language).refusal({ code: 'NEW', message: texts.join(', '), values })).toBe(sentence);
+});
+
 it('A day in a refusal is no quantity', () => {
   const refusal = { code: 'NEW', message: 'Pay by 18 February.', values: [{ name: 'day', text: '18 February' }] };
   expect(formatIn('en').refusal(refusal)).toBe('Pay by 18 February.');

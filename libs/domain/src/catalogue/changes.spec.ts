@@ -3,7 +3,7 @@ import { EntryDetail } from '../framework/changes';
 import { associationBook } from '../framework/streams';
 import { lookUp } from '../framework/proposals';
 import { approvalsIn, etb, hawi, kg, price, supplierId, tomorrow, type Approval } from '../testing';
-import { allProposals } from './catalogue';
+import { allCommands, allProposals } from './catalogue';
 import { stories } from './changes.fixture';
 
 const approvals = Object.values(stories).flatMap((story) => approvalsIn(story().world));
@@ -123,6 +123,15 @@ describe('The changes that a proposal shows its approver', () => {
 
   it('list every value that was proposed, and every value that the approval records', () => {
     expect([...new Set(approvals.flatMap(unlisted))]).toEqual([]);
+  });
+
+  it('have old values for every correction that always waits', () => {
+    const types = allCommands.map(({ type }) => type);
+    const corrections = types.filter(
+      (type) => /^(Change|Correct|Edit|Move|Reclassify|Set)/.test(type) && types.includes(`Approve${type}`),
+    );
+    // No state keeps a mark's wording. The API adds it.
+    expect(corrections.filter((type) => !allProposals.changesOfPapers[type]?.before)).toEqual(['EditMarkRequirements']);
   });
 });
 

@@ -11,11 +11,19 @@ const recordingFields = ['awaitsApproval', 'awaitsConfirmation', 'consent', 'evi
 /** Ids of parties are listed as changes, with their names, even if the proposal is about that party. */
 const isShownByName = (id: string): boolean => /^(person|enterprise|supplier|cluster|network|consortium)_/.test(id);
 
+interface Present {
+  /** The state of the event's stream. */
+  readonly state: unknown;
+  readonly now: Instant;
+  /** Old values that this state does not keep. */
+  readonly formerValues?: Values;
+}
+
 /**
  * What the approval of the proposal that this event opened changes.
- * @param present the state of the event's stream while the proposal waits. Without it, there are no old values.
+ * @param present what holds while the proposal waits. Without it, there are no old values.
  */
-export function listProposalChanges(event: RecordedEvent, present?: { state: unknown; now: Instant }): FieldChange[] {
+export function listProposalChanges(event: RecordedEvent, present?: Present): FieldChange[] {
   const { data } = event;
   const paperChanges = allProposals.changesOfPapers[data['command'] as string];
   const { leftOut = [], adds, effects, before } = { ...allProposals.changes[event.type], ...paperChanges };
@@ -25,7 +33,7 @@ export function listProposalChanges(event: RecordedEvent, present?: { state: unk
     {};
   const after = { ...Object.fromEntries(fields), ...adds?.(data), ...readFromState(effects) };
   const hiddenIds = proposalIds(event);
-  return listChanges(readFromState(before), after, fieldSchemas(event)).filter(
+  return listChanges({ ...readFromState(before), ...present?.formerValues }, after, fieldSchemas(event)).filter(
     ({ after: [first] }) => first?.type !== 'REFERENCE' || !hiddenIds.has(first.value),
   );
 }

@@ -44,6 +44,8 @@ const correctionProposalId = ({ subjectId, detail }: { readonly subjectId: strin
   `${subjectId}-correct-${detail.toLowerCase()}`;
 
 // An association has at most one proposed account and one proposal of rules. A new one replaces the previous one.
+const presentCluster = (_said: unknown, { clusterId }: { readonly clusterId: string }) => ({ clusterId });
+
 const accountProposalId = (): string => 'paymentAccount';
 const rulesProposalId = (): string => 'rules';
 const stageProposalId = ({ clusterId }: { readonly clusterId: string }): string => `${clusterId}-stage`;
@@ -196,7 +198,8 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
   },
   changes: partyChanges,
   changesOfPapers: {
-    CorrectCluster: { before: (_, { clusterId }: { readonly clusterId: string }) => ({ clusterId }) },
+    CorrectCluster: { before: presentCluster },
+    ReclassifyEnterprise: { before: presentCluster },
   },
   approved: {
     RoleConfirmed: roleProposalId,

@@ -9,7 +9,7 @@ import {
   type TypedValue,
 } from '@jointly/domain';
 import { EventRegistry, isSealed, sealedAt, type RecordedEvent, type SealedAt } from '@jointly/kernel';
-import { accounts, orderRounds, proposalShape, type ProposalDocument } from '@jointly/read-models';
+import { accounts, orderRounds, proposalShape, qualityMarks, type ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { eventAt } from '../../core/queries/event-at';
 import { defineField } from '../../core/fields/define-field';
@@ -21,6 +21,7 @@ import { closingFigures } from '../financial-years/closing-figures';
 import { proposedPrices } from '../order-round/proposed-prices';
 import { auditorInterests } from './auditor-interests';
 import { changeShape, showChanges, type ValueContent } from './change-shapes';
+import { findFormerValues } from './former-values';
 import { waitsFor } from './proposal.fields';
 import { mayDecide, withRightsFor } from './rights';
 import { findInterestedFirms } from './who-may-decide.fields';
@@ -29,7 +30,7 @@ const registry = new EventRegistry(allEvents);
 
 /** `proposal` is one that the viewer has found. Null if they may not see what it changes. */
 const changesShown = defineQuery({
-  waitsFor: [...waitsFor, orderRounds, accounts],
+  waitsFor: [...waitsFor, orderRounds, accounts, qualityMarks],
   async answer(asking, { proposal }: { readonly proposal: ProposalDocument }, models) {
     const viewer = await withRightsFor(proposal, asking);
     if (!(await seesChanges(viewer, proposal, models))) return null;
@@ -37,6 +38,7 @@ const changesShown = defineQuery({
     const whileOpen = proposal.status === 'OPEN' && {
       state: (await models.load(event.stream)).state,
       now: models.clock.now(),
+      formerValues: await findFormerValues(event, models),
     };
     const added = whileOpen ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
     const listed = listProposalChanges(event, whileOpen || undefined);

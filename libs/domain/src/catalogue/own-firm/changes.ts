@@ -32,6 +32,10 @@ export const ownFirmProposals: AnyProposals = {
   changesOfPapers: {
     CompleteRun: describingRun,
     CancelRun: describingRun,
+    CorrectRunCost: {
+      ...describingRun,
+      before: ({ runId }: JsonObject, { runs }: Asset) => ({ cost: runs.get(runId as string)?.bill?.cost }),
+    },
     RecordInvoice: namingInvoices(({ invoices }: Purchase, id) => invoices.get(id)),
     RecordRoundInvoice: {
       ...namingInvoices(({ invoices }: Round, id) => invoices.find(({ owed }) => owed.invoiceId === id)?.owed),

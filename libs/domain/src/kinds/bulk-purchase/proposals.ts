@@ -168,6 +168,8 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
   changesOfPapers: {
     MakeCommitment: { before: presentCommitment },
     WithdrawFromPurchase: { before: presentCommitment },
+    ChangeTerms: { before: (_, { terms }) => ({ terms }) },
+    MoveBidDeadline: { before: (_, { tender }) => ({ closesAt: tender?.closesAt }) },
     VoidInvoice: { effects: voidedInvoice },
     RecordOffer: { effects: () => ({ corrects: undefined }), before: correctedOffer },
     WithdrawAward: { effects: endedAward },

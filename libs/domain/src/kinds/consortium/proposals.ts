@@ -34,6 +34,7 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
         return { guaranteeId: undefined, supplierId, amount: claim?.amount, shares: claim?.forfeit?.shares };
       },
     },
+    CorrectFoundersPayee: { before: ({ isPaidDirectly }) => ({ isPaidDirectly: !isPaidDirectly }) },
     CorrectShares: {
       effects: ({ enterpriseId, shares }, consortium) => {
         const more = Number(shares) - consortium.shares.get(enterpriseId as EnterpriseId, 0);
