@@ -36,7 +36,7 @@ test('The mistakes in a consortium are mended where they are shown', async () =>
   await step('a signature is corrected, the deadline moves, and the proposal is called off', async () => {
     await send(await at(first), 'Sign the statutes for Presser 0', { Shares: '20' });
     expect(await mend(first, rowOf(first, 'Sign the statutes', 'Presser 0'), 'Correct', { Shares: '2' })).toEqual([]);
-    expect(await text(first)).toMatch(/Presser 0\s+2 shares/);
+    expect(await text(first)).toMatch(/Presser 0\s+2 shares\s+[\d,.]+ ETB/);
     await send(await at(coordinator), 'Move the deadline', { 'Last day': '2027-03-31' });
     expect(await text(coordinator)).toContain('To be registered by 31 Mar');
     await send(coordinator, 'Call off this consortium', { Why: 'Proposed twice.' });

@@ -1,4 +1,5 @@
 // The signatures under the statutes, with the forms that give, correct and withdraw one.
+import { Decimal } from 'decimal.js';
 import { maySend } from '../../api/mutations';
 import { Card, FoldedForm, Form, Input, SignedPaperInput, Table } from '../../components';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
@@ -15,14 +16,20 @@ interface SignProps {
   readonly isSigning: boolean;
 }
 
+function priceOfShares(founding: Founding, shares: number) {
+  const price = founding.rules.find(({ rule }) => rule === 'SHARE_PRICE')?.value ?? '0';
+  const [numerator = '0', denominator = '1'] = price.split('/');
+  const amount = new Decimal(numerator).times(shares).div(denominator).toDecimalPlaces(4).toFixed();
+  return { amount, currency: (founding.exchange ?? founding).currency };
+}
+
 export function Sign({ of, members, isSigning }: SignProps) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
   const { id: consortiumId, statutesVersion, signatures } = of;
   const signerIds = new Set(signatures.flatMap(({ enterprise, isOutdated }) => (isOutdated ? [] : enterprise?.id)));
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
-  const amount = of.rules.find(({ rule }) => rule === 'SHARE_PRICE')?.value ?? '0';
-  const price = format.money({ amount, currency: (of.exchange ?? of).currency });
+  const price = format.money(priceOfShares(of, 1));
   // Members see only their own signature, so its number would be wrong for them.
   const title = keepsBooks(visit)
     ? t('consortium.sign.signedCount', { count: signatures.filter(({ isOutdated }) => !isOutdated).length })
@@ -65,7 +72,7 @@ export function Sign({ of, members, isSigning }: SignProps) {
 
 function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
   const visit = useMemberVisit();
-  const { t, firm } = visit;
+  const { t, format, firm } = visit;
   const mayMend = (id: string | undefined) =>
     firm && id === firm.id ? maySend(of, 'leaveConsortium') : members.some((member) => member.id === id);
   return (
@@ -79,6 +86,7 @@ function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
         shares: {
           label: t('common.shares'),
           value: ({ shares }) => t('consortium.shares.count', { shares }),
+          note: ({ shares }) => format.money(priceOfShares(of, shares)),
           place: 'key',
         },
         mend: {
