@@ -117,7 +117,7 @@ export const assetRefusals = {
     'startsAt',
   ],
   USE_TOO_LONG_AGO: [
-    'A use can be entered for the last 400 days, and not for a time before the equipment was in service. Check the day.',
+    'A use can be entered for the last 400 days, and not for a time before the equipment was bought. Check the day, or correct the date of the purchase.',
     'startsAt',
   ],
   USE_WAS_DISPUTED: [

@@ -1,5 +1,5 @@
 // Whether a use that is entered later fits what is on record, and how a wrong one is withdrawn.
-import { Decimal, ifSet, quantityOf, type Quantity, type Instant, type Refusal } from '@jointly/kernel';
+import { Decimal, earliest, ifSet, quantityOf, type Quantity, type Instant, type Refusal } from '@jointly/kernel';
 import { exactAmount } from '../../../framework/price';
 import { amountRefusal } from '../../../parts/amounts';
 import type { SharedAssetEvent } from '../events';
@@ -27,11 +27,12 @@ const longestUseDays = 92;
 
 /** The refusal if the enterprise can't have had the asset in this time. It may have broken down during the use. */
 export function pastTimeRefusal(asset: Asset, time: Slot, now: Instant): Refusal | undefined {
-  const { commissionedAt = now, calendar, bookings } = asset;
+  const { acquisition, commissionedAt = now, calendar, bookings } = asset;
+  const arrivedAt = earliest(acquisition?.acquiredAt ?? commissionedAt, commissionedAt);
   if (time.end <= time.start) return refusal('ENDS_BEFORE_IT_STARTS', { start: time.start, field: 'endsAt' });
   if (minutesOf(time) > longestUseDays * 1440)
     return refusal('TOO_LONG', { most: `${longestUseDays} days`, field: 'endsAt' });
-  if (time.start < usesKeptSince(now) || time.end <= commissionedAt) return refusal('USE_TOO_LONG_AGO');
+  if (time.start < usesKeptSince(now) || time.end <= arrivedAt) return refusal('USE_TOO_LONG_AGO');
   const isTaken =
     blocksWithin(calendar, time).some(({ of }) => of !== 'DOWNTIME') ||
     bookings.some(

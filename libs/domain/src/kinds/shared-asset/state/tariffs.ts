@@ -1,11 +1,13 @@
-import type { Instant } from '@jointly/kernel';
+import { latest, type Instant } from '@jointly/kernel';
 import type { TariffTerms } from '../events/schemas';
 import type { FeeCause } from '../events/enums';
 import type { Asset, Tariff } from './asset';
 
-/** The tariff that applies at this time. */
-export const tariffAt = ({ tariffs }: Pick<Asset, 'tariffs'>, at: Instant): Tariff | undefined =>
-  tariffs.findLast(({ startsAt }) => startsAt <= at);
+/** The tariff that applies at this time. A use before bookings were opened has the tariff with which they were opened. */
+export function tariffAt(asset: Pick<Asset, 'tariffs' | 'commissionedAt'>, at: Instant): Tariff | undefined {
+  const pricedAt = latest(at, asset.commissionedAt ?? at);
+  return asset.tariffs.findLast(({ startsAt }) => startsAt <= pricedAt);
+}
 
 /** The tariff's fees in minor units; 0 where it has none. */
 export const feesByCause = ({ noShowFee, lateReleaseFee }: TariffTerms): Readonly<Record<FeeCause, number>> => ({

@@ -25,6 +25,13 @@ describe('A use from the logbook', () => {
     expect([story.owes(first), duties]).toEqual([400_00, []]);
   });
 
+  it('can lie before bookings were opened, and has the price with which they were opened', () => {
+    const story = new AssetStory({ until: 'ACQUIRED' }).at(january(8, '08:00'));
+    story.commission();
+    story.does(RecordPastUse, entry, custodian);
+    expect(story.owes(first)).toBe(400_00);
+  });
+
   it.each([
     [{ startsAt: tomorrow(9), endsAt: tomorrow(11) }, 'USE_OVERLAPS'],
     [{ startsAt: tomorrow(12), endsAt: tomorrow(11) }, 'ENDS_BEFORE_IT_STARTS'],
