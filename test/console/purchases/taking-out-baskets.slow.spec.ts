@@ -18,10 +18,11 @@ test('A coordinator takes out a basket after the order, and a treasurer approves
     await coordinator.goto(`${round}/baskets`);
     await coordinator.getByRole('link', { name: 'Presser 0' }).first().click();
   }
-  async function sendPaper(button: string) {
+  async function sendPaper(button: string, card: RegExp) {
     await coordinator.locator('[name=evidence]').setInputFiles(paper);
     await send(coordinator, button);
     await treasurer.goto(round);
+    expect(await treasurer.locator('.approval').innerText()).toMatch(card);
     await send(treasurer, 'Approve');
   }
 
@@ -29,14 +30,14 @@ test('A coordinator takes out a basket after the order, and a treasurer approves
   await send(member, 'Not ordering this time');
   await openBasket();
   await coordinator.getByLabel('White flour', { exact: true }).fill('4');
-  await sendPaper('Save basket');
+  await sendPaper('Save basket', /The member\s+orders/);
   await coordinator.goto(round);
   await send(coordinator, 'Close ordering now');
   await send(coordinator, 'Place order for 470.00 ETB');
 
   await openBasket();
   await coordinator.getByText('This member never ordered').click();
-  await sendPaper('Take the basket out');
+  await sendPaper('Take the basket out', /never ordered[^]*owes nothing[^]*leftovers[^]*Freight\s+No other basket is left/);
   await coordinator.goto(`${round}/baskets`);
   expect(await coordinator.getByRole('row', { name: 'Presser 0' }).innerText()).toContain('Not ordering');
 }, 120_000);

@@ -6,6 +6,7 @@ import type { MovedBetween } from '../../joint-action/moving';
 import type { AgreementEvent } from './agreement/events';
 import { versionIdOf, type Agreement } from './agreement/state';
 import type { RoundEvent } from './events';
+import { describeEmptiedBasket } from './rules/emptied-basket';
 import { describeMovedBasket } from './rules/moved-basket';
 import { receivedOf } from './rules/quantities';
 import { netAmountOf, standingPapers } from './rules/invoice';
@@ -120,7 +121,11 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
     },
   },
   changesOfPapers: {
-    SetBasket: savedBasket,
+    SetBasket: {
+      ...savedBasket,
+      effects: ({ enterpriseId, lines }, round) =>
+        Array.isArray(lines) && lines.length === 0 ? describeEmptiedBasket(round, enterpriseId as EnterpriseId) : {},
+    },
     MoveRoundBasket: { effects: (said, round) => describeMovedBasket(said as unknown as MovedBetween, round) },
     VoidRoundInvoice: { effects: voidedPaper },
   },

@@ -1,8 +1,9 @@
 import { indexBy } from '@jointly/kernel';
 import { getOrThrow } from '../../framework/get-or-throw';
-import { article, coordinator, delegateOf, idIn, memberId, paper, RoundStory, treasurer } from '../../testing';
+import { article, coordinator, delegateOf, etb, idIn, memberId, paper, RoundStory, treasurer } from '../../testing';
 import { orderRound } from './aggregate';
 import { RecordRoundHandOut, SetBasket } from './commands';
+import { describeEmptiedBasket } from './rules/emptied-basket';
 
 const [first, wrong] = [memberId(1), memberId(2)];
 const confirmPaper = getOrThrow(indexBy(orderRound.commands, 'type'), 'ConfirmOrderRoundWord');
@@ -45,6 +46,22 @@ describe('A basket that its member never ordered', () => {
     }));
     story.does(RecordRoundHandOut, { members, isAdded: true, evidence: paper });
     expect(debts(story.billed())).toEqual([50, 10]);
+  });
+
+  it('shows whoever confirms who pays for its goods and for the freight', () => {
+    const story = new RoundStory().agreed([article('MILK', '10')], { freight: etb(12) }).opened();
+    expect(describeEmptiedBasket(story.round, wrong)).toEqual({ command: 'ORDERS_NOTHING' });
+    story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered();
+    const shown = describeEmptiedBasket(story.round, wrong);
+    expect(shown).toMatchObject({ leftoverValue: etb(80), freightOfOrder: 'SHARED_BY_OTHERS' });
+    expect(debts(takesOut(story).received().billed())).toEqual([52, 0]);
+  });
+
+  it('shows that the association pays its part of the freight once members were billed', () => {
+    const story = new RoundStory().agreed([article('MILK', '10')], { freight: etb(12) }).opened();
+    story.closedWith({ MILK: 4 }, { MILK: 8 }).ordered().received().billed().handedOut(wrong, { MILK: 0 });
+    expect(describeEmptiedBasket(story.round, wrong)).toMatchObject({ freightOfOrder: 'PART_BORNE_BY_ASSOCIATION' });
+    expect(debts(takesOut(story).billed())).toEqual([44, 0]);
   });
 
   it('stays until a second person confirms', () => {

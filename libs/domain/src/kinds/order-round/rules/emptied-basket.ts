@@ -1,0 +1,27 @@
+// Tells whoever confirms an empty basket what follows from it.
+import { money, type EnterpriseId } from '@jointly/kernel';
+import type { Values } from '../../../framework/changes';
+import { isInOrder, type Round } from '../state';
+
+/** Later billings keep the parts of the freight that the first one gave. */
+function whoPaysFreight({ billing, baskets, order }: Round, member: EnterpriseId) {
+  if (!order?.freight.minor) return undefined;
+  if (billing && billing.weights.length > 0) {
+    const hasPart = billing.weights.some(({ enterpriseId, weight }) => enterpriseId === member && weight !== '0');
+    return hasPart ? 'PART_BORNE_BY_ASSOCIATION' : 'SHARED_BY_OTHERS';
+  }
+  const hasOthers = baskets.some((basket, id) => id !== member && isInOrder(basket));
+  return hasOthers ? 'SHARED_BY_OTHERS' : 'BORNE_BY_ASSOCIATION';
+}
+
+/** After the order, the basket is taken out, and its goods stay ordered. */
+export function describeEmptiedBasket(round: Round, member: EnterpriseId): Values {
+  if (!round.order) return { command: 'ORDERS_NOTHING' };
+  return {
+    command: 'NEVER_ORDERED',
+    billOfMember: 'NOT_BILLED',
+    leftovers: 'STAY_ORDERED',
+    leftoverValue: money(round.baskets.get(member)?.goods ?? 0, round.currency),
+    freightOfOrder: whoPaysFreight(round, member),
+  };
+}
