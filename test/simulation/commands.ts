@@ -27,6 +27,7 @@ const reasons: Readonly<Record<string, string>> = {
   'A quality mark has no bills and no results.': 'qualityMark',
   'The API keeps sealed bids outside the log. A tender ends in offers, which are played as recorded ones.': `
     InviteSuppliers ApproveInvitation WithdrawInvitation AnswerBidder RemindSuppliers RecordLinksSent
+    RecordBidDeadlineTold
     MoveBidDeadline ApproveMoveBidDeadline RejectMoveBidDeadline OpenBids RecordBids ConfirmPaperBid RejectPaperBid`,
   'It needs a messaging service. Orders by phone bind by a confirmation here, and never by silence.':
     'NotePhoneOrderTold',

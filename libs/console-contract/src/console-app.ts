@@ -61,7 +61,7 @@ export interface News {
   readonly became:
     | ('GOES_AHEAD' | 'FAILED' | 'CANCELLED' | 'LEFT_OUT' | 'PASSED' | 'REJECTED' | 'COUNTED')
     | ('SALE_MOVED' | 'MEETING_MOVED' | 'QUESTION_EDITED' | 'REGISTRATION_MOVED' | 'NOTICE_DISMISSED')
-    | ('ORDER_ADDED' | 'ORDER_REMOVED' | 'ORDER_CORRECTED')
+    | ('ORDER_ADDED' | 'ORDER_REMOVED' | 'ORDER_CORRECTED' | 'ORDER_OF_LEFTOVERS')
     | ('SALE_TERMS_CORRECTED' | 'DELIVERY_CORRECTED' | 'DELIVERY_REMOVED')
     | ('STATUTES_EDITED' | 'SIGN_AGAIN' | 'SHARES_CORRECTED')
     | ('CONTRACTED' | 'CREDITED' | 'PAID_OUT' | 'MARK_VALID' | 'MARK_SUSPENDED' | 'MARK_REVOKED')
@@ -89,7 +89,12 @@ export interface News {
 export type Asker = Pick<Server, 'now' | 'ask'>;
 
 export type CodeParts = Readonly<Record<'person' | 'association' | 'code' | 'link', string>>;
-export type BidReminderParts = Readonly<Record<'association' | 'title' | 'closesAt' | 'timeZone', string>>;
+export type BidReminderParts = Readonly<Record<'association' | 'title' | 'closesAt' | 'timeZone', string>> & {
+  /** Set if the supplier has to bid again after a restore. */
+  readonly restoredAt?: string;
+  /** Set if the message tells of a moved deadline. */
+  readonly movedAt?: string;
+};
 
 /** The pages and the words of messages. */
 export interface ConsoleApp {

@@ -79,6 +79,20 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
     expect(await hisPage.getByRole('row', { name: 'Presser 0' }).count()).toBe(0);
   });
 
+  await step('give what is left over to a member without an order', async () => {
+    await correctOrder(hisPage, url, 'Presser 1', '0');
+    await approve(herPage, tasks);
+    await hisPage.goto(url);
+    await hisPage.getByRole('link', { name: 'Give to a member' }).click();
+    await hisPage.getByLabel('Member', { exact: true }).selectOption({ label: 'Presser 1' });
+    await hisPage.getByLabel('Photo of what the member signed').setInputFiles(paper);
+    await hisPage.locator('[name^=maximumLandedUnitPrice]:not([type=hidden])').fill('10');
+    await send(hisPage, 'Give to this member');
+    await shows(herPage, tasks, /Presser 1[^]*takes goods that were left over[^]*5.kg[^]*50\.00/);
+    await approve(herPage, tasks);
+    await shows(hisPage, url, /^(?![^]*Left over)[^]*Presser 1[^]{0,120}\s5 kg\s+50\.00/);
+  });
+
   await step('take an order out, show its goods as left over, and put it back', async () => {
     await correctOrder(hisPage, url, 'Presser 1', '0');
     await approve(herPage, tasks);

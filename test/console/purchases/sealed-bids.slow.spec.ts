@@ -38,10 +38,6 @@ test('Sealed bids from phones', async () => {
     expect(await halves(coordinator)).toEqual([]);
     await approver.goto(purchase);
     await send(approver, 'Approve');
-    await coordinator.goto(purchase);
-    await send(coordinator, 'Propose the new deadline', { 'Deadline for bids': '2026-01-12T18:00' });
-    await approver.goto(purchase);
-    await send(approver, 'Approve');
     const [first, second] = [await halves(coordinator), await halves(approver)];
     expect([first.length, second.length]).toEqual([4, 4]);
     await coordinator.goto(`${server.url}/village`);
@@ -53,6 +49,17 @@ test('Sealed bids from phones', async () => {
       await send(page, 'Mark links as sent');
     }
     expect(await approver.getByText('the half of the link').count()).toBe(0);
+    await coordinator.goto(purchase);
+    await send(coordinator, 'Propose the new deadline', { 'Deadline for bids': '2026-01-12T18:00' });
+    await approver.goto(purchase);
+    await send(approver, 'Approve');
+    await coordinator.goto(`${server.url}/village`);
+    await coordinator.getByText('Tell the suppliers the new deadline').waitFor();
+    expect(await coordinator.getByText('Send the suppliers their links').count()).toBe(0);
+    expect((await messages(coordinator)).filter((text) => text.includes('now close 12 January'))).toHaveLength(4);
+    expect(await coordinator.getByText('Jointly can’t reach this supplier').count()).toBe(4);
+    await send(coordinator, 'Mark as told');
+    expect(await coordinator.getByText(/Tell the suppliers the new deadline|Mark links as sent/).count()).toBe(0);
     for (const [place, half] of first.entries()) {
       const phone = newPage();
       await phone.goto(half);
@@ -137,7 +144,7 @@ test('Sealed bids from phones', async () => {
     expect(await costs.getByText('Written offer').count()).toBe(2);
     expect(await costs.getByRole('link', { name: /^Correct: (?!Buying)/ }).count()).toBe(1);
     await costs.getByRole('link', { name: 'Correct: Wollo Seed' }).click();
-    expect(await correct(coordinator, { 'ETB per kg': '990' })).toContain('10 ETB less');
+    expect(await correct(coordinator, { 'ETB per kg': '990' })).toContain('10.00 ETB less');
     await approver.goto(purchase);
     await send(approver, 'Approve');
     await coordinator.goto(purchase);

@@ -37,7 +37,10 @@ test('A coordinator takes out a basket after the order, and a treasurer approves
 
   await openBasket();
   await coordinator.getByText('This member never ordered').click();
-  await sendPaper('Take the basket out', /never ordered[^]*owes nothing[^]*leftovers[^]*Freight\s+No other basket is left/);
+  await sendPaper(
+    'Take the basket out',
+    /never ordered[^]*owes nothing[^]*leftovers[^]*Freight\s+No other basket is left/,
+  );
   await coordinator.goto(`${round}/baskets`);
   expect(await coordinator.getByRole('row', { name: 'Presser 0' }).innerText()).toContain('Not ordering');
 }, 120_000);

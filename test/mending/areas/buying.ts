@@ -19,6 +19,7 @@ export const buying: Area = {
   MakeCommitment: sentAgain('WithdrawFromPurchase', 'CorrectCommitment', 'MovePurchaseOrder'),
   CorrectCommitment: sentAgain(),
   MovePurchaseOrder: sentAgain('CorrectCommitment'),
+  GiveLeftoverGoods: sentAgain('CorrectCommitment', 'MovePurchaseOrder', 'RecordHandOut'),
   WithdrawFromPurchase: by('RegisterDemand', 'MakeCommitment'),
   LeaveOutUnpaid: final('It follows from the books and the agreed date, and the others’ prices now rest on it.'),
   ConfirmPurchase: by('CancelBulkPurchase'),
@@ -41,6 +42,7 @@ export const buying: Area = {
   OpenBids: final('Bids that were read can’t be sealed again.'),
   RemindSuppliers: toldToSuppliers,
   RecordLinksSent: toldToSuppliers,
+  RecordBidDeadlineTold: toldToSuppliers,
 
   ImportPriceList: sentAgain(),
   ProposeSupplyTerms: sentAgain('EndSupplyAgreement'),

@@ -91,6 +91,17 @@ function moveOrder(play: Play, purchaseId: string): void {
   play.officer(domain.MovePurchaseOrder, { purchaseId, ...pair, ...terms, evidence: paper });
 }
 
+/** Mostly an order is set to zero first, so that goods are left over. */
+function giveLeftover(play: Play, purchaseId: string): void {
+  const buyers = listBuyers(play, purchaseId).toReversed();
+  const zero = { purchaseId, enterpriseId: play.dice.pick(buyers), quantity: kg(0), evidence: paper };
+  if (!play.dice.oneIn(4)) play.officer(domain.CorrectCommitment, zero);
+  const enterpriseId = play.dice.pick([...members.filter((id) => !buyers.includes(id)), zero.enterpriseId]);
+  const { termsVersion } = purchaseOf(play, purchaseId);
+  const terms = { termsVersion, maximumLandedUnitPrice: price('15'), quantity: kg(play.dice.pick([10, 20])) };
+  play.officer(domain.GiveLeftoverGoods, { purchaseId, enterpriseId, ...terms, evidence: paper });
+}
+
 export const afterOrder: Detours = {
   'it is called off': ending((play, purchaseId) => play.officer(domain.CancelBulkPurchase, { purchaseId, reason })),
   'only a part ever arrives': ending((play, purchaseId) => {
@@ -105,6 +116,7 @@ export const afterOrder: Detours = {
 
 export const afterDelivery: Detours = {
   'an inspection is corrected': inspectAgain,
+  'goods that are left over go to another member': giveLeftover,
   'freight is invoiced first': (play, purchaseId) => invoice(play, purchaseId, 'FREIGHT', 35),
 };
 
@@ -118,6 +130,7 @@ export const afterInvoice: Detours = {
   'a member’s order is corrected after the bills': correctCommitment,
   'members took other quantities': handOut,
   'an order is moved after the bills': moveOrder,
+  'goods that are left over go to another member after the bills': giveLeftover,
   'the supplier sends a credit note': (play, purchaseId) =>
     invoice(play, purchaseId, 'GOODS', play.dice.typed(100), { credits: play.anyId(purchaseId, 'invoiceId') }),
   'freight is invoiced later': (play, purchaseId) => invoice(play, purchaseId, 'FREIGHT', play.dice.pick([900, 35])),

@@ -1129,6 +1129,14 @@ export const forms = {
     { name: 'consortiumId', type: 'ID', isRequired: true },
     { name: 'isPaidDirectly', type: 'Boolean' },
   ] as Fields,
+  giveLeftoverGoods: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'maximumLandedUnitPrice', type: 'UnitPriceInput', isRequired: true, fields: UnitPriceInput },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
+    { name: 'termsVersion', type: 'Int', isRequired: true },
+  ] as Fields,
   giveProxy: [
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -1492,6 +1500,11 @@ export const forms = {
     { name: 'occurredAt', type: 'DateTime' },
     { name: 'supplierId', type: 'ID' },
     { name: 'variable', type: 'Boolean', isRequired: true },
+  ] as Fields,
+  recordBidDeadlineTold: [
+    { name: 'closesAt', type: 'DateTime', isRequired: true },
+    { name: 'purchaseId', type: 'ID', isRequired: true },
+    { name: 'supplierIds', type: 'ID', isRequired: true, isList: true },
   ] as Fields,
   recordCampaignCost: [
     { name: 'amount', type: 'MoneyInput', isRequired: true, fields: MoneyInput },

@@ -83,23 +83,26 @@ export function codeMessage(requestedLanguage: string, given: CodeParts): Letter
   };
 }
 
+const bidTexts = {
+  reminder: ['message.bid.reminder', 'tender.reminderMessage'],
+  moved: ['message.bid.moved', 'tender.move.message'],
+  restored: ['message.bid.again', 'tender.restored.message'],
+} as const;
+
 /**
- * Reminds a supplier of the deadline for bids, or asks it to bid again after a restore. The message has no link: two
+ * Tells a supplier the deadline for bids, or asks it to bid again after a restore. The message has no link: two
  * people each sent the supplier one half of it, and no message may have both.
  */
-export function bidReminder(
-  requestedLanguage: string,
-  given: BidReminderParts & { readonly restoredAt?: string },
-): Letter {
+export function bidReminder(requestedLanguage: string, given: BidReminderParts): Letter {
   const parts = withoutLineBreaks(given);
   const t = translatorFor(requestedLanguage);
   const { association, title, closesAt, timeZone } = parts;
   const format = new Formatter(t, timeZone, closesAt);
   const time = format.dayAndTime(closesAt);
-  const text = t(parts.restoredAt ? 'tender.restored.message' : 'tender.reminderMessage', { association, title, time });
-  const subject = t(parts.restoredAt ? 'message.bid.again' : 'message.bid.reminder', { association, title, time });
+  const cause = (parts.restoredAt && 'restored') || (parts.movedAt && 'moved') || 'reminder';
+  const [subject = '', text = ''] = bidTexts[cause].map((key) => t(key, { association, title, time }));
   return {
-    type: parts.restoredAt ? 'bids.restored' : 'bids.reminder',
+    type: `bids.${cause}`,
     language: t.language,
     subject,
     text: [t('message.bid.greeting'), text, association].join('\n\n'),

@@ -86,5 +86,5 @@ export const participantShape = defineDocument('Participant', 'One member’s pa
 export interface ParticipantDocument extends ListedDocumentOf<typeof participantShape> {
   readonly purchaseId: string;
   /** The last time that officers changed its order, of which the member is told. */
-  readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED'; readonly at: Instant };
+  readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED' | 'OF_LEFTOVERS'; readonly at: Instant };
 }

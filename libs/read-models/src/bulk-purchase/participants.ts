@@ -130,6 +130,7 @@ export const participantFolds = changeFolds(updateParticipant)({
           mended: { how: 'CORRECTED', at },
         },
   PurchasePartMoved: ({ occurredAt: at }) => ({ isTakenOut: false, mended: { how: 'ADDED', at } }),
+  LeftoverGoodsGiven: ({ occurredAt: at }) => ({ isTakenOut: false, mended: { how: 'OF_LEFTOVERS', at } }),
   CommitmentWithdrawn: (_event, part) => withStatus(part, 'WITHDRAWN'),
   PurchasePartLapsed: (_event, part) => ({
     ...withStatus(part, 'WITHDRAWN'),

@@ -31,6 +31,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
   InvitationApproved: documentsUnchanged,
   InvitationWithdrawn: documentsUnchanged,
   BidDeadlineMoved: documentsUnchanged,
+  NewBidDeadlineTold: documentsUnchanged,
   BidderAnswered: documentsUnchanged,
   BidLinksSent: documentsUnchanged,
   SuppliersReminded: documentsUnchanged,
@@ -50,7 +51,7 @@ const folds: FoldsInto<BulkPurchaseTables, BulkPurchaseEvent> = {
 export const bulkPurchases = defineProjection({
   // The database file has this name. With another name, every server would fold all purchases again.
   name: 'action-board',
-  foldVersion: 13,
+  foldVersion: 14,
   categories: [bulkPurchase.category],
   aggregates: [bulkPurchase],
   tables,

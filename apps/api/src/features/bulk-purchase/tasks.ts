@@ -29,7 +29,8 @@ const steps: Partial<Record<BulkPurchasePhase, (purchase: Purchase) => Steps>> =
   // A baseline is the price that members would pay if they bought alone.
   OPEN: ({ baselines }) => [baselines.isEmpty() && 'declareBaseline'],
   POOLED: ({ tender, baselines }) => [
-    'recordLinksSent',
+    !tender?.move?.wereLinksSent && 'recordLinksSent',
+    'recordBidDeadlineTold',
     'remindSuppliers',
     'openBids',
     !areBidsSealed(tender) && 'recordOffer',

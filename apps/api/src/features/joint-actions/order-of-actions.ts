@@ -44,6 +44,8 @@ const laterActions = new Set([
   'recordPastUse',
   'upholdUse',
   'withdrawUse',
+  'giveLeftoverGoods',
+  'recordBidDeadlineTold',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

@@ -1,20 +1,26 @@
-import { uniq } from 'es-toolkit';
+import { difference, uniq } from 'es-toolkit';
 import {
   bookOf,
   ClaimMessage,
   isOpen,
   isTimeForMessage,
+  listUntoldSuppliers,
   localTime,
   mostInMessage,
+  RecordBidDeadlineTold,
   RecordMessageRefused,
   RecordMessageSent,
   RemindSuppliers,
   toRemind,
   type Contact,
+  type Purchase,
+  type Tender,
 } from '@jointly/domain';
+import { ifSet } from '@jointly/kernel';
 import { wholeList, type AssociationDocument, type SupplierDocument } from '@jointly/read-models';
+import type { BidReminderParts } from '@jointly/console-contract';
 import type { Logger } from 'pino';
-import type { Installation } from '@jointly/installation';
+import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { loadPurchase } from '../../core/queries/states';
@@ -33,41 +39,57 @@ type Parts = Pick<Installation, 'channels' | 'models'> & {
 interface Notice {
   /** Identifies the notice, so that a supplier gets it only once. */
   readonly key: string;
-  readonly letter: () => Letter;
-  /** Runs after sending, to record the reminder in the tender. Without it, `key` alone prevents a repeat. */
+  readonly supplierIds: readonly string[];
+  /** Why it is sent, unless it is the reminder. */
+  readonly cause?: Pick<BidReminderParts, 'restoredAt' | 'movedAt'>;
+  /** Runs after sending, to record the notice in the tender. Without it, `key` alone prevents a repeat. */
   readonly onSent?: (supplierId: string) => Promise<unknown>;
 }
 
+type WrittenNotice = Notice & { readonly letter: () => Letter };
+
+function listNotices({ purchaseId }: Purchase, tender: Tender, models: ReadModels): Notice[] {
+  const { tenderId, closesAt, supplierIds, move } = tender;
+  const now = models.clock.now();
+  const restoredAt = restoredWhileSealed(tender, models);
+  const untold = listUntoldSuppliers(tender, now);
+  const ofDeadline = move ? `${tenderId} ${closesAt} ${move.at}` : tenderId;
+  const ofMove: Notice = {
+    key: `${ofDeadline} moved`,
+    supplierIds: untold,
+    cause: ifSet({ movedAt: move?.at }),
+    onSent: (id) => sendAsSystem(RecordBidDeadlineTold, { purchaseId, supplierIds: [id], closesAt }, models),
+  };
+  const reminder: Notice = {
+    key: ofDeadline,
+    supplierIds: difference(toRemind(tender, now), untold),
+    onSent: (id) => sendAsSystem(RemindSuppliers, { purchaseId, supplierIds: [id] }, models),
+  };
+  if (!restoredAt || closesAt <= now) return [ofMove, reminder];
+  return [{ key: `${tenderId} ${restoredAt}`, supplierIds, cause: { restoredAt } }, ofMove, reminder];
+}
+
 /**
- * Reminds invited suppliers on the day before the deadline for bids, and asks them to bid again after a restore.
- * Officers tell those whom no message reaches.
+ * Tells invited suppliers of a moved deadline for bids, reminds them on the day before it, and asks them to bid again
+ * after a restore. Officers tell those whom no message reaches.
  */
 export async function remindSuppliers(settings: AssociationDocument, parts: Parts): Promise<void> {
   const { id: association, name, locale, timeZone } = settings;
   const { letters, log } = parts;
   const models = parts.models.of(association);
-  const sendToAll = async (ids: readonly string[], notice: Notice): Promise<void> => {
-    for (const supplier of await models.directory.suppliersById(ids))
-      await sendNotice(supplier, notice, settings, parts).catch(({ name: error }: Error) =>
-        log.warn({ error }, 'a supplier could not be reminded'),
-      );
-  };
   const { entries } = await models.bulkPurchases.actions(wholeList, { phases: ['POOLED', 'TENDERING'] });
   for (const { id: purchaseId, title } of entries) {
     const state = await loadPurchase(purchaseId, models);
     if (state.status !== 'UNDERWAY' || !state.tender) continue;
-    const { tenderId, closesAt, supplierIds } = state.tender;
     const [owner] = await models.consortia.consortiaById([bookOf(purchaseId)]);
-    const letterWith = (more: object) => () =>
-      letters.bidReminder(locale ?? 'en', { association: owner?.title ?? name, title, closesAt, timeZone, ...more });
-    const restoredAt = restoredWhileSealed(state.tender, models);
-    if (restoredAt && models.clock.now() < closesAt)
-      await sendToAll(supplierIds, { key: `${tenderId} ${restoredAt}`, letter: letterWith({ restoredAt }) });
-    await sendToAll(toRemind(state.tender, models.clock.now()), {
-      key: tenderId,
-      letter: letterWith({}),
-      onSent: (id) => sendAsSystem(RemindSuppliers, { purchaseId, supplierIds: [id] }, models, `${tenderId}_${id}`),
-    });
+    const about = { association: owner?.title ?? name, title, closesAt: state.tender.closesAt, timeZone };
+    for (const notice of listNotices(state, state.tender, models)) {
+      const letter = () => letters.bidReminder(locale ?? 'en', { ...about, ...notice.cause });
+      for (const supplier of await models.directory.suppliersById(notice.supplierIds))
+        await sendNotice(supplier, { ...notice, letter }, settings, parts).catch(({ name: error }: Error) =>
+          log.warn({ error }, 'a supplier could not be reminded'),
+        );
+    }
   }
 }
 
@@ -75,7 +97,12 @@ export async function remindSuppliers(settings: AssociationDocument, parts: Part
  * Sends a notice to one supplier. As with messages to people, only one server sends it, never at night, and a failed
  * one is retried at growing intervals.
  */
-async function sendNotice(supplier: SupplierDocument, notice: Notice, settings: AssociationDocument, parts: Parts) {
+async function sendNotice(
+  supplier: SupplierDocument,
+  notice: WrittenNotice,
+  settings: AssociationDocument,
+  parts: Parts,
+) {
   const { id: association, timeZone } = settings;
   const models = parts.models.of(association);
   // Only people can stop messages. So none of the supplier's contacts is left out.

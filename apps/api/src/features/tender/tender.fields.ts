@@ -8,6 +8,7 @@ import {
   areBidsSealed,
   linkHolders,
   linksAwaitedFrom,
+  listUntoldSuppliers,
   supplierIdSchema,
   type OpenedBid,
 } from '@jointly/domain';
@@ -19,6 +20,7 @@ import { storeEvidence } from '@jointly/papers';
 import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { loadPurchase } from '../../core/queries/states';
+import { contactsFor } from '../messages/people';
 import { restoredWhileSealed } from './restored';
 
 const { supplierIds: _, ...invitation } = invitationFields;
@@ -31,6 +33,8 @@ const invited = defineDocument('InvitedSupplier', 'A supplier that is invited to
     Type.String(),
     'The path of the viewer’s half of its link. Null unless the viewer prepared or approved the invitation. The supplier needs both halves.',
   ),
+  isUntold: described(Type.Boolean(), 'Whether it still has to be told that the deadline has moved.'),
+  isReachable: described(Type.Boolean(), 'Whether Jointly has a way to send it messages. If not, an officer tells it.'),
 });
 
 const tenderShape = defineDocument('Tender', 'An invitation of suppliers to sealed bids.', {
@@ -77,14 +81,23 @@ export const tender = defineField(bulkPurchaseShape, 'tender', {
       return code ? `/enter/bid/${viewer.association}/${id}/${code}?of=${supplierId.slice(-6)}` : null;
     };
     const suppliers = await models.directory.suppliersById(supplierIds);
+    const untold = listUntoldSuppliers(found, models.clock.now());
     return {
       ...found,
       id: tenderId,
       invited: supplierIds.map((supplierId) => {
-        const { phone = null, email = null } = suppliers.find((one) => one.id === supplierId) ?? {};
+        const supplier = suppliers.find((one) => one.id === supplierId);
+        const { phone = null, email = null } = supplier ?? {};
         // `name` returns the plain text of any sealed value.
         const contacts = { phone: models.name(phone), email: models.name(email) };
-        return { supplierId, ...contacts, link: linkOf(supplierId) };
+        const isReachable = supplier !== undefined && contactsFor(supplier, [], models).length > 0;
+        return {
+          supplierId,
+          ...contacts,
+          link: linkOf(supplierId),
+          isUntold: untold.includes(supplierId),
+          isReachable,
+        };
       }),
       restoredAt: restoredWhileSealed(found, models),
       isSealed: areBidsSealed(found),

@@ -9,6 +9,7 @@ import { purchaseList } from './list';
 import { forOfficersOfBook, route } from '../../page';
 import { type PageContent } from '../../frame';
 import { correctInspection, correctRecord } from './mending/correct';
+import { giveLeftover } from './mending/leftover';
 import { moveOrder } from './mending/move';
 import { correctOrder } from './mending/order';
 import { editTerms } from './mending/terms';
@@ -26,6 +27,7 @@ const parts = new Map<string, Part>([
   ['correct', correctRecord],
   ['order', correctOrder],
   ['move', moveOrder],
+  ['leftover', giveLeftover],
   ['inspection', correctInspection],
   ['withdraw', withdrawRecord],
   ['withdraw-inspection', withdrawInspection],

@@ -49,6 +49,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
       'RecordLinksSent',
       'RecordHandOut',
       'OpenBulkPurchaseAgain',
+      'RecordBidDeadlineTold',
     ]),
     // If a coordinator records from a signed paper that a member commits or withdraws, another person confirms or
     // rejects it.
@@ -57,6 +58,7 @@ export const bulkPurchase: Aggregate<BulkPurchaseState, BulkPurchaseEvent> = {
       commands.WithdrawFromPurchase,
       commands.CorrectCommitment,
       commands.MovePurchaseOrder,
+      commands.GiveLeftoverGoods,
     ]),
   ],
   deadlines: purchaseDeadlines,

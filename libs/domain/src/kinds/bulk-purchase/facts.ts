@@ -7,7 +7,7 @@ import { baselineClass } from '../../parts/baseline';
 import type { BulkPurchaseEvent, RecordedBulkPurchaseEvent } from './events';
 import { memberCostWith, memberCostOf } from './state/evolve/settlement';
 import type { Commitment, Purchase } from './state/purchase';
-import { factsOfLeftTie, movedPartFacts } from './moved-facts';
+import { factsOfLeftTie, leftoverFacts, movedPartFacts } from './moved-facts';
 import { factIds } from '../../parts/fact-ids';
 import { withVerifiedBaseline } from './state/evolve/baseline';
 
@@ -43,6 +43,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     savingFacts(before, 'CONTRACTED', enterpriseId, quantity, cost),
   CommitmentCorrected: (before, event) => [...correctedFacts(before, event), ...factsOfLeftTie(before, event)],
   PurchasePartMoved: movedPartFacts,
+  LeftoverGoodsGiven: leftoverFacts,
   PurchaseOrderCorrected: (before, { data: { costs } }) =>
     costs.flatMap(({ enterpriseId, minor }) => {
       const { quantity } = getOrThrow(before.commitments, enterpriseId);
@@ -70,6 +71,7 @@ export const bulkPurchaseFacts: FactTable<Purchase, BulkPurchaseEvent> = {
     'InvitationApproved',
     'InvitationWithdrawn',
     'BidDeadlineMoved',
+    'NewBidDeadlineTold',
     'BidderAnswered',
     'BidLinksSent',
     'SuppliersReminded',

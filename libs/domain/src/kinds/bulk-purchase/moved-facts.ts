@@ -30,3 +30,6 @@ export function movedPartFacts(before: Purchase, { data }: RecordedBulkPurchaseE
     ...(gotGoods ? correctedTie(before, [...listBuyers(before), right]) : []),
   ];
 }
+
+export const leftoverFacts = (before: Purchase, { data }: RecordedBulkPurchaseEvent<'LeftoverGoodsGiven'>): NewFact[] =>
+  correctedTie(before, [...listBuyers(before), data.enterpriseId]);

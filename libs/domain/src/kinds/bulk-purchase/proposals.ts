@@ -10,6 +10,7 @@ import { agreedAndInvoiced } from './rules/contract';
 import { correctionEffects, describeCommitment, type CorrectedQuantity } from './rules/corrected-order';
 import type { Purchase, Offer } from './state/purchase';
 import { findCreditNotes } from './rules/corrected-invoices';
+import { leftoverEffects, type Leftover } from './rules/leftover';
 import { moveEffects, type Move } from './rules/moved-order';
 import { awardedOffer } from './rules/pool';
 import { withApproved } from './rules/waiting-invoices';
@@ -182,6 +183,10 @@ export const purchaseProposals: ProposalsOf<BulkPurchaseEvent, Purchase> = {
       before: (said, state) => describeEdit(withPresentQuestion(state, said as Edit)).before,
     },
     MovePurchaseOrder: { effects: (said, purchase) => moveEffects(said as unknown as Move, purchase) },
+    GiveLeftoverGoods: {
+      effects: (said, purchase) => leftoverEffects(said as unknown as Leftover, purchase),
+      before: (_said, { surplus }) => ({ surplus }),
+    },
     CorrectCommitment: {
       effects: (said, purchase) => correctionEffects(said as unknown as CorrectedQuantity, purchase),
       before: ({ enterpriseId }, purchase) => describeCommitment(purchase, enterpriseId as EnterpriseId),

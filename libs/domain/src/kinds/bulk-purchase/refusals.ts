@@ -102,6 +102,16 @@ export const purchaseRefusals = {
     'Members would then take more than {most} together. First correct the hand-out to what the other members really took.',
     'quantity',
   ],
+  BID_DEADLINE_MOVED_AGAIN: 'The deadline for bids has moved again. Tell the suppliers the present one.',
+  HAS_ORDER_ALREADY: ['This member has an order. Record a hand-out to give it more of the goods.', 'enterpriseId'],
+  MORE_THAN_LEFT_OVER: [
+    'Only {most} is left over that nobody has ordered. To pass on goods that a member ordered, move that part of its order.',
+    'quantity',
+  ],
+  MAXIMUM_BELOW_COST: [
+    'These goods cost {cost} with all charges. The member has to agree to a price that covers this.',
+    'maximumLandedUnitPrice',
+  ],
   LAST_ORDER: [
     'This is the only order in the purchase. Move it to the right member, or call off the purchase.',
     'quantity',

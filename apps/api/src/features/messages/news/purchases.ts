@@ -48,6 +48,9 @@ export const newsOfMovedDates: FindNews = async (member, models) => {
 /** The date that members wait for in each phase. */
 const comingDates = {
   OPEN: 'demandClosesAt',
+  // Commitments stay while a withdrawn award is made again.
+  POOLED: 'commitmentsCloseAt',
+  TENDERING: 'commitmentsCloseAt',
   AWARDED: 'commitmentsCloseAt',
   COMMITTING: 'commitmentsCloseAt',
   ORDERED: 'deliveryAt',
@@ -61,7 +64,7 @@ function findMovedDate({ demand, commitment }: ParticipantDocument, action: Acti
   const deadline = (dueAt: string) => ({ became: 'DEADLINE_MOVED', dueAt, version: dueAt }) as const;
   if (phase === 'OPEN') return demand && demand.termsVersion >= answersCountFrom ? deadline(demandClosesAt) : undefined;
   if (commitment?.status !== 'BINDING') return undefined;
-  if (phase === 'AWARDED' || phase === 'COMMITTING') return deadline(commitmentsCloseAt);
+  if (phase !== 'ORDERED' && phase !== 'DELIVERING') return deadline(commitmentsCloseAt);
   return deliveryAt && ({ became: 'COLLECTION_CHANGED', at: deliveryAt, version: deliveryAt } as const);
 }
 

@@ -16,16 +16,18 @@ import { mendingPage } from './form-page';
 type OfMember = OfPurchase & { readonly member: Participant };
 
 /** `viewerActions` has no command about a member. It lists `absorbExcessCost` for coordinators and treasurers. */
-export function mayMoveOrder(purchase: StaffPurchase, member: Participant): boolean {
-  const { thresholdMet, phase, viewerActions } = purchase;
+export function mayPassOnGoods(purchase: StaffPurchase): boolean {
+  const { phase, viewerActions } = purchase;
   return (
-    (isBound(member) || (member.demand !== null && thresholdMet === null)) &&
     phase !== 'FAILED' &&
     phase !== 'CANCELLED' &&
     viewerActions.some(({ command }) => command === 'absorbExcessCost') &&
     !isHandOutWaiting(purchase)
   );
 }
+
+export const mayMoveOrder = (purchase: StaffPurchase, member: Participant): boolean =>
+  (isBound(member) || (member.demand !== null && purchase.thresholdMet === null)) && mayPassOnGoods(purchase);
 
 export function MoveOrder({ purchase, member }: OfMember) {
   const { t, format, linkTo } = useMemberVisit();

@@ -5,7 +5,8 @@ import { keepsBooks, useVisit, useMemberVisit } from '../../../visit';
 import { askedNotOrdered } from './answers';
 import { findHoldingBack } from './held-back';
 import { isOver } from '../stage';
-import { isBound, type OfPurchase } from './data';
+import { LeftOver } from '../mending/leftover';
+import type { OfPurchase } from './data';
 import { ActionSavings, type ActionSaving } from '../../../parts/results/action-savings';
 
 /** How far the purchase is from its minimum. Until members can order, their requests count. */
@@ -45,17 +46,6 @@ export function BeforeOrder({ purchase }: OfPurchase) {
       {unanswered > 0 && <Stat label={t('purchase.status.noAnswer')} value={unanswered} />}
     </Stats>
   );
-}
-
-/** The accepted goods that are no member's share. It shows nothing unless the viewer sees every share. */
-function LeftOver({ purchase: { acceptedQuantity, committed, participants } }: OfPurchase) {
-  const { t, format } = useVisit();
-  const shares = participants.filter(isBound).flatMap((one) => one.acceptedQuantity?.value ?? []);
-  if (!acceptedQuantity || shares.length !== committed?.members) return null;
-  const left = new Decimal(acceptedQuantity.value).minus(Decimal.sum(0, ...shares));
-  if (left.lte(0)) return null;
-  const value = format.quantity({ ...acceptedQuantity, value: left.toFixed() });
-  return <Stat label={t('purchase.figures.leftOver')} value={value} note={t('purchase.figures.leftOverNote')} />;
 }
 
 /** What was saved, what was ordered, and what it costs. */

@@ -132,6 +132,8 @@ export const staffDocument = graphql(
           }
           invited {
             link
+            isUntold
+            isReachable
             phone
             email
             supplier {

@@ -2,6 +2,7 @@
 import { Checkbox, Hidden, Input, Notice, ReasonField } from '../../../components';
 import { useVisit } from '../../../visit';
 import { Invite } from '../tender/invite';
+import { TellDeadline } from '../tender/tell-deadline';
 import { NewInvoice } from './invoices';
 import { offersByCost } from './offers';
 import { waitingAnswers, type StaffData, type StaffPurchase } from './data';
@@ -67,6 +68,7 @@ export const fields: Readonly<Partial<Record<TitledStep, FunctionComponent<Staff
   withdrawAward: ReasonField,
   stateConflictOfInterest: ReasonField,
   inviteSuppliers: Invite,
+  recordBidDeadlineTold: TellDeadline,
   answerBidder: () => {
     const { t } = useVisit();
     return (

@@ -14,6 +14,7 @@ const stepsByPhase: Readonly<Partial<Record<Phase, readonly Step[]>>> = {
   OPEN: ['declareBaseline', 'closeDemand', 'inviteEnterprises'],
   POOLED: [
     'recordLinksSent',
+    'recordBidDeadlineTold',
     'remindSuppliers',
     'openBids',
     'recordOffer',
@@ -78,6 +79,8 @@ function comesLater(step: Step, { purchase, suppliers }: StaffData): boolean {
 function isOffered(visit: MemberVisit, step: Step, data: StaffData): boolean {
   const { purchase } = data;
   if (step === 'inviteEnterprises' && uninvitedMembers(data).length === 0) return false;
+  if (step === 'recordLinksSent' && purchase.tender?.linksToBeSentBy.length === 0) return false;
+  if (step === 'remindSuppliers' && maySend(purchase, 'recordBidDeadlineTold')) return false;
   // A second price alone would be a correction, which stands beside the first.
   if (step === 'declareBaseline' && purchase.baselines.some(({ basis }) => basis === 'STANDALONE')) return false;
   // Suppliers belong to the association, so the purchase's `viewerActions` don't contain this step.

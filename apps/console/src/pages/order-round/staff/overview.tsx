@@ -162,6 +162,7 @@ function ChangeRound({ round }: StaffProps) {
           values={values}
           submit={t('round.edit.saveCollection')}
         >
+          <small>{t('round.edit.whoIsTold')}</small>
           <CollectionFields of={round} />
         </FoldedForm>
       )}

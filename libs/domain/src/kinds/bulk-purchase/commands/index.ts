@@ -11,6 +11,7 @@ export * from './awarding/conflict';
 export * from './pooling/continue';
 export { DeclareDeliveryComplete, newDeliveryId, RecordDelivery } from './settling/delivery';
 export * from './settling/inspection';
+export * from './settling/leftover';
 export * from './pooling/demand';
 export * from './pooling/invite';
 export * from './settling/invoice';

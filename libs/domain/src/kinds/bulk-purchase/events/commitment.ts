@@ -135,6 +135,12 @@ export const PurchasePartMoved = defineEvent(
   { ...memberInPurchase, fromEnterpriseId: enterpriseIdSchema, quantity: quantitySchema, consent: consentSchema },
 );
 
+export const LeftoverGoodsGiven = defineEvent(
+  'LeftoverGoodsGiven',
+  'A member without an order takes accepted goods that nobody has ordered. A CommitmentMade follows, and costs are shared again.',
+  { ...memberInPurchase, quantity: quantitySchema, consent: consentSchema },
+);
+
 export const PurchaseOrderCorrected = defineEvent(
   'PurchaseOrderCorrected',
   'The order followed a corrected commitment, at the price tier that it now reaches.',

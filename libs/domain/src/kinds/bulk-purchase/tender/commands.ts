@@ -2,13 +2,11 @@
 import type { Static } from '@sinclair/typebox';
 import {
   accept,
-  daysAfter,
   ifSet,
   newIdOf,
   optional,
   partId,
   described,
-  systemActor,
   type Instant,
   type PersonId,
   type StreamState,
@@ -37,9 +35,10 @@ import {
   tenderNotFound,
   closesInTime,
   officers,
+  officersOrSystem,
   recordForTender,
 } from './rules';
-import { type Tender, isOpeningAgreed, areBidsSealed } from './tender';
+import { type Tender, isLastDay, isOpeningAgreed, areBidsSealed } from './tender';
 
 type SuppliersLookups = AssociationLookups & Readonly<Record<`supplier:${string}`, StreamState<SupplierState>>>;
 
@@ -101,7 +100,7 @@ export const takesBids = (tender: Tender | undefined, now: string): boolean =>
 
 /** The invited suppliers that still have to be reminded, on the day before the deadline. */
 export const toRemind = (tender: Tender | undefined, now: Instant): string[] =>
-  takesBids(tender, now) && tender!.closesAt <= daysAfter(now, 1)
+  takesBids(tender, now) && isLastDay(tender!, now)
     ? tender!.supplierIds.filter((id) => !tender!.reminded.includes(id))
     : [];
 
@@ -109,9 +108,13 @@ export const toRemind = (tender: Tender | undefined, now: Instant): string[] =>
 export const linkHolders = ({ preparedBy, approvedById }: Tender): PersonId[] =>
   approvedById ? [preparedBy, approvedById] : [];
 
+/** Who has not sent the suppliers their half of the links with the present deadline. */
+const listLinkSenders = (tender: Tender | undefined, now: Instant): PersonId[] =>
+  takesBids(tender, now) ? linkHolders(tender!).filter((person) => !tender!.linksSentByIds.includes(person)) : [];
+
 /** Who still has to send the suppliers their half of the links, so that they can bid. */
 export const linksAwaitedFrom = (tender: Tender | undefined, now: Instant): PersonId[] =>
-  takesBids(tender, now) ? linkHolders(tender!).filter((person) => !tender!.linksSentByIds.includes(person)) : [];
+  tender?.move?.wereLinksSent ? [] : listLinkSenders(tender, now);
 
 export const RecordLinksSent = purchaseCommand({
   type: 'RecordLinksSent',
@@ -120,13 +123,10 @@ export const RecordLinksSent = purchaseCommand({
   allowed: [officers],
   rules: [
     ({ tender }, { now, actor }) =>
-      linksAwaitedFrom(tender, now).some((person) => person === actor) ? undefined : tenderNotFound,
+      listLinkSenders(tender, now).some((person) => person === actor) ? undefined : tenderNotFound,
   ],
   decide: recordForTender('BidLinksSent'),
 });
-
-const officersOrSystem: typeof officers = (command, state, known) =>
-  command.actor === systemActor ? undefined : officers(command, state, known);
 
 export const RemindSuppliers = purchaseCommand({
   type: 'RemindSuppliers',

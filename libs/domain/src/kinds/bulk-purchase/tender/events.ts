@@ -53,6 +53,12 @@ export const BidDeadlineMoved = defineEvent(
   { ...tender, closesAt: invitationFields.closesAt },
 );
 
+export const NewBidDeadlineTold = defineEvent(
+  'NewBidDeadlineTold',
+  'Invited suppliers were told of the moved deadline for bids, by a message or by an officer.',
+  { ...tender, supplierIds: invitationFields.supplierIds, closesAt: invitationFields.closesAt },
+);
+
 export const BidderAnswered = defineEvent(
   'BidderAnswered',
   'A supplier’s question was answered for all invited suppliers.',

@@ -1,6 +1,13 @@
 import { daysAfter } from '@jointly/kernel';
 import { committee, coordinator, morning, PurchaseStory, supplierId, treasurer } from '../../../testing';
-import { ApproveInvitation, InviteSuppliers, MoveBidDeadline } from '../commands';
+import {
+  ApproveInvitation,
+  InviteSuppliers,
+  MoveBidDeadline,
+  RecordBidDeadlineTold,
+  RecordLinksSent,
+} from '../commands';
+import { linksAwaitedFrom, listUntoldSuppliers, toRemind } from '../commands';
 
 describe('moving the deadline for bids', () => {
   function tendered(): PurchaseStory {
@@ -42,6 +49,41 @@ describe('moving the deadline for bids', () => {
     slow.wait(2);
     expect([approve(), approveLate()]).toEqual([undefined, 'TOO_LITTLE_TIME_TO_BID']);
     expect(prompt.purchase.tender).toMatchObject({ closesAt: daysAfter(morning, 4), linksSentByIds: [] });
+  });
+
+  const untold = ({ purchase, world }: PurchaseStory) => listUntoldSuppliers(purchase.tender, world.now);
+  const told = (day: number) => ({ supplierIds: [supplierId], closesAt: daysAfter(morning, day) });
+
+  it('has each supplier told once of each new deadline', () => {
+    const story = tendered();
+    expect(untold(story)).toEqual([]);
+    proposed(story, 10)();
+    expect(untold(story)).toEqual([supplierId]);
+    story.does(RecordBidDeadlineTold, told(10));
+    expect(untold(story)).toEqual([]);
+    proposed(story, 5)();
+    expect(story.tries(RecordBidDeadlineTold, told(10)).refusal?.code).toBe('BID_DEADLINE_MOVED_AGAIN');
+    expect(untold(story)).toEqual([supplierId]);
+  });
+
+  it.each([
+    [0, [supplierId]],
+    [9.5, []],
+  ])('leaves a reminder to send only if suppliers were told before the last day (day %d)', (day, reminded) => {
+    const story = tendered();
+    proposed(story, 10)();
+    story.wait(day).does(RecordBidDeadlineTold, told(10));
+    expect(toRemind(story.purchase.tender, daysAfter(morning, 9.5))).toEqual(reminded);
+  });
+
+  it('asks nobody to send links again, but counts links that are sent again as telling', () => {
+    const story = tendered();
+    const sendLinks = () => [coordinator, committee].map((officer) => story.does(RecordLinksSent, {}, officer));
+    sendLinks();
+    proposed(story)();
+    expect(linksAwaitedFrom(story.purchase.tender, story.world.now)).toEqual([]);
+    sendLinks();
+    expect(untold(story)).toEqual([]);
   });
 
   it.each([2, 7, 61])('is refused for day %i, which is too early, the same or too late', (day) => {

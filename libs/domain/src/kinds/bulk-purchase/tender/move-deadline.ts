@@ -1,5 +1,6 @@
-// Gives suppliers more or less time to bid.
-import { daysAfter, inputRefusal, type Command } from '@jointly/kernel';
+// Gives suppliers more or less time to bid, and records that they were told.
+import { intersection } from 'es-toolkit';
+import { accept, daysAfter, described, inputRefusal, type Command, type Instant } from '@jointly/kernel';
 import { requiresRole } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import { hasNoConflict } from '../../../parts/conflict';
@@ -7,8 +8,9 @@ import { purchaseCommand } from '../commands/purchase-command';
 import { refusal } from '../refusals';
 import type { Purchase } from '../state/purchase';
 import { takesBids } from './commands';
-import { closesInTime, officers, recordForTender } from './rules';
+import { closesInTime, officers, officersOrSystem, recordForTender, tenderNotFound } from './rules';
 import { invitationFields } from './events';
+import type { Tender } from './tender';
 
 const isBeforeDeadline = ({ tender }: Purchase, { now }: Pick<Command, 'now'>) =>
   takesBids(tender, now) ? undefined : refusal('BIDS_CLOSED');
@@ -30,7 +32,7 @@ export const MoveBidDeadline = needsSecondPerson(
   purchaseCommand({
     type: 'MoveBidDeadline',
     description:
-      'A coordinator moves the deadline for bids, before it has passed. An earlier one must leave three days from its approval. Bids stay, and officers then send the suppliers their links again. It takes two people.',
+      'A coordinator moves the deadline for bids, before it has passed. An earlier one must leave three days from its approval. Bids and links stay, and the suppliers are told. It takes two people.',
     fields: { closesAt: invitationFields.closesAt },
     allowed: [requiresRole('COORDINATOR')],
     rules: [hasNoConflict, isBeforeDeadline, leavesTimeToBid, closesInTime],
@@ -46,3 +48,30 @@ export const MoveBidDeadline = needsSecondPerson(
     return hasNoConflict(state, command, known) ?? lateness;
   },
 );
+
+/** The invited suppliers that still have to be told of the moved deadline. */
+export const listUntoldSuppliers = (tender: Tender | undefined, now: Instant): readonly string[] =>
+  takesBids(tender, now) ? (tender?.move?.untold ?? []) : [];
+
+export const RecordBidDeadlineTold = purchaseCommand({
+  type: 'RecordBidDeadlineTold',
+  description:
+    'An officer told invited suppliers that no message reached of the moved deadline for bids. One person is enough: all invited suppliers are treated alike.',
+  fields: {
+    supplierIds: described(invitationFields.supplierIds, 'Those that the officer has reached. The others stay listed.'),
+    closesAt: described(
+      invitationFields.closesAt,
+      'The time that the officer named. It must still be the present one.',
+    ),
+  },
+  allowed: [officersOrSystem],
+  rules: [
+    ({ tender }, { now }) => (listUntoldSuppliers(tender, now).length > 0 ? undefined : tenderNotFound),
+    ({ tender }, { data }) => (data.closesAt === tender?.closesAt ? undefined : refusal('BID_DEADLINE_MOVED_AGAIN')),
+  ],
+  decide: ({ data, now }, purchase) => {
+    const supplierIds = intersection(listUntoldSuppliers(purchase.tender, now), data.supplierIds);
+    if (supplierIds.length === 0) return accept();
+    return recordForTender('NewBidDeadlineTold')({ data: { ...data, supplierIds } }, purchase);
+  },
+});

@@ -1,3 +1,4 @@
+import { systemActor } from '@jointly/kernel';
 import { getRules, type AssociationLookups, requiresRole } from '../../../authority';
 import { noSuch } from '../../../framework/refusals';
 import { refusal } from '../refusals';
@@ -48,6 +49,9 @@ export const needsNoSealedBid: PurchaseRule<Priced, AssociationLookups> = (purch
 };
 
 export const officers = requiresRole('COORDINATOR', 'AWARD_COMMITTEE');
+
+export const officersOrSystem: typeof officers = (command, state, known) =>
+  command.actor === systemActor ? undefined : officers(command, state, known);
 
 /** Members commit after the award, so bids close before commitments do. */
 export const closesInTime: PurchaseRule<{ readonly closesAt: string }> = ({ terms }, { data, now }) => {

@@ -1,8 +1,9 @@
+import { difference } from 'es-toolkit';
 import type { EventOf } from '@jointly/kernel';
 import type { FoldTable } from '../../../framework/fold-table';
 import type { BulkPurchaseState, Purchase } from '../state/purchase';
 import type * as tenderEvents from './events';
-import type { Tender } from './tender';
+import { isLastDay, type Tender } from './tender';
 
 const withTenderChange = (purchase: Purchase, change: (tender: Tender) => Partial<Tender>): Purchase =>
   purchase.tender ? { ...purchase, tender: { ...purchase.tender, ...change(purchase.tender) } } : purchase;
@@ -13,6 +14,10 @@ const withTenderChange = (purchase: Purchase, change: (tender: Tender) => Partia
  */
 export const withBidOnRecord = (purchase: Purchase, supplierId: string): Purchase =>
   withTenderChange(purchase, ({ opened }) => ({ opened: [...opened, supplierId] }));
+
+/** Reminders and links name the deadline too, so suppliers that got them since the move are not told again. */
+const markTold = ({ move }: Tender, supplierIds: readonly string[]): Partial<Tender> =>
+  move ? { move: { ...move, untold: difference(move.untold, supplierIds) } } : {};
 
 export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEvents>> = {
   SuppliersInvited: (purchase, { data: { purchaseId: _, ...invitation }, metadata }) => {
@@ -30,15 +35,29 @@ export const tenderFolds: FoldTable<BulkPurchaseState, EventOf<typeof tenderEven
   InvitationApproved: (purchase, { metadata, recordedAt: approvedAt }) =>
     withTenderChange(purchase, () => ({ approvedById: metadata.actor, approvedAt })),
   InvitationWithdrawn: ({ tender: _, ...purchase }) => purchase,
-  // Suppliers learn the new deadline when their links are sent again.
-  BidDeadlineMoved: (purchase, { data: { closesAt } }) =>
-    withTenderChange(purchase, () => ({ closesAt, linksSentByIds: [], reminded: [] })),
+  BidDeadlineMoved: (purchase, { data: { closesAt }, occurredAt: at }) =>
+    withTenderChange(purchase, ({ supplierIds: untold, linksSentByIds, move }) => {
+      const wereLinksSent = linksSentByIds.length > 1 || move?.wereLinksSent === true;
+      return { closesAt, linksSentByIds: [], reminded: [], move: { at, wereLinksSent, untold } };
+    }),
+  // On the last day, this also serves as the reminder.
+  NewBidDeadlineTold: (purchase, { data: { supplierIds }, occurredAt }) =>
+    withTenderChange(purchase, (tender) => ({
+      ...markTold(tender, supplierIds),
+      ...(isLastDay(tender, occurredAt) && { reminded: [...tender.reminded, ...supplierIds] }),
+    })),
   BidderAnswered: (purchase, { data: { question, answer } }) =>
     withTenderChange(purchase, ({ answers }) => ({ answers: [...answers, { question, answer }] })),
   BidLinksSent: (purchase, { metadata }) =>
-    withTenderChange(purchase, ({ linksSentByIds }) => ({ linksSentByIds: [...linksSentByIds, metadata.actor] })),
+    withTenderChange(purchase, (tender) => ({
+      linksSentByIds: [...tender.linksSentByIds, metadata.actor],
+      ...(tender.linksSentByIds.length > 0 && markTold(tender, tender.supplierIds)),
+    })),
   SuppliersReminded: (purchase, { data: { supplierIds } }) =>
-    withTenderChange(purchase, ({ reminded }) => ({ reminded: [...reminded, ...supplierIds] })),
+    withTenderChange(purchase, (tender) => ({
+      reminded: [...tender.reminded, ...supplierIds],
+      ...markTold(tender, supplierIds),
+    })),
   BidOpeningAgreed: (purchase, { metadata }) =>
     withTenderChange(purchase, ({ openedByIds }) => ({ openedByIds: [...openedByIds, metadata.actor] })),
   NoBidReceived: (purchase, { data }) => withBidOnRecord(purchase, data.supplierId),

@@ -1,4 +1,4 @@
-import type { Instant, PersonId } from '@jointly/kernel';
+import { daysAfter, type Instant, type PersonId } from '@jointly/kernel';
 import type { answerFields, invitationFields } from './events';
 import type { FieldValues } from '../../../framework/schemas';
 
@@ -19,11 +19,22 @@ export interface Tender extends Invitation {
   readonly linksSentByIds: readonly PersonId[];
   /** The suppliers that were reminded of the deadline. */
   readonly reminded: readonly string[];
+  /** The last move of the deadline. */
+  readonly move?: {
+    readonly at: Instant;
+    /** Whether both people had sent their halves before it, so that nobody is asked to send them again. */
+    readonly wereLinksSent: boolean;
+    /** The suppliers that don't know the new deadline yet. */
+    readonly untold: readonly string[];
+  };
   /** Who agreed to open the bids; two people are needed. */
   readonly openedByIds: readonly PersonId[];
   /** The suppliers whose bid, or the lack of one, is on record. */
   readonly opened: readonly string[];
 }
+
+/** Suppliers are reminded within a day of the deadline. */
+export const isLastDay = ({ closesAt }: Tender, now: Instant): boolean => closesAt <= daysAfter(now, 1);
 
 /** Whether two people have agreed to open the bids. */
 export const isOpeningAgreed = (tender: Tender | undefined): boolean => (tender?.openedByIds.length ?? 0) > 1;

@@ -56,13 +56,16 @@ const isAnotherQuantity: CorrectionRule = (purchase, { data: { enterpriseId, qua
 };
 
 /** A dearer order stays within what its award allows. Before the order, the confirmation checks this. */
-const isWithinAward: CorrectionRule = (purchase, { data }, known) => {
-  const total = followingOrder(withQuantity(purchase, data))?.landedCost;
-  if (!total || total.minor <= (purchase.confirmation?.landedCost.minor ?? 0)) return undefined;
-  const limit = purchase.award?.limit;
+export function awardLimitRefusal(changed: Purchase, known: MemberLookups) {
+  const total = followingOrder(changed)?.landedCost;
+  if (!total || total.minor <= (changed.confirmation?.landedCost.minor ?? 0)) return undefined;
+  const limit = changed.award?.limit;
   if (limit && total.minor > limit.minor) return refusal('DIRECT_AWARD_LIMIT_EXCEEDED', { limit, field: 'quantity' });
-  return spendingRefusal(known, { on: purchase.purchaseId, total });
-};
+  return spendingRefusal(known, { on: changed.purchaseId, total });
+}
+
+const isWithinAward: CorrectionRule = (purchase, { data }, known) =>
+  awardLimitRefusal(withQuantity(purchase, data), known);
 
 /** Shares the goods again if the delivery was complete, or is complete with the smaller order. */
 function sharingEvents(corrected: Purchase): BulkPurchaseEvent[] {

@@ -62,6 +62,7 @@ export const commitmentFolds: FoldTable<BulkPurchaseState, EventOf<typeof commit
     return { ...corrected, commitments };
   },
   PurchasePartMoved: (purchase, { data }) => withMovedPart(purchase, data),
+  LeftoverGoodsGiven: (purchase, { data }) => withRoomFor(purchase, data.enterpriseId),
   PurchaseOrderCorrected: (purchase, { data }) => withCorrectedOrder(purchase, data),
   // `thresholdMet` stays as it is if commitments were closed before.
   PurchaseFailed: (purchase) => ({ thresholdMet: false, ...purchase, status: 'FAILED' }),
@@ -88,12 +89,18 @@ export function withCommitment(purchase: Purchase, member: EnterpriseId, commitm
   };
 }
 
-/** The wrong member's part has ended or is smaller by now. The right member's new one replaces a released commitment. */
+/** Prepares for the commitment of a member that joins late. It replaces a released one, and costs are shared again. */
+export const withRoomFor = (purchase: Purchase, member: EnterpriseId): Purchase => ({
+  ...withCostsToShareAgain(purchase),
+  commitments: purchase.commitments.delete(member),
+});
+
+/** The wrong member's part has ended or is smaller by now. */
 export function withMovedPart(
   purchase: Purchase,
   { fromEnterpriseId: wrong, enterpriseId: right }: MovedBetween,
 ): Purchase {
-  const moved = { ...withCostsToShareAgain(purchase), commitments: purchase.commitments.delete(right) };
+  const moved = withRoomFor(purchase, right);
   if (findOrder(purchase, wrong)) return moved;
   const { handOut, demands } = purchase;
   return {

@@ -1,0 +1,28 @@
+import { Checkbox, Hidden, Stack } from '../../../components';
+import { Send } from '../../../parts/members/send';
+import { nameOfBook, useMemberVisit } from '../../../visit';
+import type { OfPurchase } from '../staff/data';
+
+/** The suppliers that don't know the moved deadline yet, each with the message to send. It has no link. */
+export function TellDeadline({ purchase: { tender, title } }: OfPurchase) {
+  const visit = useMemberVisit();
+  const { t, format } = visit;
+  if (!tender) return null;
+  const time = format.dayAndTime(tender.closesAt);
+  const text = t('tender.move.message', { association: nameOfBook(visit), title, time });
+  const untold = tender.invited.filter(({ isUntold }) => isUntold);
+  return (
+    <>
+      <Hidden values={{ closesAt: tender.closesAt }} />
+      {untold.map(({ supplier, isReachable, ...contacts }) => (
+        <Stack>
+          <Checkbox name="supplierIds" value={supplier?.id ?? ''} checked={!isReachable}>
+            {format.name(supplier)}
+          </Checkbox>
+          <small>{t(isReachable ? 'tender.move.messageWaits' : 'tender.move.unreachable')}</small>
+          <Send to={contacts} text={text} subject={title} />
+        </Stack>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+// Gives goods that are left over to a member without an order. It gets a commitment, and the parts and bills follow.
+import { accept, described, quantityOf, quantitySchema } from '@jointly/kernel';
+import { requiresMembership, type MemberLookups } from '../../../../authority';
+import { amountRoundedDown, exactAmount, unitPriceSchema } from '../../../../framework/price';
+import { notInOwnMatter } from '../../../../parts/another-person';
+import { commitmentFields, type BulkPurchaseEvent } from '../../events';
+import { refusal } from '../../refusals';
+import { amountRefusal, mostMembers } from '../../rules/bounds';
+import { withFollowingOrder } from '../../rules/corrected-order';
+import { commitmentFor, countUnordered, withLeftoverGiven, type Leftover } from '../../rules/leftover';
+import { memberQuantityRefusal } from '../../rules/packs';
+import { awardedOffer } from '../../rules/pool';
+import {
+  currencyRefusal,
+  everyMemberIsRecorded,
+  isAboutTermsInForce,
+  isNotCalledOff,
+  type PurchaseRule,
+} from '../../rules/purchase';
+import { findOrder } from '../../state/evolve/commitment';
+import { awardLimitRefusal, followingEvents } from '../pooling/correct-commitment';
+import { memberPurchaseCommand } from '../purchase-command';
+
+type LeftoverRule = PurchaseRule<Leftover, MemberLookups>;
+
+const goodsAreShared: LeftoverRule = (purchase) => {
+  if (!purchase.accepted) return refusal('DELIVERY_INCOMPLETE');
+  if (!awardedOffer(purchase)) return refusal('NOT_AWARDED');
+  return purchase.recordedHandOut && refusal('HAND_OUT_WAITS');
+};
+
+const isMemberWithoutOrder: LeftoverRule = (purchase, command, known) => {
+  const { enterpriseId } = command.data;
+  const { invitations } = purchase;
+  if (findOrder(purchase, enterpriseId)) return refusal('HAS_ORDER_ALREADY');
+  const hasRoom = invitations.has(enterpriseId) || invitations.size < mostMembers;
+  return hasRoom ? requiresMembership(command, purchase, known) : refusal('TOO_MANY_INVITED', { most: mostMembers });
+};
+
+const isLeftOver: LeftoverRule = (purchase, { data: { quantity } }) => {
+  const most = quantityOf(countUnordered(purchase), purchase.item.unit);
+  return (
+    memberQuantityRefusal(purchase, quantity, 'quantity') ??
+    (countUnordered(purchase).lt(quantity.value) ? refusal('MORE_THAN_LEFT_OVER', { most }) : undefined)
+  );
+};
+
+const coversCost: LeftoverRule = (purchase, { data }) => {
+  const { enterpriseId, quantity, maximumLandedUnitPrice: maximum } = data;
+  const field = 'maximumLandedUnitPrice';
+  const refused = currencyRefusal(purchase, maximum, field) ?? amountRefusal(exactAmount(maximum, quantity), field);
+  if (refused) return refused;
+  const cost = withFollowingOrder(withLeftoverGiven(purchase, data)).confirmation?.shares.get(enterpriseId)?.cost;
+  return cost && amountRoundedDown(maximum, quantity).lt(cost.minor)
+    ? refusal('MAXIMUM_BELOW_COST', { cost })
+    : undefined;
+};
+
+/** Goods that the supplier delivered beyond the order make it dearer. */
+const isWithinAward: LeftoverRule = (purchase, { data }, known) =>
+  awardLimitRefusal(withLeftoverGiven(purchase, data), known);
+
+export const GiveLeftoverGoods = memberPurchaseCommand({
+  type: 'GiveLeftoverGoods',
+  description:
+    'A coordinator or treasurer gives accepted goods that nobody has ordered to a member without an order, with that member’s signed paper. The member shares the costs like the others, and bills follow, also after the closing. It takes two people.',
+  fields: {
+    quantity: described(quantitySchema, 'What the member takes, in whole packages.'),
+    maximumLandedUnitPrice: described(unitPriceSchema, 'The most that the member pays per unit, with all costs.'),
+    termsVersion: commitmentFields.termsVersion,
+  },
+  mandate: 'COMMIT',
+  binds: true,
+  witnesses: ['COORDINATOR', 'TREASURER'],
+  replacesUnconfirmed: 'SAME_MATTER',
+  rules: [
+    notInOwnMatter,
+    isNotCalledOff,
+    everyMemberIsRecorded,
+    goodsAreShared,
+    isAboutTermsInForce,
+    isMemberWithoutOrder,
+    isLeftOver,
+    coversCost,
+    isWithinAward,
+  ],
+  allowedWhenClosed: true,
+  decide({ data }, purchase) {
+    const { purchaseId, enterpriseId, quantity, consent } = data;
+    const invitation = { type: 'EnterpriseInvited' as const, data: { purchaseId, enterpriseId } };
+    return accept<BulkPurchaseEvent>(
+      ...(purchase.invitations.has(enterpriseId) ? [] : [invitation]),
+      { type: 'LeftoverGoodsGiven', data: { purchaseId, enterpriseId, quantity, consent } },
+      { type: 'CommitmentMade', data: { ...data, ...commitmentFor(purchase, data) } },
+      ...followingEvents(withLeftoverGiven(purchase, data)),
+    );
+  },
+});

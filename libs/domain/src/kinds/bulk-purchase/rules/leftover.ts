@@ -1,0 +1,45 @@
+// What changes if a member without an order takes goods that are left over.
+import { Decimal, type EnterpriseId, type Quantity } from '@jointly/kernel';
+import type { Values } from '../../../framework/changes';
+import type { UnitPrice } from '../../../framework/price';
+import { frozenBaselines } from '../state/baseline';
+import { findOrder, withCommitment, withRoomFor } from '../state/evolve/commitment';
+import type { Commitment, Purchase } from '../state/purchase';
+import { describeCommitment, describeSharing, withFollowingOrder } from './corrected-order';
+import { estimatedCost } from './estimate';
+import { awardedOffer } from './pool';
+import { totalAccepted } from './sharing';
+
+export interface Leftover {
+  readonly enterpriseId: EnterpriseId;
+  readonly quantity: Quantity;
+  readonly maximumLandedUnitPrice: UnitPrice;
+}
+
+/** The accepted goods that no member has ordered or taken. Giving away more would cut the others' parts. */
+export function countUnordered(purchase: Purchase): Decimal {
+  const unordered = totalAccepted(purchase).minus(purchase.committedQuantity.value);
+  return Decimal.max(0, Decimal.min(unordered, purchase.surplus?.value ?? 0));
+}
+
+export const commitmentFor = (purchase: Purchase, { enterpriseId, quantity, maximumLandedUnitPrice }: Leftover) => ({
+  quantity,
+  maximumLandedUnitPrice,
+  estimatedCost: estimatedCost(purchase, enterpriseId, quantity),
+  baselines: frozenBaselines(purchase, enterpriseId, quantity),
+});
+
+/** The purchase with the member's new commitment, before the order follows it. */
+export function withLeftoverGiven(purchase: Purchase, given: Leftover): Purchase {
+  const commitment: Commitment = { ...commitmentFor(purchase, given), madeBy: '' as Commitment['madeBy'] };
+  return withCommitment(withRoomFor(purchase, given.enterpriseId), given.enterpriseId, commitment);
+}
+
+/** For whoever confirms: what the member pays, and what then stays with the association. */
+export function leftoverEffects(given: Leftover, purchase: Purchase): Values {
+  const { enterpriseId, quantity } = given;
+  const isOutdated = findOrder(purchase, enterpriseId) ?? countUnordered(purchase).lt(quantity.value);
+  if (isOutdated || !purchase.accepted || purchase.sharing || !awardedOffer(purchase)) return {};
+  const after = withFollowingOrder(withLeftoverGiven(purchase, given));
+  return { ...describeCommitment(after, enterpriseId), ...describeSharing(after, enterpriseId) };
+}
