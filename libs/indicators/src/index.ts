@@ -4,6 +4,7 @@ export { updatedTotal, countsAt, type CountTimeline } from './participation/coun
 export * from './figure';
 export * from './reliability/forecasts';
 export * from './indicator';
+export * from './participation/duplicates';
 export { isLeftOut } from './participation/duties';
 export { type ParticipationState } from './participation/involvement';
 export * from './participation/membership';

@@ -78,7 +78,7 @@ export function foldFacts<State>(fold: Fold<State>, facts: Iterable<Fact>): Stat
 
 /** The facts that each figure is folded from. */
 export const factsOfFigure = {
-  PARTICIPATION: ['invited', 'responded', 'intended', 'committed', 'membership'],
+  PARTICIPATION: ['invited', 'responded', 'intended', 'committed', 'membership', 'duplicate'],
   SAVINGS: ['baselineLocked', 'saving'],
   RELIABILITY: ['obligationDue', 'obligationDischarged', 'obligationSetAside', 'obligationInvoiced', 'otherDebt'],
 } as const;

@@ -11,8 +11,7 @@ import {
   resultLines,
   resultsFormulaVersion,
   savings,
-  type Reliability,
-} from '@jointly/indicators';
+  type Reliability, spreadOverInvitations, type Invitations } from '@jointly/indicators';
 import type { AccountEvent, AssociationRules } from '@jointly/domain';
 import {
   addTo,
@@ -68,6 +67,7 @@ export class Figures {
     savings: new FoldInParts(folds.savings),
     reliability: new FoldInParts(folds.reliability),
   };
+  private readonly invitations = new Map<string, Invitations>();
   /** The balance of each account in minor units, by account and currency. */
   private readonly minorByAccount = new Map<string, number>();
   private readonly resultFacts: ResultFact[] = [];
@@ -77,7 +77,8 @@ export class Figures {
   take(event: RecordedEvent, facts: readonly Fact[], resultFacts: readonly ResultFact[] = []): void {
     this.resultFacts.push(...resultFacts);
     this.asOf = latest(this.asOf ?? event.recordedAt, event.recordedAt);
-    for (const fact of facts) for (const fold of Object.values(this.folded)) fold.take(fact);
+    const invitations = { get: (id: string) => this.invitations.get(id), put: this.invitations.set.bind(this.invitations) };
+    for (const fact of facts.flatMap((one) => spreadOverInvitations(one, invitations))) for (const fold of Object.values(this.folded)) fold.take(fact);
     this.years.take(event);
     const { type, data } = event as RecordedEvent<AccountEvent>;
     // Only the association's own book is among the figures. Items in the books of consortia name their `book`.

@@ -18,6 +18,11 @@ export interface Involvement {
   /** Whether a commitment ended before it was due. This counts neither against the enterprise nor as participation. */
   readonly withdrawn: boolean;
   readonly obligations: Duties;
+  readonly wasInvited?: boolean;
+  /** Whether all that it answered was entered for it by mistake, and has been moved to the right enterprise. */
+  readonly isMoved?: boolean;
+  /** Whether the enterprise was joined to another entry. */
+  readonly isDuplicate?: boolean;
 }
 
 export type ParticipationState = ByParty<Involvement>;
@@ -44,15 +49,19 @@ const noSteps = {
 function changesBy(fact: Fact, known: Involvement | undefined): Partial<Involvement> | undefined {
   switch (fact.fact) {
     case 'invited':
-      return {};
-    case 'responded':
-      if (fact.response === 'NONE') return { response: null, declineReason: null, intended: false };
-      return { response: fact.response, declineReason: fact.response === 'DECLINED' ? (fact.reason ?? '') : null };
+      return { wasInvited: true };
+    case 'duplicate':
+      return known && { isDuplicate: fact.isJoined };
+    case 'responded': {
+      if (fact.response === 'NONE') return { response: null, declineReason: null, intended: false, isMoved: true };
+      const declineReason = fact.response === 'DECLINED' ? (fact.reason ?? '') : null;
+      return { response: fact.response, declineReason, isMoved: false };
+    }
     case 'intended':
       return { intended: true };
     case 'committed':
       // A fact that is not `binding` says that the commitment was withdrawn.
-      return { committed: fact.binding, withdrawn: !fact.binding };
+      return { committed: fact.binding, withdrawn: !fact.binding, ...(fact.binding && known?.isMoved && { isMoved: false }) };
     case 'obligationDue':
     case 'obligationDischarged':
       return { obligations: noteDuty(known?.obligations ?? {}, fact) };
@@ -63,6 +72,10 @@ function changesBy(fact: Fact, known: Involvement | undefined): Partial<Involvem
       return undefined;
   }
 }
+
+/** Whether the enterprise is in the action only by a mistake that was mended. A real invitation stays. */
+export const isMistaken = ({ isDuplicate = false, isMoved = false, wasInvited }: Involvement): boolean =>
+  isDuplicate || (isMoved && !wasInvited);
 
 /**
  * The obligations by which an enterprise takes part once it has met them. There are none if it withdrew. A payment is

@@ -27,6 +27,14 @@ const purchaseOfFive = [
 ];
 
 describe('The participation funnel', () => {
+  const moved = (who: string) => [commits(who), commits(who, false), fact({ fact: 'responded', enterprise: firm(who), response: 'NONE' })];
+
+  test('is the same as without an order that was moved to the right member', () => {
+    expect(view([...moved('abebe'), commits('bekele')])).toEqual(view([commits('bekele')]));
+    expect(view([invited('abebe'), ...moved('abebe')])).toEqual(view([invited('abebe')]));
+    expect(view([...moved('abebe'), commits('abebe')])).toEqual(view([commits('abebe')]));
+  });
+
   test('gives each step as a share of the step before: invited, responded, committed, fulfilled', () => {
     expect(view(purchaseOfFive).funnel).toEqual({
       invited: 5,

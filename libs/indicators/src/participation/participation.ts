@@ -80,7 +80,7 @@ export type Participation = FigureOf<typeof participationShape>;
 /** How many take part, and how far they get: invited, responded, committed, fulfilled. */
 export const participation: Indicator<ParticipationState, void, Participation> = {
   name: 'participation',
-  formulaVersion: 6,
+  formulaVersion: 7,
   initial: {},
 
   evolve: noteInvolvement,
@@ -123,7 +123,8 @@ export interface ParticipationTotals extends Pick<Participation, 'actions' | 'de
 }
 
 export function participationFigure({ members, ...totals }: ParticipationTotals, asOf: Instant): Participation {
-  const byEnterprise = sortBy([...members], [([key]) => key]).map(([id, counts]) => memberFigure(id, counts));
+  const involved = [...members].filter(([, { invited = 0 }]) => invited > 0);
+  const byEnterprise = sortBy(involved, [([key]) => key]).map(([id, counts]) => memberFigure(id, counts));
   const { formulaVersion } = participation;
   const sum = (part: 'k' | 'n') => sumBy(byEnterprise, ({ obligations }) => obligations[part]);
   const obligations = ratio(sum('k'), sum('n'));

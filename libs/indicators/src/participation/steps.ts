@@ -3,7 +3,7 @@ import { uniq } from 'es-toolkit';
 import type { Instant } from '@jointly/kernel';
 import { addCounts, timelineOf, momentsOf, type Counts, type CountTimeline } from './count-timeline';
 import { isLeftOut, isMet, isMissed, isOnTime, type Duty } from './duties';
-import { type Involvement, dutiesOfTakingPart } from './involvement';
+import { type Involvement, dutiesOfTakingPart, isMistaken } from './involvement';
 
 /**
  * The counts of one involvement at a moment. A shared asset has one involvement, or piece, for each booking, and their
@@ -19,7 +19,7 @@ export function countsOf(involvement: Involvement, asOf: Instant): Counts {
   const count = (duties: readonly Duty[], condition: typeof isMet) =>
     duties.filter((duty) => condition(duty, asOf)).length;
   return {
-    pieces: 1,
+    pieces: isMistaken(involvement) ? 0 : 1,
     responded: (response ?? intended) ? 1 : 0,
     committed: committed ? 1 : 0,
     due: countedDuties.length,
@@ -36,11 +36,11 @@ export function countsOf(involvement: Involvement, asOf: Instant): Counts {
  * @param sums the counts of all pieces, added up
  */
 export function stepsOf(sums: Counts): Counts {
-  const { responded = 0, committed = 0, due = 0, fulfilled = 0, kept = 0, payments = 0, onTime = 0 } = sums;
+  const { pieces = 0, responded = 0, committed = 0, due = 0, fulfilled = 0, kept = 0, payments = 0, onTime = 0 } = sums;
   const hasFulfilled = kept > 0 && fulfilled === due;
   const hasCommitted = hasFulfilled || committed > 0;
   return {
-    invited: 1,
+    invited: pieces + responded + committed + due > 0 ? 1 : 0,
     responded: hasCommitted || responded > 0 ? 1 : 0,
     committed: hasCommitted ? 1 : 0,
     tookPart: kept > 0 ? 1 : 0,

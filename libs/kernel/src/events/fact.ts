@@ -155,6 +155,8 @@ export type FactBody =
    * record of the enterprise.
    */
   | { readonly fact: 'membership'; readonly enterprise: EnterpriseId; readonly active: boolean }
+  /** The enterprise was joined to another entry as its duplicate, or was separated again. */
+  | { readonly fact: 'duplicate'; readonly enterprise: EnterpriseId; readonly isJoined: boolean }
   /** These parties acted together. One fact names all of them; readers derive the pairs. */
   | {
       readonly fact: 'tie';

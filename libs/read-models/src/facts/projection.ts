@@ -1,5 +1,5 @@
 // The read model of facts, from which all indicators are computed.
-import { folds, idOfPart, reasonOf, savingChanges, type Fold, type IndicatorStates } from '@jointly/indicators';
+import { folds, idOfPart, reasonOf, savingChanges, spreadOverInvitations, type Fold, type IndicatorStates, type Invitations } from '@jointly/indicators';
 import {
   actingCategories,
   allAggregates,
@@ -75,6 +75,7 @@ const factTables = {
     indexes: [['association', 'asOf']],
   }),
   memberships: parts<IndicatorStates['memberships']>(),
+  invitations: documents<Invitations>(),
   partTotals: documents<PartTotals>(),
   memberTotals: documents<MemberTotals>({ indexes: [['association']] }),
   savingsTotals: documents<SavingsTotals>(),
@@ -97,7 +98,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 23,
+  foldVersion: 24,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,
@@ -106,7 +107,7 @@ export const facts = defineProjection({
     noteOutcome(event, after, tables.outcomes);
     const time = { sequence: event.sequence, asOf };
     for (const fact of resultFactsIn(before, event, after)) storeResultFact(fact, time, tables);
-    for (const fact of factsIn(before, event, after)) {
+    for (const fact of factsIn(before, event, after).flatMap((one) => spreadOverInvitations(one, tables.invitations))) {
       const row = toRow(fact, asOf);
       tables.facts.append(row);
       if (fact.fact === 'tie' || (fact.fact === 'obligationDue' && fact.betweenMembers))

@@ -56,7 +56,8 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketLeftOut: committedFacts,
   BasketMoved: (before, event, after) => {
     const ended = { data: { enterpriseId: event.data.fromEnterpriseId }, eventId: `${event.eventId}/from` };
-    return [...committedFacts(before, ended, after), ...committedFacts(before, event, after), ...correctedTie(after)];
+    const noAnswer = roundFact(after, { fact: 'responded', enterprise: ended.data.enterpriseId, response: 'NONE' });
+    return [...committedFacts(before, ended, after), noAnswer, ...committedFacts(before, event, after), ...correctedTie(after)];
   },
   // A tie connects the members that took goods. It is stated once, with the first invoices.
   RoundBilled: (_before, { data: { members } }, round) =>

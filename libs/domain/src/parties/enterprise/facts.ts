@@ -12,6 +12,8 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
   MemberAdmitted: (before, { data }) => membershipFacts(before, data.enterpriseId, true),
   MembershipEnded: (before, { data }) => membershipFacts(before, data.enterpriseId, false),
   ...forJoinEvents(noFacts),
+  EntriesJoined: (_before, { data }) => duplicateFacts(data.duplicateId, true),
+  EntriesSeparated: (_before, { data }) => duplicateFacts(data.duplicateId, false),
   ...mapValues(correctionFolds, () => noFacts),
   ...withoutFacts(
     'EnterpriseRegistered',
@@ -25,6 +27,10 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
     'EntryErased',
   ),
 };
+
+/** People are joined by the same events, and are in no figure. */
+const duplicateFacts = (id: string, isJoined: boolean): NewFact[] =>
+  id.startsWith('enterprise_') ? [{ fact: 'duplicate', enterprise: id as EnterpriseId, isJoined, action: { kind: 'enterprise', id } }] : [];
 
 /**
  * A consortium itself is not counted as a member, since its members are. Membership belongs to no joint action, so

@@ -1,0 +1,21 @@
+import { associationStream, ConfirmJoin, factsIn, JoinEntries, type ActiveAssociation } from '@jointly/domain';
+import { delegateOf, idIn, memberId, PurchaseStory, testAssociation, treasurer } from '@jointly/domain/testing';
+import { History } from '../history';
+import { Figures } from './figures';
+
+describe('The auditor’s figures', () => {
+  it('count no joined duplicate as invited', () => {
+    const story = new PurchaseStory({ wants: ['100', '200'] }).demand();
+    const pair = { originalId: memberId(1), duplicateId: memberId(3) };
+    const proposed = story.does(JoinEntries, { ...pair, personIds: [delegateOf(pair.duplicateId)], enterpriseIds: [] });
+    story.does(ConfirmJoin, { ...pair, joinId: idIn(proposed, 'joinId') }, treasurer);
+    const [history, figures] = [new History(), new Figures()];
+    for (const event of story.world.log) {
+      const { before, after } = history.add(event);
+      figures.take(event, factsIn(before, event, after));
+    }
+    const { rules } = story.world.state<ActiveAssociation>(associationStream(testAssociation));
+    const { funnel, members } = figures.all(rules).participation;
+    expect([funnel.invited, members.length]).toEqual([2, 2]);
+  });
+});
