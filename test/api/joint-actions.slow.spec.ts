@@ -238,7 +238,7 @@ test('the joint actions of an association, of all kinds,', async () => {
     const page = await fetch(`${server.url}/marks/${code}`, {
       headers: { accept: 'text/html', 'accept-language': 'fr' },
     });
-    expect([page.status, page.headers.get('cache-control')]).toEqual([200, 'public, max-age=300']);
+    expect([page.status, page.headers.get('cache-control')]).toEqual([200, 'no-cache']);
     expect(page.headers.get('vary')).toContain('accept-language');
     expect(await page.text()).toMatch(/<html lang="fr".*Pressed cold.*valable.*Presser 0.*Niger oil/s);
     const then = await fetch(`${server.url}/marks/${code}?at=2026-03-10`, { headers: { accept: 'text/html' } });

@@ -60,6 +60,9 @@ test('A quality mark, in the pages of two officers and a member', async () => {
     await coordinator.goto(mark);
     await send(coordinator, 'Save the correction', { 'Corrected words': 'No additives at all.' });
     expect(await versions()).toEqual([{ requirements: 'No additives.' }]);
+    await coordinator.goto(mark);
+    const newVersion = coordinator.locator('form', { has: coordinator.locator('[name="years"]') });
+    expect(await newVersion.locator('[name="requirements"]').inputValue()).toBe('No additives at all.');
     await treasurer.goto(mark);
     expect(await treasurer.getByRole('main').innerText()).toContain('No additives at all.');
     await send(treasurer, 'Approve');

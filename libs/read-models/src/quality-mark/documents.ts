@@ -36,6 +36,7 @@ export interface QualityMarkDocument extends ListedDocumentOf<typeof qualityMark
 const licence = defineDocument('MarkLicence', 'The standing of a licence from a point in time on.', {
   standing: described(markStanding, 'Whether the licence may be used at present.'),
   decidedAt: described(instantSchema, 'When this standing began.'),
+  editedAt: optional(instantSchema, 'Since when it has these products and this end. Null unless they were edited.'),
   ...licenceFields,
   endsAt: described(instantSchema, 'When the licence expires, unless it is renewed.'),
 });

@@ -33,7 +33,7 @@ const tables = {
  */
 export const qualityMarks = defineProjection({
   name: 'quality-marks',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: [qualityMark.category],
   aggregates: [qualityMark],
   tables,

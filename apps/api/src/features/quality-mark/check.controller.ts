@@ -32,7 +32,8 @@ export class MarkCheckController {
     if (request.headers.accept?.includes('text/html')) {
       if (isFault) faultHeaders(found, reply);
       const page = openConsole().markPage(asRequest(request, `${request.protocol}://${request.host}`), found);
-      page.headers.set('cache-control', caching);
+      // Whoever has just edited or suspended a licence expects its page to say so.
+      page.headers.set('cache-control', isFault ? caching : 'no-cache');
       await sendPage(reply, page);
     } else if (isFault) sendFault(request, reply, found);
     else void reply.send(found);

@@ -19,7 +19,7 @@ import { nameColumn } from '../../parts/members/member-column';
 export async function mark(visit: MemberVisit, id: string): Promise<PageContent | undefined> {
   const { t, linkTo, firm } = visit;
   const ask = (after: string | null) => visit.query(markDocument, { id, firm: firm?.id ?? null, after });
-  const { qualityMark, proposals } = await ask(null);
+  const { qualityMark, proposals, waiting } = await ask(null);
   if (!qualityMark) return undefined;
   const holders = await loadAll(async (after) => (after ? (await ask(after)).qualityMark : qualityMark)?.holders);
   const found = { ...qualityMark, holders };
@@ -41,7 +41,7 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
       <ApplyOnPaper mark={found} members={members} />
       <Holders mark={found} members={members} />
       <Audits mark={found} />
-      <Criteria mark={found} />
+      <Criteria mark={found} waiting={waiting ?? []} />
       <CallOff mark={found} />
     </>,
   );

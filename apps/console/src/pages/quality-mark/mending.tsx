@@ -1,18 +1,26 @@
 // The forms by which a coordinator changes a mark, calls it off, or withdraws an application from paper.
 import { maySend } from '../../api/mutations';
-import { Card, FoldedForm, Input, ReasonField, SignedPaperInput } from '../../components';
+import { Card, FoldedForm, Input, Notice, ReasonField, SignedPaperInput } from '../../components';
 import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
-import type { Holder, Mark } from './query';
+import type { Holder, Mark, WaitingChanges } from './query';
 
 interface OfMark {
   readonly mark: Mark;
 }
 
-export function Criteria({ mark }: OfMark) {
+/** The corrected words for a version of the requirements, while they wait for approval. */
+function findWaitingWording(waiting: WaitingChanges, version: number): string | undefined {
+  const proposed = waiting.map(({ changes }) => new Map(changes?.map(({ field, after }) => [field, after[0]?.text])));
+  const correction = proposed.find((values) => values.has('requirements') && values.get('criteriaVersion') === String(version));
+  return correction?.get('requirements') ?? undefined;
+}
+
+export function Criteria({ mark, waiting }: OfMark & { readonly waiting: WaitingChanges }) {
   const { t } = useVisit();
   const latest = mark.criteria.at(-1);
   if (!latest || !maySend(mark, 'changeMarkCriteria')) return null;
+  const corrected = findWaitingWording(waiting, latest.version);
   return (
     <Card title={t('field.requirements')} note={t('qualityMark.criteria.lasts', { years: latest.years })}>
       <FoldedForm
@@ -23,7 +31,8 @@ export function Criteria({ mark }: OfMark) {
         look="plain"
       >
         <small>{t('qualityMark.criteria.help')}</small>
-        <Input name="requirements" type="textarea" value={latest.requirements} />
+        {corrected && <Notice tone="wait">{t('qualityMark.criteria.hasCorrection')}</Notice>}
+        <Input name="requirements" type="textarea" value={corrected ?? latest.requirements} />
         <Input name="years" label={t('qualityMark.create.years')} inputMode="numeric" value={latest.years} />
         <EarlierPaper of={latest.evidence} label={t('qualityMark.create.paper')} />
       </FoldedForm>

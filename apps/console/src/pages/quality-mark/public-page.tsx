@@ -11,7 +11,7 @@ import { useVisit } from '../../visit';
  */
 export function markPage(request: Request, result: Licence | NoLicence): Response {
   const address = new URL(request.url);
-  // The cookie is ignored, since shared caches keep one page for everybody with the same `accept-language`.
+  // The cookie is ignored, since shared caches may keep one page for everybody with the same `accept-language`.
   const t = translatorFor(findLanguage(address.searchParams.get('language')) ?? languageOfBrowser(request.headers));
   const hasLicence = 'mark' in result;
   const visit = { address, t, format: new Formatter(t, 'UTC', new Date().toISOString()) };

@@ -77,6 +77,14 @@ export const markDocument = graphql(
       proposals {
         ...ProposalFields
       }
+      waiting: proposals(first: 20, statuses: [OPEN], kinds: [CHANGE], about: $id) {
+        changes {
+          field
+          after {
+            text
+          }
+        }
+      }
     }
   `,
   [earlierPaperFields, proposalFields],
@@ -84,5 +92,6 @@ export const markDocument = graphql(
 
 type Found = ResultField<typeof markDocument, 'qualityMark'>;
 export type Holder = Found['holders']['nodes'][number];
+export type WaitingChanges = ResultField<typeof markDocument, 'waiting'>;
 /** With the holders of all pages. */
 export type Mark = Omit<Found, 'holders'> & { readonly holders: readonly Holder[] };

@@ -89,6 +89,15 @@ describe('The end of a licence', () => {
     return (refusal ?? (approval && story.world.ask(approval, { changeId, said }, verifier).refusal))?.code;
   }
 
+  it('is the new one for earlier days too, and the day of the decision stays', () => {
+    const story = new MarkStory().licenses(1);
+    const decidedAt = story.licence(1)?.decidedAt;
+    moves(story.wait(5), 10);
+    const expected = { decidedAt, endsAt: daysAfter(story.world.now, 10) };
+    story.wait(1);
+    expect([story.licence(1), story.licence(1, -3)]).toMatchObject([expected, expected]);
+  });
+
   it('moves within the time that was granted', () => {
     const story = new MarkStory().licenses(1);
     expect([10, 20, 0, 10_000].map((days) => moves(story, days))).toEqual([

@@ -1,5 +1,6 @@
 // The state of a quality mark, made from its events, with the licences of all its holders.
 import type { Static } from '@sinclair/typebox';
+import { omit } from 'es-toolkit';
 import { Map } from 'immutable';
 import {
   ifSet,
@@ -35,6 +36,8 @@ interface Application {
 export interface MarkLicence extends Application {
   readonly standing: Standing;
   readonly decidedAt: Instant;
+  /** Present if this entry only edits the products or the end of the one before it. */
+  readonly editedAt?: Instant;
   readonly endsAt: Instant;
 }
 
@@ -88,9 +91,22 @@ export const holderIn = ({ holders }: QualityMark, enterprise: EnterpriseId): Ma
 
 /** The status of a licence at some time; undefined before there was one. */
 export function licenceAt<Licence extends MarkLicence>(licences: readonly Licence[], at: Instant): Licence | undefined {
-  const licence = licences.findLast(({ decidedAt }) => decidedAt <= at);
-  const isRunning = licence?.standing === 'VALID' || licence?.standing === 'SUSPENDED';
-  return licence && isRunning && licence.endsAt <= at ? { ...licence, standing: 'EXPIRED' } : licence;
+  const place = licences.findLastIndex(({ decidedAt, editedAt = decidedAt }) => editedAt <= at);
+  const licence = licences[place];
+  if (!licence) return undefined;
+  const endsAt = movedEnd(licence, licences.slice(place + 1));
+  const isRunning = licence.standing === 'VALID' || licence.standing === 'SUSPENDED';
+  return { ...licence, endsAt, ...(isRunning && endsAt <= at && { standing: 'EXPIRED' }) };
+}
+
+/** The end of a licence after the edits that followed. A decision with another end is a renewal, whose edits don't count. */
+function movedEnd(licence: MarkLicence, later: readonly MarkLicence[]): Instant {
+  let { endsAt } = licence;
+  for (const next of later) {
+    if (next.editedAt === undefined && next.endsAt !== endsAt) break;
+    endsAt = next.endsAt;
+  }
+  return endsAt;
 }
 
 /** The id of a decision: one for each member and subject, whichever audit it is based on. */
@@ -152,15 +168,15 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     return { ...withoutPending(holder, 'APPLICATION'), application };
   }),
   MarkGivenUp: onHolder((holder, { occurredAt: decidedAt }) => {
-    const licence = { ...holder.licences.at(-1)!, standing: 'GIVEN_UP' as const, decidedAt };
+    const licence = { ...omit(holder.licences.at(-1)!, ['editedAt']), standing: 'GIVEN_UP' as const, decidedAt };
     return { ...withoutPending(holder, 'LICENCE'), licences: [...holder.licences, licence] };
   }),
   // Whoever checks the licence for an earlier day still reads the earlier names.
-  MarkProductsEdited: onHolder((holder, { data: { products, endsAt }, occurredAt: decidedAt }) => ({
+  MarkProductsEdited: onHolder((holder, { data: { products, endsAt }, occurredAt: editedAt }) => ({
     ...holder,
     licences: [
       ...holder.licences,
-      ...holder.licences.slice(-1).map((licence) => ({ ...licence, products, decidedAt, ...ifSet({ endsAt }) })),
+      ...holder.licences.slice(-1).map((licence) => ({ ...licence, products, editedAt, ...ifSet({ endsAt }) })),
     ],
   })),
   MarkApplicationLapsed: onHolder((holder) => withoutPending(holder, 'APPLICATION')),

@@ -11,8 +11,9 @@ export const newsOfMarks: FindNews = async (enterpriseId, models) =>
       return [{ subjectId, title, became: 'CANCELLED' }];
     const [holder] = await models.qualityMarks.holdersAmong(subjectId, [enterpriseId]);
     const licence = holder?.licences.at(-1);
-    if (!licence || !isRecent(licence.decidedAt, models)) return [];
-    const { standing, decidedAt: at, endsAt: dueAt } = licence;
-    if (standing === 'GIVEN_UP' || standing === 'EXPIRED') return [];
+    if (!licence) return [];
+    const { standing, endsAt: dueAt } = licence;
+    const at = licence.editedAt ?? licence.decidedAt;
+    if (!isRecent(at, models) || standing === 'GIVEN_UP' || standing === 'EXPIRED') return [];
     return [{ subjectId, title, became: `MARK_${standing}` as const, version: at, at, dueAt }];
   });
