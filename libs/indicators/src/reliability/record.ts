@@ -2,12 +2,11 @@
 import { Type, type Static } from '@sinclair/typebox';
 import { orderBy } from 'es-toolkit';
 import {
-  days,
+  countDaysLate,
   described,
   enumSchema,
   groupBy,
   instantSchema,
-  millisecondsBetween,
   money,
   moneySchema,
   named,
@@ -43,7 +42,7 @@ const entryShape = named(
     unpaid: nullable(moneySchema, 'What is unpaid after the due date. Null if nothing is.'),
     daysLate: nullable(
       count,
-      'The days from the due date to the last payment, or until now. Null unless it is a late payment.',
+      'The days from the due date to the last payment, or to the association’s last event. Null unless it is a late payment.',
     ),
     isDisputed: described(Type.Boolean(), 'Whether a dispute about it is open.'),
     isInFigure: described(Type.Boolean(), 'Whether it can enter the reliability. Dues and what has no value do not.'),
@@ -86,8 +85,7 @@ export type MemberRecord = Static<typeof recordShape>;
 function daysLate(obligation: Obligation, asOf: Instant): number | null {
   const payments = obligation.discharges.flatMap(({ paidAt }) => paidAt ?? []);
   const until = overdueOf(obligation, asOf) > 0 ? asOf : payments.sort().at(-1);
-  const late = until ? millisecondsBetween(obligation.dueAt, until) : 0;
-  return late > 0 ? Math.ceil(late / days(1)) : null;
+  return (until && countDaysLate(obligation.dueAt, until)) || null;
 }
 
 function entryOf(lineId: string, obligation: Obligation, result: Result, asOf: Instant): RecordEntry {

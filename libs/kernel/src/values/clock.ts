@@ -58,6 +58,10 @@ export const millisecondsBetween = (from: string, until: string): number => Date
 
 export const days = (count: number): number => count * 86_400_000;
 
+/** The days from a due date to a later time. A day that has begun counts. */
+export const countDaysLate = (dueAt: string, at: string): number =>
+  Math.max(0, Math.ceil(millisecondsBetween(dueAt, at) / days(1)));
+
 /** These days have 24 hours each, whatever the clocks of a time zone do. */
 export const daysAfter = (from: Instant, count: number): Instant => later(from, days(count));
 

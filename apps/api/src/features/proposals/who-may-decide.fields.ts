@@ -1,8 +1,9 @@
 import { flatMapAsync, uniq, sortBy } from 'es-toolkit';
 import { bookOfCommand, refusalsForInterest } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
-import { personShape, proposalShape, sharedAssets, type ProposalDocument } from '@jointly/read-models';
+import { itemShape, personShape, proposalOn, proposalShape, sharedAssets, type ProposalDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import type { Identified } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';
 import { mandates, peopleShownTo } from '../parties/association.fields';
 import { filterAsync } from '../../core/queries/filter-async';
@@ -39,6 +40,22 @@ export const noApprover = defineField(proposalShape, 'noApprover', {
     (await ask(allDeciders, id))?.length === 0
       ? 'Nobody can approve this now. Appoint one more officer who has no part in it.'
       : null,
+});
+
+const delegatesInPlaceOfOfficers = defineQuery({
+  waitsFor: whoMayDecide.waitsFor,
+  async answer(viewer, id: string, models): Promise<PersonId[]> {
+    const [proposal] = await models.proposals.byIds([id]);
+    if (proposal?.status !== 'OPEN' || (await officersWhoMayDecide(proposal, viewer, models)).length > 0) return [];
+    return (await findDeciders(id, viewer, models, true)) ?? [];
+  },
+});
+
+export const waitsForMember = defineField(itemShape, 'waitsForMember', {
+  description: 'Whether it needs the approval of a member’s delegate, because no officer can give it.',
+  type: Boolean,
+  cost: 100,
+  resolve: async ({ id }: Identified, { ask }) => (await ask(delegatesInPlaceOfOfficers, proposalOn(id))).length > 0,
 });
 
 /**

@@ -123,6 +123,6 @@ describe('The page for a member’s money', () => {
     const answer = () => ({ latest: { nodes }, memberStatement: { nodes, pageInfo: noMore } });
     const html = await shown(visitBy([], answer, { firm }), 'money');
     expect(html.match(/18\.00|[78]\.00/g)).toEqual(['18.00', '7.00', '18.00', '8.00']);
-    expect(html.match(/\w+ 1 \(recorded [^)]+\)/g)).toEqual(['January 1 (recorded February 1)']);
+    expect(html.match(/\w+ 1 \(booked [^)]+\)/g)).toEqual(['January 1 (booked February 1)']);
   });
 });

@@ -8,6 +8,7 @@ import { lastMomentBefore } from '../../texts/moments';
 import { useMemberVisit, type MemberVisit, type Visit } from '../../visit';
 import { folders } from '../joint-actions/folders';
 import { subtract, sum, unlessZero } from '../money/amounts';
+import { countDaysOverdue } from '../money/days-overdue';
 import { RecordBadge, reliabilityInWords, listTicks } from './record-in-brief';
 
 const document = graphql(`
@@ -164,6 +165,9 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   const { t, format, linkTo } = useMemberVisit();
   const describeWriteOff = (entry: Unpaid) =>
     entry.writtenOff && stillOwed(entry) && `${t('benefits.writtenOff')} ${format.exact(entry.writtenOff)}`;
+  // The API counts up to the association's last event, which may be days ago.
+  const daysLateOf = ({ result, dueAt, daysLate }: (typeof notKept)[number]) =>
+    result === 'UNPAID' ? countDaysOverdue(format, dueAt) : (daysLate ?? 0);
   return (
     <Table
       id="notKept"
@@ -184,7 +188,7 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
           cell: (entry) =>
             isWrittenOff(entry)
               ? t('benefits.writtenOff')
-              : t(`memberRecord.results.${entry.result}`, { days: entry.daysLate ?? 0 }),
+              : t(`memberRecord.results.${entry.result}`, { days: daysLateOf(entry) }),
           tone: (entry) => (entry.result === 'LATE' || isWrittenOff(entry) ? undefined : 'bad'),
           note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
           place: 'key',

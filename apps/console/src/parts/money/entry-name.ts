@@ -21,14 +21,22 @@ export function entryName(t: Translate, { kind, item }: Pick<Entry, 'kind' | 'it
     : t(`money.entryKinds.${kind}`);
 }
 
-/** The day on which an entry counts, with the day in a closed year that it belongs to, or another day of recording. */
+interface Days {
+  /** When it was booked, which may be on the day of its approval. Until then: when it was recorded. */
+  readonly at: string;
+  readonly datedAt: string;
+  readonly belongsAt?: string | null;
+  readonly status?: string;
+}
+
+/** The day on which an entry counts, with the day in a closed year that it belongs to, or another day of booking. */
 export function describeDays(
   { t, format }: Pick<MemberVisit, 't' | 'format'>,
-  { at, datedAt, belongsAt }: { readonly at: string; readonly datedAt: string; readonly belongsAt?: string | null },
+  { at, datedAt, belongsAt, status = 'POSTED' }: Days,
 ): string {
   if (belongsAt) return joinWithCommas(format.day(datedAt), t('year.belongsTo', { day: format.dayAndYear(belongsAt) }));
   const [day, recorded] = [format.day(datedAt), format.day(at)];
-  return day === recorded ? day : t('money.recordedLater', { day, recorded });
+  return day === recorded ? day : t(status === 'POSTED' ? 'money.bookedLater' : 'money.recordedLater', { day, recorded });
 }
 
 /** Says from which day a payment counts in the member's record, if it was entered late and without evidence. */

@@ -6,7 +6,7 @@ import {
   formatMoney,
   later,
   latest,
-  millisecondsBetween,
+  countDaysLate,
   money,
   sumMinor,
   type Instant,
@@ -37,8 +37,6 @@ interface Bill {
 const unpaidAmount = ({ parts }: Bill): number => sumMinor(parts.filter(({ settledAt }) => !settledAt));
 const isWrittenOff = ({ by }: Part): boolean => by?.kind === 'WRITE_OFF';
 const isPaidByOthers = ({ by }: Part): boolean => Boolean(by?.payer ?? by?.guaranteed);
-const countDaysLate = (dueAt: Instant, at: Instant): number =>
-  Math.max(0, Math.ceil(millisecondsBetween(dueAt, at) / days(1)));
 
 function splitBySettlement(account: OpenAccount, item: Item, isStrict: boolean): Part[] {
   const { open } = item;

@@ -10,13 +10,15 @@ import { BookHeader, type Book } from '../book';
 import { cashBookCells, cashBookColumns, type Row } from './columns';
 import { loadCashBook, type Balances, type Line } from './cash-book.query';
 import { loadLatestWaiting } from '../items/items.query';
+import { withWhoApproves } from '../items/who-approves';
 import { plus, isZero } from '../../../parts/money/amounts';
 import { WaitingEntries } from '../payments/payments';
 import { tills } from '../till';
 
 export async function cashBook(visit: MemberVisit, book: Book): Promise<PageContent> {
   const { t, who } = visit;
-  const [data, waiting] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
+  const [data, latest] = await Promise.all([loadCashBook(visit, book), loadLatestWaiting(visit, book)]);
+  const waiting = await withWhoApproves(visit, book.id, latest);
   const accounts = { all: t('money.cashBook.allAccounts'), ...t.labels('money.till', tills) };
   const opening = book.mayRecord && data.isEmpty && (
     <LinkButton href={book.linkTo('opening')}>{t('opening.enter')}</LinkButton>

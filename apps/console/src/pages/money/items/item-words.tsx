@@ -1,4 +1,5 @@
 // What lists and pages say about an item: who it concerns, what it is for, and where it stands.
+import { countDaysOverdue } from '../../../parts/money/days-overdue';
 import { Badge } from '../../../components';
 import { joinWithCommas } from '../../../texts/join';
 import { lastMomentBefore } from '../../../texts/moments';
@@ -54,7 +55,7 @@ export function dueInWords(
   if (dispute) return t('money.inDispute');
   if (!dueAt) return undefined;
   if (standing !== 'OVERDUE') return t('money.due', { day: format.shortDay(lastMomentBefore(dueAt)) });
-  return t('money.overdue', { days: Math.ceil((Date.parse(format.now) - Date.parse(dueAt)) / 86_400_000) });
+  return t('money.overdue', { days: countDaysOverdue(format, dueAt) });
 }
 
 export function DueBadge({ of }: { readonly of: Parameters<typeof dueInWords>[1] }) {
@@ -65,8 +66,9 @@ export function DueBadge({ of }: { readonly of: Parameters<typeof dueInWords>[1]
 }
 
 /** Why an entry does not count; undefined if it does. Nothing is left of the amount of one that was reversed. */
-export function findFlaw({ status, isWithdrawn, amount }: Item) {
+export function findFlaw({ status, isWithdrawn, amount, waitsForMember }: Item) {
   if (isWithdrawn) return { key: 'ownEntries.status', tone: undefined } as const;
+  if (waitsForMember) return { key: 'money.status.waitingForMember', tone: 'wait' } as const;
   if (status === 'ENTERED') return { key: 'money.status.waiting', tone: 'wait' } as const;
   if (status === 'REJECTED') return { key: 'money.status.rejected', tone: 'bad' } as const;
   return isZero(amount) ? ({ key: 'money.status.reversed', tone: undefined } as const) : undefined;

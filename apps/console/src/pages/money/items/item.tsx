@@ -35,6 +35,7 @@ const document = graphql(
             }
           }
           paymentReference
+          waitsForMember
           aboveLimit {
             amount
             currency
@@ -107,6 +108,7 @@ export async function itemPage(visit: MemberVisit, id: string): Promise<PageCont
           {t('money.item.waiting', { kind: t(`money.entryKinds.${entry.kind}`), amount: format.money(entry.amount) })}
         </Notice>
       ))}
+      {node.waitsForMember && <Notice tone="wait">{t('money.item.memberApproves')}</Notice>}
       {item.status === 'ENTERED' && isViewer(visit.who, node.enteredBy) && (
         <Notice tone="wait">
           <a href={visit.linkTo('tasks', 'others')}>{t('money.item.whoApproves')}</a>{' '}

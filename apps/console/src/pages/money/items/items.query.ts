@@ -143,7 +143,7 @@ const partiesDocument = graphql(`
 `);
 
 /** An item without a party has a note that says what it is. */
-export type Item = ResultOf<typeof itemFields> & { readonly note?: string };
+export type Item = ResultOf<typeof itemFields> & { readonly note?: string; readonly waitsForMember?: boolean };
 export type Selection = Omit<VariablesOf<typeof document>, 'book' | 'first' | 'after' | 'partyId'>;
 
 /**

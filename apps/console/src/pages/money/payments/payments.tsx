@@ -8,6 +8,7 @@ import { withQuery, type Book } from '../book';
 import { offerCorrection } from '../correct/offer';
 import { findFlaw, hasReceipt, getPartyName, getItemWords } from '../items/item-words';
 import { loadItems, type Item, type Selection } from '../items/items.query';
+import { withWhoApproves } from '../items/who-approves';
 import { noReference } from './pay';
 import { withHeader } from '../../../parts/page-content';
 import { isZero } from '../../../parts/money/amounts';
@@ -34,7 +35,8 @@ export async function payments(visit: MemberVisit, book: Book): Promise<PageCont
   const show = filterNames.find((name) => name === address.searchParams.get('show')) ?? 'all';
   const { rows, limit } = await loadItems(visit, book, { ...filters[show], orderBy: 'DATE', descending: true });
   // With a `limit`, the list stays in the order in which it was loaded.
-  const nodes = limit ? rows.nodes : rows.nodes.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
+  const items = await withWhoApproves(visit, book.id, rows.nodes);
+  const nodes = limit ? items : items.toSorted((a, b) => b.datedAt.localeCompare(a.datedAt));
   const title = t('money.tabs.payments');
   return withHeader(
     { back: book.back, title, note: t('money.paymentsHelp') },

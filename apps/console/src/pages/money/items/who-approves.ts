@@ -1,0 +1,22 @@
+// Finds the waiting entries that a member has to approve, because no officer can.
+import { graphql } from '../../../api/graphql';
+import { isDownload, type MemberVisit } from '../../../visit';
+import type { Item } from './items.query';
+
+const document = graphql(`
+  query EntriesForMembers($book: ID!) {
+    accountItems(book: $book, first: 20, status: ENTERED, orderBy: RECORDED, descending: true) {
+      nodes {
+        id
+        waitsForMember
+      }
+    }
+  }
+`);
+
+/** The answer is costly, so lists have it for the latest 20 entries that wait. An entry's own page always has it. */
+export async function withWhoApproves(visit: MemberVisit, book: string, items: readonly Item[]): Promise<readonly Item[]> {
+  if (isDownload(visit) || !items.some(({ status }) => status === 'ENTERED')) return items;
+  const latest = (await visit.query(document, { book })).accountItems?.nodes ?? [];
+  return items.map((item) => ({ ...item, ...latest.find(({ id }) => id === item.id) }));
+}

@@ -1,0 +1,7 @@
+import { countDaysLate } from '@jointly/kernel';
+import type { Formatter } from '../../texts/formatter';
+import { lastMomentBefore } from '../../texts/moments';
+
+/** The days of the association's calendar from the day on which a bill was due to today. Zero on that day itself. */
+export const countDaysOverdue = (format: Formatter, dueAt: string): number =>
+  countDaysLate(format.field(lastMomentBefore(dueAt)), format.field(format.now));
