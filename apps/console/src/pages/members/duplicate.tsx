@@ -1,13 +1,13 @@
 // Joins a member or a contact person that was entered twice to the entry that stays, and takes that back.
 import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../api/graphql';
-import { Card, Facts, Field, Form, Input, Row, Stack } from '../../components';
+import { Card, Facts, Field, Form, Input, Stack } from '../../components';
 import type { PageContent } from '../../frame';
 import { joinWithCommas } from '../../texts/join';
 import { useMemberVisit, useVisit, type MemberVisit } from '../../visit';
 import { currentMandates } from '../../parts/members/current-mandates';
 import type { Named } from '../../parts/pickers/parties';
-import { DuplicateDues, loadDuplicateDues } from './duplicate-dues';
+import { DuplicateAccount, loadDuplicateAccount } from './duplicate-account';
 import { withHeader } from '../../parts/page-content';
 
 const entryFields = graphql(`
@@ -87,7 +87,7 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
   const others = found.filter((other) => other.id !== id);
   const [ownPeople, people] = [listPeople(visit, [enterprise]), listPeople(visit, [enterprise, ...others])];
   const joined = [...duplicates, ...delegates.flatMap(({ person }) => person?.duplicates ?? [])];
-  const dues = await loadDuplicateDues(visit, id);
+  const account = await loadDuplicateAccount(visit, id);
   const [title, then] = [t('people.join.title'), linkTo('members', id)];
   return withHeader(
     { back: [then, name ?? ''], title, note: t('people.join.help'), isNarrow: true },
@@ -99,12 +99,13 @@ export async function duplicate(visit: MemberVisit): Promise<PageContent | undef
           <button>{t('table.search')}</button>
         </form>
       </Card>
+      {account && <DuplicateAccount account={account} />}
       <SameMember
         then={then}
+        originalId={account?.originalId}
         own={toOption(visit, enterprise)}
         others={others.map((other) => toOption(visit, other))}
       />
-      <DuplicateDues partyId={id} items={dues} />
       {ownPeople.length > 0 && people.length > 1 && <SamePerson then={then} own={ownPeople} all={people} />}
       {joined.length > 0 && <Joined then={then} entries={joined.map((one) => ({ name: null, ...one }))} />}
     </>,
@@ -129,8 +130,15 @@ const listPeople = (visit: MemberVisit, entries: readonly Entry[]): Named[] =>
     ),
   );
 
-function SameMember({ own, others, then }: Then & { readonly own: Named; readonly others: readonly Named[] }) {
-  const { t, refused, linkTo } = useMemberVisit();
+interface SameMemberProps extends Then {
+  readonly own: Named;
+  readonly others: readonly Named[];
+  /** The entry that was chosen before the duplicate's account was emptied. */
+  readonly originalId: string | undefined;
+}
+
+function SameMember({ own, others, originalId, then }: SameMemberProps) {
+  const { t } = useMemberVisit();
   return (
     <Card title={t('people.join.member')} note={t('people.join.memberHelp', { name: own.name ?? '' })}>
       {others.length === 0 ? (
@@ -143,12 +151,7 @@ function SameMember({ own, others, then }: Then & { readonly own: Named; readonl
           then={then}
           done={t('people.join.done')}
         >
-          <Input name="originalId" options={others} blank="–" required />
-          {refused?.reasons.some(({ code }) => code === 'DUPLICATE_HAS_ITEMS') && (
-            <Row>
-              <a href={linkTo('print', 'statement', own.id)}>{t('people.join.openAccount')}</a>
-            </Row>
-          )}
+          <Input name="originalId" options={others} value={originalId} blank="–" required />
         </Form>
       )}
     </Card>

@@ -11,7 +11,7 @@ export const joinRefusals = {
     'duplicateId',
   ],
   DUPLICATE_HAS_ITEMS: [
-    'The duplicate’s account has dues, payments or other entries. Withdraw each of them, have that approved, and then join the entries. Enter its payments again for the entry that stays.',
+    'The duplicate’s account has dues, payments or other entries. Move its payments to the entry that stays by correcting them, and withdraw the rest. Once that is approved, join the entries.',
     'duplicateId',
   ],
   ENTRY_IS_DUPLICATE: ['This entry was joined to another one. Use that one, or separate them first.', 'REFRESH'],
