@@ -50,6 +50,7 @@ export * from './parties/identity/commands';
 export * from './parties/identity/events';
 export * from './parties/identity/state';
 export * from './parties/legal-identity/commands';
+export { keepsReservedNumber } from './parties/legal-identity/owning';
 export * from './parties/legal-identity/state';
 export * from './parties/messages/commands';
 export * from './parties/messages/events';

@@ -1,7 +1,7 @@
 import { caughtUp } from '../../harness/caught-up';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
-import { birr, found, opening } from '../../scenes/village';
+import { birr, evidence, found, opening } from '../../scenes/village';
 import { send, signIn, type Page } from '../driver';
 
 const readMain = async (page: Page) => (await page.locator('main').innerText()).replaceAll(/\s+/g, ' ');
@@ -45,11 +45,33 @@ test('Officers mend what they entered about members, suppliers and officers', as
     await open(`members/${firmId}`);
     await coordinator.locator('summary').filter({ hasText: 'Edit size' }).click();
     await coordinator.getByLabel('Size').selectOption('SMALL');
+    await coordinator.getByLabel('Kind of member').selectOption('FAMILY');
     await send(coordinator, 'Ask for approval');
-    expect(await approve()).toContain('Change this member’s size or cluster');
+    expect(await approve()).toMatch(/Change this member’s size, kind or cluster.*Producer family/);
     await caughtUp(server);
-    const { enterprise } = await by.coordinator.ask(`{ enterprise(id: "${firmId}") { name size } }`);
-    expect(enterprise).toEqual({ name: 'Ana’s Press', size: 'SMALL' });
+    const { enterprise } = await by.coordinator.ask(`{ enterprise(id: "${firmId}") { name size kind } }`);
+    expect(enterprise).toEqual({ name: 'Ana’s Press', size: 'SMALL', kind: 'FAMILY' });
+  });
+
+  await step('A registration number is corrected by two people, and the wrong one becomes free', async () => {
+    const correct = async (number: string) => {
+      await open(`members/${firmId}?edit=1`);
+      const details = coordinator.locator('form', { has: coordinator.getByLabel('Village or town') });
+      await details.getByLabel('Registration or tax number').fill(number);
+      await details.getByRole('button', { name: 'Save' }).click();
+      return readMain(coordinator);
+    };
+    expect(await correct('ET-Presser 1')).toContain('Another entry has this registration number');
+    await correct('ET-4711');
+    expect(await approve()).toContain('Change the registration number of Ana’s Press to ET-4711?');
+    const listed = [
+      { name: 'Ana’s Press', registrationNumber: 'ET 4711' },
+      { name: 'Bekele Mill', registrationNumber: 'ET-Presser 0' },
+    ];
+    await by.coordinator.does('registerEnterprises', { members: listed, evidence });
+    await caughtUp(server);
+    const { enterprises } = await by.coordinator.ask('{ enterprises(first: 9, byName: true) { nodes { name } } }');
+    expect(enterprises.nodes).toEqual([{ name: 'Ana’s Press' }, { name: 'Bekele Mill' }, { name: 'Presser 1' }]);
   });
 
   await step('A plot is edited and withdrawn', async () => {
@@ -81,6 +103,14 @@ test('Officers mend what they entered about members, suppliers and officers', as
     expect(await readMain(coordinator)).not.toContain('Inactive');
   });
 
+  await step('A buyer that was entered as a supplier moves to the buyers at once', async () => {
+    await editIn(coordinator, 'Salt Works');
+    await coordinator.getByLabel('Listed under').selectOption({ label: 'Buyers' });
+    await send(coordinator, 'Save');
+    expect([await open('members/buyers'), await countWaiting()]).toEqual([expect.stringContaining('Salt Works'), 0]);
+    expect(await open('members/suppliers')).not.toContain('Salt Works');
+  });
+
   await step('An officer and the association are renamed', async () => {
     await open('people');
     await editIn(coordinator, 'inspector');
@@ -93,7 +123,7 @@ test('Officers mend what they entered about members, suppliers and officers', as
     expect(await readMain(coordinator)).toContain('Valley Union');
   });
 
-  await step('A duplicate is joined once its dues are withdrawn', async () => {
+  await step('A duplicate is joined once its payment is moved and its dues are withdrawn', async () => {
     const period = { periodStartsAt: '2025-12-31T21:00:00Z', periodEndsAt: '2026-12-31T21:00:00Z' };
     const dues = { title: 'Dues', ...period, dueAt: '2026-02-01T00:00:00Z', rates: [{ amount: birr(200) }] };
     await by.coordinator.does('proposeDues', dues);
@@ -101,18 +131,32 @@ test('Officers mend what they entered about members, suppliers and officers', as
     await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [firmId, duplicateId] });
     const [{ id: proposalId }] = (await by.coordinator.ask('{ proposals(statuses: [OPEN]) { id } }')).proposals;
     await by.treasurer.does('decide', { decisions: [{ proposalId, verdict: 'FOR' }] });
+    const payment = { party: { kind: 'MEMBER', id: duplicateId }, direction: 'IN', amount: birr(200), reference: 'QX1', paidAt: '2026-01-05T00:00:00Z' };
+    await caughtUp(server);
+    await by.coordinator.doesApproved('enterPayments', { payments: [payment] });
+    await caughtUp(server);
     const join = async () => {
       await open(`members/duplicate?member=${duplicateId}&q=Ana`);
       await coordinator.getByLabel('Entry that stays').selectOption(firmId);
       await coordinator.getByRole('button', { name: 'Join members' }).click();
       return readMain(coordinator);
     };
-    expect(await join()).toMatch(/Withdraw each of them/);
+    expect(await join()).toMatch(/Move its payments to the entry that stays/);
     await coordinator.getByRole('button', { name: /^Withdraw: Dues, 200/ }).click();
-    expect(await readMain(coordinator)).toContain('A withdrawal waits for approval');
+    expect(await readMain(coordinator)).toContain('A change waits for approval: Dues');
+    const steps = coordinator.url().split('/village/')[1] ?? '';
+    await coordinator.getByRole('link', { name: /^Move the payment/ }).click();
+    await coordinator.getByLabel('Member or supplier').selectOption(firmId);
+    await send(coordinator, 'Save the correction');
+    expect(await open(steps)).not.toContain('Move the payment');
+    const waiting: { id: string }[] = (await by.treasurer.ask('{ proposals { id } }')).proposals;
+    await by.treasurer.does('decide', { decisions: waiting.map(({ id }) => ({ proposalId: id, verdict: 'FOR' })) });
+    expect(await open(steps)).toContain('The duplicate’s account is empty');
+    await send(coordinator, 'Join members');
     await approve();
-    expect(await join()).toContain('You asked to join the two entries.');
-    await approve();
+    await caughtUp(server);
+    const { bulkPurchase } = await by.coordinator.ask(`{ bulkPurchase(id: "${purchaseId}") { participation { funnel { invited } } } }`);
+    expect(bulkPurchase.participation.funnel.invited).toBe(1);
     expect(await open('members')).not.toContain('Presser 1 ');
     expect(await open(`purchases/${purchaseId}`)).not.toMatch(/Presser 1 |Declined/);
   });

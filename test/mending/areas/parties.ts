@@ -13,7 +13,7 @@ export const parties: Area = {
 
   RegisterEnterprise: by('CorrectEntry', 'ReclassifyEnterprise', 'JoinEntries'),
   ReclassifyEnterprise: sentAgain(),
-  ReserveLegalIdentity: by('JoinEntries'),
+  ReserveLegalIdentity: by('CorrectEntry.registrationNumber', 'JoinEntries'),
   AdmitMember: by('EndMembership'),
   EndMembership: by('AdmitMember'),
   LocatePlot: sentAgain(),

@@ -837,6 +837,7 @@ export const forms = {
     { name: 'goods', type: 'String' },
     { name: 'id', type: 'ID', isRequired: true },
     { name: 'institution', type: 'Stakeholder', codes: Stakeholder },
+    { name: 'isBuyer', type: 'Boolean' },
     { name: 'itemId', type: 'ID' },
     { name: 'login', type: 'LoginInput', fields: LoginInput },
     { name: 'name', type: 'String' },
@@ -845,6 +846,7 @@ export const forms = {
     { name: 'phone', type: 'String' },
     { name: 'purpose', type: 'String' },
     { name: 'question', type: 'String' },
+    { name: 'registrationNumber', type: 'String' },
     { name: 'removes', type: 'Contact', isList: true, codes: Contact },
     { name: 'salesRule', type: 'String' },
     { name: 'sector', type: 'String' },
@@ -1477,6 +1479,7 @@ export const forms = {
   reclassifyEnterprise: [
     { name: 'clusterId', type: 'ID', isRequired: true },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'kind', type: 'EnterpriseKind', codes: EnterpriseKind },
     { name: 'size', type: 'EnterpriseSize', isRequired: true, codes: EnterpriseSize },
   ] as Fields,
   recordAcquisition: [

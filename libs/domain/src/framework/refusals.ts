@@ -118,6 +118,14 @@ export const commonRefusals = {
     'Another member in the register or the list has this number. Check the number. To rename that member, open its page.',
     'registrationNumber',
   ],
+  NUMBER_TAKEN: [
+    'Another entry has this registration number. If that entry is a duplicate, join it to this one first. If its number is wrong, correct that first.',
+    'registrationNumber',
+  ],
+  CONSORTIUM_KEEPS_KIND: [
+    'A consortium can’t become another kind of enterprise, nor the other way round. If the entry is wrong, enter the enterprise again without its number, and join the wrong entry to the new one.',
+    'kind',
+  ],
   FORMER_MEMBER: ['This enterprise has left the association. To admit it again, open its page.', 'name'],
   LEGAL_IDENTITY_NOT_RESERVED: [
     'The registration number is not reserved for this enterprise yet. Register the enterprise again.',

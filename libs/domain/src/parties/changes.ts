@@ -88,6 +88,7 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | Chan
       'village',
       'sector',
       'institution',
+      'isBuyer',
       'identity',
     ],
     adds: ({ subjectId }) => ({ personId: subjectId, hasNewLogin: true }),
@@ -99,9 +100,11 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | Chan
     },
   },
   CorrectionProposed: {
-    leftOut: ['subjectId', 'detail'],
+    leftOut: ['subjectId', 'detail', 'legalIdentity'],
     adds: ({ subjectId }) => asNamedId(subjectId),
-    before: ({ subjectId, detail }) => ({ [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) }),
+    // The register has only a hash of the number that an enterprise was entered with.
+    before: ({ subjectId, detail }) =>
+      detail === 'REGISTRATION_NUMBER' ? {} : { [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) },
   },
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
   ChangeProposed: {

@@ -8,7 +8,7 @@ import type { InvoiceTables } from './tables';
 
 export const partyCategories = ['association', 'enterprise', 'consortium', 'billingDetails'];
 
-type Data = BilledParty & AccountDetails & { readonly title: string; readonly enterpriseId: string };
+type Data = BilledParty & AccountDetails & { readonly title: string; readonly enterpriseId: string; readonly detail: string };
 
 /** What an event changes, by the category of its stream and its type. */
 const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => BilledParty>> = {
@@ -20,8 +20,8 @@ const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => Bil
   'association PaymentAccountConfirmed': (_data, before) => ({ paymentAccount: before?.proposedAccount }),
   'enterprise EnterpriseRegistered': ({ name }) => ({ name: name! }),
   'enterprise EntryCorrected': ({ name }) => (name ? { name } : {}),
-  'enterprise CorrectionProposed': ({ name }) => ({ proposedName: name! }),
-  'enterprise CorrectionConfirmed': (_data, before) => ({ name: before!.proposedName! }),
+  'enterprise CorrectionProposed': ({ name }) => (name ? { proposedName: name } : {}),
+  'enterprise CorrectionConfirmed': ({ detail }, before) => (detail === 'NAME' ? { name: before!.proposedName! } : {}),
   'consortium ConsortiumRegistered': ({ enterpriseId }) => ({ registeredAs: enterpriseId }),
   'billingDetails BillingDetailsSet': ({ legalName, address, taxNumber }) => ({ legalName, address, taxNumber }),
 };

@@ -52,7 +52,7 @@ function issueInvoices(event: Recorded<InvoicesNumberedEvent>, tables: InvoiceTa
 /** The read model of members' invoices and credit notes. */
 export const memberInvoices = defineProjection({
   name: 'member-invoices',
-  foldVersion: 4,
+  foldVersion: 5,
   categories: [...billingCategories, ...partyCategories, invoiceNumbers.category, account.category],
   tables,
   fold(recorded: Recorded, tables) {

@@ -9,7 +9,7 @@ import { tables } from './tables';
  */
 export const directory = defineProjection({
   name: 'directory',
-  foldVersion: 11,
+  foldVersion: 12,
   categories: ['association', 'cluster', 'enterprise', 'supplier', 'person', 'identity', 'firmReport'],
   tables,
   fold: (event: Recorded<DirectoryEvent>, tables) => applyFold(folds, event, tables),

@@ -16,6 +16,7 @@ import {
   personIdSchema,
   RegisterEnterprise,
   RegisterPerson,
+  ReserveLegalIdentity,
   roleSchema,
   textSchema,
 } from '@jointly/domain';
@@ -77,7 +78,7 @@ const erase: MutationHandler = async ({ send, ask, association, keys }, data) =>
   return erased;
 };
 
-const correct: MutationHandler = async (work, { login, ...corrected }) => {
+const correctDetails: MutationHandler = async (work, { login, ...corrected }) => {
   const id = (corrected['partId'] ?? corrected['id']) as string;
   const former = !id.startsWith('person_') && { former: await work.ask(formerTexts, { id }) };
   return work.send(CorrectEntry, {
@@ -86,6 +87,17 @@ const correct: MutationHandler = async (work, { login, ...corrected }) => {
     ...(login && { identity: hashLogin(work, login as Login) }),
   });
 };
+
+/** A corrected number is reserved while it waits for approval, so that no other enterprise is entered with it. */
+const correctWithNumber = allOrNothing(async (work, data) => {
+  const legalIdentity = work.keys.secrets.legalIdentityKey(work.association, data['registrationNumber'] as string);
+  const corrected = await correctDetails(work, { ...data, legalIdentity });
+  await work.send(ReserveLegalIdentity, { legalIdentity, enterpriseId: data['id'] as string });
+  return corrected;
+});
+
+const correct: MutationHandler = (work, data) =>
+  (data['registrationNumber'] === undefined ? correctDetails : correctWithNumber)(work, data);
 
 const { personId: _first, officers: _officers, ...association } = CreateAssociation.input.properties;
 const registrationNumber = described(
@@ -187,7 +199,7 @@ export const registrationMutations = [
     },
   ),
   mutation(CorrectEntry, {
-    omit: ['identity', 'former'],
+    omit: ['identity', 'former', 'legalIdentity'],
     add: { login: optional(login, 'The person’s login, as they gave it to you in person.') },
     returns: [changedEntity(Node)],
     normalize: withContacts,

@@ -62,9 +62,10 @@ export function EditFirm({ enterprise, officers, clusters }: FirmProps) {
 
 function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
   const { t, address } = useMemberVisit();
-  const { id, name, village, sector, size, cluster } = enterprise;
+  const { id, name, village, sector, size, kind, cluster } = enterprise;
   const hasClusters = clusters.length > 1;
   const sizes = t.labels('code.size', ['MICRO', 'SMALL', 'MEDIUM']);
+  const kinds = t.labels('code.kind', ['FIRM', 'ARTISAN', 'FAMILY']);
   return (
     <>
       <FoldedForm
@@ -78,6 +79,7 @@ function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
         <Input name="name" value={name} hint={t('people.members.newNameHelp')} size={32} required />
         <Input name="village" value={village} size={20} required={village !== null} />
         <Input name="sector" label={t('people.clusters.sector')} value={sector} size={32} required />
+        <Input name="registrationNumber" label={t('people.members.registrationNumber')} hint={t('people.members.newNumberHelp')} size={20} />
       </FoldedForm>
       <FoldedForm
         title={t(hasClusters ? 'people.members.reclassify' : 'people.members.editSize')}
@@ -86,6 +88,7 @@ function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
         submit={t('people.members.reclassifySubmit')}
       >
         <Input name="size" options={sizes} value={size} hint={t('people.members.reclassifyHelp')} required />
+        {kind !== 'CONSORTIUM' && <Input name="kind" label={t('people.members.kind')} options={kinds} value={kind} required />}
         {hasClusters ? (
           <Input name="clusterId" options={clusters} value={cluster?.id} required />
         ) : (

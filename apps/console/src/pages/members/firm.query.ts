@@ -25,6 +25,7 @@ export const firmDocument = graphql(`
       membership
       sector
       size
+      kind
       cluster {
         id
       }

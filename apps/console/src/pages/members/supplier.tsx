@@ -54,6 +54,13 @@ function Details({ of, then }: { readonly of: Supplier; readonly then: string })
       <Input name="name" value={name} size={32} required />
       <Input name="phone" type="tel" label={t('people.phone')} value={phone} size={20} required={phone !== null} />
       <Input name="email" label={t('people.email')} value={email} size={24} required={email !== null} />
+      <Input
+        name="isBuyer"
+        label={t('people.suppliers.listedUnder')}
+        options={{ false: t('people.suppliers.title'), true: t('people.buyers.title') }}
+        value={String(isBuyer === true)}
+        required
+      />
       {!isBuyer && (
         <Input
           name="institution"

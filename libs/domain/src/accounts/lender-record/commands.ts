@@ -21,6 +21,7 @@ import { noSuch, refusalsWith } from '../../framework/refusals';
 import { objectSchema, enterpriseIdSchema, keyedHashSchema } from '../../framework/schemas';
 import { accountStream, legalIdentityStream, consortiumStream } from '../../framework/streams';
 import { actsFor } from '../../parties/enterprise/state';
+import { hasReservedNumber } from '../../parties/legal-identity/owning';
 import type { LegalIdentityState } from '../../parties/legal-identity/state';
 import { computePaymentReliability } from '../member-record/payment-record';
 import type { AccountState } from '../state/account';
@@ -94,8 +95,9 @@ export const IssuePaymentRecord = defineCommand<
   }),
   policies: [
     isOwnDelegate,
-    ({ data }, _state, { legalIdentity }) =>
-      legalIdentity && legalIdentity.state.enterpriseId !== data.enterpriseId
+    ({ data }, _state, { legalIdentity, enterprise }) =>
+      data.legalIdentity &&
+      !(legalIdentity?.state.enterpriseId === data.enterpriseId && hasReservedNumber(enterprise.state, data.legalIdentity))
         ? refusal('OTHER_REGISTRATION_NUMBER')
         : undefined,
   ],

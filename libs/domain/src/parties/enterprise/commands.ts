@@ -25,7 +25,7 @@ import { GiveMandate, TakeMandateBack } from './elected';
 import { AppointDelegate, ConfirmMandate, EndMandate, isRegistered } from './mandates';
 import { LocatePlot } from './plots';
 import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from './state';
-import { enterpriseKindSchema, enterpriseSizeSchema, memberNumberSchema, type EnterpriseEvent } from './events';
+import { enterpriseKindSchema, enterpriseSizeSchema, memberNumberSchema, type EnterpriseEvent, type EnterpriseKind } from './events';
 import { enterpriseCommand } from './define';
 import { withCluster } from '../../framework/lookups';
 
@@ -116,18 +116,25 @@ export const EndMembership = needsSecondPerson(
 
 const isKnownCluster: Policy<unknown, EnterpriseState, AssociationLookups & ClusterLookups> = clusterExists;
 
+/** A consortium counts as no member in any figure, and may own a book. */
+const keepsConsortiumApart: Policy<{ readonly kind?: EnterpriseKind }, EnterpriseState, unknown> = ({ data }, state) => {
+  const kinds = [data.kind, requireExisting(state).kind];
+  return data.kind && kinds[0] !== kinds[1] && kinds.includes('CONSORTIUM') ? refusal('CONSORTIUM_KEEPS_KIND') : undefined;
+};
+
 export const ReclassifyEnterprise = needsSecondPerson(
   enterpriseCommand({
     type: 'ReclassifyEnterprise',
     description:
-      'A coordinator corrects the size or the cluster of an enterprise. It takes two people, since later dues depend on both.',
+      'A coordinator corrects the size, the kind or the cluster of an enterprise. It takes two people, since later dues depend on them.',
     lookups: withCluster,
     fields: {
       enterpriseId: enterpriseIdSchema,
       size: enterpriseSizeSchema,
       clusterId: registerEnterpriseFields.clusterId,
+      kind: optional(enterpriseKindSchema, 'Absent to keep the present one. No enterprise becomes or ceases to be a CONSORTIUM.'),
     },
-    rules: [requiresRole('COORDINATOR'), isRegistered, isKnownCluster],
+    rules: [requiresRole('COORDINATOR'), isRegistered, isKnownCluster, keepsConsortiumApart],
     decide: recordAs('EnterpriseReclassified'),
   }),
 );

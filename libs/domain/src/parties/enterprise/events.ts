@@ -65,8 +65,8 @@ export const EnterpriseRegistered = defineEvent(
 
 export const EnterpriseReclassified = defineEvent(
   'EnterpriseReclassified',
-  'The size or the cluster of an enterprise was corrected. Dues that it was charged before stay.',
-  { enterpriseId: enterpriseIdSchema, size: enterpriseSizeSchema, clusterId: idSchema },
+  'The size, the kind or the cluster of an enterprise was corrected. Dues that it was charged before stay.',
+  { enterpriseId: enterpriseIdSchema, size: enterpriseSizeSchema, clusterId: idSchema, kind: optional(enterpriseKindSchema) },
 );
 
 export const MemberAdmitted = defineEvent(

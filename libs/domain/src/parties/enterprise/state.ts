@@ -35,6 +35,8 @@ export interface RegisteredEnterprise extends MayBeDuplicate, HasCorrections {
   readonly enterpriseId: EnterpriseId;
   readonly kind: EnterpriseKind;
   readonly clusterId: string;
+  /** The keyed hashes of the registration numbers that corrections proposed, the latest last, and of the one in force. */
+  readonly numbers?: { readonly proposed: readonly string[]; readonly confirmed?: string | undefined };
   /** A FORMER member can be admitted again. */
   readonly membership: 'NONE' | 'MEMBER' | 'FORMER';
   /** When the last end of its membership, or its erasure, was recorded. */
@@ -61,7 +63,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
       mandates: Map(),
     }),
   },
-  EnterpriseReclassified: (enterprise, { data: { clusterId } }) => ({ ...enterprise, clusterId }),
+  EnterpriseReclassified: (enterprise, { data: { clusterId, kind = enterprise.kind } }) => ({ ...enterprise, clusterId, kind }),
   MemberAdmitted: (enterprise) => ({ ...enterprise, membership: 'MEMBER' }),
   MembershipEnded: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, membership: 'FORMER', leftAt }),
   DelegateAppointed: (enterprise, { data, metadata }) => {
@@ -77,12 +79,26 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   MandateMoved: (enterprise, { data }) => withMandate(enterprise, omit(data, ['enterpriseId', 'joinId', 'recordedBy'])),
   ...joinFolds,
   ...correctionFolds,
+  CorrectionProposed: (enterprise, event) =>
+    withProposedNumber(correctionFolds.CorrectionProposed(enterprise, event), event.data.legalIdentity),
+  CorrectionConfirmed: (enterprise, event) => {
+    const corrected = correctionFolds.CorrectionConfirmed(enterprise, event);
+    const { numbers } = enterprise;
+    if (!numbers || event.data.detail !== 'REGISTRATION_NUMBER') return corrected;
+    return { ...corrected, numbers: { ...numbers, confirmed: numbers.proposed.at(-1) } };
+  },
   PlotLocated: unchanged,
   MandateEnded: (enterprise, { data, occurredAt }) =>
     withMandate(enterprise, { ...getOrThrow(enterprise.mandates, data.mandateId), endedAt: occurredAt }),
   EntryCorrected: unchanged,
   EntryErased: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, status: 'ERASED', leftAt }),
 });
+
+function withProposedNumber(enterprise: RegisteredEnterprise, legalIdentity?: string): RegisteredEnterprise {
+  if (legalIdentity === undefined) return enterprise;
+  const { numbers } = enterprise;
+  return { ...enterprise, numbers: { ...numbers, proposed: [...(numbers?.proposed ?? []), legalIdentity] } };
+}
 
 const withMandate = (enterprise: RegisteredEnterprise, mandate: Mandate): RegisteredEnterprise => ({
   ...enterprise,

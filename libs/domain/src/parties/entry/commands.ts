@@ -1,6 +1,6 @@
 // Corrects names and titles, and erases personal data.
 import { omit, omitBy } from 'es-toolkit';
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import {
   accept,
   defineCommand,
@@ -48,6 +48,7 @@ import { editsBindingText, withFundingOfCampaign } from './binding-texts';
 import { proposedCorrections, type CorrectionEvent } from './corrections';
 import { erasureReasonSchema, type EntryEvent, type TitleEvent } from './events';
 import { editsCalledQuestion, mayApproveEdit, questionIsOpen, withPresentQuestion } from './questions';
+import { numberFields, numberIsFree, proposedNumber, withReservation, type NumberLookups } from './registration-number';
 import { proposedContacts, removedContacts } from '../contact/own';
 import { grantsIn } from '../association/state';
 import { stakeholderSchema } from '../../programme/bodies/events';
@@ -91,6 +92,8 @@ const correction = objectSchema({
   ...personDetails,
   village: optional(nameSchema, 'The enterprise’s correct village or town.'),
   institution: optional(stakeholderSchema, 'The correct kind of a support institution.'),
+  isBuyer: optional(Type.Boolean(), 'True if the supplier is a buyer of members’ goods, and false if it is none.'),
+  ...numberFields,
   identity: optional(keyedHashSchema, 'The keyed hash of the person’s login.'),
   ...textFields,
 });
@@ -109,8 +112,14 @@ const onlyPeopleHaveContacts: CorrectionRule = ({ data }) => {
     : undefined;
 };
 
-const onlySuppliersAreInstitutions: CorrectionRule = ({ data }) =>
-  data.institution && !data.id.startsWith('supplier_') ? refusal('NO_SUCH_TEXT', { field: 'institution' }) : undefined;
+/** The fields that only one kind of entry has, with the beginning of its ids. */
+const prefixByField = { institution: 'supplier_', isBuyer: 'supplier_', registrationNumber: 'enterprise_' };
+
+const hasTheseDetails: CorrectionRule = ({ data }) => {
+  const [field] =
+    Object.entries(prefixByField).find(([name, prefix]) => name in data && !data.id.startsWith(prefix)) ?? [];
+  return field === undefined ? undefined : refusal('NO_SUCH_TEXT', { field });
+};
 
 type IdentityLookups = { readonly identity: StreamState<IdentityState> };
 
@@ -124,8 +133,8 @@ const correctedAtOnce = (subjectId: string, fields: Omit<Correction, 'id' | 'rem
 
 /** An enterprise or a supplier. Only suppliers have contacts. What stays the same needs no second person. */
 function firmCorrections(command: Command<Correction>): CorrectionEvents {
-  const { id, former = {}, ...given } = command.data;
-  const isUnchanged = (value: unknown, field: string) => value === (former as Record<string, unknown>)[field];
+  const { id, former = {}, ...given } = omit(command.data, ['registrationNumber', 'legalIdentity']);
+  const isUnchanged = (value: unknown, field: string) => String(value) === (former as Record<string, unknown>)[field];
   const { name, phone, email, ...others } = omitBy(given, isUnchanged);
   return [...correctedAtOnce(id, others), ...proposedCorrections(command, { name, phone, email })];
 }
@@ -144,17 +153,18 @@ function personCorrections(command: Command<Correction>): CorrectionEvents {
 const correctEntry = defineCommand<
   Correction,
   HasStatus,
-  AssociationLookups & IdentityLookups,
+  AssociationLookups & IdentityLookups & NumberLookups,
   EntryEvent | TitleEvent | ContactEvent | CorrectionEvent
 >({
   type: 'CorrectEntry',
   description:
-    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address or login. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address or login, replaces the old one once another person has confirmed it. So do the required quality of a purchase or a sale and a campaign’s rule for sales, once members are bound, and a question on an agenda, once the notice period has begun.',
-  foundByServer: ['former'],
+    'A coordinator corrects a wrong name, title, description, place, telephone number, e-mail address, login or registration number, or whether a supplier is a buyer. So does the chair or manager of a consortium for what belongs to it, and a treasurer for a supplier. The old value stays on record, and issued invoices and closed statements keep it. A new name of a person or a firm, and a new telephone number, e-mail address, login or registration number, replaces the old one once another person has confirmed it. So do the required quality of a purchase or a sale and a campaign’s rule for sales, once members are bound, and a question on an agenda, once the notice period has begun.',
+  foundByServer: ['former', 'legalIdentity'],
   stream: (command) => titledStream(command) ?? partyStream(command),
   lookups: ({ association, data }) => ({
     ...withAssociation({ association, data: { book: titledStream({ association, data }) && bookOf(data.id) } }),
     ...withFundingOfCampaign({ association, data }),
+    ...withReservation({ association, data }),
     // A lookup needs an id. No login has the key "none".
     identity: identityStream(association, data.identity ?? 'none'),
   }),
@@ -167,12 +177,14 @@ const correctEntry = defineCommand<
     hasTheseTexts,
     questionIsOpen,
     onlyPeopleHaveContacts,
-    onlySuppliersAreInstitutions,
+    hasTheseDetails,
     loginIsFree,
+    numberIsFree,
   ],
-  decide: (command, state) => {
+  decide: (command, state, known) => {
     if (titledStream(command)) return accept(...textEvents(withPresentQuestion(state, command.data)));
-    return accept(...(command.data.id.startsWith('person_') ? personCorrections(command) : firmCorrections(command)));
+    if (command.data.id.startsWith('person_')) return accept(...personCorrections(command));
+    return accept(...firmCorrections(command), ...proposedNumber(command, state as EnterpriseState, known));
   },
 });
 

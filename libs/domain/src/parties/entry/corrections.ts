@@ -12,17 +12,18 @@ import {
   type PersonId,
   type RecordedEvent,
 } from '@jointly/kernel';
-import { idSchema, nameSchema, phoneSchema, recordedEmailSchema } from '../../framework/schemas';
+import { idSchema, keyedHashSchema, nameSchema, phoneSchema, recordedEmailSchema, textSchema } from '../../framework/schemas';
 
 const detailSchema = enumSchema('CorrectedDetail', 'What a correction changes.', {
   NAME: 'The name of a person, an enterprise or a supplier.',
   PHONE: 'The telephone number of a supplier.',
   EMAIL: 'The e-mail address of a supplier.',
+  REGISTRATION_NUMBER: 'The registration number of an enterprise.',
 });
 export type CorrectedDetail = Static<typeof detailSchema>;
 
 /** The field of an entry that each detail is stored in. */
-export const fieldOfDetail = { NAME: 'name', PHONE: 'phone', EMAIL: 'email' } as const;
+export const fieldOfDetail = { NAME: 'name', PHONE: 'phone', EMAIL: 'email', REGISTRATION_NUMBER: 'registrationNumber' } as const;
 export const correctedDetails = Object.keys(fieldOfDetail) as CorrectedDetail[];
 
 /** The id under the name of its field, such as `supplierId`. */
@@ -32,24 +33,26 @@ export const correctionFields = { subjectId: idSchema, detail: detailSchema, cor
 
 export const CorrectionProposed = defineEvent(
   'CorrectionProposed',
-  'A coordinator entered another name for a person or a firm, or another contact for a supplier. It applies once another person has confirmed it.',
+  'A coordinator entered another name for a person or a firm, another contact for a supplier, or another registration number for an enterprise. It applies once another person has confirmed it.',
   {
     ...correctionFields,
     name: optional(personal(nameSchema, 'subjectId')),
     phone: optional(personal(phoneSchema, 'subjectId')),
     email: optional(personal(recordedEmailSchema, 'subjectId')),
+    registrationNumber: optional(personal(textSchema(100), 'subjectId')),
+    legalIdentity: optional(keyedHashSchema, 'The keyed hash of the registration number.'),
   },
 );
 
 export const CorrectionConfirmed = defineEvent(
   'CorrectionConfirmed',
-  'Another person confirmed a name or a supplier’s contact. It replaces the previous one.',
+  'Another person confirmed a name, a registration number or a supplier’s contact. It replaces the previous one.',
   correctionFields,
 );
 
 export const CorrectionRejected = defineEvent(
   'CorrectionRejected',
-  'A proposed name or contact was rejected. The previous one stays.',
+  'A proposed name, number or contact was rejected. The previous one stays.',
   correctionFields,
 );
 
@@ -59,7 +62,7 @@ export type CorrectionEvent = EventOf<typeof correctionEvents>;
 /** One proposal for each of these values that is given. */
 export const proposedCorrections = (
   { id, data }: Command<{ readonly id: string }>,
-  values: { readonly [Field in 'name' | 'phone' | 'email']?: string | undefined },
+  values: { readonly [Field in (typeof fieldOfDetail)[CorrectedDetail]]?: string | undefined },
 ): CorrectionEvent[] =>
   correctedDetails.flatMap((detail) => {
     const field = fieldOfDetail[detail];

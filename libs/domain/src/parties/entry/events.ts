@@ -1,5 +1,5 @@
 // Corrections and erasures of names and contacts, in the stream of the person, enterprise or supplier.
-import type { Static } from '@sinclair/typebox';
+import { Type, type Static } from '@sinclair/typebox';
 import { defineEvent, optional, personal, enumSchema, type EventOf } from '@jointly/kernel';
 import {
   recordedEmailSchema,
@@ -33,6 +33,7 @@ export const EntryCorrected = defineEvent(
     village: optional(personal(nameSchema, 'subjectId')),
     sector: optional(nameSchema),
     institution: optional(stakeholderSchema),
+    isBuyer: optional(Type.Boolean()),
     /** The corrected login as a keyed hash. It applies once another person has confirmed it. */
     identity: optional(keyedHashSchema),
   },

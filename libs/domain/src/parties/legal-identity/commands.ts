@@ -5,6 +5,7 @@ import { requiresRole, type AssociationLookups } from '../../authority';
 import { withAssociation } from '../../framework/lookups';
 import { enterpriseIdSchema, keyedHashSchema, objectSchema } from '../../framework/schemas';
 import { legalIdentityStream } from '../../framework/streams';
+import { isKeptByAnother } from './owning';
 import type { LegalIdentityEvent, LegalIdentityState } from './state';
 
 const input = objectSchema({
@@ -29,8 +30,10 @@ export const ReserveLegalIdentity = defineCommand<
   lookups: withAssociation,
   input,
   policies: [requiresRole('COORDINATOR')],
-  decide: ({ data: { enterpriseId } }, reserved) =>
-    reserved.enterpriseId === undefined ? accept({ type: 'LegalIdentityReserved', data: { enterpriseId } }) : accept(),
+  decide: ({ association, data }, reserved, known) =>
+    reserved.enterpriseId === data.enterpriseId || isKeptByAnother({ association, ...data }, reserved, known)
+      ? accept()
+      : accept({ type: 'LegalIdentityReserved', data: { enterpriseId: data.enterpriseId } }),
 });
 
 export const legalIdentity: Aggregate<LegalIdentityState, LegalIdentityEvent> = {

@@ -4,7 +4,7 @@ import { enterpriseIdSchema } from '../../framework/schemas';
 
 export const LegalIdentityReserved = defineEvent(
   'LegalIdentityReserved',
-  'A registration number was reserved for one enterprise record for good, so that an enterprise keeps its history when it registers again.',
+  'A registration number was reserved for one enterprise record, so that an enterprise keeps its history when it registers again. It passes to another record only after a correction.',
   { enterpriseId: enterpriseIdSchema },
 );
 

@@ -1,5 +1,5 @@
 // The register of enterprises, as a list of members is compared with it.
-import { legalIdentityStream, type LegalIdentityState } from '@jointly/domain';
+import { enterpriseStream, keepsReservedNumber, legalIdentityStream, type EnterpriseState, type LegalIdentityState } from '@jointly/domain';
 import { wholeList, type EnterpriseDocument, type MandateDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { plain } from '../../../core/lists/search';
@@ -45,7 +45,6 @@ export interface Register {
 }
 
 export async function loadRegister(models: ReadModels): Promise<Register> {
-  const { association } = models;
   const { entries } = await models.directory.enterprises(wholeList);
   const people = new Map((await models.directory.people()).map((one) => [one.id, toKnownDelegate(one, models)]));
   const mandatesOf = buildLookup(await models.directory.mandates(), ({ enterpriseId }) => [enterpriseId]);
@@ -82,13 +81,18 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
     withContact: buildLookup(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
-    async withNumber(number) {
-      const stream = legalIdentityStream(association, models.legalIdentityKey(association, number));
-      return (
-        byNumber(plain(number))[0] ?? byId((await models.load<LegalIdentityState>(stream)).state.enterpriseId ?? '')[0]
-      );
-    },
+    withNumber: async (number) => byNumber(plain(number))[0] ?? byId((await findOwnerId(number, models)) ?? '')[0],
   };
+}
+
+/** The enterprise that the number is reserved for, unless a correction has freed the number. */
+async function findOwnerId(number: string, models: ReadModels): Promise<string | undefined> {
+  const { association } = models;
+  const legalIdentity = models.legalIdentityKey(association, number);
+  const { enterpriseId } = (await models.load<LegalIdentityState>(legalIdentityStream(association, legalIdentity))).state;
+  if (enterpriseId === undefined) return undefined;
+  const owner = await models.load<EnterpriseState>(enterpriseStream(association, enterpriseId));
+  return keepsReservedNumber(owner.state, legalIdentity) ? enterpriseId : undefined;
 }
 
 /** Returns a function that finds the entries with a key. An entry can have several keys. */

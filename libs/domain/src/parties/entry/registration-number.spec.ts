@@ -1,0 +1,75 @@
+import type { EnterpriseId } from '@jointly/kernel';
+import { enterpriseStream, legalIdentityStream } from '../../framework/streams';
+import { coordinator, delegateOf, idIn, memberId, PurchaseStory, testAssociation, treasurer } from '../../testing';
+import { ConfirmJoin, JoinEntries } from '../duplicates/commands';
+import { ReclassifyEnterprise } from '../enterprise/commands';
+import type { RegisteredEnterprise } from '../enterprise/state';
+import { ReserveLegalIdentity } from '../legal-identity/commands';
+import { hasReservedNumber } from '../legal-identity/owning';
+import type { LegalIdentityState } from '../legal-identity/state';
+import { CorrectEntry } from './commands';
+import { ConfirmCorrection, RejectCorrection } from './confirming';
+
+const [firm, other] = [memberId(1), memberId(2)];
+const [wrong, right] = ['w'.repeat(43), 'r'.repeat(43)];
+const correction = { id: firm, registrationNumber: 'ET-4711', legalIdentity: right };
+
+function register() {
+  const story = new PurchaseStory();
+  const entry = (): RegisteredEnterprise => story.world.state(enterpriseStream(testAssociation, firm));
+  /** Tries to reserve the number, and returns who has it then. */
+  const reserve = (legalIdentity: string, enterpriseId: EnterpriseId) => {
+    story.does(ReserveLegalIdentity, { legalIdentity, enterpriseId });
+    return story.world.state<LegalIdentityState>(legalIdentityStream(testAssociation, legalIdentity)).enterpriseId;
+  };
+  const propose = () => {
+    const correctionId = idIn(story.does(CorrectEntry, correction), 'correctionId');
+    reserve(right, firm);
+    return { subjectId: firm, detail: 'REGISTRATION_NUMBER', correctionId } as const;
+  };
+  reserve(wrong, firm);
+  return { story, entry, reserve, propose, numbers: () => [wrong, right].filter((one) => hasReservedNumber(entry(), one)) };
+}
+
+describe('A corrected registration number', () => {
+  it('replaces the wrong one once a second person confirms it, and the wrong one becomes free', () => {
+    const { story, reserve, propose, numbers } = register();
+    const proposed = propose();
+    expect([numbers(), reserve(wrong, other), reserve(right, other)]).toEqual([[wrong], firm, firm]);
+    expect(story.tries(ConfirmCorrection, proposed, coordinator).refusal?.code).toBe('SAME_PERSON');
+    story.does(ConfirmCorrection, proposed, treasurer);
+    expect([numbers(), reserve(wrong, other), reserve(right, other)]).toEqual([[right], other, firm]);
+  });
+
+  it('is free again if it is rejected', () => {
+    const { story, reserve, propose, numbers } = register();
+    story.does(RejectCorrection, propose(), treasurer);
+    expect([numbers(), reserve(wrong, other), reserve(right, other)]).toEqual([[wrong], firm, other]);
+  });
+
+  it('proposes nothing if the enterprise has it already', () => {
+    expect(register().story.does(CorrectEntry, { ...correction, legalIdentity: wrong }).events).toEqual([]);
+  });
+
+  it('can’t be that of another entry, until that is joined to this one', () => {
+    const { story, reserve, propose } = register();
+    reserve(right, other);
+    expect(story.tries(CorrectEntry, correction).refusal?.code).toBe('NUMBER_TAKEN');
+    const pair = { duplicateId: other, originalId: firm };
+    const joinId = idIn(story.does(JoinEntries, { ...pair, personIds: [delegateOf(other)], enterpriseIds: [] }), 'joinId');
+    story.does(ConfirmJoin, { ...pair, joinId }, treasurer);
+    story.does(ConfirmCorrection, propose(), treasurer);
+    expect(reserve(right, other)).toBe(firm);
+  });
+});
+
+describe('The kind of an enterprise', () => {
+  it('is corrected, but never to a consortium', () => {
+    const { story, entry } = register();
+    const same = { enterpriseId: firm, size: 'MICRO', clusterId: entry().clusterId } as const;
+    story.does(ReclassifyEnterprise, { ...same, kind: 'FAMILY' });
+    story.does(ReclassifyEnterprise, same);
+    expect(entry().kind).toBe('FAMILY');
+    expect(story.tries(ReclassifyEnterprise, { ...same, kind: 'CONSORTIUM' }).refusal?.code).toBe('CONSORTIUM_KEEPS_KIND');
+  });
+});
