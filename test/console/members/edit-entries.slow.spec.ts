@@ -131,7 +131,13 @@ test('Officers mend what they entered about members, suppliers and officers', as
     await by.coordinator.does('inviteEnterprises', { purchaseId, enterpriseIds: [firmId, duplicateId] });
     const [{ id: proposalId }] = (await by.coordinator.ask('{ proposals(statuses: [OPEN]) { id } }')).proposals;
     await by.treasurer.does('decide', { decisions: [{ proposalId, verdict: 'FOR' }] });
-    const payment = { party: { kind: 'MEMBER', id: duplicateId }, direction: 'IN', amount: birr(200), reference: 'QX1', paidAt: '2026-01-05T00:00:00Z' };
+    const payment = {
+      party: { kind: 'MEMBER', id: duplicateId },
+      direction: 'IN',
+      amount: birr(200),
+      reference: 'QX1',
+      paidAt: '2026-01-05T00:00:00Z',
+    };
     await caughtUp(server);
     await by.coordinator.doesApproved('enterPayments', { payments: [payment] });
     await caughtUp(server);
@@ -155,7 +161,9 @@ test('Officers mend what they entered about members, suppliers and officers', as
     await send(coordinator, 'Join members');
     await approve();
     await caughtUp(server);
-    const { bulkPurchase } = await by.coordinator.ask(`{ bulkPurchase(id: "${purchaseId}") { participation { funnel { invited } } } }`);
+    const { bulkPurchase } = await by.coordinator.ask(
+      `{ bulkPurchase(id: "${purchaseId}") { participation { funnel { invited } } } }`,
+    );
     expect(bulkPurchase.participation.funnel.invited).toBe(1);
     expect(await open('members')).not.toContain('Presser 1 ');
     expect(await open(`purchases/${purchaseId}`)).not.toMatch(/Presser 1 |Declined/);

@@ -34,7 +34,13 @@ test('Pages say for how long a bill is overdue, and who approves its payment', a
     const { me } = await by.coordinator.ask('{ me { person { id } } }');
     const mandate = { enterpriseId: ownId, personId: me.person.id, scopes: ['COMMIT'], evidence };
     await by.coordinator.doesApproved('appointDelegate', mandate);
-    const payments = [ownId, otherId].map((id) => ({ party: { kind: 'MEMBER', id }, direction: 'IN', amount: birr(50), reference: id, paidAt: '2026-01-10T07:00:00Z' }));
+    const payments = [ownId, otherId].map((id) => ({
+      party: { kind: 'MEMBER', id },
+      direction: 'IN',
+      amount: birr(50),
+      reference: id,
+      paidAt: '2026-01-10T07:00:00Z',
+    }));
     await by.treasurer.does('enterPayments', { payments });
     await open('money/payments?show=waiting');
     const rowOf = (name: string) => treasurer.getByRole('row').filter({ hasText: name });

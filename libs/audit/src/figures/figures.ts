@@ -11,7 +11,10 @@ import {
   resultLines,
   resultsFormulaVersion,
   savings,
-  type Reliability, spreadOverInvitations, type Invitations } from '@jointly/indicators';
+  type Reliability,
+  spreadOverInvitations,
+  type Invitations,
+} from '@jointly/indicators';
 import type { AccountEvent, AssociationRules } from '@jointly/domain';
 import {
   addTo,
@@ -77,8 +80,12 @@ export class Figures {
   take(event: RecordedEvent, facts: readonly Fact[], resultFacts: readonly ResultFact[] = []): void {
     this.resultFacts.push(...resultFacts);
     this.asOf = latest(this.asOf ?? event.recordedAt, event.recordedAt);
-    const invitations = { get: (id: string) => this.invitations.get(id), put: this.invitations.set.bind(this.invitations) };
-    for (const fact of facts.flatMap((one) => spreadOverInvitations(one, invitations))) for (const fold of Object.values(this.folded)) fold.take(fact);
+    const invitations = {
+      get: (id: string) => this.invitations.get(id),
+      put: this.invitations.set.bind(this.invitations),
+    };
+    for (const fact of facts.flatMap((one) => spreadOverInvitations(one, invitations)))
+      for (const fold of Object.values(this.folded)) fold.take(fact);
     this.years.take(event);
     const { type, data } = event as RecordedEvent<AccountEvent>;
     // Only the association's own book is among the figures. Items in the books of consortia name their `book`.

@@ -104,7 +104,9 @@ const ofOthers: ChangesByEvent<PersonEvent | EnterpriseEvent | PaperEvent | Chan
     adds: ({ subjectId }) => asNamedId(subjectId),
     // The register has only a hash of the number that an enterprise was entered with.
     before: ({ subjectId, detail }) =>
-      detail === 'REGISTRATION_NUMBER' ? {} : { [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) },
+      detail === 'REGISTRATION_NUMBER'
+        ? {}
+        : { [fieldOfDetail[detail]]: new EntryDetail(subjectId, fieldOfDetail[detail]) },
   },
   DelegateAppointed: { adds: ({ personId }) => presentContacts(personId) },
   ChangeProposed: {

@@ -61,7 +61,11 @@ function changesBy(fact: Fact, known: Involvement | undefined): Partial<Involvem
       return { intended: true };
     case 'committed':
       // A fact that is not `binding` says that the commitment was withdrawn.
-      return { committed: fact.binding, withdrawn: !fact.binding, ...(fact.binding && known?.isMoved && { isMoved: false }) };
+      return {
+        committed: fact.binding,
+        withdrawn: !fact.binding,
+        ...(fact.binding && known?.isMoved && { isMoved: false }),
+      };
     case 'obligationDue':
     case 'obligationDischarged':
       return { obligations: noteDuty(known?.obligations ?? {}, fact) };

@@ -27,7 +27,11 @@ const purchaseOfFive = [
 ];
 
 describe('The participation funnel', () => {
-  const moved = (who: string) => [commits(who), commits(who, false), fact({ fact: 'responded', enterprise: firm(who), response: 'NONE' })];
+  const moved = (who: string) => [
+    commits(who),
+    commits(who, false),
+    fact({ fact: 'responded', enterprise: firm(who), response: 'NONE' }),
+  ];
 
   test('is the same as without an order that was moved to the right member', () => {
     expect(view([...moved('abebe'), commits('bekele')])).toEqual(view([commits('bekele')]));

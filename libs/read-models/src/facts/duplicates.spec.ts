@@ -8,7 +8,12 @@ const [originalId, duplicateId] = [memberId(1), memberId(3)];
 /** Three are invited and two answer. The third is a second entry of the first. */
 function joined(): PurchaseStory {
   const story = new PurchaseStory({ wants: ['100', '200'] }).demand();
-  const proposed = story.does(JoinEntries, { duplicateId, originalId, personIds: [delegateOf(duplicateId)], enterpriseIds: [] });
+  const proposed = story.does(JoinEntries, {
+    duplicateId,
+    originalId,
+    personIds: [delegateOf(duplicateId)],
+    enterpriseIds: [],
+  });
   story.does(ConfirmJoin, { joinId: idIn(proposed, 'joinId'), duplicateId, originalId }, treasurer);
   return story;
 }

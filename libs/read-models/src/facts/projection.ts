@@ -1,5 +1,14 @@
 // The read model of facts, from which all indicators are computed.
-import { folds, idOfPart, reasonOf, savingChanges, spreadOverInvitations, type Fold, type IndicatorStates, type Invitations } from '@jointly/indicators';
+import {
+  folds,
+  idOfPart,
+  reasonOf,
+  savingChanges,
+  spreadOverInvitations,
+  type Fold,
+  type IndicatorStates,
+  type Invitations,
+} from '@jointly/indicators';
 import {
   actingCategories,
   allAggregates,

@@ -8,7 +8,8 @@ import type { InvoiceTables } from './tables';
 
 export const partyCategories = ['association', 'enterprise', 'consortium', 'billingDetails'];
 
-type Data = BilledParty & AccountDetails & { readonly title: string; readonly enterpriseId: string; readonly detail: string };
+type Data = BilledParty &
+  AccountDetails & { readonly title: string; readonly enterpriseId: string; readonly detail: string };
 
 /** What an event changes, by the category of its stream and its type. */
 const changes: Readonly<Record<string, (data: Data, before?: BilledParty) => BilledParty>> = {

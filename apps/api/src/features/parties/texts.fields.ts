@@ -88,7 +88,9 @@ export const editableTexts = defineField('Query', 'editableTexts', {
 
 async function readFirmDetails(id: string, models: ReadModels) {
   if (id.startsWith('supplier_')) {
-    const [{ name = null, phone = null, email = null, isBuyer = false } = {}] = await models.directory.suppliersById([id]);
+    const [{ name = null, phone = null, email = null, isBuyer = false } = {}] = await models.directory.suppliersById([
+      id,
+    ]);
     const contacts = { phone: models.name(phone), email: models.name(email) };
     return ifSet({ name: models.name(name), ...contacts, isBuyer: String(isBuyer) });
   }

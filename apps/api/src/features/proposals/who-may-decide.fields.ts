@@ -1,7 +1,14 @@
 import { flatMapAsync, uniq, sortBy } from 'es-toolkit';
 import { bookOfCommand, refusalsForInterest } from '@jointly/domain';
 import type { PersonId } from '@jointly/kernel';
-import { itemShape, personShape, proposalOn, proposalShape, sharedAssets, type ProposalDocument } from '@jointly/read-models';
+import {
+  itemShape,
+  personShape,
+  proposalOn,
+  proposalShape,
+  sharedAssets,
+  type ProposalDocument,
+} from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import type { Identified } from '../../core/entities/entity-registry';
 import { defineField } from '../../core/fields/define-field';

@@ -62,7 +62,8 @@ export async function loadDuplicateAccount(visit: MemberVisit, partyId: string) 
   return { partyId, originalId, items, here: `${linkTo('members', 'duplicate')}?${asked.toString()}` };
 }
 
-const isChanging = ({ correction, batch }: Item): boolean => correction?.status === 'ENTERED' || Boolean(batch?.proposal);
+const isChanging = ({ correction, batch }: Item): boolean =>
+  correction?.status === 'ENTERED' || Boolean(batch?.proposal);
 
 type Account = NonNullable<Awaited<ReturnType<typeof loadDuplicateAccount>>>;
 

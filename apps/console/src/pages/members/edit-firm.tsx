@@ -79,7 +79,12 @@ function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
         <Input name="name" value={name} hint={t('people.members.newNameHelp')} size={32} required />
         <Input name="village" value={village} size={20} required={village !== null} />
         <Input name="sector" label={t('people.clusters.sector')} value={sector} size={32} required />
-        <Input name="registrationNumber" label={t('people.members.registrationNumber')} hint={t('people.members.newNumberHelp')} size={20} />
+        <Input
+          name="registrationNumber"
+          label={t('people.members.registrationNumber')}
+          hint={t('people.members.newNumberHelp')}
+          size={20}
+        />
       </FoldedForm>
       <FoldedForm
         title={t(hasClusters ? 'people.members.reclassify' : 'people.members.editSize')}
@@ -88,7 +93,9 @@ function Details({ enterprise, clusters }: Omit<FirmProps, 'officers'>) {
         submit={t('people.members.reclassifySubmit')}
       >
         <Input name="size" options={sizes} value={size} hint={t('people.members.reclassifyHelp')} required />
-        {kind !== 'CONSORTIUM' && <Input name="kind" label={t('people.members.kind')} options={kinds} value={kind} required />}
+        {kind !== 'CONSORTIUM' && (
+          <Input name="kind" label={t('people.members.kind')} options={kinds} value={kind} required />
+        )}
         {hasClusters ? (
           <Input name="clusterId" options={clusters} value={cluster?.id} required />
         ) : (

@@ -12,7 +12,9 @@ interface OfMark {
 /** The corrected words for a version of the requirements, while they wait for approval. */
 function findWaitingWording(waiting: WaitingChanges, version: number): string | undefined {
   const proposed = waiting.map(({ changes }) => new Map(changes?.map(({ field, after }) => [field, after[0]?.text])));
-  const correction = proposed.find((values) => values.has('requirements') && values.get('criteriaVersion') === String(version));
+  const correction = proposed.find(
+    (values) => values.has('requirements') && values.get('criteriaVersion') === String(version),
+  );
   return correction?.get('requirements') ?? undefined;
 }
 

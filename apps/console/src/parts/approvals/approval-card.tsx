@@ -17,7 +17,12 @@ const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<
   BUDGET: { budget: ['total'] },
   CHANGE: { change: ['command'] },
   CONTACT: { contact: ['personId'] },
-  CORRECTION: { person: ['personId'], supplier: ['supplierId'], number: ['enterpriseId', 'registrationNumber'], member: ['enterpriseId'] },
+  CORRECTION: {
+    person: ['personId'],
+    supplier: ['supplierId'],
+    number: ['enterpriseId', 'registrationNumber'],
+    member: ['enterpriseId'],
+  },
   COST: { cost: ['amount'], purchase: ['total'], run: ['cost'] },
   GAIN: { sales: ['enterpriseId', 'amount'], gain: ['gain'] },
   INVOICE: { dearer: ['supplierId', 'difference'], invoice: ['supplierId', 'number'], cost: ['amount'] },

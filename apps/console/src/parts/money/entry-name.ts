@@ -36,7 +36,9 @@ export function describeDays(
 ): string {
   if (belongsAt) return joinWithCommas(format.day(datedAt), t('year.belongsTo', { day: format.dayAndYear(belongsAt) }));
   const [day, recorded] = [format.day(datedAt), format.day(at)];
-  return day === recorded ? day : t(status === 'POSTED' ? 'money.bookedLater' : 'money.recordedLater', { day, recorded });
+  return day === recorded
+    ? day
+    : t(status === 'POSTED' ? 'money.bookedLater' : 'money.recordedLater', { day, recorded });
 }
 
 /** Says from which day a payment counts in the member's record, if it was entered late and without evidence. */

@@ -97,7 +97,10 @@ export const IssuePaymentRecord = defineCommand<
     isOwnDelegate,
     ({ data }, _state, { legalIdentity, enterprise }) =>
       data.legalIdentity &&
-      !(legalIdentity?.state.enterpriseId === data.enterpriseId && hasReservedNumber(enterprise.state, data.legalIdentity))
+      !(
+        legalIdentity?.state.enterpriseId === data.enterpriseId &&
+        hasReservedNumber(enterprise.state, data.legalIdentity)
+      )
         ? refusal('OTHER_REGISTRATION_NUMBER')
         : undefined,
   ],

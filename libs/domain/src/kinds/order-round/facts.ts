@@ -57,7 +57,12 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketMoved: (before, event, after) => {
     const ended = { data: { enterpriseId: event.data.fromEnterpriseId }, eventId: `${event.eventId}/from` };
     const noAnswer = roundFact(after, { fact: 'responded', enterprise: ended.data.enterpriseId, response: 'NONE' });
-    return [...committedFacts(before, ended, after), noAnswer, ...committedFacts(before, event, after), ...correctedTie(after)];
+    return [
+      ...committedFacts(before, ended, after),
+      noAnswer,
+      ...committedFacts(before, event, after),
+      ...correctedTie(after),
+    ];
   },
   // A tie connects the members that took goods. It is stated once, with the first invoices.
   RoundBilled: (_before, { data: { members } }, round) =>

@@ -25,7 +25,13 @@ import { GiveMandate, TakeMandateBack } from './elected';
 import { AppointDelegate, ConfirmMandate, EndMandate, isRegistered } from './mandates';
 import { LocatePlot } from './plots';
 import { evolveEnterprise, isMember, noEnterprise, type EnterpriseState } from './state';
-import { enterpriseKindSchema, enterpriseSizeSchema, memberNumberSchema, type EnterpriseEvent, type EnterpriseKind } from './events';
+import {
+  enterpriseKindSchema,
+  enterpriseSizeSchema,
+  memberNumberSchema,
+  type EnterpriseEvent,
+  type EnterpriseKind,
+} from './events';
 import { enterpriseCommand } from './define';
 import { withCluster } from '../../framework/lookups';
 
@@ -117,9 +123,14 @@ export const EndMembership = needsSecondPerson(
 const isKnownCluster: Policy<unknown, EnterpriseState, AssociationLookups & ClusterLookups> = clusterExists;
 
 /** A consortium counts as no member in any figure, and may own a book. */
-const keepsConsortiumApart: Policy<{ readonly kind?: EnterpriseKind }, EnterpriseState, unknown> = ({ data }, state) => {
+const keepsConsortiumApart: Policy<{ readonly kind?: EnterpriseKind }, EnterpriseState, unknown> = (
+  { data },
+  state,
+) => {
   const kinds = [data.kind, requireExisting(state).kind];
-  return data.kind && kinds[0] !== kinds[1] && kinds.includes('CONSORTIUM') ? refusal('CONSORTIUM_KEEPS_KIND') : undefined;
+  return data.kind && kinds[0] !== kinds[1] && kinds.includes('CONSORTIUM')
+    ? refusal('CONSORTIUM_KEEPS_KIND')
+    : undefined;
 };
 
 export const ReclassifyEnterprise = needsSecondPerson(
@@ -132,7 +143,10 @@ export const ReclassifyEnterprise = needsSecondPerson(
       enterpriseId: enterpriseIdSchema,
       size: enterpriseSizeSchema,
       clusterId: registerEnterpriseFields.clusterId,
-      kind: optional(enterpriseKindSchema, 'Absent to keep the present one. No enterprise becomes or ceases to be a CONSORTIUM.'),
+      kind: optional(
+        enterpriseKindSchema,
+        'Absent to keep the present one. No enterprise becomes or ceases to be a CONSORTIUM.',
+      ),
     },
     rules: [requiresRole('COORDINATOR'), isRegistered, isKnownCluster, keepsConsortiumApart],
     decide: recordAs('EnterpriseReclassified'),

@@ -66,7 +66,12 @@ export const EnterpriseRegistered = defineEvent(
 export const EnterpriseReclassified = defineEvent(
   'EnterpriseReclassified',
   'The size, the kind or the cluster of an enterprise was corrected. Dues that it was charged before stay.',
-  { enterpriseId: enterpriseIdSchema, size: enterpriseSizeSchema, clusterId: idSchema, kind: optional(enterpriseKindSchema) },
+  {
+    enterpriseId: enterpriseIdSchema,
+    size: enterpriseSizeSchema,
+    clusterId: idSchema,
+    kind: optional(enterpriseKindSchema),
+  },
 );
 
 export const MemberAdmitted = defineEvent(

@@ -30,7 +30,9 @@ export const enterpriseFacts: FactTable<EnterpriseState, EnterpriseEvent> = {
 
 /** People are joined by the same events, and are in no figure. */
 const duplicateFacts = (id: string, isJoined: boolean): NewFact[] =>
-  id.startsWith('enterprise_') ? [{ fact: 'duplicate', enterprise: id as EnterpriseId, isJoined, action: { kind: 'enterprise', id } }] : [];
+  id.startsWith('enterprise_')
+    ? [{ fact: 'duplicate', enterprise: id as EnterpriseId, isJoined, action: { kind: 'enterprise', id } }]
+    : [];
 
 /**
  * A consortium itself is not counted as a member, since its members are. Membership belongs to no joint action, so

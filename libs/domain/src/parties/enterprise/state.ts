@@ -63,7 +63,11 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
       mandates: Map(),
     }),
   },
-  EnterpriseReclassified: (enterprise, { data: { clusterId, kind = enterprise.kind } }) => ({ ...enterprise, clusterId, kind }),
+  EnterpriseReclassified: (enterprise, { data: { clusterId, kind = enterprise.kind } }) => ({
+    ...enterprise,
+    clusterId,
+    kind,
+  }),
   MemberAdmitted: (enterprise) => ({ ...enterprise, membership: 'MEMBER' }),
   MembershipEnded: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, membership: 'FORMER', leftAt }),
   DelegateAppointed: (enterprise, { data, metadata }) => {

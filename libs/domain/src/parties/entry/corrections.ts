@@ -12,7 +12,14 @@ import {
   type PersonId,
   type RecordedEvent,
 } from '@jointly/kernel';
-import { idSchema, keyedHashSchema, nameSchema, phoneSchema, recordedEmailSchema, textSchema } from '../../framework/schemas';
+import {
+  idSchema,
+  keyedHashSchema,
+  nameSchema,
+  phoneSchema,
+  recordedEmailSchema,
+  textSchema,
+} from '../../framework/schemas';
 
 const detailSchema = enumSchema('CorrectedDetail', 'What a correction changes.', {
   NAME: 'The name of a person, an enterprise or a supplier.',
@@ -23,7 +30,12 @@ const detailSchema = enumSchema('CorrectedDetail', 'What a correction changes.',
 export type CorrectedDetail = Static<typeof detailSchema>;
 
 /** The field of an entry that each detail is stored in. */
-export const fieldOfDetail = { NAME: 'name', PHONE: 'phone', EMAIL: 'email', REGISTRATION_NUMBER: 'registrationNumber' } as const;
+export const fieldOfDetail = {
+  NAME: 'name',
+  PHONE: 'phone',
+  EMAIL: 'email',
+  REGISTRATION_NUMBER: 'registrationNumber',
+} as const;
 export const correctedDetails = Object.keys(fieldOfDetail) as CorrectedDetail[];
 
 /** The id under the name of its field, such as `supplierId`. */

@@ -28,7 +28,13 @@ function register() {
     return { subjectId: firm, detail: 'REGISTRATION_NUMBER', correctionId } as const;
   };
   reserve(wrong, firm);
-  return { story, entry, reserve, propose, numbers: () => [wrong, right].filter((one) => hasReservedNumber(entry(), one)) };
+  return {
+    story,
+    entry,
+    reserve,
+    propose,
+    numbers: () => [wrong, right].filter((one) => hasReservedNumber(entry(), one)),
+  };
 }
 
 describe('A corrected registration number', () => {
@@ -56,7 +62,10 @@ describe('A corrected registration number', () => {
     reserve(right, other);
     expect(story.tries(CorrectEntry, correction).refusal?.code).toBe('NUMBER_TAKEN');
     const pair = { duplicateId: other, originalId: firm };
-    const joinId = idIn(story.does(JoinEntries, { ...pair, personIds: [delegateOf(other)], enterpriseIds: [] }), 'joinId');
+    const joinId = idIn(
+      story.does(JoinEntries, { ...pair, personIds: [delegateOf(other)], enterpriseIds: [] }),
+      'joinId',
+    );
     story.does(ConfirmJoin, { ...pair, joinId }, treasurer);
     story.does(ConfirmCorrection, propose(), treasurer);
     expect(reserve(right, other)).toBe(firm);
@@ -70,6 +79,8 @@ describe('The kind of an enterprise', () => {
     story.does(ReclassifyEnterprise, { ...same, kind: 'FAMILY' });
     story.does(ReclassifyEnterprise, same);
     expect(entry().kind).toBe('FAMILY');
-    expect(story.tries(ReclassifyEnterprise, { ...same, kind: 'CONSORTIUM' }).refusal?.code).toBe('CONSORTIUM_KEEPS_KIND');
+    expect(story.tries(ReclassifyEnterprise, { ...same, kind: 'CONSORTIUM' }).refusal?.code).toBe(
+      'CONSORTIUM_KEEPS_KIND',
+    );
   });
 });

@@ -75,7 +75,14 @@ const otherTextsByPrefix = new Map<string, readonly EditedText[]>([
   ['enterprise', ['SECTOR']],
 ]);
 
-const comparedFields = { ...otherTexts, name: nameSchema, village: nameSchema, phone: nameSchema, email: nameSchema, isBuyer: nameSchema };
+const comparedFields = {
+  ...otherTexts,
+  name: nameSchema,
+  village: nameSchema,
+  phone: nameSchema,
+  email: nameSchema,
+  isBuyer: nameSchema,
+};
 
 export const textFields = {
   partId: optional(

@@ -1,5 +1,11 @@
 // The register of enterprises, as a list of members is compared with it.
-import { enterpriseStream, keepsReservedNumber, legalIdentityStream, type EnterpriseState, type LegalIdentityState } from '@jointly/domain';
+import {
+  enterpriseStream,
+  keepsReservedNumber,
+  legalIdentityStream,
+  type EnterpriseState,
+  type LegalIdentityState,
+} from '@jointly/domain';
 import { wholeList, type EnterpriseDocument, type MandateDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
 import { plain } from '../../../core/lists/search';
@@ -89,7 +95,8 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
 async function findOwnerId(number: string, models: ReadModels): Promise<string | undefined> {
   const { association } = models;
   const legalIdentity = models.legalIdentityKey(association, number);
-  const { enterpriseId } = (await models.load<LegalIdentityState>(legalIdentityStream(association, legalIdentity))).state;
+  const { enterpriseId } = (await models.load<LegalIdentityState>(legalIdentityStream(association, legalIdentity)))
+    .state;
   if (enterpriseId === undefined) return undefined;
   const owner = await models.load<EnterpriseState>(enterpriseStream(association, enterpriseId));
   return keepsReservedNumber(owner.state, legalIdentity) ? enterpriseId : undefined;

@@ -15,7 +15,11 @@ const document = graphql(`
 `);
 
 /** The answer is costly, so lists have it for the latest 20 entries that wait. An entry's own page always has it. */
-export async function withWhoApproves(visit: MemberVisit, book: string, items: readonly Item[]): Promise<readonly Item[]> {
+export async function withWhoApproves(
+  visit: MemberVisit,
+  book: string,
+  items: readonly Item[],
+): Promise<readonly Item[]> {
   if (isDownload(visit) || !items.some(({ status }) => status === 'ENTERED')) return items;
   const latest = (await visit.query(document, { book })).accountItems?.nodes ?? [];
   return items.map((item) => ({ ...item, ...latest.find(({ id }) => id === item.id) }));
