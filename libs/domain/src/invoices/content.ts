@@ -61,6 +61,7 @@ export const billedLineSchema = objectSchema({
   unitPrice: optional(decimalText, 'The price of one unit without tax, in major units.'),
   minor: described(Type.Integer(), 'The amount without tax, in minor units.'),
   taxRate: optional(decimalText, 'The rate of tax, such as "0.21". Absent if no tax is added.'),
+  isCorrection: optional(Type.Boolean(), 'True if the amount is what a correction changes in the bill of a use.'),
 });
 export type BilledLine = Static<typeof billedLineSchema>;
 

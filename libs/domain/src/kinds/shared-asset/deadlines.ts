@@ -112,7 +112,7 @@ function bookingDeadlineEvents(asset: Asset, booking: Booking, kind: Kind, now: 
       return [{ type: 'WaitlistLeft', data: { ...ids, cause: 'TIME_CAME' } }];
     case 'review':
       // The time to pay begins when the bill is recorded.
-      return billEvents(asset, booking, now, booking.usage!.reviewEndsAt);
+      return billEvents(asset, booking, now, { billedAt: booking.usage!.reviewEndsAt });
   }
 }
 

@@ -7,7 +7,7 @@ import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { tariffAt } from './state/tariffs';
 import { findTariff } from './rules/billing-again';
-import { describeTariffCorrection, describeUse, quotePastUse } from './rules/proposed-bills';
+import { describeTariffCorrection, describeUse, quotePastUse, withoutIdlePrice } from './rules/proposed-bills';
 import { findWrongRate } from './rules/baseline';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
@@ -130,9 +130,10 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       before: (_, { kind, meterUnit, owner, shareCapital }) => ({ kind, meterUnit, owner, shareCapital }),
     },
     SetTariff: {
-      effects: (said, asset, now) => describeTariffCorrection(asset, said, now),
-      before: ({ corrects }, asset, now) => ({
-        ...(findTariff(asset, corrects as string | undefined) ?? tariffAt(asset, now)),
+      effects: (said, asset, now) => ({ ...describeTariffCorrection(asset, said, now), ...withoutIdlePrice(asset, said) }),
+      before: (said, asset, now) => ({
+        ...(findTariff(asset, said['corrects'] as string | undefined) ?? tariffAt(asset, now)),
+        ...withoutIdlePrice(asset, said),
         tariffId: undefined,
         startsAt: undefined,
       }),

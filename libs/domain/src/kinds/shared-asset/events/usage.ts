@@ -144,6 +144,7 @@ export const UsageBilled = defineEvent(
     invoiceAt: optional(instantSchema),
     /** The billing of the monthly invoice that this bill lowers. Its credit note does not wait for the month's end. */
     credits: optional(idSchema),
+    isInvoicedAtOnce: optionalFlag('Set if the use takes the place of one that was charged already.'),
     /** The meter readings, if the asset has a meter. */
     interval: optional(objectSchema({ from: readingSchema, to: readingSchema })),
     ...bill,

@@ -25,7 +25,7 @@ import { amountRefusal } from '../../../parts/amounts';
 import { bookingIds } from '../state/bookings';
 import { minutesDown } from '../state/downtimes';
 import { feesByCause, tariffAt } from '../state/tariffs';
-import { sumUninvoiced } from '../state/uninvoiced';
+import { sumCharged } from '../state/uninvoiced';
 import { periodEnd } from './local-time';
 import { otherUse } from './excuses';
 
@@ -35,11 +35,17 @@ type Bill = Pick<
   'interval' | 'tariffId' | 'basis' | 'rate' | 'quantity' | 'minimumApplied' | 'amount' | 'baselines'
 >;
 
+interface Timing {
+  readonly billedAt?: Instant | undefined;
+  /** A wrong use that was withdrawn for this one had been charged, and is credited at once. */
+  readonly replacesCharge?: boolean;
+}
+
 /**
  * The bill for a use that has ended, or the bill that replaces an earlier one. It is due some days after `at`,
  * or after the end of the month of `billedAt` if it is invoiced monthly.
  */
-export function billEvents(asset: Asset, booking: Booking, at: Instant, billedAt = at): SharedAssetEvent[] {
+export function billEvents(asset: Asset, booking: Booking, at: Instant, timing: Timing = {}): SharedAssetEvent[] {
   const { bill: earlierBill, member: isMember } = booking;
   const current = bill(asset, booking);
   // A corrected bill needs an id of its own, so it is made from the event of the earlier bill.
@@ -50,11 +56,13 @@ export function billEvents(asset: Asset, booking: Booking, at: Instant, billedAt
     ownersAmount: earlierBill.ownersAmount,
   };
   const credits = findCreditedBilling(asset, booking, current.amount);
-  const invoiceAt = credits ? at : findInvoiceTime(asset, booking, billedAt);
+  const isInvoicedAtOnce = timing.replacesCharge && booking.isInvoicedMonthly;
+  const invoiceAt = credits || isInvoicedAtOnce ? at : findInvoiceTime(asset, booking, timing.billedAt ?? at);
   const charge = {
     chargeId,
     dueAt: dueAt(booking, latest(invoiceAt ?? at, at)),
     ...ifSet({ invoiceAt, credits }),
+    ...(isInvoicedAtOnce && { isInvoicedAtOnce: true as const }),
     member: isMember,
     ...(replaces && { replaces, revises: true as const }),
   };
@@ -71,10 +79,8 @@ const findInvoiceTime = ({ timeZone }: Asset, { isInvoicedMonthly }: Booking, bi
   isInvoicedMonthly ? later(periodEnd('MONTH', billedAt, timeZone), -1) : undefined;
 
 /** The monthly invoice of the use, if the new amount is less than what was invoiced. */
-function findCreditedBilling(asset: Asset, use: Booking, amount: Money): string | undefined {
-  const invoiced = (use.bill?.amount.minor ?? 0) - sumUninvoiced(asset, use.bookingId);
-  return amount.minor < invoiced ? use.billingId : undefined;
-}
+const findCreditedBilling = (asset: Asset, use: Booking, amount: Money): string | undefined =>
+  amount.minor < sumCharged(asset, use) ? use.billingId : undefined;
 
 /** The owner of the asset earns the charge, minus the part that the association keeps. */
 export function ownersPart({ owner, rules }: Asset, { minor, currency }: Money): Pick<Billed, 'owner'> {

@@ -31,6 +31,7 @@ function toLine(use: UninvoicedUse, { timeZone }: Asset): BilledLine {
     kind: 'OTHER',
     name: slotText(use, timeZone),
     ...priced,
+    ...(replaces && { isCorrection: true }),
     minor: differenceOf(use),
   };
 }

@@ -1,4 +1,5 @@
 // What an approver is shown of changes to past uses and their bills.
+import { isEqual } from 'es-toolkit';
 import { Decimal, quantityOf, type Instant, type JsonObject, type JsonValue, type Money } from '@jointly/kernel';
 import { absoluteAmount } from '../../../framework/proposals';
 import type { TariffTerms } from '../events/schemas';
@@ -21,6 +22,10 @@ export function quotePastUse(asset: Asset, said: JsonObject, isMember = true): M
   const units = quantityOf(new Decimal(lastReading).minus(firstReading), asset.meterUnit ?? '');
   return priceQuantity(tariff, isMember, units).amount;
 }
+
+/** While only members can book, a price for others that equals theirs says nothing more. */
+export const withoutIdlePrice = ({ rules }: Asset, { member, nonMember }: JsonObject) =>
+  !rules.nonMembers && isEqual(member, nonMember) ? { nonMember: undefined } : {};
 
 /** From when a corrected tariff applies, and what each enterprise then owes more or less. */
 export function describeTariffCorrection(asset: Asset, { corrects, ...terms }: JsonObject, now: Instant) {

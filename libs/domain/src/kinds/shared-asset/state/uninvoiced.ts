@@ -1,6 +1,7 @@
 // The bills that wait for a monthly invoice or for a credit note.
 import { difference, partition, sumBy } from 'es-toolkit';
-import type { Asset, UninvoicedUse } from './asset';
+import { ifSet } from '@jointly/kernel';
+import type { Asset, Booking, UninvoicedUse } from './asset';
 
 /** An invoice has no more lines than this. */
 const mostLines = 1400;
@@ -21,13 +22,19 @@ export const differenceOf = ({ amount, replaces }: Pick<UninvoicedUse, 'amount' 
 export const sumUninvoiced = ({ uninvoiced = [] }: Asset, bookingId: string): number =>
   sumBy(uninvoiced, (use) => (use.bookingId === bookingId ? differenceOf(use) : 0));
 
-/** A credit note comes before the month's invoices, and has all bills of its use that still wait. */
+/** The part of the use's bill that is on the enterprise's account already, in minor units. */
+export const sumCharged = (asset: Asset, { bookingId, bill }: Booking): number =>
+  (bill?.amount.minor ?? 0) - sumUninvoiced(asset, bookingId);
+
+const isIssuedAtOnce = (use: UninvoicedUse): boolean => use.credits !== undefined || use.isInvoicedAtOnce === true;
+
+/** What is issued at once comes before the month's invoices. A credit note has all bills of its use that still wait. */
 export function addUninvoiced({ uninvoiced = [] }: Asset, bill: UninvoicedUse): UninvoicedUse[] {
   const { bookingId, credits, invoiceAt, dueAt } = bill;
-  if (!credits || !invoiceAt) return [...uninvoiced, bill];
+  if (!isIssuedAtOnce(bill) || !invoiceAt) return [...uninvoiced, bill];
   const [own, others] = partition(uninvoiced, (use) => use.bookingId === bookingId);
-  const [credited, monthly] = partition(others, (use) => use.credits !== undefined);
-  return [...credited, ...own.map((use) => ({ ...use, credits, invoiceAt, dueAt })), bill, ...monthly];
+  const [atOnce, monthly] = partition(others, isIssuedAtOnce);
+  return [...atOnce, ...own.map((use) => ({ ...use, ...ifSet({ credits }), invoiceAt, dueAt })), bill, ...monthly];
 }
 
 export function withNextInvoiceIssued(asset: Asset, billingId: string): Asset {

@@ -95,14 +95,34 @@ describe('A wrong use', () => {
     expect(listInvoices(story)).toMatchObject([invoice(first, 400), invoice(first, -400), invoice(second, 400)]);
   });
 
-  it('is credited at once after its invoice, and the right member pays at the end of the month', () => {
+  it('is credited at once after its invoice, and the right member gets its invoice at once', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     const now = instant('2026-02-02T08:00:00Z');
     story.at(now).does(RecordPastUse, { ...entry, enterpriseId: second, corrects }, custodian);
     const [issued, note] = listInvoices(story.at(now)).map((data) => data['memberInvoice'] as { billingId: string });
     expect(note).toMatchObject({ corrects: issued?.billingId, total: etb(-400) });
-    expect([story.owes(first), story.owes(second)]).toEqual([0, 0]);
+    expect([story.owes(first), story.owes(second)]).toEqual([0, 400_00]);
     expect(story.at(instant('2026-03-02T08:00:00Z')).owes(second)).toBe(400_00);
+  });
+
+  it('is invoiced anew with its credit note, while a new use waits for the end of the month', () => {
+    const { story, bookingId: corrects } = withEntry(monthly);
+    const now = instant('2026-02-02T08:00:00Z');
+    story.at(now).does(RecordPastUse, { ...entry, startsAt: tomorrow(11), endsAt: tomorrow(14) }, custodian);
+    const shorter = idIn(story.does(RecordPastUse, { ...entry, endsAt: tomorrow(9), corrects }, custodian), 'bookingId');
+    expect(listInvoices(story.at(now))).toMatchObject([400, -400, 200].map((total) => invoice(first, total)));
+    expect(listInvoices(story)[1]).toMatchObject({ memberInvoice: { lines: [{ isCorrection: true }] } });
+    expect(story.owes(first)).toBe(200_00);
+    story.does(WithdrawUse, { ...story.naming(shorter), reason }, custodian);
+    expect(story.at(now).owes(first)).toBe(0);
+    expect(story.at(instant('2026-03-02T08:00:00Z')).owes(first)).toBe(600_00);
+  });
+
+  it('that is on no invoice yet is replaced on the invoice of its month', () => {
+    const { story, bookingId: corrects } = withEntry(monthly);
+    story.does(RecordPastUse, { ...entry, endsAt: tomorrow(9), corrects }, custodian);
+    expect(listInvoices(story.at(january(9, '08:00')))).toEqual([]);
+    expect(listInvoices(story.at(instant('2026-02-02T08:00:00Z')))).toMatchObject([invoice(first, 200)]);
   });
 
   it('is credited at once while other uses wait for their invoice, and its owner earns nothing', () => {

@@ -23,6 +23,7 @@ import { pastReadingsRefusal, pastTimeRefusal, useIsOver, withdrawalEvents } fro
 import { dueMaintenance } from '../../rules/upkeep';
 import type { Asset, Booking, SharedAssetState } from '../../state/asset';
 import { isCorrectable } from '../../state/old-bookings';
+import { sumCharged } from '../../state/uninvoiced';
 import { assetCommand } from '../asset-command';
 import { newBookingId } from '../booking/booking';
 import { otherDelegates } from './hand-over';
@@ -112,7 +113,9 @@ export const RecordPastUse = needsSecondPerson(
       const { id, now } = command;
       const events = [...withdrawalOfWrongUse(asset, command), enteredEvent(asset, command, known)];
       const after = stateAfter(asset, events, now);
-      const bill = billEvents(after, getOrThrow(after.bookings, newBookingId(id)), now);
+      const wrong = findUse(asset, command.data.corrects);
+      const replacesCharge = wrong !== undefined && sumCharged(asset, wrong) > 0;
+      const bill = billEvents(after, getOrThrow(after.bookings, newBookingId(id)), now, { replacesCharge });
       return accept(...events, ...bill, ...dueMaintenance(after, now));
     },
   }),
