@@ -37,6 +37,7 @@ test('A machine fits the working day', async () => {
     await send(member, 'Cancel booking');
     await shows(coordinator, address, /late cancellations[^]*Presser 0/);
     await shows(member, `${server.url}/village/money`, 'Planer, Late cancellation fee, 5 January');
+    await shows(member, `${server.url}/village`, /Pay 10\.00 ETB\s+Planer, Late cancellation fee/);
   });
 
   await step('a running booking is extended, and is then listed among the uses', async () => {
@@ -80,6 +81,9 @@ test('A machine fits the working day', async () => {
     // A controlled clock passes deadlines only when it is moved.
     await moveClock(server, '2026-02-02T09:00:01.000Z');
     await shows(member, `${server.url}/village/money`, /You owe\s+160\.00 ETB[^]*Credit note/);
+    await member.getByRole('link', { name: 'Correction' }).click();
+    await member.getByText('Correction of the use on 6 January 2026, 8:00 – 10:00').waitFor();
+    await shows(treasurer, `${server.url}/village/money/receive`, /Presser 1\s+Planer, Invoice[^]*?100\.00/);
   });
 
   await step('a wrong price is corrected, and its uses are billed again', async () => {
@@ -87,9 +91,9 @@ test('A machine fits the working day', async () => {
     await openInRow(coordinator, '50.00 ETB per hour', 'Correct');
     const asked = await submit(coordinator, { 'Price for members': '40' });
     expect(asked).toMatch(/Presser 0 pays 30\.00 ETB less for 1 use\. Presser 1 pays 20\.00 ETB less/);
-    for (const answer of ['Yes, correct it', 'Yes, bill them again']) await coordinator.getByLabel(answer).check();
+    await coordinator.getByLabel('Yes, correct it').check();
     expect(await submit(coordinator)).toBe('');
-    expect(await shows(treasurer, address, /Presser 0[^]*30\.00/)).not.toMatch(/Based on\s+hour\b/);
+    expect(await shows(treasurer, address, /Presser 0[^]*30\.00/)).not.toMatch(/Based on\s+hour\b|Price for others/);
     await approve(treasurer, address);
     await shows(member, uses, /120\.00\s+In place of 150\.00/);
   });

@@ -1,9 +1,9 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
-import { askAboutHirePrice, askAboutTariff } from '../../parts/prices-alone/questions';
+import { askAboutHirePrice } from '../../parts/prices-alone/questions';
 import { leaveOutUnchangedDay } from './day-field';
 import { showBillOfNewEntry, showBillOfNewTimes } from './new-bill';
-import { askAboutLateRelease, showBillDifferences } from './questions';
+import { askAboutLateRelease, askAboutNewPrices } from './questions';
 import { takeGrantsOffTotal } from './purchase';
 import { askAboutPlannedPrice, showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
@@ -56,7 +56,7 @@ export const sharedAssetForms = [
   defineForm('scheduleMaintenance'),
   defineForm('scheduleRun'),
   defineForm('setMaintenancePlan', { replacesRecord: true }),
-  defineForm('setTariff', { questions: [askAboutTariff, showCorrection, showBillDifferences], replacesRecord: true }),
+  defineForm('setTariff', { questions: [askAboutNewPrices], replacesRecord: true }),
   defineForm('transferShare'),
   defineForm('upholdUse'),
   defineForm('voidAssetCost'),

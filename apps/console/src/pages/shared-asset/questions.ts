@@ -3,7 +3,9 @@ import { graphql } from '../../api/graphql';
 import type { Ask } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { question } from '../../forms/questions';
+import { showCorrection } from '../../parts/corrections/compared-figures';
 import { withoutSign } from '../../parts/money/amounts';
+import { askAboutTariff } from '../../parts/prices-alone/questions';
 import type { MemberVisit } from '../../visit';
 
 const releaseDocument = graphql(`
@@ -82,14 +84,15 @@ function readCorrection(form: FormData, { format }: MemberVisit) {
   return basis && isClear ? { ...prices, basis } : undefined;
 }
 
-export const showBillDifferences: Ask = async (form, visit) => {
+/** What each member then pays more or less. Undefined if no bill changes. */
+async function loadBillDifferences(form: FormData, visit: MemberVisit) {
   const { t, format, query } = visit;
   const ids = { id: readText(form, 'assetId'), tariffId: readText(form, 'corrects') };
   const terms = ids.id && ids.tariffId && readText(form, 'member.currency') && readCorrection(form, visit);
   const all = terms
     ? ((await query(differencesDocument, { ...ids, ...terms })).sharedAsset?.tariffDifferences ?? [])
     : [];
-  if (all.length === 0) return [];
+  if (all.length === 0) return undefined;
   const lines = all.map(({ enterprise, uses, difference }) =>
     t('equipment.billDifference', {
       name: format.name(enterprise),
@@ -99,5 +102,20 @@ export const showBillDifferences: Ask = async (form, visit) => {
     }),
   );
   const answer = all.map(({ difference }) => difference.amount).join();
-  return [question('USES_BILLED_AGAIN', answer, { differences: lines.join(' ') })];
+  return { answer, differences: lines.join(' ') };
+}
+
+/** One tick agrees to the corrected prices and to the new bills. */
+export const askAboutNewPrices: Ask = async (form, visit) => {
+  const doubts = await askAboutTariff(form, visit);
+  // A field has room for one question.
+  const figures = (await showCorrection(form, visit)).filter(({ path }) => !doubts.some((one) => one.path === path));
+  const bills = await loadBillDifferences(form, visit);
+  if (!bills) return [...doubts, ...figures];
+  const { answer, differences } = bills;
+  const last = figures.at(-1);
+  if (!last) return [...doubts, question('USES_BILLED_AGAIN', answer, { differences })];
+  const text = visit.t('equipment.billedAgain', { differences });
+  const values = (last.values ?? []).map((one) => (one.name === 'follows' ? { ...one, text } : one));
+  return [...doubts, ...figures.slice(0, -1), { ...last, values, answer: `${last.answer}:${answer}` }];
 };

@@ -17,6 +17,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
   const { t, format } = visit;
   const { currency, tariffs, rules } = asset;
   const lastTariff = wrong ?? tariffs.at(-1);
+  const hasOnePrice = wrong !== undefined || lastTariff?.member.amount === lastTariff?.nonMember.amount;
   // Members with bookings first get time to give them back for nothing: the hours until the cut-off and one day. One
   // more day is added, since a price begins at the start of a day.
   const earliest = shift(format.now, (rules.cutOffHours + 48) * 3_600_000);
@@ -49,7 +50,7 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
       {figure('member')}
       <BasisInput name="basis" asset={asset} value={wrong?.basis} />
       {amounts.map((name) =>
-        name === 'nonMember' && (wrong ?? !lastTariff) && !rules.nonMembers ? (
+        name === 'nonMember' && hasOnePrice && !rules.nonMembers ? (
           // While others can't book, their price is that of members.
           <Hidden values={{ 'same.nonMember.amount': 'member.amount', 'nonMember.currency': currency }} />
         ) : (

@@ -21,4 +21,14 @@ describe('A member’s record', () => {
       /Jan\D31|31\DJan/,
     );
   });
+
+  it('shows no amount for a missed booking, since the price of its time is not owed', async () => {
+    const missed = { ...dues, kind: 'BOOKING', result: 'MISSED', value: { amount: '60.00', currency: 'EUR' } };
+    const record = { kept: { k: 0, n: 1 }, entries: [missed], notKept: [missed], outlook: {} };
+    const visit = visitBy([], () => ({ enterprise: { record, reliability: {} } }));
+    const of = await loadRecord(visit, 'mill');
+    const page = renderToString(h(VisitContext.Provider, { value: visit }, of && h(RecordCard, { of })));
+    expect(page).toContain('Missed or cancelled late');
+    expect(page).not.toContain('60.00');
+  });
 });

@@ -161,6 +161,9 @@ function adviceFor(visit: Visit, { outlook, reliability, kept, notKept }: Member
   ].filter((text) => typeof text === 'string');
 }
 
+/** Their value is the price of the booked time, which nobody owes. A fee is a bill of its own. */
+const dutiesOfTime = new Set(['BOOKING', 'RETURN', 'CONTRIBUTION']);
+
 function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
   const { t, format, linkTo } = useMemberVisit();
   const describeWriteOff = (entry: Unpaid) =>
@@ -188,14 +191,14 @@ function NotKept({ of: { notKept, keptInARow } }: RecordProps) {
           cell: (entry) =>
             isWrittenOff(entry)
               ? t('benefits.writtenOff')
-              : t(`memberRecord.results.${entry.result}`, { days: daysLateOf(entry) }),
+              : t(`memberRecord.results.${entry.result}`, { days: daysLateOf(entry), kind: entry.kind }),
           tone: (entry) => (entry.result === 'LATE' || isWrittenOff(entry) ? undefined : 'bad'),
           note: ({ isDisputed }) => isDisputed && t('memberRecord.disputed'),
           place: 'key',
         },
         amount: {
           label: t('common.amount'),
-          value: (entry) => stillOwed(entry) ?? entry.writtenOff ?? entry.value,
+          value: (entry) => stillOwed(entry) ?? entry.writtenOff ?? (dutiesOfTime.has(entry.kind) ? null : entry.value),
           note: describeWriteOff,
         },
       }}

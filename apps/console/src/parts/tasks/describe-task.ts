@@ -2,6 +2,7 @@
 import type { MemberVisit } from '../../visit';
 import { getQuestion } from '../approvals/proposal';
 import { folders } from '../joint-actions/folders';
+import { billFor } from '../money/bill';
 import { getDecisionPath, titleAbout, titleWithBook } from './proposal-place';
 import type { Waiting } from './to-do.query';
 
@@ -106,7 +107,7 @@ function describeItem(visit: MemberVisit, command: string | null, item: Item): D
   }
   const amount = format.money(item.open);
   if (command !== 'enterPayments') {
-    const about = item.action?.title ?? item.purpose ?? undefined;
+    const about = item.booking ? billFor(visit, item) : (item.action?.title ?? item.purpose ?? undefined);
     return { title: t('task.pay', { amount }), go: t('task.howToPay'), about, path: ['money'] };
   }
   const path = ['money', 'items', item.id];

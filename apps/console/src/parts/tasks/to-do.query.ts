@@ -166,6 +166,19 @@ export const toDoFields = graphql(
           }
           action {
             title
+            ... on SharedAsset {
+              timeZone
+            }
+          }
+          booking {
+            start
+            end
+            fee {
+              cause
+              charge {
+                id
+              }
+            }
           }
         }
         ... on Dispute {

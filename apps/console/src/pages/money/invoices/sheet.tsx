@@ -3,7 +3,7 @@ import type { ResultOf } from 'gql.tada';
 import { graphql } from '../../../api/graphql';
 import { Facts, PrintSheet, Table } from '../../../components';
 import { lastMomentBefore } from '../../../texts/moments';
-import { useVisit } from '../../../visit';
+import { useVisit, type Visit } from '../../../visit';
 import { priced } from '../../../parts/money/amounts';
 import { Party } from '../../../parts/print/party';
 
@@ -59,6 +59,7 @@ export const invoiceFields = graphql(`
       unit
       unitPrice
       taxRate
+      isCorrection
       amount {
         amount
         currency
@@ -96,8 +97,31 @@ export function inMinutesIfUneven(value: string, unit: string) {
   return `${sign}${length < 60 ? '' : `${Math.floor(length / 60)} h `}${length % 60} min`;
 }
 
+type Line = Pick<Invoice['lines'][number], 'kind' | 'name' | 'isCorrection' | 'amount'>;
+
+/** The name of a machine's use is its local time, such as "2026-03-02 08:00–11:07". */
+const timeOfUse = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d)–(?:(\d{4}-\d\d-\d\d) )?(\d\d:\d\d)$/;
+
+function describeUse({ t, format }: Visit, { name, isCorrection, amount }: Line): string | undefined {
+  const [, day, from, lastDay = day, until] = timeOfUse.exec(name ?? '') ?? [];
+  const [start, end] = [`${day}T${from}Z`, `${lastDay}T${until}Z`];
+  if (!day || Number.isNaN(Date.parse(start) + Date.parse(end))) return undefined;
+  const asWritten = format.inZone('UTC');
+  const time = `${asWritten.dayAndYear(start)}, ${asWritten.span({ start, end })}`;
+  // Older invoices don't mark their corrections.
+  return t(isCorrection || Number(amount.amount) < 0 ? 'invoices.correctedUse' : 'invoices.use', { time });
+}
+
+export function describeLine(visit: Visit, line: Line): string {
+  const { kind, name } = line;
+  const kindInWords = visit.t(`invoices.line.${kind}`);
+  if (kind === 'DEPOSIT' || kind === 'EMPTIES') return `${kindInWords}: ${name}`;
+  return (kind === 'OTHER' ? describeUse(visit, line) : undefined) ?? name ?? kindInWords;
+}
+
 function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice: Invoice }) {
-  const { t, format } = useVisit();
+  const visit = useVisit();
+  const { t, format } = visit;
   return (
     <Table
       name={number}
@@ -105,13 +129,7 @@ function Lines({ invoice: { lines, taxes, number, total } }: { readonly invoice:
       pageSize={Infinity}
       isBare
       columns={{
-        name: {
-          label: t('invoices.description'),
-          value: ({ name, kind }) =>
-            kind === 'DEPOSIT' || kind === 'EMPTIES'
-              ? `${t(`invoices.line.${kind}`)}: ${name}`
-              : (name ?? t(`invoices.line.${kind}`)),
-        },
+        name: { label: t('invoices.description'), value: (line) => describeLine(visit, line) },
         quantity: {
           label: t('common.quantity'),
           value: ({ quantity, unit }) => (quantity === null ? null : inMinutesIfUneven(quantity, unit ?? '')),
