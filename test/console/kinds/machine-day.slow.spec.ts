@@ -89,7 +89,8 @@ test('A machine fits the working day', async () => {
   await step('a wrong price is corrected, and its uses are billed again', async () => {
     await coordinator.goto(address);
     await openInRow(coordinator, '50.00 ETB per hour', 'Correct');
-    const asked = await submit(coordinator, { 'Price for members': '40' });
+    const asked = await submit(coordinator, { 'Price for members': '40', 'Late cancellation fee': '8' });
+    expect(asked).toContain('Fees that were already charged do not change.');
     expect(asked).toMatch(/Presser 0 pays 30\.00 ETB less for 1 use\. Presser 1 pays 20\.00 ETB less/);
     await coordinator.getByLabel('Yes, correct it').check();
     expect(await submit(coordinator)).toBe('');

@@ -113,9 +113,11 @@ export const askAboutNewPrices: Ask = async (form, visit) => {
   const bills = await loadBillDifferences(form, visit);
   if (!bills) return [...doubts, ...figures];
   const { answer, differences } = bills;
-  const last = figures.at(-1);
-  if (!last) return [...doubts, question('USES_BILLED_AGAIN', answer, { differences })];
+  const [first, ...others] = figures;
+  if (!first) return [...doubts, question('USES_BILLED_AGAIN', answer, { differences })];
   const text = visit.t('equipment.billedAgain', { differences });
-  const values = (last.values ?? []).map((one) => (one.name === 'follows' ? { ...one, text } : one));
-  return [...doubts, ...figures.slice(0, -1), { ...last, values, answer: `${last.answer}:${answer}` }];
+  const values = (first.values ?? []).map((one) =>
+    one.name === 'follows' ? { ...one, text: `${one.text} ${text}` } : one,
+  );
+  return [...doubts, { ...first, values, answer: `${first.answer}:${answer}` }, ...others];
 };

@@ -31,8 +31,9 @@ export function TariffFields({ asset, wrong }: AssetProps & { readonly wrong?: A
       currency,
       value: lastTariff?.[name],
     };
+    const follows = name.endsWith('Fee') ? t('equipment.tariffFields.feesStay') : undefined;
     return wrong ? (
-      <CorrectedInput {...input} required={name === 'member' || name === 'nonMember'} />
+      <CorrectedInput {...input} follows={follows} required={name === 'member' || name === 'nonMember'} />
     ) : (
       <Input {...input} />
     );

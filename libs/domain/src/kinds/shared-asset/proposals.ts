@@ -130,7 +130,10 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       before: (_, { kind, meterUnit, owner, shareCapital }) => ({ kind, meterUnit, owner, shareCapital }),
     },
     SetTariff: {
-      effects: (said, asset, now) => ({ ...describeTariffCorrection(asset, said, now), ...withoutIdlePrice(asset, said) }),
+      effects: (said, asset, now) => ({
+        ...describeTariffCorrection(asset, said, now),
+        ...withoutIdlePrice(asset, said),
+      }),
       before: (said, asset, now) => ({
         ...(findTariff(asset, said['corrects'] as string | undefined) ?? tariffAt(asset, now)),
         ...withoutIdlePrice(asset, said),

@@ -20,5 +20,10 @@ it.each([
   ['Pallets', '-12.00', null, /^Pallets$/],
 ])('An invoice describes the line %s of %s', (name, amount, isCorrection, words) => {
   const line = { kind: 'OTHER' as const, name, isCorrection, amount: { amount, currency: 'EUR' } };
-  expect(describeLine(visitBy([], () => ({})), line)).toMatch(words);
+  expect(
+    describeLine(
+      visitBy([], () => ({})),
+      line,
+    ),
+  ).toMatch(words);
 });

@@ -109,7 +109,10 @@ describe('A wrong use', () => {
     const { story, bookingId: corrects } = withEntry(monthly);
     const now = instant('2026-02-02T08:00:00Z');
     story.at(now).does(RecordPastUse, { ...entry, startsAt: tomorrow(11), endsAt: tomorrow(14) }, custodian);
-    const shorter = idIn(story.does(RecordPastUse, { ...entry, endsAt: tomorrow(9), corrects }, custodian), 'bookingId');
+    const shorter = idIn(
+      story.does(RecordPastUse, { ...entry, endsAt: tomorrow(9), corrects }, custodian),
+      'bookingId',
+    );
     expect(listInvoices(story.at(now))).toMatchObject([400, -400, 200].map((total) => invoice(first, total)));
     expect(listInvoices(story)[1]).toMatchObject({ memberInvoice: { lines: [{ isCorrection: true }] } });
     expect(story.owes(first)).toBe(200_00);
