@@ -105,4 +105,4 @@ export { systemOnly } from './framework/system-only';
 export * from './parties/supplier/commands';
 export * from './parties/supplier/state';
 export * from './framework/who-may-ask';
-export { isAboutChange, personalInput } from './framework/proposed-changes';
+export { isAboutChange, personalInput, type HasChanges } from './framework/proposed-changes';

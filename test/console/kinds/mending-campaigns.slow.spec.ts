@@ -35,6 +35,18 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
   }
   const { actionId, address } = await raising('Fair of Adama');
 
+  /** Another officer enters the same again. Returns what the page asks. */
+  async function repeats(button: string, fields: Record<string, string>): Promise<string> {
+    await treasurer.goto(address);
+    await expect(send(treasurer, button, fields)).rejects.toThrow('may be recorded already');
+    return treasurer.getByRole('alert').innerText();
+  }
+
+  async function listDueSteps(id: string): Promise<string[]> {
+    const { campaign } = await by.coordinator.ask(`{ campaign(id: "${id}") { dueSteps { command } } }`);
+    return campaign.dueSteps.map(({ command }: { command: string }) => command);
+  }
+
   await step('a pledge above the target is asked about, and its correction shows the difference', async () => {
     await shows(member, address, 'Your pledge');
     await member.getByLabel('Amount').fill('10,000');
@@ -66,11 +78,12 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
 
   await step('a grant and a pledge are corrected after the call, and the contributions follow', async () => {
     await send(coordinator, 'Record grant', { Grantor: 'Town hall', Amount: '400' });
+    expect(await repeats('Record grant', { Grantor: 'Town Hall', Amount: '400.00' })).toContain('already: Town hall');
     await members[1]!.by.does('pledge', { actionId, enterpriseId: members[1]!.enterpriseId, amount: birr('1000') });
     await by.coordinator.does('closeFunding', { actionId });
     await shows(coordinator, address, 'Target reached');
     await openInRow(coordinator, 'Town hall', 'Correct');
-    expect(await correct(coordinator, { Amount: '600' })).toContain('200 ETB more');
+    expect(await correct(coordinator, { Amount: '600' })).toMatch(/200(\.00)? ETB more/);
     await shows(treasurer, address, 'All members pay together');
     await approve(treasurer, address);
     await shows(member, address, /Your share is due[^]*900\.00/);
@@ -84,6 +97,10 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
   await step('a cost is corrected after the end with its paper, and everybody’s share follows', async () => {
     await coordinator.goto(address);
     await send(coordinator, 'Record cost', { Amount: '1,800' });
+    expect(await repeats('Record cost', { Amount: '1,800' })).toContain('recorded already: Stands');
+    // Members have not paid yet.
+    expect(await listDueSteps(actionId)).toEqual(['enterPayments']);
+    await coordinator.goto(address);
     await send(coordinator, 'End campaign');
     await openInRow(coordinator, 'Recorded', 'Correct');
     expect(await openedForm(coordinator).locator('input[type=file][required]').count()).toBe(0);
@@ -133,7 +150,7 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
       .getByRole('link', { name: 'Correct' })
       .first()
       .click();
-    expect(await correct(coordinator, { 'Price alone': '1,400' })).toContain('100 ETB less');
+    expect(await correct(coordinator, { 'Price alone': '1,400' })).toMatch(/100(\.00)? ETB less/);
     await approve(treasurer, address);
     await shows(member, address, 'Corrected after spending');
   });
@@ -162,6 +179,15 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     expect(await submit(coordinator, { Why: 'Entered twice.' })).toBe('');
     await approve(treasurer, other.address);
     await shows(coordinator, other.address, /^(?![^]*Target reached)[^]*less than the target is raised/);
+  });
+
+  await step('a deposit does not make the end due', async () => {
+    const { actionId: campaignId } = await raising('Fair of Dire Dawa');
+    await by.coordinator.does('cancelFunding', { actionId: campaignId, reason: 'The association pays.' });
+    const spends = (amount: string) =>
+      by.coordinator.does('recordCampaignCost', { campaignId, line: 'Stands', amount: birr(amount), evidence });
+    await spends('200');
+    expect(await listDueSteps(campaignId)).not.toContain('endCampaign');
   });
 
   await step('a campaign that is called off leaves the members’ list and tasks', async () => {

@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
-import { openTask, send, signIn, type Page } from '../driver';
+import { openTask, paper, send, signIn, type Page } from '../driver';
 import { mend, rowOf } from './mend';
 
 test('The mistakes in a joint sale are mended on their rows', async () => {
@@ -39,8 +39,21 @@ test('The mistakes in a joint sale are mended on their rows', async () => {
   ) => expect(await mend(await at(page), rowOf(page, table, text), title, fields)).toEqual([]);
   const shown = async (table: string, text: string) => rowOf(await at(coordinator), table, text).innerText();
 
+  /** Returns what the page asks. */
+  async function deliversAgain(member: string, quantity: string): Promise<string> {
+    const form = (await at(coordinator)).locator('form', { hasText: 'Record delivery' });
+    const folded = coordinator.locator('details', { has: form }).locator('summary');
+    if ((await folded.count()) > 0) await folded.first().click();
+    await form.getByLabel('Member').selectOption({ label: member });
+    await form.getByLabel('Quantity (chair)').fill(quantity);
+    await form.locator('input[type=file]').first().setInputFiles(paper);
+    await form.getByRole('button', { name: 'Record delivery' }).click();
+    return coordinator.getByRole('alert').innerText();
+  }
+
   await step('the very first promise can be recorded from paper', async () => {
-    expect(await (await at(coordinator)).getByRole('main').innerText()).toContain('Record a promise from paper');
+    await send(await at(coordinator), 'Record promise', { 'Quantity (chair)': '3' });
+    expect(await (await at(approver)).getByRole('main').innerText()).toMatch(/Presser 0[^]*3 chair/);
   });
 
   await step('a promise above the target is asked about once, and its correction is not', async () => {
@@ -102,6 +115,7 @@ test('The mistakes in a joint sale are mended on their rows', async () => {
 
   await step('a delivery that was sent gets its right weight and member', async () => {
     await send(await at(coordinator), 'Record delivery', { 'Quantity (chair)': '40' });
+    expect(await deliversAgain('Presser 0', '40')).toContain('This may be recorded already: 40 chair');
     await approve(first);
     await send(await at(coordinator), 'Mark lot as sent', { 'Waybill number': '16' });
     await corrects(coordinator, 'Lots', '16', { 'Waybill number': '17' });
@@ -111,13 +125,35 @@ test('The mistakes in a joint sale are mended on their rows', async () => {
     expect(await shown('Lots', '17')).toMatch(/\b4 chair/);
   });
 
-  await step('a result and a waybill are corrected, and the result is withdrawn', async () => {
+  await step('the same delivery is asked about', async () => {
+    expect(await deliversAgain('Presser 2', '4')).toContain('This may be recorded already: 4 chair');
+  });
+
+  await step('a corrected price shows the new totals, and an officer who did not send the lot bills it', async () => {
     await send(await at(treasurer), 'Save result');
+    const folded = rowOf(await at(coordinator), 'Offers', 'valid until')
+      .locator('details')
+      .first();
+    await folded.locator('summary').click();
+    await folded.getByLabel('plain (ETB').fill('105');
+    await folded.getByRole('button').last().click();
+    expect(await coordinator.getByRole('main').innerText()).toMatch(/billed 420\.00.ETB in place of 400\.00.*210\.00/);
+    for (const box of await folded.locator('input[name=agreed]').all()) await box.check();
+    await folded.getByRole('button').last().click();
+    expect(await (await at(approver)).getByRole('main').innerText()).toMatch(/Billed for the lots[^]*420\.00/);
+    await approve();
+    expect(await shown('Deliveries', 'Presser 2')).toContain('210.00');
+    expect(await shown('Lots', '17')).toContain('Waits to be billed');
+    await send(await at(treasurer), 'Save result');
+    expect(await shown('Lots', '17')).toContain('420.00');
+  });
+
+  await step('a result and a waybill are corrected, and the result is withdrawn', async () => {
     await corrects(treasurer, 'Lots', '17', { Accepted: '3' });
     await corrects(coordinator, 'Lots', '17', { 'Waybill number': '18' }, 'Edit waybill number');
-    expect(await shown('Lots', '18')).toContain('300.00');
+    expect(await shown('Lots', '18')).toContain('315.00');
     await corrects(treasurer, 'Lots', '18', {}, 'Withdraw');
-    expect(await shown('Lots', '18')).not.toContain('300.00');
+    expect(await shown('Lots', '18')).not.toContain('315.00');
   });
 
   await step('a delivery is withdrawn, and its member is excused', async () => {

@@ -1,5 +1,6 @@
+import { signIn } from '../../console/driver';
 import { caughtUp } from '../../harness/caught-up';
-import { moveClock } from '../../harness/client';
+import { moveClock, proposals, verdict } from '../../harness/client';
 import { expectSoundLog } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
@@ -92,7 +93,16 @@ test('an export company buys, sells, goes to a fair, pays its bills and shares i
     await doesWithApproval(company, chair, 'recordSaleCost', commission);
     expect(await settle()).toBe(8_000 + 40_000 - 2_000);
     await chair.does('closeSaleDeliveries', { saleId });
-    await doesWithApproval(company, keeper, 'shareSaleProceeds', { saleId });
+    const isSharingDue = async () => {
+      const { toDo } = await keeper.ask('{ me { toDo { command } } }').then(({ me }) => me);
+      return JSON.stringify([toDo, await read(saleId, 'JointSale', 'dueSteps { command }')]).includes(
+        'shareSaleProceeds',
+      );
+    };
+    expect(await isSharingDue()).toBe(true);
+    const waiting = await keeper.does('shareSaleProceeds', { saleId }, proposals);
+    expect(await isSharingDue()).toBe(false);
+    await chair.does('decide', verdict(waiting));
     // (800 × 50 − 2,000 − 6,000) ÷ 8, where traders would have paid 3,500.
     expect(await openAmounts()).toEqual(eachMember(-4_000));
     expect(await settle()).toBe(8_000 + 6_000);
@@ -156,6 +166,11 @@ test('an export company buys, sells, goes to a fair, pays its bills and shares i
   await step('pays out its profit: the commission of 6,000, less its own 2,000 for the fair', async () => {
     const { books } = await read(book, 'Consortium', 'books { netAssets { amount } surplus { amount } }');
     expect(books).toEqual({ netAssets: { amount: '12000.00' }, surplus: { amount: '4000.00' } });
+    const [page] = await signIn(server, company, [chair]);
+    await page.goto(`${server.url}/village/money/${book}/statement`);
+    expect(await page.getByRole('main').innerText()).toMatch(
+      /commissions that are kept until a meeting decides\s+6,000/,
+    );
     const accounts = [{ subject: 'APPROVE_ACCOUNTS', amount: birr(12_000) }];
     await decide(server, company, { consortiumId: book, agenda: accounts, ...meetingOn('2026-03-10') });
     const payOut = [{ subject: 'PAY_OUT', amount: birr(4_000) }];

@@ -18,9 +18,10 @@ function sendRest(play: Play, saleId: string): void {
 function settle(play: Play, saleId: string): void {
   play.officer(domain.CloseSaleDeliveries, { saleId });
   sendRest(play, saleId);
-  for (const [lotId, { result, deliveries }] of saleOf(play, saleId).lots) {
+  for (const [lotId, { result, deliveries, correctedContract }] of saleOf(play, saleId).lots) {
     const accepted = kg(sumBy(deliveries, ({ quantity }) => Number(quantity.value)));
-    if (!result) play.officer(domain.RecordSaleLotResult, { saleId, lotId, accepted, evidence: paper });
+    if (!result || correctedContract)
+      play.officer(domain.RecordSaleLotResult, { saleId, lotId, accepted, evidence: paper });
   }
   play.officer(domain.ShareSaleProceeds, { saleId });
 }

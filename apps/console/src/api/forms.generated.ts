@@ -180,10 +180,14 @@ const PromisedGradeInput: Fields = [
   { name: 'leastPrice', type: 'UnitPriceInput', fields: UnitPriceInput },
   { name: 'quantity', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
 ];
+const AdvanceSource = ['BUYER', 'LENDER', 'RESERVE'];
+const CountedWeight = ['FIRST', 'SECOND'];
 const CorrectedGradeInput: Fields = [
   { name: 'formerName', type: 'String' },
   { name: 'name', type: 'String', isRequired: true },
 ];
+const OverpaidAdvance = ['KEPT', 'OWED'];
+const RejectBearer = ['DELIVERERS', 'GRADE'];
 const TrainingGuestInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
   { name: 'sex', type: 'Sex', codes: Sex },
@@ -319,10 +323,6 @@ const ItemInput: Fields = [
 ];
 const DisputeReason = ['NOT_AS_AGREED', 'NOT_AT_FAULT', 'NOT_OURS', 'OTHER', 'WRONG_FIGURE'];
 const DisputeSide = ['ASSOCIATION', 'MEMBER'];
-const AdvanceSource = ['BUYER', 'LENDER', 'RESERVE'];
-const CountedWeight = ['FIRST', 'SECOND'];
-const OverpaidAdvance = ['KEPT', 'OWED'];
-const RejectBearer = ['DELIVERERS', 'GRADE'];
 const SaleTermsInput: Fields = [
   { name: 'advance', type: 'Decimal', isShare: true },
   { name: 'advancesFrom', type: 'AdvanceSource', defaultValue: 'BUYER', codes: AdvanceSource },
@@ -911,8 +911,13 @@ export const forms = {
   ] as Fields,
   correctSaleTerms: [
     { name: 'advance', type: 'Decimal', isShare: true },
+    { name: 'advancesFrom', type: 'AdvanceSource', codes: AdvanceSource },
+    { name: 'correctsAdvances', type: 'Boolean' },
+    { name: 'countedWeight', type: 'CountedWeight', codes: CountedWeight },
     { name: 'grades', type: 'CorrectedGradeInput', isRequired: true, isList: true, fields: CorrectedGradeInput },
+    { name: 'overpaid', type: 'OverpaidAdvance', codes: OverpaidAdvance },
     { name: 'priceAlone', type: 'String', isRequired: true },
+    { name: 'rejectsBorneBy', type: 'RejectBearer', codes: RejectBearer },
     { name: 'saleId', type: 'ID', isRequired: true },
     { name: 'target', type: 'QuantityInput', isRequired: true, fields: QuantityInput },
     { name: 'unitDecimals', type: 'Int', isRequired: true },

@@ -82,6 +82,10 @@ const lot = defineDocument('SaleLot', 'A lot: deliveries of one grade that were 
   reference: described(nameSchema, 'The number of its waybill.'),
   grade,
   sentById: described(personIdSchema, 'The person who sent it. Another one records the buyer’s result.'),
+  awaitsNewBill: described(
+    Type.Boolean(),
+    'Whether its result has to be recorded again, so that the buyer is charged by a corrected contract.',
+  ),
   deliveries: perEnterprise(
     Type.Array(
       defineDocument('SaleLotDelivery', 'A delivery in a lot.', {

@@ -42,7 +42,7 @@ const tables = {
 /** The read model of joint sales: as lists show them, in full, and each member's own part. */
 export const jointSales = defineProjection({
   name: 'joint-sales',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: [jointSale.category],
   aggregates: [jointSale],
   tables,
@@ -153,6 +153,7 @@ function toDetails(sale: Sale, { papers }: Extras): SaleDetails {
       reference,
       grade,
       result: result && { ...result, ...ifSet({ evidence: papers[id] }) },
+      awaitsNewBill: lot.correctedContract !== undefined,
       sentById: lot.sentBy,
       deliveries: lot.deliveries.map(({ deliveryId, quantity }) => {
         const { enterpriseId, plots } = deliveries.get(deliveryId)!;

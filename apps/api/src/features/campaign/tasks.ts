@@ -1,6 +1,7 @@
 // What officers and members have to do in campaigns.
 import { campaign } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
+import { sumAmounts } from '@jointly/kernel';
 import { wholeList, type CampaignDocument } from '@jointly/read-models';
 import { reachOfOffices } from '../../core/rights/offices';
 import type { CommandTarget, Steps } from '../joint-actions/kind';
@@ -9,7 +10,7 @@ import type { FindTasks } from '../joint-actions/tasks';
 
 export const campaignCommands: CommandTarget = { aggregate: campaign, id: 'campaignId' };
 
-/** The budget comes first, and then the money. Costs are recorded until each line has one, and the campaign ends. */
+/** The budget comes first, and then the money. The end is due once the budget is spent and everything is paid. */
 export async function listCampaignSteps(id: string, models: ReadModels, found: CampaignDocument): Promise<Steps> {
   const { ended, isFunding, budget, proposedBudget } = found;
   const payments = found.open.length > 0 && 'enterPayments';
@@ -20,8 +21,10 @@ export async function listCampaignSteps(id: string, models: ReadModels, found: C
   // Once there are costs without a funding, the association pays them itself.
   const isRaised = (await models.fundings.ofAction(id)).some(({ outcome }) => outcome === 'REACHED');
   if (!isRaised && costs.length === 0) return ['openFunding'];
-  const isSpent = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
-  return [isSpent ? 'endCampaign' : 'recordCampaignCost', payments];
+  // A small cost on each line is more likely a deposit than the whole bill.
+  const hasAllCosts = budget.lines.every(({ name }) => costs.some(({ line }) => line === name));
+  const isSpent = hasAllCosts && 2 * sumAmounts(costs) >= sumAmounts(budget.lines);
+  return isSpent ? [payments || 'endCampaign'] : ['recordCampaignCost', payments];
 }
 
 /** Closing a funding is among the tasks of fundings. */

@@ -1,5 +1,5 @@
 // Finds the next step of a joint action for its officers.
-import { compact, flatMapAsync } from 'es-toolkit';
+import { compact, flatMapAsync, uniq } from 'es-toolkit';
 import type { ReadModels } from '@jointly/installation';
 import { withOfficeIn } from '../../core/rights/offices';
 import type { Viewer } from '../../core/rights/viewer';
@@ -7,10 +7,14 @@ import { actionsOn } from './actions-on';
 import type { Listed } from './kind';
 import { kindOf, stageOf } from './kinds';
 import { isNoObstacle, type TaskSearch, type ToDo } from './tasks';
+import { listWaitingMutations } from './waiting-commands';
 
-/** The mutations that are due in a joint action, whoever has to send them. */
-export const listDueSteps = async (action: Listed, models: ReadModels): Promise<string[]> =>
-  compact((await kindOf(action.id).steps?.(action.id, models, action as never)) ?? []);
+/** The mutations that are due in a joint action, whoever has to send them. `decide` stands for one that waits for approval. */
+export async function listDueSteps(action: Listed, models: ReadModels): Promise<string[]> {
+  const steps = compact((await kindOf(action.id).steps?.(action.id, models, action as never)) ?? []);
+  const waiting = steps.length > 0 ? await listWaitingMutations(action.id, models) : [];
+  return uniq(steps.map((step) => (waiting.includes(step) ? 'decide' : step)));
+}
 
 /** Those of the steps that the person may take now. */
 export async function keepOwnSteps(steps: readonly string[], id: string, viewer: Viewer, models: ReadModels) {

@@ -8,6 +8,7 @@ import { defineQuery, type WaitsFor } from '../../core/queries/query';
 import { refusalNow } from '../../core/queries/refusal';
 import { kinds, readModelsOfKinds } from './kinds';
 import { findFundingTasks, isNoObstacle, type FindTasks, type FoundTask, type TaskSearch, type ToDo } from './tasks';
+import { isWaiting } from './waiting-commands';
 
 const shape = {
   command: nullable(Type.String(), 'The mutation that does it: "makeCommitment". Null for what has to be paid.'),
@@ -32,12 +33,13 @@ export const RegisterTasks =
   () =>
     void registered.push({ waitsFor, finders });
 
-/** Empty for a possible task whose command would be refused. */
+/** Empty for a possible task whose command would be refused, or waits for approval. */
 async function keepIfAllowed(task: FoundTask, { viewer, models }: TaskSearch): Promise<ToDo[]> {
   if ('command' in task) return [task];
   const { definition, input, ...about } = task;
   const refusal = await refusalNow(definition, input, viewer, models);
-  return isNoObstacle(refusal) ? [{ command: fieldName(definition.type), dueAt: null, ...about }] : [];
+  const isDue = isNoObstacle(refusal) && !(await isWaiting(definition, input, viewer, models));
+  return isDue ? [{ command: fieldName(definition.type), dueAt: null, ...about }] : [];
 }
 
 /** The tasks that the finders give and that the viewer may do, in the order of the finders. */

@@ -9,11 +9,12 @@ import { RegisterEntities } from '../../core/entities/register-entities';
 import { RegisterKind } from '../joint-actions/kinds';
 import { saleKind } from './kind';
 import { returns, saleMutations } from './sale.mutations';
+import * as previewFields from './preview.fields';
 import * as saleFields from './sale.fields';
 import { salesShownTo } from './sale.fields';
 
 /** Members sell together. */
-@Module({ providers: [...saleMutations, ...collectFields(saleFields)] })
+@Module({ providers: [...saleMutations, ...collectFields(saleFields), ...collectFields(previewFields)] })
 @RegisterCommands(jointSale, returns)
 @RegisterKind(saleKind)
 @RegisterEntities({

@@ -1,5 +1,5 @@
 import { jointSaleStream, listShares, memberIdSchema, proceedsFields, type Sale } from '@jointly/domain';
-import { described, moneySchema } from '@jointly/kernel';
+import { described, idsOf, moneySchema } from '@jointly/kernel';
 import {
   defineDocument,
   directory,
@@ -104,18 +104,25 @@ export const saleShares = defineField(jointSaleShape, 'shares', {
   answer: async ({ seesMembers }, { id }, models) => (seesMembers ? listShares(await loadSale(id, models)) : []),
 });
 
+/** Two members with a promise, since an officer can't weigh the goods of their own, and another one without a promise. */
+async function listMembersToTry({ promises }: Sale, viewer: Viewer, models: ReadModels): Promise<string[]> {
+  const own = await viewer.ownEnterprises();
+  const { entries } = await models.directory.enterprises({ first: 20 }, { membership: 'MEMBER' });
+  const others = entries.filter(({ id }) => !promises.has(id) && !own.includes(id));
+  return [...promises.keySeq().take(2), ...idsOf(others.slice(0, 1))];
+}
+
 /**
- * The ids that commands on a sale can name, to find out which commands are possible. For deliveries there are two
- * members, since an officer can't weigh the goods of a member that they act for.
+ * The ids that commands on a sale can name, to find out which commands are possible.
  */
-export async function partsOfSale(id: string, models: ReadModels, { seesTotals }: Viewer) {
+export async function partsOfSale(id: string, models: ReadModels, viewer: Viewer) {
   const state = await loadSale(id, models);
   const { entries } = await models.directory.suppliers({ first: 100 });
-  const unjudged = state.lots.filter(({ result }) => !result);
+  const unjudged = state.lots.filter(({ result, correctedContract }) => !result || !!correctedContract);
   return {
     // Without an active supplier, an id that is none still shows who may record offers.
     buyerId: [...state.offers.keys(), entries.find(({ status }) => status === 'ACTIVE')?.id ?? id],
     lotId: [...(unjudged.isEmpty() ? state.lots : unjudged).keys()],
-    enterpriseId: seesTotals ? [...state.promises.keys()].slice(0, 2) : [],
+    enterpriseId: viewer.seesTotals ? await listMembersToTry(state, viewer, models) : [],
   };
 }

@@ -4,6 +4,7 @@ import { askAboutBudgetLines, askAboutCostPerMember } from '../../parts/prices-a
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { noteRenamedLines } from './budget';
+import { askAboutSecondCost } from './questions';
 
 export const campaignForms = [
   defineForm('endCampaign', { questions: [askAboutCostPerMember] }),
@@ -13,7 +14,7 @@ export const campaignForms = [
     questions: [askAboutBudgetLines, showCorrection],
     replacesRecord: true,
   }),
-  defineForm('recordCampaignCost', { checks: [citeEarlierPaper], questions: [showCorrection] }),
+  defineForm('recordCampaignCost', { checks: [citeEarlierPaper], questions: [askAboutSecondCost, showCorrection] }),
   defineForm('reportCampaignSales', { questions: [showCorrection] }),
   defineForm('voidCampaignCost'),
 ];

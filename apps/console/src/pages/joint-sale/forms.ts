@@ -3,7 +3,9 @@ import { askAboutSecondAction } from '../../parts/joint-actions/second-action';
 import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 import { askAboutGatePrices, askAboutSaleOffer } from '../../parts/prices-alone/questions';
+import { showCorrectedTotals } from './corrected-totals';
 import { askAboutDelivery, askAboutPromise } from './questions';
+import { askAboutSecondCost, askAboutSecondDelivery } from './repeats';
 import { dropEmptiedGrades } from './terms';
 
 export const jointSaleForms = [
@@ -22,12 +24,12 @@ export const jointSaleForms = [
   defineForm('openJointSale', { questions: [askAboutSecondAction('JointSale')] }),
   defineForm('promiseToSell', { questions: [askAboutPromise, showCorrection], replacesRecord: true }),
   defineForm('proposeSaleContract'),
-  defineForm('recordSaleCost', { questions: [showCorrection], replacesRecord: true }),
-  defineForm('recordSaleDelivery', { questions: [askAboutDelivery, showCorrection] }),
+  defineForm('recordSaleCost', { questions: [askAboutSecondCost, showCorrection], replacesRecord: true }),
+  defineForm('recordSaleDelivery', { questions: [askAboutDelivery, askAboutSecondDelivery, showCorrection] }),
   defineForm('recordSaleLotResult', { checks: [citeEarlierPaper], questions: [showCorrection], replacesRecord: true }),
   defineForm('recordSaleOffer', {
     checks: [citeEarlierPaper],
-    questions: [askAboutSaleOffer, showCorrection],
+    questions: [askAboutSaleOffer, showCorrection, showCorrectedTotals],
     replacesRecord: true,
   }),
   defineForm('sendSaleLot', { replacesRecord: true }),

@@ -27,7 +27,12 @@ export function Lots({ sale }: OfSale) {
         lot: { label: t('sale.fields.lot'), value: 'reference', note: ({ grade }) => grade },
         sent: { label: t('sale.sent'), value: ({ deliveries }) => sumQuantities(deliveries, item.unit), total: true },
         accepted: { label: t('purchase.figures.accepted'), value: ({ result }) => result?.accepted, total: true },
-        amount: { label: t('sale.sold'), value: ({ result }) => result?.amount, total: true },
+        amount: {
+          label: t('sale.sold'),
+          value: ({ result }) => result?.amount,
+          note: ({ awaitsNewBill }) => awaitsNewBill && t('sale.correct.awaitsNewBill'),
+          total: true,
+        },
         mend: {
           label: t('mend.correct'),
           cell: (lot) => (
@@ -123,6 +128,26 @@ export function ResultFields({
       {wrong && <RecordedFigure of={wrong.deduction} path="deduction.amount" currency={currency} />}
       {currency !== ownCurrency && <Rate of={ownCurrency} named={currency} stated={wrong?.exchange} />}
       <EarlierPaper of={wrong?.evidence} />
+    </>
+  );
+}
+
+/** The recorded result of a lot, to be saved again at the prices of a corrected contract. */
+export function NewBillFields({ sale, lot: { id: lotId, reference, result } }: OfLot) {
+  const { t } = useVisit();
+  const { unit } = sale.item;
+  return (
+    <>
+      <small>{t('sale.correct.newBillHelp', { lot: reference })}</small>
+      <Hidden values={{ lotId }} />
+      <Input
+        name="accepted"
+        label={t('purchase.fields.accepted', { unit })}
+        unit={unit}
+        value={result?.accepted}
+        required
+      />
+      <ResultFields sale={sale} wrong={result} />
     </>
   );
 }

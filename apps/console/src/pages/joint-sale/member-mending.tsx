@@ -27,9 +27,7 @@ export function PromiseOnPaper({ sale, members }: Pick<StaffData, 'sale' | 'memb
   const promising = new Set(sale.parts.flatMap(({ enterprise, promised }) => promised.map(() => enterprise?.id)));
   const options = members.filter(({ id }) => !promising.has(id) && !actsFor(visit, id));
   const mutation = sale.contract ? 'correctSalePromise' : 'promiseToSell';
-  // The API tries these mutations with members that have promised, so it says nothing about the very first promise.
-  const isPossible = maySend(sale, mutation) || (promising.size === 0 && sale.phase === 'OPEN');
-  if (!isCoordinator(visit) || options.length === 0 || !isPossible) return null;
+  if (!isCoordinator(visit) || options.length === 0 || !maySend(sale, mutation)) return null;
   return (
     <FoldedForm
       title={t('sale.promise.onPaper')}

@@ -26,6 +26,10 @@ export const saleDocument = graphql(
           grades
           advance
           priceAlone
+          advancesFrom
+          overpaid
+          rejectsBorneBy
+          countedWeight
           target {
             value
             unit

@@ -43,6 +43,10 @@ const staffDocument = graphql(
           grades
           advance
           priceAlone
+          advancesFrom
+          overpaid
+          rejectsBorneBy
+          countedWeight
           target {
             value
             unit
@@ -109,6 +113,7 @@ const staffDocument = graphql(
         lots {
           id
           reference
+          awaitsNewBill
           sentBy {
             id
           }

@@ -7,7 +7,7 @@ import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { CostFields } from './costs';
 import { actsFor, describeDelivery, listDeliverers, listDeliveries, listGrades, type Delivery } from './deliveries';
-import { ResultFields } from './lots';
+import { NewBillFields, ResultFields } from './lots';
 import { listMembers, sumQuantities } from './members';
 import { rankOffers } from './offers';
 import { GatePriceFields, OfferFields } from './price-fields';
@@ -84,6 +84,8 @@ const fields = {
     const { t, who } = useMemberVisit();
     const { lots, item } = sale;
     const offeredLots = lots.filter(({ result, sentBy }) => !result && !isViewer(who, sentBy));
+    const toBill = lots.find(({ awaitsNewBill, sentBy }) => awaitsNewBill && !isViewer(who, sentBy));
+    if (toBill && offeredLots.length === 0) return <NewBillFields sale={sale} lot={toBill} />;
     // With a choice of lots, a figure that is filled in could be that of another one.
     const onlyLot = offeredLots.length === 1 && offeredLots[0]!.deliveries.length > 0 ? offeredLots[0] : undefined;
     const sent = Object.fromEntries(
@@ -132,7 +134,8 @@ export function Steps(data: StaffData) {
   // An inspector does not see members' deliveries, and so can't choose those of a lot.
   const isBlind = (step: Step) => step === 'sendSaleLot' && nextLot(sale).length === 0;
   // A recorded result is corrected on the row of its lot.
-  const isDone = (step: Step) => step === 'recordSaleLotResult' && sale.lots.every(({ result }) => result);
+  const isDone = (step: Step) =>
+    step === 'recordSaleLotResult' && sale.lots.every((lot) => lot.result && !lot.awaitsNewBill);
   const mayTake = (step: Step) =>
     step === 'registerSupplier' ? keepsBooks(visit) : maySend(sale, step) && !isBlind(step) && !isDone(step);
   // An offer needs a buyer, so the first one is added before it.

@@ -1,7 +1,7 @@
 // The terms of a sale, with the form that corrects them.
 import Decimal from 'decimal.js';
 import { maySend } from '../../api/mutations';
-import { Card, Facts, Field, FieldGroup, FoldedForm, Hidden, Input } from '../../components';
+import { Card, Checkbox, Facts, Field, FieldGroup, FoldedForm, Hidden, Input } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { quantitySteps } from '../../parts/joint-actions/item-fields';
@@ -12,8 +12,15 @@ import type { OfSale } from './staff.query';
 
 type Terms = Sale['terms'];
 
-export function TermFacts({ terms: { target, grades, advance, priceAlone } }: { readonly terms: Terms }) {
+/** Only programs can choose other terms than these, which are then shown. */
+const usualTerms = { advancesFrom: 'BUYER', overpaid: 'OWED', rejectsBorneBy: 'DELIVERERS', countedWeight: 'FIRST' };
+
+export function TermFacts({ terms }: { readonly terms: Terms }) {
   const { t, format } = useVisit();
+  const { target, grades, advance, priceAlone } = terms;
+  const unusual = (Object.keys(usualTerms) as (keyof typeof usualTerms)[])
+    .filter((term) => terms[term] !== usualTerms[term])
+    .map((term) => [t(`change.field.${term}`), t.optional(`code.${term}.${terms[term]}`)] as const);
   const share = advance && format.number(advance, { style: 'percent' });
   return (
     <Facts
@@ -22,6 +29,7 @@ export function TermFacts({ terms: { target, grades, advance, priceAlone } }: { 
         [t('sale.open.grades'), grades.join(', ')],
         [t('sale.terms.advance'), share ?? t('sale.terms.noAdvance')],
         [t('sale.open.priceAlone'), priceAlone],
+        ...unusual,
       ]}
     />
   );
@@ -51,6 +59,11 @@ export function SaleTerms({ sale }: OfSale) {
             value={terms.advance}
             expected={null}
           />
+          {sale.parts.some(({ deliveries }) => deliveries.length > 0) && (
+            <Checkbox name="correctsAdvances" value="true">
+              {t('change.field.correctsAdvances')}
+            </Checkbox>
+          )}
           <Input name="priceAlone" label={t('sale.open.priceAlone')} value={terms.priceAlone} />
         </FoldedForm>
       )}

@@ -1,8 +1,9 @@
 import { defineForm } from '../../forms/define-form';
 import { askAboveTarget, showCorrection } from '../corrections/compared-figures';
+import { askAboutSecondGrant } from './questions';
 
 export const fundingForms = [
-  defineForm('addLateGrant', { questions: [askAboveTarget] }),
+  defineForm('addLateGrant', { questions: [askAboutSecondGrant, askAboveTarget] }),
   defineForm('agreeOnSharing', { replacesRecord: true }),
   defineForm('bridgeGrant'),
   defineForm('cancelFunding'),
@@ -14,7 +15,7 @@ export const fundingForms = [
   defineForm('openFunding'),
   defineForm('pledge', { questions: [askAboveTarget, showCorrection] }),
   defineForm('proposeDistribution'),
-  defineForm('recordGrant', { questions: [askAboveTarget] }),
+  defineForm('recordGrant', { questions: [askAboutSecondGrant, askAboveTarget] }),
   defineForm('withdrawGrant'),
   defineForm('withdrawPledge'),
 ];

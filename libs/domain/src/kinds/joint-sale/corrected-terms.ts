@@ -1,5 +1,5 @@
 // A sale as it is after its terms were corrected.
-import { isEqual, mapValues, omit } from 'es-toolkit';
+import { isEqual, mapValues, omit, pick } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
 import { withRescaledStep } from '../../parts/progress';
 import type { PriceList, SaleData } from './events';
@@ -7,13 +7,17 @@ import type { Sale } from './state';
 
 export type CorrectedTerms = Omit<SaleData<'SaleTermsCorrected'>, 'saleId'>;
 
+/** The terms that stay as they are if a correction leaves them out. */
+export const sharingTerms = ['advancesFrom', 'overpaid', 'rejectsBorneBy', 'countedWeight'] as const;
+
 export function withCorrectedTerms(sale: Sale, corrected: CorrectedTerms): Sale {
   const { target, unitDecimals, grades, priceAlone, advance } = corrected;
+  const sharing = pick(corrected, sharingTerms);
   const names = grades.map(({ name }) => name);
   return {
     ...withRenamedGrades(sale, grades),
     item: { ...sale.item, unit: target.unit, unitDecimals },
-    terms: { ...omit(sale.terms, ['advance']), target, grades: names, priceAlone, ...ifSet({ advance }) },
+    terms: { ...omit(sale.terms, ['advance']), ...sharing, target, grades: names, priceAlone, ...ifSet({ advance }) },
     progress: withRescaledStep(sale.progress, sale.terms.target, target),
   };
 }
@@ -42,6 +46,10 @@ function withRenamedGrades(sale: Sale, grades: CorrectedTerms['grades']): Sale {
     gatePricesThen: mapValues(gatePricesThen, (noted) => noted && renameIn(noted)),
     ...(contract && { contract: renameIn(contract) }),
     deliveries: deliveries.map(rename),
-    lots: lots.map((lot) => ({ ...rename(lot), ...(lot.contract && { contract: renameIn(lot.contract) }) })),
+    lots: lots.map((lot) => ({
+      ...rename(lot),
+      ...(lot.contract && { contract: renameIn(lot.contract) }),
+      ...(lot.correctedContract && { correctedContract: renameIn(lot.correctedContract) }),
+    })),
   };
 }

@@ -9,6 +9,7 @@ import { withChangedPart, noProgress, withToldProgress } from '../../parts/progr
 import { getOrThrow, updateOrThrow } from '../../framework/get-or-throw';
 import type { JointSaleEvent, SaleData } from './events';
 import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../parts/title';
+import { lotsAfterCorrectedContract } from './bills';
 import { lotsAfterCorrection } from './corrected-lots';
 import { withCorrectedTerms } from './corrected-terms';
 import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type GatePrices, type JointSaleState, type Sale } from './state';
@@ -68,6 +69,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SaleContracted: ({ proposed: _, ...sale }, { data: { askedIds, ...contract }, recordedAt: contractedAt }) => ({
     ...sale,
     ...(askedIds && { dateStandings: standingsAfterMove(sale, { ...contract, askedIds }) }),
+    ...(contract.corrects && { lots: lotsAfterCorrectedContract(sale, contract) }),
     contract,
     contractedAt,
     // Prices that are corrected after the last day don't open the deliveries again.
@@ -99,10 +101,17 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   }),
   // `exchange` is the rate if the buyer pays in another currency.
   SaleLotJudged: (sale, { data: { lotId, accepted, deduction, exchange, amount, difference, chargeId } }) => {
-    const { result: _, contract = sale.contract!, ...lot } = getOrThrow(sale.lots, lotId);
+    const { result: _, contract: billed, correctedContract, ...lot } = getOrThrow(sale.lots, lotId);
+    const contract = correctedContract ?? billed ?? sale.contract!;
     const result = accepted && { accepted, amount, ...ifSet({ deduction, exchange }) };
     const lots = sale.lots.set(lotId, { ...lot, ...(result && { result, contract }) });
     return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
+  },
+  SaleLotBilledAgain: (sale, { data }) => withNewBill(sale, data),
+  SaleAdvanceCorrected: (sale, { data }) => {
+    const { deliveryId, advance, amount, creditId } = data;
+    const changes = { advance, ...(amount.minor > 0 && { creditId }) };
+    return withAdvance({ ...sale, deliveries: updateOrThrow(sale.deliveries, deliveryId, changes) }, data);
   },
   SaleCostRecorded: (sale, { data, metadata: { actor: by } }) => {
     const { costId, supplierId, difference, itemId } = data;
@@ -176,11 +185,26 @@ function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
   const delivery = { enterpriseId, grade, quantity, weighedAt, advance, ...details };
   const others = sale.deliveries.delete(corrects ?? '');
   const deliveries = quantity.value === '0' ? others : others.set(deliveryId, delivery);
+  return withAdvance({ ...sale, deliveries, lots: lotsAfterCorrection(sale, data) }, data);
+}
+
+function withAdvance(
+  sale: Sale,
+  { enterpriseId, amount, creditId }: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>,
+) {
   const { advances, inAll, ...credit } = creditedTo(sale, enterpriseId);
   const credited = { ...credit, advances: addMoney(advances, amount), inAll: addMoney(inAll, amount) };
   const credits = sale.credits.set(enterpriseId, credited);
-  const lots = lotsAfterCorrection(sale, data);
-  return withOpenItem({ ...withoutSharedProceeds(sale), deliveries, credits, lots }, creditId, ofMembers, amount);
+  return withOpenItem({ ...withoutSharedProceeds(sale), credits }, creditId, ofMembers, amount);
+}
+
+/** If the bill is only taken back from the wrong buyer, the corrected contract still waits to be applied. */
+function withNewBill(sale: Sale, { lotId, buyerId, amount, difference, chargeId }: SaleData<'SaleLotBilledAgain'>) {
+  const lot = getOrThrow(sale.lots, lotId);
+  const { correctedContract, ...rest } = lot;
+  const billed = correctedContract?.buyerId === buyerId ? { ...rest, contract: correctedContract } : lot;
+  const lots = sale.lots.set(lotId, { ...billed, ...(lot.result && { result: { ...lot.result, amount } }) });
+  return withOpenItem({ ...withoutSharedProceeds(sale), lots }, chargeId, lotId, difference);
 }
 
 /** For a change after which the members' parts have to be calculated again. */

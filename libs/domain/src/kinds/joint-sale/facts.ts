@@ -82,6 +82,8 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
     'SaleLotSent',
     'SaleWaybillCorrected',
     'SaleLotJudged',
+    'SaleLotBilledAgain',
+    'SaleAdvanceCorrected',
   ),
 };
 

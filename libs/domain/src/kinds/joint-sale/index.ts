@@ -7,3 +7,4 @@ export { listShares } from './sharing';
 export { listSaleSteps } from './steps';
 export { creditedTo, dateStandings, type JointSaleState, type Sale } from './state';
 export { changesWhatMembersRelyOn } from './corrected-terms';
+export { previewCorrectedContract } from './corrected-contract';

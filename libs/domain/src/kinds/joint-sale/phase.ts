@@ -37,7 +37,7 @@ export function salePhase(sale: Sale): JointSalePhase {
   if (sale.status === 'CANCELLED') return 'CANCELLED';
   if (!sale.contract) return 'OPEN';
   if (!isJudged(sale)) return sale.deliveries.isEmpty() && !sale.ended ? 'CONTRACTED' : 'COLLECTING';
-  if (!isComplete(sale)) return 'DELIVERED';
+  if (!isComplete(sale) || sale.lots.some(({ correctedContract }) => !!correctedContract)) return 'DELIVERED';
   if (!sale.shared?.isFinal || isOpen(sale, ofMembers)) return 'PAID';
   return sale.open.every((count) => count === 0) ? 'CLOSED' : 'PAID_OUT';
 }

@@ -1,6 +1,9 @@
+import { pick } from 'es-toolkit';
 import { money, sumMoney, subtractMoney, type EnterpriseId } from '@jointly/kernel';
-import { advanceFor } from './commands/delivery';
-import type { JointSaleEvent } from './events';
+import { advanceFor, sumCorrectedAdvances } from './advances';
+import { previewCorrectedContract } from './corrected-contract';
+import { sharingTerms, withCorrectedTerms, type CorrectedTerms } from './corrected-terms';
+import type { JointSaleEvent, SaleData } from './events';
 import { totalCost } from './sharing';
 import { latestShares, type Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
@@ -16,6 +19,15 @@ function describeGain(sale: Sale) {
   const gain = subtractMoney(earned, atTheGate);
   return { proceeds: total('proceeds'), costs: total('costs'), earned, atTheGate, gain };
 }
+
+/** The totals that the correction of a contract calculates again. */
+function describeRedone(proposed: SaleData<'SaleContractProposed'>, sale: Sale, side: 'before' | 'after') {
+  const totals = proposed.corrects ? previewCorrectedContract(sale, proposed) : undefined;
+  return { billedForLots: totals?.billed?.[side], advances: totals?.advances?.[side] };
+}
+
+const findCorrectedAdvances = (terms: CorrectedTerms, sale: Sale) =>
+  terms.correctsAdvances ? sumCorrectedAdvances(sale, withCorrectedTerms(sale, terms)) : undefined;
 
 /** What a second person decides on in a joint sale. */
 export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
@@ -42,10 +54,13 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
   },
   changes: {
     SaleContractProposed: {
-      before: (_, { contract }) => ({
-        buyerId: contract?.buyerId,
-        prices: contract?.prices,
-        deliveryDueAt: contract?.deliveryDueAt,
+      leftOut: ['corrects'],
+      effects: (proposed, sale) => describeRedone(proposed, sale, 'after'),
+      before: (proposed, sale) => ({
+        buyerId: sale.contract?.buyerId,
+        prices: sale.contract?.prices,
+        deliveryDueAt: sale.contract?.deliveryDueAt,
+        ...describeRedone(proposed, sale, 'before'),
       }),
     },
     // The proceeds are shared already. What waits is the gain.
@@ -69,10 +84,21 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
       effects: (_, sale) => ({ buyerId: sale.contract?.buyerId, lostCosts: money(totalCost(sale), sale.currency) }),
     },
     CorrectSaleTerms: {
-      effects: ({ grades }) => ({ grades: (grades as { name: string }[]).map(({ name }) => name) }),
-      before: (_, { item: { unitDecimals }, terms: { target, grades, priceAlone, advance } }) => {
-        return { target, unitDecimals, grades, priceAlone, advance };
-      },
+      effects: (said, sale) => ({
+        grades: (said as CorrectedTerms).grades.map(({ name }) => name),
+        advances: findCorrectedAdvances(said as CorrectedTerms, sale)?.after,
+      }),
+      before: (said, sale) => ({
+        ...pick(sale.terms, [
+          'target',
+          'grades',
+          'priceAlone',
+          'advance',
+          ...sharingTerms.filter((one) => one in said),
+        ]),
+        unitDecimals: sale.item.unitDecimals,
+        advances: findCorrectedAdvances(said as CorrectedTerms, sale)?.before,
+      }),
     },
     MoveSaleDate: { before: (_, { contract }) => ({ deliveryDueAt: contract?.deliveryDueAt }) },
   },

@@ -44,6 +44,8 @@ export const saleRefusals = {
   ],
   GRADE_PROMISED: ['Members have promised goods of the grade “{grade}”. Keep it, or give it another name.', 'grades'],
   GRADES_AGREED: ['The buyer’s contract rests on these grades. Keep them all, and change only their names.', 'grades'],
+  TERM_RELIED_ON:
+    'Members have handed over goods under this term, and a change would move money between them or to others. Keep it as it is.',
   PAPERS_WAIT: [
     'Promises or deliveries with the present grades wait for confirmation. Ask another person to decide on them first.',
     'ASK_SOMEBODY',

@@ -30,6 +30,8 @@ export const jointSaleResults: ResultTable<JointSaleState, JointSaleEvent> = {
   SaleDateMoved: changedGains,
   SaleLotSent: changedGains,
   SaleLotJudged: changedGains,
+  SaleLotBilledAgain: changedGains,
+  SaleAdvanceCorrected: changedGains,
   SaleSettlementRecorded: changedGains,
 };
 

@@ -136,15 +136,15 @@ export const movesDeadline = ({ contract, ended }: Sale, deliveryDueAt: Instant)
   contract !== undefined && !ended && contract.deliveryDueAt !== deliveryDueAt;
 
 /**
- * Whether an offer only corrects the prices of a contract whose last day has passed. Nobody can deliver in time any more,
- * so it must bind the members to the same quantities.
+ * Whether an offer has the contract's buyer and last day, and binds the members to the same quantities. Such a correction
+ * is still possible once the offer has expired or the last day has passed.
  */
-export function correctsPastContract(sale: Sale, offer: Omit<Offer, 'expiresAt'>, now: Instant): boolean {
+export function changesOnlyPrices(sale: Sale, offer: Omit<Offer, 'expiresAt'>): boolean {
   const { contract, promises } = sale;
   if (contract?.buyerId !== offer.buyerId || contract.deliveryDueAt !== offer.deliveryDueAt) return false;
   const bindsAlike = (id: EnterpriseId) =>
     isEqual(findBindingPromises(sale, contract, id), findBindingPromises(sale, offer, id));
-  return contract.deliveryDueAt <= now && promises.keySeq().every(bindsAlike);
+  return promises.keySeq().every(bindsAlike);
 }
 
 /** The value at these prices of everything that members have promised. */

@@ -9,7 +9,7 @@ import {
   supplierParty,
   postTransfer,
 } from '../../accounts/settlement/postings';
-import type { JointSaleEvent } from './events';
+import type { JointSaleEvent, SaleData } from './events';
 
 /**
  * Connects joint sales with accounts, as a table of reactions without state: the buyer owes what it accepted, members
@@ -18,13 +18,10 @@ import type { JointSaleEvent } from './events';
 export const saleSettlementProcess = defineProcessManager<JointSaleEvent | AccountEvent>(
   'sale-settlement',
   {
-    SaleDelivered: ({ data: { saleId, enterpriseId, creditId: itemId, amount, undoes } }) => {
-      const lowered = undoes !== undefined && { undoes, keepsPayout: true as const };
-      return postCredit(memberParty(enterpriseId), { itemId, action: saleAction(saleId), amount, ...lowered });
-    },
-    // A new result for a lot can lower what the buyer owes. `corrects` then reduces the oldest open items first.
-    SaleLotJudged: ({ data: { saleId, lotId, buyerId, chargeId: itemId, difference: amount, dueAt } }) =>
-      postDebt(supplierParty(buyerId), { itemId, action: saleAction(saleId, lotId), amount, dueAt, corrects: true }),
+    SaleDelivered: ({ data }) => creditAdvance(data),
+    SaleAdvanceCorrected: ({ data }) => creditAdvance(data),
+    SaleLotJudged: ({ data }) => chargeForLot(data),
+    SaleLotBilledAgain: ({ data }) => chargeForLot(data),
     SaleCostRecorded: ({ data: { saleId, supplierId, costId: undoes, itemId, difference: amount, dueAt } }) => {
       // The first amount of a cost is an item with the id of the cost. A lower amount later reduces that item.
       const cost = { itemId, action: saleAction(saleId), amount };
@@ -62,6 +59,18 @@ export const saleSettlementProcess = defineProcessManager<JointSaleEvent | Accou
 
 const kind = 'jointSale';
 const saleAction = (id: string, part?: string): Action => ({ kind, id, ...ifSet({ part }) });
+
+function creditAdvance(data: SaleData<'SaleDelivered' | 'SaleAdvanceCorrected'>): Reaction[] {
+  const { saleId, enterpriseId, creditId: itemId, amount, undoes } = data;
+  const lowered = undoes !== undefined && { undoes, keepsPayout: true as const };
+  return postCredit(memberParty(enterpriseId), { itemId, action: saleAction(saleId), amount, ...lowered });
+}
+
+/** A new result or price can lower what the buyer owes. `corrects` then reduces the oldest open items first. */
+function chargeForLot(data: SaleData<'SaleLotJudged' | 'SaleLotBilledAgain'>): Reaction[] {
+  const { saleId, lotId, buyerId, chargeId: itemId, difference: amount, dueAt } = data;
+  return postDebt(supplierParty(buyerId), { itemId, action: saleAction(saleId, lotId), amount, dueAt, corrects: true });
+}
 
 /** The rest of a party's advances or deposits becomes a debt or free credit. */
 const freeAdvances = (party: Party, saleId: string, dueAt: Instant): Reaction => ({

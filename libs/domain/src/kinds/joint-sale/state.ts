@@ -19,7 +19,7 @@ import type { Absent } from '../../framework/existing';
 
 export type Offer = Omit<SaleData<'SaleOfferRecorded'>, 'evidence'>;
 type Proposal = SaleData<'SaleContractProposed'>;
-type Contract = SaleData<'SaleContracted'>;
+export type Contract = SaleData<'SaleContracted'>;
 
 export interface GatePrices extends PriceList {
   readonly notedAt: Instant;
@@ -54,6 +54,8 @@ export interface Lot {
   /** The buyer's result, and the contract that applied. */
   readonly result?: LotResult & { readonly accepted: Quantity; readonly amount: Money };
   readonly contract?: Contract;
+  /** The correction of that contract, until the lot is billed by it. */
+  readonly correctedContract?: Contract;
 }
 
 export type Cost = Omit<SaleData<'SaleCostRecorded'>, 'saleId' | 'evidence' | 'difference' | 'itemId'> & {

@@ -30,7 +30,7 @@ function stepsUnderContract(sale: Sale) {
   const short = ended ? [] : findShortMembers(sale);
   return [
     !ended && short.length === 0 && words.isEmpty() && 'closeSaleDeliveries',
-    lots.some(({ result }) => !result) && 'recordSaleLotResult',
+    lots.some(({ result, correctedContract }) => !result || !!correctedContract) && 'recordSaleLotResult',
     hasSomethingToShare(sale) && 'shareSaleProceeds',
     // A delivery that waits for confirmation is not recorded again.
     short.some((id) => !words.some(({ enterpriseId }) => enterpriseId === id)) && 'recordSaleDelivery',

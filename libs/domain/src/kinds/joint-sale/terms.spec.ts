@@ -86,3 +86,36 @@ test('A corrected offer with an earlier deadline binds only members that agree',
   expect(story.sale.dateStandings?.get(memberId(1))).toBe('MUST_AGREE');
   expect(story.ends().facts('obligationDischarged').at(-1)?.outcome).toBe('NEUTRAL');
 });
+
+describe('The terms of sharing', () => {
+  const others = { advancesFrom: 'RESERVE', overpaid: 'KEPT', rejectsBorneBy: 'GRADE', countedWeight: 'SECOND' };
+
+  it('take two people under a contract, and stay if a later correction leaves them out', () => {
+    const story = new SaleStory().contracts(100);
+    const waiting = corrects(story, others);
+    expect(story.sale.terms.overpaid).toBe('OWED');
+    approves(story, waiting);
+    corrects(story, { target: kg(200) });
+    expect(story.sale.terms).toMatchObject({ ...others, target: kg(200) });
+  });
+
+  it('stay once goods are handed over, except who pays the advances', () => {
+    const story = new SaleStory().contracts(100);
+    story.delivers(1, 100);
+    const refused = Object.entries(others).map(([term, value]) => corrects(story, { [term]: value }).refusal?.field);
+    expect(refused).toEqual([undefined, 'overpaid', 'rejectsBorneBy', 'countedWeight']);
+  });
+});
+
+it.each([
+  [true, -156_00],
+  [false, -15_60],
+])(
+  'A corrected share of advances applies to earlier deliveries only if that is asked for: %s',
+  (correctsAdvances, owed) => {
+    const story = new SaleStory({ terms: { advance: '0.06' } }).contracts(100);
+    story.delivers(1, 100);
+    approves(story, corrects(story, { advance: '0.6', correctsAdvances }));
+    expect(story.owes(memberId(1))).toBe(owed);
+  },
+);

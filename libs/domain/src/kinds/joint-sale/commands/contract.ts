@@ -1,14 +1,34 @@
 // The contract with one buyer.
-import { accept, Decimal, ifSet, newId, described, recordAs, type CommandId } from '@jointly/kernel';
-import { isNotClusterAgent, requiresRole, getRules, coordinatorsOnly } from '../../../authority';
+import {
+  accept,
+  daysAfter,
+  Decimal,
+  ifSet,
+  newId,
+  described,
+  recordAs,
+  type Command,
+  type CommandId,
+} from '@jointly/kernel';
+import {
+  isNotClusterAgent,
+  requiresRole,
+  getRules,
+  coordinatorsOnly,
+  type AssociationLookups,
+} from '../../../authority';
+import { secondPersonRefusal } from '../../../framework/approval';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import { noSuch } from '../../../framework/refusals';
 import { idSchema, reasonSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../parts/amounts';
+import { correctAdvances, correctedAdvancesRefusal } from '../advances';
+import { billAgain } from '../bills';
+import { listBillsAfter, withCorrectedContract } from '../corrected-contract';
 import type { JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
 import {
-  correctsPastContract,
+  changesOnlyPrices,
   findShortMembers,
   hasAllGatePrices,
   movesDeadline,
@@ -16,12 +36,12 @@ import {
   poolValue,
   type SaleRule,
 } from '../rules';
-import type { Offer, Sale } from '../state';
-import { saleCommand, saleApproval } from './sale-command';
+import type { Lot, Offer, Sale } from '../state';
+import { mayRecordResults, saleCommand, saleApproval } from './sale-command';
 
 export const contractProposedEvent = (
   sale: Sale,
-  offer: Offer,
+  offer: Offer & { readonly corrects?: string },
   command: CommandId,
   reason: string,
 ): JointSaleEvent => ({
@@ -57,10 +77,36 @@ export const ProposeSaleContract = saleCommand({
 const isNotExpired: SaleRule = (sale, { now }) => {
   const offer = sale.proposed!;
   const isValid = offer.expiresAt > now && offer.deliveryDueAt > now;
-  return isValid || correctsPastContract(sale, offer, now)
+  const isCorrection = offer.corrects !== undefined || offer.deliveryDueAt <= now;
+  return isValid || (isCorrection && changesOnlyPrices(sale, offer))
     ? undefined
     : refusal('OFFER_EXPIRED', { field: 'contractId' });
 };
+
+const ownerMayAdvance: SaleRule<unknown, AssociationLookups> = (sale, _command, known) =>
+  sale.proposed?.corrects
+    ? correctedAdvancesRefusal(sale, withCorrectedContract(sale, sale.proposed), known)
+    : undefined;
+
+/** These bills fit in one append beside the advances. Further lots stay among the due steps. */
+const mostBilledAgain = 50;
+
+/** A lot is billed at once if the proposer or the approver could record its result. Otherwise it waits for such a person. */
+function redoBillsAndAdvances(sale: Sale, command: Command<unknown>, known: AssociationLookups): JointSaleEvent[] {
+  const { saleId, proposed, delegates } = sale;
+  if (!proposed?.corrects) return [];
+  const { id, now } = command;
+  const recorders = [proposed.proposedBy, command.actor].filter(
+    (actor) => !mayRecordResults({ ...command, actor }, sale, known),
+  );
+  const mayBeBilled = ({ sentBy: by }: Lot) => recorders.some((one) => !secondPersonRefusal(one, { by, delegates }));
+  const bills = listBillsAfter(sale, proposed).filter(({ lot }) => mayBeBilled(lot));
+  const billing = { saleId, id, dueAt: daysAfter(now, getRules(known.association).paymentDueDays) };
+  return [
+    ...bills.slice(0, mostBilledAgain).flatMap((bill) => billAgain(billing, bill)),
+    ...correctAdvances(sale, withCorrectedContract(sale, proposed), id),
+  ];
+}
 
 export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
   fields: { contractId: described(idSchema, 'The proposal.') },
@@ -71,14 +117,15 @@ export const [ApproveSaleContract, RejectSaleContract] = saleApproval({
     type: 'ApproveSaleContract',
     description:
       'Another person approves the contract. Members are then bound to what they promised at its prices. If it moves the deadline of an earlier contract, they answer as after `moveSaleDate`.',
-    rules: [isNotExpired],
-    decide: ({ data }, sale, { association }) => {
-      const { buyerId, prices, exchange, deliveryDueAt } = sale.proposed!;
+    rules: [isNotExpired, ownerMayAdvance],
+    decide: (command, sale, known) => {
+      const { buyerId, prices, exchange, deliveryDueAt, corrects } = sale.proposed!;
       // The amount from which a payment counts fully in its payer's reliability.
-      const { paymentReference: reference } = getRules(association);
-      const contract = { ...data, buyerId, prices, ...ifSet({ exchange }), deliveryDueAt, reference };
+      const { paymentReference: reference } = getRules(known.association);
+      const contract = { ...command.data, buyerId, prices, ...ifSet({ exchange, corrects }), deliveryDueAt, reference };
       const asked = movesDeadline(sale, deliveryDueAt) && { askedIds: findShortMembers({ ...sale, contract }) };
-      return accept({ type: 'SaleContracted', data: { ...contract, ...asked } });
+      const redone = redoBillsAndAdvances(sale, command, known);
+      return accept({ type: 'SaleContracted', data: { ...contract, ...asked } }, ...redone);
     },
   },
   reject: {

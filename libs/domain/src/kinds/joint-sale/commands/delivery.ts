@@ -6,7 +6,6 @@ import {
   money,
   newId,
   optional,
-  roundMoney,
   partId,
   negateMoney,
   subtractMoney,
@@ -31,6 +30,7 @@ import { enterpriseStream } from '../../../framework/streams';
 import { everMandated, type EnterpriseState } from '../../../parties/enterprise/state';
 import { isPast } from '../../../parts/baseline';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
+import { advanceFor, contractPrice } from '../advances';
 import { findLotOf, lotsAfterCorrection } from '../corrected-lots';
 import { saleDeliveryFields, type JointSaleEvent, type SaleData } from '../events';
 import { refusal } from '../refusals';
@@ -40,7 +40,6 @@ import {
   hasRoomForMember,
   isContracted,
   participants,
-  priceOf,
   totalOf,
   type SaleRule,
 } from '../rules';
@@ -54,9 +53,6 @@ interface Weighed {
   readonly quantity: Quantity;
   readonly corrects?: string;
 }
-
-/** The price in the contract. It is zero for a grade that the buyer does not take. */
-const contractPrice = ({ contract }: Sale, grade: string): Decimal => priceOf(contract!, grade) ?? new Decimal(0);
 
 /** A former member still hands over what it promised, and its deliveries can still be corrected. */
 const takesPart: SaleRule<Weighed, MemberLookups> = (sale, command, known) =>
@@ -120,15 +116,6 @@ const isImpartialCorrection: SaleRule<Weighed & OnBehalf, MemberLookups> = (sale
   const { wrongMember } = known as WrongMemberLookups;
   return wrongMember && everMandated(wrongMember.state, command.actor) ? refusal('OWN_MATTER') : undefined;
 };
-
-/** What the member is credited once the delivery is confirmed. */
-export const advanceFor = (sale: Sale, { grade, quantity }: Pick<Weighed, 'grade' | 'quantity'>) =>
-  roundMoney(
-    contractPrice(sale, grade)
-      .times(quantity.value)
-      .times(sale.terms.advance ?? 0),
-    sale.currency,
-  );
 
 const ownerMayAdvance: SaleRule<Weighed, MemberLookups> = (sale, { data }, known) => {
   if (!ownerRisksAdvances(sale)) return undefined;

@@ -8,31 +8,28 @@ import {
   optional,
   quantitySchema,
   accept,
-  money,
-  moneyToDecimal,
   quantityToDecimal,
   roundMoney,
   newId,
   subtractMoney,
   type Quantity,
 } from '@jointly/kernel';
-import { requiresRole, isNotClusterAgent, getRules } from '../../../authority';
+import { requiresRole, getRules } from '../../../authority';
 import { secondPersonRefusal } from '../../../framework/approval';
 import { firstRefusalIn } from '../../../framework/first-refusal';
 import { getOrThrow } from '../../../framework/get-or-throw';
-import { amountAt } from '../../../framework/price';
 import { noSuch } from '../../../framework/refusals';
 import { listSchema, objectSchema, idSchema, nameSchema } from '../../../framework/schemas';
 import { moneyRefusal, amountRefusal, inMinor } from '../../../parts/amounts';
 import { isNoDelegate } from '../../../parts/another-person';
 import { evidenceSchema } from '../../../parts/evidence';
-import { toBookCurrency } from '../../../parts/exchange';
 import { quantityRefusal, largeQuantityRefusal } from '../../../parts/item';
+import { billBuyer, takeBackFromWrongBuyer } from '../bills';
 import { lotResultFields, type LotResult } from '../events/delivery';
 import { refusal } from '../refusals';
-import { isSent, listCurrency, totalOf, type SaleRule } from '../rules';
+import { isSent, totalOf, type SaleRule } from '../rules';
 import type { Sale } from '../state';
-import { saleCommand } from './sale-command';
+import { mayRecordResults, saleCommand } from './sale-command';
 
 /** The id of the lot that this command sends. */
 export const newLotId = newIdOf('lot');
@@ -124,24 +121,15 @@ const isSentByAnother: SaleRule<Judged> = ({ lots, delegates }, { actor, data })
   return lot ? secondPersonRefusal(actor, { by: lot.sentBy, delegates }) : noSuch('lot', 'lotId');
 };
 
-/**
- * What the buyer pays for a lot: `worth` is the price in the buyer's currency, and `owed` is what is left of it after
- * the deduction, in the sale's currency.
- */
-function billBuyer(sale: Sale, { lotId, accepted, deduction, exchange: rate }: Judged) {
-  const { grade, contract = sale.contract! } = getOrThrow(sale.lots, lotId);
-  const price = contract.prices.find((one) => one.grade === grade)?.unitPrice;
-  const nothing = money(0, listCurrency(sale, contract));
-  const worth = price && accepted ? amountAt(price, accepted) : nothing;
-  const exchange = contract.exchange && (rate ?? contract.exchange);
-  const owed = toBookCurrency(moneyToDecimal(worth).minus(moneyToDecimal(deduction ?? nothing)), exchange);
-  return { worth, owed, buyerId: contract.buyerId };
+function billLot(sale: Sale, judged: Judged) {
+  const { grade, correctedContract, contract = sale.contract! } = getOrThrow(sale.lots, judged.lotId);
+  return billBuyer(sale, grade, correctedContract ?? contract, judged);
 }
 
 const resultFitsTheLot: SaleRule<Judged> = (sale, { data }) => {
   const { lotId, accepted, deduction } = data;
   const lot = getOrThrow(sale.lots, lotId);
-  const { worth, owed } = billBuyer(sale, data);
+  const { worth, owed } = billLot(sale, data);
   return (
     quantityRefusal(sale, accepted, 'accepted', { zero: true }) ??
     moneyRefusal(worth, deduction, 'deduction') ??
@@ -162,20 +150,16 @@ export const RecordSaleLotResult = saleCommand({
     ...lotResultFields,
     evidence: described(evidenceSchema, 'The buyer’s document.'),
   },
-  allowed: [requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR'), isNotClusterAgent],
+  allowed: [mayRecordResults],
   rules: [isSentByAnother, resultFitsTheLot],
   decide: ({ id, now, data }, sale, { association }) => {
     const lot = getOrThrow(sale.lots, data.lotId);
-    const { owed, buyerId } = billBuyer(sale, data);
+    const { owed, buyerId } = billLot(sale, data);
     const amount = roundMoney(owed, sale.currency);
-
-    const charge = {
-      buyerId,
-      amount,
-      chargeId: newId('charge', id),
-      difference: subtractMoney(amount, lot.result?.amount ?? money(0, sale.currency)),
-      dueAt: daysAfter(now, getRules(association).paymentDueDays),
-    };
-    return accept({ type: 'SaleLotJudged', data: { ...data, ...charge } });
+    const dueAt = daysAfter(now, getRules(association).paymentDueDays);
+    const takenBack = takeBackFromWrongBuyer({ saleId: sale.saleId, id, dueAt }, data.lotId, lot);
+    const difference = lot.result && takenBack.length === 0 ? subtractMoney(amount, lot.result.amount) : amount;
+    const charge = { buyerId, amount, chargeId: newId('charge', id), difference, dueAt };
+    return accept(...takenBack, { type: 'SaleLotJudged', data: { ...data, ...charge } });
   },
 });

@@ -20,7 +20,7 @@ import { isPast } from '../../../parts/baseline';
 import { evidenceSchema } from '../../../parts/evidence';
 import { gatePriceFields, newSaleOfferFields, type JointSaleEvent, type PriceList } from '../events';
 import { refusal } from '../refusals';
-import { arePrices, correctsPastContract, poolValue, type SaleRule } from '../rules';
+import { arePrices, changesOnlyPrices, poolValue, type SaleRule } from '../rules';
 import type { Offer, Sale } from '../state';
 import { contractProposedEvent } from './contract';
 import { saleCommand } from './sale-command';
@@ -38,7 +38,7 @@ const mayRecordOffers: readonly PolicyOn<AssociationLookups & SupplierLookups>[]
 const isInTheFuture: SaleRule<Offer & { readonly corrects?: string }> = (sale, { data, now }) => {
   // An offer can be withdrawn after it has expired.
   if (data.prices.length === 0) return undefined;
-  if (data.corrects === data.buyerId && correctsPastContract(sale, data, now)) return undefined;
+  if (data.corrects === data.buyerId && changesOnlyPrices(sale, data)) return undefined;
   if (data.deliveryDueAt <= now) return refusal('DEADLINE_PASSED', { field: 'deliveryDueAt' });
   return data.expiresAt <= now ? refusal('OFFER_EXPIRED', { field: 'expiresAt' }) : undefined;
 };
@@ -73,13 +73,15 @@ function proposeAgain(
   const { saleId, proposed, contract } = sale;
   if (data.corrects === undefined || (proposed ?? contract)?.buyerId !== data.corrects) return [];
   const reason = 'The offer was corrected.';
+  // A new contract that waits corrects nothing, even if its own offer is corrected.
+  const corrects = proposed ? proposed.corrects : contract?.contractId;
   const isAgreed = contract !== undefined && isEqual(contractTerms(contract), contractTerms(offer));
   const isNeeded = !isAgreed && poolValue(sale, offer).minor > 0;
   return [
     ...(proposed
       ? [{ type: 'SaleContractRejected' as const, data: { saleId, contractId: proposed.contractId, reason } }]
       : []),
-    ...(isNeeded ? [contractProposedEvent(sale, offer, id, reason)] : []),
+    ...(isNeeded ? [contractProposedEvent(sale, { ...offer, ...ifSet({ corrects }) }, id, reason)] : []),
   ];
 }
 
@@ -92,7 +94,7 @@ export const RecordSaleOffer = saleCommand({
     evidence: described(evidenceSchema, 'The offer as it was received.'),
     corrects: optional(
       idSchema,
-      'The buyer for whom a wrong offer was recorded. This one replaces it, and a contract that rests on it is proposed again.',
+      'The buyer for whom a wrong offer was recorded. This one replaces it, and a contract that rests on it is proposed again. Its approval bills the lots and credits the advances again.',
     ),
   },
   // Buyers are entered among the suppliers.

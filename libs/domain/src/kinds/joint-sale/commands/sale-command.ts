@@ -24,3 +24,7 @@ export const {
 /** Those who approve a contract also approve a change of what it binds members to. */
 export const mayApproveContracts: Policy<unknown, unknown, AssociationLookups> = (...deciding) =>
   requiresRole('COORDINATOR', 'AWARD_COMMITTEE')(...deciding) ?? isNotClusterAgent(...deciding);
+
+/** Those who record a buyer's result, and so bill the buyer. */
+export const mayRecordResults: Policy<unknown, unknown, AssociationLookups> = (...recording) =>
+  requiresRole('TREASURER', 'COORDINATOR', 'INSPECTOR')(...recording) ?? isNotClusterAgent(...recording);

@@ -1,15 +1,17 @@
 // Corrects what was typed when the sale was opened.
 import { compact, isEqual, uniq } from 'es-toolkit';
 import { accept, inputRefusal } from '@jointly/kernel';
-import { requiresRole } from '../../../authority';
+import { requiresRole, type AssociationLookups } from '../../../authority';
 import { needsSecondPerson } from '../../../authority/second-person';
 import { requireExisting } from '../../../framework/existing';
 import { quantityRefusal } from '../../../parts/item';
 import { progressPublished } from '../../../parts/progress';
-import { changesWhatMembersRelyOn, withCorrectedTerms, type CorrectedTerms } from '../corrected-terms';
+import { correctAdvances, correctedAdvancesRefusal } from '../advances';
+import { changesWhatMembersRelyOn, sharingTerms, withCorrectedTerms, type CorrectedTerms } from '../corrected-terms';
 import { correctedTermsFields, type JointSaleEvent } from '../events';
 import { refusal } from '../refusals';
 import { noContractWaits, totalOf, type SaleRule } from '../rules';
+import { ownerRisksAdvances } from '../spending';
 import type { Sale } from '../state';
 import { mayApproveContracts, saleCommand } from './sale-command';
 
@@ -44,6 +46,24 @@ const nothingWaits: SaleRule<CorrectedTerms> = (sale, command, known) => {
   return noContractWaits(sale, command, known);
 };
 
+/**
+ * Once goods are handed over, people can tell who would gain by another way of sharing. Who pays the advances can still
+ * change, as long as nobody has borne any and the book's owner gets no new risk.
+ */
+const keepsWhatWasReliedOn: SaleRule<CorrectedTerms> = (sale, { data }) => {
+  if (sale.deliveries.isEmpty() && !sale.words.some(({ command }) => command === 'RecordSaleDelivery'))
+    return undefined;
+  const corrected = withCorrectedTerms(sale, data);
+  const isSourceOpen = sale.borne === 0 && (ownerRisksAdvances(sale) || !ownerRisksAdvances(corrected));
+  const field = sharingTerms.find(
+    (term) => corrected.terms[term] !== sale.terms[term] && !(term === 'advancesFrom' && isSourceOpen),
+  );
+  return field && refusal('TERM_RELIED_ON', { field });
+};
+
+const ownerMayAdvance: SaleRule<CorrectedTerms, AssociationLookups> = (sale, { data }, known) =>
+  data.correctsAdvances ? correctedAdvancesRefusal(sale, withCorrectedTerms(sale, data), known) : undefined;
+
 /** The pool is as it was last published only if no part has changed since. */
 function progressEvents(before: Sale, { promises, terms, progress, openedIn }: Sale): JointSaleEvent[] {
   if (isEqual(before.terms.target, terms.target) || !progress.changedBy.isEmpty()) return [];
@@ -54,14 +74,19 @@ function progressEvents(before: Sale, { promises, terms, progress, openedIn }: S
 const correctSaleTerms = saleCommand({
   type: 'CorrectSaleTerms',
   description:
-    'A coordinator or the commission corrects the target, the grades, the advance or the source of the price alone. Members that have promised goods are told, unless only the target changes. A new advance applies to deliveries from then on. It takes two people under a contract, unless only the target changes.',
+    'A coordinator or the commission corrects the target, the grades, the advance, the source of the price alone or, until goods are handed over, how losses are shared. Members that have promised goods are told, unless only the target changes. A new advance applies to deliveries from then on, unless `correctsAdvances` is set. It takes two people under a contract, unless only the target changes.',
   fields: correctedTermsFields,
   allowed: [requiresRole('COORDINATOR', 'COMMISSION')],
-  rules: [hasValidMeasure, hasValidGrades, nothingWaits],
-  decide: ({ data }, sale) => {
+  rules: [hasValidMeasure, hasValidGrades, nothingWaits, keepsWhatWasReliedOn, ownerMayAdvance],
+  decide: ({ id, data }, sale) => {
     const corrected = withCorrectedTerms(sale, data);
     if (isEqual([corrected.terms, corrected.item], [sale.terms, sale.item])) return accept();
-    return accept<JointSaleEvent>({ type: 'SaleTermsCorrected', data }, ...progressEvents(sale, corrected));
+    const advances = data.correctsAdvances ? correctAdvances(sale, corrected, id) : [];
+    return accept<JointSaleEvent>(
+      { type: 'SaleTermsCorrected', data },
+      ...advances,
+      ...progressEvents(sale, corrected),
+    );
   },
 });
 

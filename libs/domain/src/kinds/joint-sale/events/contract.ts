@@ -95,7 +95,13 @@ export const GatePricesNoted = defineEvent(
   },
 );
 
-const contract = { ...saleIdField, contractId: idSchema, ...saleOfferFields };
+const contract = {
+  ...saleIdField,
+  contractId: idSchema,
+  ...saleOfferFields,
+  /** The approved contract whose terms were wrong. What was billed and advanced by them is calculated again. */
+  corrects: optional(idSchema),
+};
 
 export const SaleContractProposed = defineEvent(
   'SaleContractProposed',

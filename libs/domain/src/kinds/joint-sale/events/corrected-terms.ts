@@ -3,7 +3,15 @@ import { Type } from '@sinclair/typebox';
 import { defineEvent, described, named, optional } from '@jointly/kernel';
 import { objectSchema } from '../../../framework/schemas';
 import { itemSchema } from '../../../parts/item';
-import { gradeSchema, saleIdField, saleTermsSchema } from './terms';
+import {
+  advanceSource,
+  countedWeight,
+  gradeSchema,
+  overpaidAdvance,
+  rejectBearer,
+  saleIdField,
+  saleTermsSchema,
+} from './terms';
 
 const { target, priceAlone, advance } = saleTermsSchema.properties;
 
@@ -25,6 +33,11 @@ export const correctedTermsFields = {
   ),
   priceAlone,
   advance,
+  correctsAdvances: optional(Type.Boolean(), 'Set if a new `advance` also applies to the deliveries so far.'),
+  advancesFrom: optional(advanceSource, 'Who pays until the buyer has paid. Absent to keep it.'),
+  overpaid: optional(overpaidAdvance, 'What happens to an advance above the final amount. Absent to keep it.'),
+  rejectsBorneBy: optional(rejectBearer, 'Who bears what the buyer does not accept. Absent to keep it.'),
+  countedWeight: optional(countedWeight, 'Which of two weighings applies. Absent to keep it.'),
 };
 
 export const SaleTermsCorrected = defineEvent(

@@ -39,12 +39,12 @@ export interface PriceList {
   readonly exchange?: Exchange;
 }
 
-const rejectBearer = enumSchema('RejectBearer', 'Who bears what a buyer rejects or deducts for quality.', {
+export const rejectBearer = enumSchema('RejectBearer', 'Who bears what a buyer rejects or deducts for quality.', {
   DELIVERERS: 'The members whose deliveries are in the lot.',
   GRADE: 'All members that handed over that grade.',
 });
 
-const countedWeight = enumSchema(
+export const countedWeight = enumSchema(
   'CountedWeight',
   'Which weight counts for a member if its delivery is weighed twice.',
   {
@@ -53,16 +53,20 @@ const countedWeight = enumSchema(
   },
 );
 
-const advanceSource = enumSchema('AdvanceSource', 'Who pays the advances until the buyer has paid.', {
+export const advanceSource = enumSchema('AdvanceSource', 'Who pays the advances until the buyer has paid.', {
   BUYER: 'The buyer.',
   LENDER: 'A lender, to whom the association owes them.',
   RESERVE: 'The association’s reserve.',
 });
 
-const overpaidAdvance = enumSchema('OverpaidAdvance', 'What happens to an advance that exceeds the final amount.', {
-  OWED: 'The member pays the difference back.',
-  KEPT: 'The member keeps the difference. The party that paid the advances bears the loss.',
-});
+export const overpaidAdvance = enumSchema(
+  'OverpaidAdvance',
+  'What happens to an advance that exceeds the final amount.',
+  {
+    OWED: 'The member pays the difference back.',
+    KEPT: 'The member keeps the difference. The party that paid the advances bears the loss.',
+  },
+);
 
 export const saleTermsSchema = named(
   'SaleTerms',

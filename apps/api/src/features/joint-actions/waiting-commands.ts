@@ -1,0 +1,26 @@
+// A command that waits for approval is not asked for again.
+import { flatMapAsync } from 'es-toolkit';
+import type { HasChanges } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { streamId, type AnyCommandDefinition } from '@jointly/kernel';
+import { fieldName } from '../../core/graphql/types/field-name';
+import { draftCommand, type Who } from '../../core/queries/refusal';
+import { kindOf } from './kinds';
+
+const listChanges = (state: unknown) => Object.values((state as HasChanges).changes ?? {});
+
+/** The mutations that were sent in a joint action and wait for a second person. */
+export const listWaitingMutations = (id: string, { association, load }: ReadModels): Promise<string[]> =>
+  flatMapAsync(kindOf(id).targets, async ({ aggregate }) => {
+    const { state } = await load(streamId(aggregate.category, association, id));
+    return listChanges(state).map(({ command }) => fieldName(command));
+  });
+
+/** Whether the command waits for a second person already, about the same things. */
+export async function isWaiting(definition: AnyCommandDefinition, input: object, who: Who, models: ReadModels) {
+  const { state } = await models.load(definition.stream(draftCommand(definition, input, who, models.clock.now())));
+  const ids = Object.entries(input).filter(([field]) => field.endsWith('Id'));
+  return listChanges(state).some(
+    ({ command, said }) => command === definition.type && ids.every(([field, id]) => said[field] === id),
+  );
+}

@@ -1,0 +1,92 @@
+// What the buyer owes for a lot, and how a corrected contract changes that.
+import { isEqual } from 'es-toolkit';
+import {
+  money,
+  moneyToDecimal,
+  negateMoney,
+  partId,
+  roundMoney,
+  subtractMoney,
+  type CommandId,
+  type Instant,
+  type Money,
+} from '@jointly/kernel';
+import { amountAt } from '../../framework/price';
+import { toBookCurrency } from '../../parts/exchange';
+import type { JointSaleEvent, LotResult, PriceList } from './events';
+import { listCurrency } from './rules';
+import type { Contract, Lot, Sale } from './state';
+
+/** A buyer with its prices. */
+type Agreed = PriceList & Pick<Contract, 'buyerId'>;
+
+/** `worth` is the price in the buyer's currency. `owed` is what is left of it after the deduction, in the sale's currency. */
+export function billBuyer(sale: Sale, grade: string, contract: Agreed, result: LotResult) {
+  const { accepted, deduction, exchange: rate } = result;
+  const price = contract.prices.find((one) => one.grade === grade)?.unitPrice;
+  const nothing = money(0, listCurrency(sale, contract));
+  const worth = price && accepted ? amountAt(price, accepted) : nothing;
+  const exchange = contract.exchange && (rate ?? contract.exchange);
+  const owed = toBookCurrency(moneyToDecimal(worth).minus(moneyToDecimal(deduction ?? nothing)), exchange);
+  return { worth, owed, buyerId: contract.buyerId };
+}
+
+const pricing = (contract: Agreed | undefined) => [contract?.buyerId, contract?.prices, contract?.exchange?.rate];
+
+/** The present contract's prices apply to a lot, unless it was judged under other prices that were right at the time. */
+const hasPresentPrices = (sale: Sale, lot: Lot): boolean =>
+  isEqual(pricing(lot.correctedContract ?? lot.contract), pricing(sale.contract));
+
+/** A lot whose bill would change keeps the correction beside its contract until it is billed again. */
+export const lotsAfterCorrectedContract = (sale: Sale, corrected: Contract): Sale['lots'] =>
+  sale.lots.map((lot) => {
+    const { correctedContract: _, ...billed } = lot;
+    if (!lot.result || !hasPresentPrices(sale, lot)) return lot;
+    const { owed, buyerId } = billBuyer(sale, lot.grade, corrected, lot.result);
+    const isSameBill = buyerId === lot.contract?.buyerId && isEqual(roundMoney(owed, sale.currency), lot.result.amount);
+    return isSameBill ? { ...billed, contract: corrected } : { ...billed, correctedContract: corrected };
+  });
+
+/** What the buyer will owe for a lot. Undefined if it keeps its bill, or if its result doesn't fit the corrected prices. */
+function findCorrectedAmount(sale: Sale, { grade, result, correctedContract }: Lot): Money | undefined {
+  if (!result || !correctedContract?.prices.some((price) => price.grade === grade)) return undefined;
+  const { worth, owed } = billBuyer(sale, grade, correctedContract, result);
+  const fits = owed.gte(0) && (result.deduction ?? worth).currency === worth.currency;
+  return fits ? roundMoney(owed, sale.currency) : undefined;
+}
+
+/** The lots whose bills would change if the contract were corrected to these terms. */
+export function listCorrectedBills(sale: Sale, corrected: Contract | undefined) {
+  const lots = corrected ? lotsAfterCorrectedContract(sale, corrected) : sale.lots;
+  return [...lots].flatMap(([lotId, lot]) => {
+    const amount = findCorrectedAmount(sale, lot);
+    const { result, correctedContract: contract } = lot;
+    return amount && result && contract
+      ? [{ lotId, lot, buyerId: contract.buyerId, before: result.amount, amount }]
+      : [];
+  });
+}
+
+interface Billing {
+  readonly saleId: string;
+  readonly id: CommandId;
+  readonly dueAt: Instant;
+}
+
+/** Takes a lot's bill back if a correction has named another buyer. */
+export function takeBackFromWrongBuyer({ saleId, id, dueAt }: Billing, lotId: string, lot: Lot): JointSaleEvent[] {
+  const { result, contract, correctedContract } = lot;
+  if (!result || !contract || !correctedContract || contract.buyerId === correctedContract.buyerId) return [];
+  const nothing = { amount: money(0, result.amount.currency), difference: negateMoney(result.amount) };
+  const charge = { buyerId: contract.buyerId, chargeId: partId('charge', id, `${lotId}_removal`), dueAt };
+  return [{ type: 'SaleLotBilledAgain', data: { saleId, lotId, ...charge, ...nothing } }];
+}
+
+export function billAgain(billing: Billing, bill: ReturnType<typeof listCorrectedBills>[number]) {
+  const { saleId, id, dueAt } = billing;
+  const { lotId, lot, buyerId, before, amount } = bill;
+  const takenBack = takeBackFromWrongBuyer(billing, lotId, lot);
+  const difference = takenBack.length > 0 ? amount : subtractMoney(amount, before);
+  const data = { saleId, lotId, buyerId, amount, difference, chargeId: partId('charge', id, lotId), dueAt };
+  return [...takenBack, { type: 'SaleLotBilledAgain', data } satisfies JointSaleEvent];
+}

@@ -1,0 +1,35 @@
+// Events that follow from a corrected contract, or from a corrected share of advances.
+import { defineEvent, moneySchema, optional } from '@jointly/kernel';
+import { idSchema, instantSchema } from '../../../framework/schemas';
+import { saleIdField, saleMemberFields } from './terms';
+
+export const SaleLotBilledAgain = defineEvent(
+  'SaleLotBilledAgain',
+  'A lot was billed by a corrected contract, or its bill was taken back from the wrong buyer. Its result stays.',
+  {
+    ...saleIdField,
+    lotId: idSchema,
+    buyerId: idSchema,
+    /** The total that this buyer owes for the lot. */
+    amount: moneySchema,
+    /** The change of that total. */
+    difference: moneySchema,
+    chargeId: idSchema,
+    dueAt: instantSchema,
+  },
+);
+
+export const SaleAdvanceCorrected = defineEvent(
+  'SaleAdvanceCorrected',
+  'The advance for a delivery was calculated again, because the price or the share of advances was corrected.',
+  {
+    ...saleMemberFields,
+    deliveryId: idSchema,
+    advance: moneySchema,
+    /** The change of the advance. */
+    amount: moneySchema,
+    creditId: idSchema,
+    /** The earlier credit that a negative amount is taken off, unless it was paid out. */
+    undoes: optional(idSchema),
+  },
+);
