@@ -129,8 +129,17 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     await follow(coordinator, 'Add a missing pledge');
     await openedForm(coordinator).getByLabel('Member').selectOption({ label: 'Presser 1' });
     expect(await submit(coordinator, { Amount: '2,000' })).toBe('');
+    await shows(treasurer, address, /Took part in the campaign\s+Yes/i);
     await approve(treasurer, address);
     await shows(member, address, /Your final share[^]*\b60\.00/);
+  });
+
+  await step('the added member counts as taking part, also when the shares are calculated again', async () => {
+    await coordinator.goto(address);
+    const ticked = coordinator.locator('label', { has: coordinator.locator('[name="enterpriseIds"]:checked') });
+    expect((await ticked.allTextContents()).map((name) => name.trim())).toEqual(['Presser 0', 'Presser 1']);
+    await send(coordinator, 'Recalculate shares');
+    expect(await coordinator.getByRole('main').innerText()).toContain('Everybody’s share was calculated again.');
   });
 
   await step('a grant that was left out is added, and lowers the shares', async () => {

@@ -105,10 +105,11 @@ export class Erring {
     const manner = this.variant.endsWith('while it waits') ? 'without approval' : 'plainly';
     // An entry that stays and is corrected has the same ids as without the mistake.
     const origin = this.mistake.correct ? play.world.origin : 'mistake';
-    const answer = this.aside(origin, () => send(wrong, manner));
+    const { isForgotten = false } = this.mistake;
+    const answer = isForgotten ? { refusal: undefined, events: [] } : this.aside(origin, () => send(wrong, manner));
     pause(play);
     const events = play.world.log.slice(eventCount).filter(({ metadata }) => metadata.actor !== systemActor);
-    this.isMade = !answer.refusal && events.length > 0;
+    this.isMade = isForgotten || (!answer.refusal && events.length > 0);
     const recorded = (field: string) => created({ refusal: undefined, events }, field);
     return { play, wrong: wrong as never, recorded, answer, waiting: play.waiting.splice(waitingCount) };
   }

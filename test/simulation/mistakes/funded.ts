@@ -3,6 +3,7 @@ import * as domain from '@jointly/domain';
 import { memberId, paper, price, testAssociation } from '@jointly/domain/testing';
 import { daysAfter } from '@jointly/kernel';
 import { campaign } from '../moves/campaign';
+import { advance } from '../moves/course';
 import { machine } from '../moves/machine';
 import type { Play } from '../play';
 import { corrects, courseOf, mistakeIn, reason, times, wrongAmount, wrongMember, wrongQuantity } from './mistake';
@@ -110,7 +111,37 @@ const inEither = (detour?: string): Episode => ({
   catchUp: nameAllPledgers,
 });
 
+/** All who pledged had a stand. Nobody names them again after the mending. */
+const withStandsForAll: Episode = {
+  act(play) {
+    const campaignId = advance(play, campaign, campaign.open(play), campaign.stages.length - 1);
+    nameAllPledgers(play, campaignId);
+    return campaignId;
+  },
+};
+
 const memberWithoutPledge = memberId(5);
+
+const forgottenPledge = (episode: Episode) =>
+  mistakeIn(domain.Pledge, {
+    episode,
+    isForgotten: true,
+    spoil: () => ({}),
+    correct({ play }, right) {
+      if (play.member(domain.Pledge, right).refusal) play.officer(domain.CorrectPledge, { ...right, evidence: paper });
+    },
+  });
+
+const pledgeOfWrongMember = (episode: Episode) =>
+  mistakeIn(domain.Pledge, {
+    episode,
+    spoil: () => ({ enterpriseId: memberWithoutPledge }),
+    correct({ play, wrong: { actionId, enterpriseId }, recorded }, right) {
+      const correction = { ...right, corrects: recorded('pledgeId'), evidence: paper };
+      if (play.member(domain.Pledge, right).refusal) play.officer(domain.CorrectPledge, correction);
+      else play.member(domain.WithdrawPledge, { actionId, enterpriseId });
+    },
+  });
 
 export const campaignMistakes: Mistakes = {
   'a budget is wrong': mistakeIn(domain.ProposeCampaignBudget, {
@@ -136,15 +167,10 @@ export const campaignMistakes: Mistakes = {
       if (play.member(domain.Pledge, right).refusal) play.officer(domain.CorrectPledge, { ...right, evidence: paper });
     },
   }),
-  'a called pledge was entered for the wrong member': mistakeIn(domain.Pledge, {
-    episode: inEither(),
-    spoil: () => ({ enterpriseId: memberWithoutPledge }),
-    correct({ play, wrong: { actionId, enterpriseId }, recorded }, right) {
-      const correction = { ...right, corrects: recorded('pledgeId'), evidence: paper };
-      if (play.member(domain.Pledge, right).refusal) play.officer(domain.CorrectPledge, correction);
-      else play.member(domain.WithdrawPledge, { actionId, enterpriseId });
-    },
-  }),
+  'a called pledge was entered for the wrong member': pledgeOfWrongMember(inEither()),
+  'a stand’s pledge was entered for the wrong member': pledgeOfWrongMember(withStandsForAll),
+  'a stand’s pledge was forgotten': forgottenPledge(withStandsForAll),
+  'a pledge for a machine was forgotten': forgottenPledge(withMachine()),
   'a grant is corrected': mistakeIn(domain.RecordGrant, {
     episode: inEither('the town gives a grant'),
     spoil: wrongAmount,

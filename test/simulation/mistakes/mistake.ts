@@ -36,6 +36,8 @@ export interface Mistake<Data = never> {
   readonly correction?: (slip: Slip<Data>) => Partial<Data>;
   /** Sends a command of its own that corrects it. The right command is then not sent. */
   readonly correct?: (slip: Slip<Data>, right: Data) => unknown;
+  /** Set if the command is not sent at all, until `correct` makes up for it. */
+  readonly isForgotten?: true;
   /** Set if people decide by the wrong figure in the rest of the episode. Then it is mended before they go on. */
   readonly isReliedOn?: true;
   /** Set if a member has only one such entry, so that a second one replaces the first. */

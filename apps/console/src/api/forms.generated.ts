@@ -886,6 +886,7 @@ export const forms = {
     { name: 'corrects', type: 'ID' },
     { name: 'enterpriseId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'onlyPaid', type: 'Boolean' },
   ] as Fields,
   correctRegistration: [
     { name: 'consortiumId', type: 'ID', isRequired: true },

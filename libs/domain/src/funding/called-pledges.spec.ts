@@ -1,4 +1,4 @@
-import { daysAfter, type AnyCommandDefinition, type PersonId } from '@jointly/kernel';
+import { daysAfter, type AnyCommandDefinition, type EnterpriseId, type PersonId } from '@jointly/kernel';
 import { allCommands } from '../catalogue/catalogue';
 import { EndCampaign } from '../kinds/campaign';
 import {
@@ -113,6 +113,33 @@ describe('A called pledge that was entered for the wrong member', () => {
     story.world.tick(fundingStream(testAssociation, story.id));
     expect([latest(story).outcome, story.fund.words.size]).toEqual(['FAILED', 0]);
     expect(story.world.log.filter(({ type }) => type === 'PledgeWithdrawn')).toEqual([]);
+  });
+});
+
+describe('A pledge that is added after a campaign’s end', () => {
+  function adds(named: EnterpriseId[], more: object = {}) {
+    const story = campaign();
+    story.spends(600);
+    story.ends(undefined, named);
+    records(story, CorrectPledge, { enterpriseId: third, amount: etb(600), ...more })();
+    return story;
+  }
+
+  it('gives the parts of the campaign in which it was never left out', () => {
+    const right = new CampaignStory().budgets(900);
+    right.does(OpenFunding, { target: etb(900), closesAt: daysAfter(right.world.now, 10) });
+    for (const [enterpriseId, birr] of [[first, 800], [second, 400], [third, 600]] as const)
+      right.does(Pledge, { enterpriseId, amount: etb(birr) }, delegateOf(enterpriseId));
+    right.does(CloseFunding, {});
+    right.spends(600);
+    right.ends();
+    const mended = adds([first, second]);
+    expect([mended.campaign.ended?.parts, mended.world.startOver()]).toEqual([right.campaign.ended?.parts, []]);
+  });
+
+  it('counts no saving if the member only paid, or if nobody’s saving is counted', () => {
+    const stories = [adds([first, second], { onlyPaid: true }), adds([])];
+    expect(stories.map((story) => story.campaign.ended?.enterpriseIds)).toEqual([[first, second], []]);
   });
 });
 

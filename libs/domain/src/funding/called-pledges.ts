@@ -1,4 +1,5 @@
 // Mends pledges after the call: a wrong amount, the wrong member, or a pledge that was left out.
+import { Type } from '@sinclair/typebox';
 import {
   accept,
   described,
@@ -26,6 +27,7 @@ export interface CorrectedPledge {
   readonly enterpriseId: EnterpriseId;
   readonly amount: Money;
   readonly corrects?: string;
+  readonly onlyPaid?: boolean;
 }
 
 interface Found {
@@ -41,6 +43,13 @@ export function findCorrected(fund: FundingHistory, { enterpriseId, corrects }: 
     const holder = funding.contributions.findKey(({ pledgeId, pledged }) => pledgeId === corrects && pledged.minor > 0);
     return holder ? [{ funding, ...(holder !== enterpriseId && { inPlaceOf: holder }) }] : [];
   })[0];
+}
+
+/** Whether a member whose pledge is added after a campaign's end took part in it. Undefined for any other correction. */
+export function findTookPart(fund: FundingHistory, pledge: CorrectedPledge): boolean | undefined {
+  const { funding, inPlaceOf } = findCorrected(fund, pledge) ?? {};
+  if (fund.action.kind !== 'campaign' || funding?.outcome !== 'SPENT' || inPlaceOf) return undefined;
+  return funding.contributions.get(pledge.enterpriseId)?.pledged.minor ? undefined : !pledge.onlyPaid;
 }
 
 const pledgeWasCalled: FundRule<CorrectedPledge> = (fund, { data }) => {
@@ -79,6 +88,10 @@ const fields = {
     idSchema,
     'The wrong pledge. If it was entered for another member, that member has none afterwards. Absent for the member’s own in the latest funding, or to add one that was left out.',
   ),
+  onlyPaid: optional(
+    Type.Boolean(),
+    'For a pledge that is added to an ended campaign. Set if the member did not have what each would have paid for alone, such as a stand. Otherwise its saving is counted like the others’.',
+  ),
 };
 
 export const CorrectPledge = memberFundingCommand<MemberLookups, typeof fields>({
@@ -99,7 +112,8 @@ export const CorrectPledge = memberFundingCommand<MemberLookups, typeof fields>(
   decide: (command, fund) => {
     const { enterpriseId, amount, consent } = command.data;
     const { funding = currentFunding(fund), inPlaceOf } = findCorrected(fund, command.data) ?? {};
-    const said = { enterpriseId, amount, consent, ...ifSet({ inPlaceOf }) };
+    const tookPart = findTookPart(fund, command.data);
+    const said = { enterpriseId, amount, consent, ...ifSet({ inPlaceOf, tookPart }) };
     return accept(...pledgeCorrectionEvents(command, fund, funding, said));
   },
 });

@@ -221,6 +221,10 @@ export const PledgeCorrected = defineEvent(
     ...ofMember,
     ...corrected,
     inPlaceOf: optional(enterpriseIdSchema, 'The member for which the pledge was entered by mistake. It has none now.'),
+    tookPart: optional(
+      Type.Boolean(),
+      'For a pledge that is added to an ended campaign: whether the member had what each would have paid for alone.',
+    ),
     isAfterReturn,
     consent: consentSchema,
   },

@@ -1,11 +1,12 @@
 // Members commit themselves by pledges. Each event about money replaces the earlier commitment.
+import { xor } from 'es-toolkit';
 import { money, type EnterpriseId, type EventId, type Money, type NewFact } from '@jointly/kernel';
 import { getOrThrow } from '../framework/get-or-throw';
 import { requireExisting } from '../framework/existing';
 import { withoutFacts, type FactTable } from '../framework/fact-table';
 import type { FundingEvent, RecordedFundingEvent } from './events';
 import { amountsToCall, partOfAction, type OfFunding } from './rules';
-import type { Funding, FundingState } from './state';
+import { withCorrectedPledge, type Funding, type FundingState } from './state';
 
 /** The facts of a funding: who commits to how much, and who raises money together. */
 export const fundingFacts: FactTable<FundingState, FundingEvent> = {
@@ -39,9 +40,10 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
   /** A member that had no pledge joins. The events that follow commit it. */
   PledgeCorrected: (before, { data, eventId }) => {
     const { enterpriseId: enterprise, amount } = data;
-    if (getFunding(before, data).contributions.has(enterprise)) return [];
-    const responded = { fact: 'responded', enterprise, response: 'JOINED', action: partOfAction(data) } as const;
-    return [responded, ...commitmentFacts(data, enterprise, money(0, amount.currency), eventId)];
+    const funding = getFunding(before, data);
+    const isKnown = funding.contributions.has(enterprise);
+    const commitment = isKnown ? [] : commitmentFacts(data, enterprise, money(0, amount.currency), eventId);
+    return [...changedPledgersFacts(data, funding, withCorrectedPledge(funding, data)), ...commitment];
   },
   ContributionRecalculated: (before, { data, eventId }) => {
     if (data.difference.minor === 0) return [];
@@ -65,6 +67,20 @@ export const fundingFacts: FactTable<FundingState, FundingEvent> = {
 
 const getFunding = (state: FundingState, { fundingId }: OfFunding): Funding =>
   getOrThrow(requireExisting(state).fundings, fundingId);
+
+const listPledgers = ({ contributions }: Funding): EnterpriseId[] => [
+  ...contributions.filter(({ pledged }) => pledged.minor > 0).keys(),
+];
+
+/** Who answered, and who raised the money together, once a called pledge was added, moved or withdrawn. */
+function changedPledgersFacts(ids: OfFunding, before: Funding, after: Funding): NewFact[] {
+  const [earlier, parties, action] = [listPledgers(before), listPledgers(after), partOfAction(ids)];
+  const answers = xor(earlier, parties).map((enterprise): NewFact => {
+    return { fact: 'responded', enterprise, response: parties.includes(enterprise) ? 'JOINED' : 'NONE', action };
+  });
+  const changesTie = answers.length > 0 && Math.max(earlier.length, parties.length) > 1;
+  return changesTie ? [...answers, { fact: 'tie', parties, action, isCorrection: true }] : answers;
+}
 
 /** A commitment by the event `by`. It replaces the one by the event `earlier`. Nothing secures the amount. */
 function commitmentFacts(

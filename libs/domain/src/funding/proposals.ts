@@ -3,7 +3,7 @@ import { ifSet, money, sumMoney, type EnterpriseId, type JsonObject, type Money 
 import type { Values } from '../framework/changes';
 import type { ByEnterprise } from '../framework/lookups';
 import type { ProposalsOf } from '../framework/proposals';
-import { findCorrected, type CorrectedPledge } from './called-pledges';
+import { findCorrected, findTookPart, type CorrectedPledge } from './called-pledges';
 import { namedFunding } from './cancelling';
 import type { FundingEvent } from './events';
 import { findGrant } from './grants';
@@ -42,6 +42,8 @@ function pledgeChanges(fund: FundingHistory, said: JsonObject): Record<'before' 
       amount,
       contribution,
       allContributions: totalOf(amounts, fund),
+      onlyPaid: undefined,
+      tookPart: findTookPart(fund, { ...named, enterpriseId, amount }),
     },
   };
 }

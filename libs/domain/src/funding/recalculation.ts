@@ -62,7 +62,7 @@ export function pledgeCorrectionEvents(
   command: Sent,
   fund: FundingHistory,
   funding: Funding,
-  said: Omit<PledgeCorrection, 'pledgeId'> & { readonly consent: Consent },
+  said: Omit<PledgeCorrection, 'pledgeId'> & { readonly consent: Consent; readonly tookPart?: boolean },
 ): FundingEvent[] {
   const { pledgeId = newId('pledge', command.id), pledged: was = money(0, fund.currency) } =
     funding.contributions.get(said.enterpriseId) ?? {};

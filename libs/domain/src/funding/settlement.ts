@@ -28,7 +28,8 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
     GrantReturned: postGrantDifference,
     GrantCorrected: (event) => [...postGrantDifference(event), ...recountCampaign(event.data)],
     PledgeCorrected: ({ data }) => {
-      const { enterpriseId, inPlaceOf, amount } = data;
+      const { enterpriseId, inPlaceOf, amount, tookPart } = data;
+      if (tookPart) return recountCampaign(data, { addedId: enterpriseId });
       if (inPlaceOf) return recountCampaign(data, { wrongId: inPlaceOf, rightId: enterpriseId });
       return recountCampaign(data, amount.minor === 0 ? { wrongId: enterpriseId } : {});
     },

@@ -56,6 +56,14 @@ export const campaignShape = defineDocument('Campaign', 'A campaign, such as a f
     ),
     'What members sold because of it.',
   ),
+  participants: perEnterprise(
+    Type.Array(
+      defineDocument('CampaignParticipant', 'A member that had what each would have paid for alone, such as a stand.', {
+        enterpriseId: memberIdSchema,
+      }),
+    ),
+    'The members whose savings are counted. Empty before the end.',
+  ),
 });
 
 export interface CampaignDocument extends ListedDocumentOf<typeof campaignShape> {

@@ -65,7 +65,8 @@ const folds: {
   CampaignSalesVerified: ({ data: { enterpriseId } }, { sales }) => ({
     sales: withChangesWhere(sales, { enterpriseId }, { isVerified: true }),
   }),
-  CampaignEnded: ({ data: { reason, lapsedBudgetId } }) => ({
+  CampaignEnded: ({ data: { reason, lapsedBudgetId, enterpriseIds } }) => ({
+    participants: enterpriseIds.map((enterpriseId) => ({ enterpriseId })),
     ended: reason === undefined ? 'CLOSED' : 'CANCELLED',
     ...(lapsedBudgetId && { proposedBudget: null }),
   }),
@@ -95,6 +96,7 @@ function newCampaign({
     proposedBudget: null,
     costs: [],
     sales: [],
+    participants: [],
     open: [],
     isFunding: false,
     ended: null,
@@ -110,7 +112,7 @@ function phaseOf({ ended, open, isFunding, budget }: CampaignDocument): Campaign
 /** Campaigns. Their phase follows from the budget, the funding and the open items on accounts. */
 export const campaigns = defineProjection({
   name: 'campaigns',
-  foldVersion: 6,
+  foldVersion: 7,
   categories: [campaign.category, funding.category, account.category],
   tables: {
     campaigns: listed<CampaignDocument>(),

@@ -1,7 +1,9 @@
-import { allCommands, CorrectCommitment, MovePurchaseOrder, MoveRoundBasket } from '@jointly/domain';
+import { allCommands, CorrectCommitment, CorrectPledge, MovePurchaseOrder, MoveRoundBasket } from '@jointly/domain';
 import {
   article,
   AssetStory,
+  CampaignStory,
+  etb,
   idIn,
   kg,
   memberId,
@@ -62,6 +64,18 @@ describe('An order that is mended', () => {
     const nothing = { enterpriseId: wrong, quantity: kg(0), evidence: paper };
     confirms(story, 'BulkPurchase', story.does(CorrectCommitment, nothing), story.named);
     expect(await partiesIn(story)).toEqual([[first, right]]);
+  });
+
+  it('neither ties a member whose called pledge is withdrawn nor counts its answer, until it is added again', async () => {
+    const story = new CampaignStory().budgets(900).raises(300, 0);
+    async function corrects(birr: number) {
+      const pledge = { enterpriseId: wrong, amount: etb(birr), evidence: paper };
+      confirms(story, 'Funding', story.does(CorrectPledge, pledge), { actionId: story.id });
+      const { figure } = await lookAt(story, ({ indicators }) => indicators.participation({}));
+      return [await partiesIn(story), figure.members.filter(({ responded }) => responded).length];
+    }
+    expect(await corrects(0)).toEqual([[[first, right]], 2]);
+    expect(await corrects(300)).toEqual([[[first, wrong, right]], 3]);
   });
 
   it('ties the right member of a billed round', async () => {

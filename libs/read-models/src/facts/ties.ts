@@ -28,9 +28,9 @@ export class TieQueries {
     for (const { actionId, asOf, body } of found) {
       const fact = JSON.parse(body) as Extract<Fact, { fact: 'tie' | 'obligationDue' }>;
       const isHire = fact.fact !== 'tie';
-      const isOfWholeAction = !isHire && fact.action.part === undefined;
-      // A correction takes the place and the time of the joint action's first tie.
-      const key = isOfWholeAction && (fact.isCorrection ?? !ties.has(actionId)) ? actionId : String(ties.size);
+      const subject = `${actionId} ${fact.action.part ?? ''}`;
+      // A correction takes the place and the time of the first tie of the joint action, or of that part of it.
+      const key = !isHire && (fact.isCorrection ?? !ties.has(subject)) ? subject : String(ties.size);
       const parties = isHire ? [fact.enterprise, fact.counterparty] : fact.parties;
       ties.set(key, { actionId, recordedAt: ties.get(key)?.recordedAt ?? asOf, isHire, parties });
     }

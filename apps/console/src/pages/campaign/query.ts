@@ -83,6 +83,12 @@ export const campaignDocument = graphql(
             currency
           }
         }
+        participants {
+          enterprise {
+            id
+            name
+          }
+        }
         ...RejectedPapers
         ...DueFields
         fundings {

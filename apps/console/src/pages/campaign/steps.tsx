@@ -2,6 +2,7 @@ import { uniqBy } from 'es-toolkit';
 import { maySend } from '../../api/mutations';
 import { CheckboxList, Input } from '../../components';
 import { useMemberVisit, useVisit } from '../../visit';
+import { counts } from '../../parts/funding/query';
 import { offered } from '../../parts/funding/steps';
 import { ownSteps } from '../../parts/tasks/due';
 import { NextSteps } from '../../parts/tasks/next-steps';
@@ -45,14 +46,15 @@ export function CampaignSteps({ data, show }: { readonly data: CampaignData; rea
 
 /**
  * Only members who had what each would otherwise have paid for alone, such as a stand at a fair, saved something. Usually
- * all who contributed did. When the shares are calculated again, an empty list keeps those named before.
+ * all who contributed did. When the shares are calculated again, those named before are ticked.
  */
 function EndFields({ campaign }: CampaignProps) {
   const { t } = useVisit();
-  const { budget, fundings } = campaign;
-  const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called));
+  const { budget, fundings, participants } = campaign;
+  const named = participants.flatMap(({ enterprise }) => enterprise ?? []);
+  const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called && counts(pledge)));
   const members = uniqBy(
-    called.flatMap(({ enterprise }) => enterprise ?? []),
+    [...called.flatMap(({ enterprise }) => enterprise ?? []), ...named],
     ({ id }) => id,
   );
   return (
@@ -62,7 +64,7 @@ function EndFields({ campaign }: CampaignProps) {
           name="enterpriseIds"
           label={t('campaign.membersWithOwnStand')}
           options={members}
-          ticked={isOver(campaign) ? [] : members}
+          ticked={isOver(campaign) ? named : members}
         />
       )}
       {isOver(campaign) && <Input name="reason" label={t('campaign.cancelReason')} hint={t('campaign.cancelHelp')} />}

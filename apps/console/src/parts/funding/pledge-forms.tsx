@@ -1,6 +1,6 @@
 // The forms by which a coordinator mends pledges from signed papers. Members mend their own on their card.
 import { uniqBy } from 'es-toolkit';
-import { Hidden, Input, type Some } from '../../components';
+import { Checkbox, Hidden, Input, type Some } from '../../components';
 import { isCoordinator, isStaff, useVisit, type MemberVisit } from '../../visit';
 import { CorrectedInput, Planned } from '../corrections/compared-figures';
 import { isOpened, mendingWords, type RowForm } from '../corrections/row-forms';
@@ -90,6 +90,7 @@ export function latePledgeForm(visit: MemberVisit, action: Funded, members: read
     fields: [
       <Input name="enterpriseId" label={t('common.member')} options={members} blank="" required />,
       <Input name="amount" currency={action.currency} />,
+      funding.outcome === 'SPENT' && <Checkbox name="onlyPaid">{t('funding.onlyPaid')}</Checkbox>,
       <SignedPledge />,
     ],
   };

@@ -41,7 +41,12 @@ export function NextSteps<Step extends TitledStep>({
   const [next, ...others] = steps;
   const folded = [...others, ...also];
   const text = (step: Step, name: string) => textOf?.(step, name) ?? t.optional(`step.${step}.${name}`);
-  const formOf = (step: Step) => ({ mutation: step, values, submit: text(step, 'submit') ?? t('common.save') });
+  const formOf = (step: Step) => ({
+    mutation: step,
+    values,
+    submit: text(step, 'submit') ?? t('common.save'),
+    done: textOf?.(step, 'done'),
+  });
   return (
     <>
       {next && (

@@ -21,6 +21,7 @@ import type { SharingOutState } from '../../sharing-out/state';
 import { sharingOutStream } from '../../framework/streams';
 import { systemOnly } from '../../framework/system-only';
 import { campaignCommand, type CampaignRule } from './budget';
+import type { CampaignData } from './events';
 import { refusal } from './refusals';
 import { computeSavings, endedAgainEvent, totalSpent, withCampaignFunding } from './savings';
 import type { CampaignState } from './state';
@@ -110,7 +111,16 @@ export const EndCampaign = needsSecondPerson(
 const mistakenFields = {
   wrongId: optional(enterpriseIdSchema, 'The member that never pledged. It no longer counts as having had a stand.'),
   rightId: optional(enterpriseIdSchema, 'The member that takes its place.'),
+  addedId: optional(enterpriseIdSchema, 'The member whose pledge was left out. It counts as having had a stand.'),
 };
+
+/** A campaign that was cancelled, or at whose end no contributor was named, compares nobody's cost. */
+function countsSavings(ended: CampaignData<'CampaignEnded'>, addedId: EnterpriseId, { funding }: FundingLookups) {
+  const hasOtherContributors = openOrRaisedFundings(funding.state).some(({ contributions }) =>
+    contributions.some(({ pledged }, enterpriseId) => pledged.minor > 0 && enterpriseId !== addedId),
+  );
+  return ended.reason === undefined && (ended.enterpriseIds.length > 0 || !hasOtherContributors);
+}
 
 /** A campaign that has not ended counts the corrected figures at its end. */
 export const RecountCampaign = campaignCommand<AssociationLookups & FundingLookups, typeof mistakenFields>({
@@ -120,9 +130,10 @@ export const RecountCampaign = campaignCommand<AssociationLookups & FundingLooku
   fields: mistakenFields,
   lookups: withCampaignFunding,
   allowed: [systemOnly],
-  decide: ({ data: { wrongId, rightId } }, campaign, known) => {
+  decide: ({ data: { wrongId, rightId, addedId } }, campaign, known) => {
     if (!campaign.ended) return accept();
     const named = campaign.ended.enterpriseIds.flatMap((id) => (id === wrongId ? (rightId ?? []) : id));
-    return accept(endedAgainEvent(campaign, { ...campaign.ended, enterpriseIds: uniq(named) }, known));
+    const added = addedId && countsSavings(campaign.ended, addedId, known) ? [addedId] : [];
+    return accept(endedAgainEvent(campaign, { ...campaign.ended, enterpriseIds: uniq([...named, ...added]) }, known));
   },
 });
