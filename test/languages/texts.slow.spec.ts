@@ -49,7 +49,7 @@ describe('en.json', () => {
   it('has the texts of steps and requests under the names of their mutations', () => {
     const schema = buildSchema(readFileSync(join(__dirname, '../../schema.graphql'), 'utf8'));
     const mutation = `(${Object.keys(schema.getMutationType()!.getFields()).join('|')})`;
-    const step = new RegExp(`^step(Again)?\\.${mutation}\\.(title|help|submit|waits|message)$`);
+    const step = new RegExp(`^step(Again)?\\.${mutation}\\.(title|help|submit|done|waits|message)$`);
     const request = new RegExp(`^request\\.${mutation}\\.(action|subject|text)$`);
     const ofTasks = keys.filter((key) => /^(step|stepAgain|request)\.|\.steps\.\w+\.title$/.test(key));
     expect(ofTasks.filter((key) => !step.test(key) && !request.test(key))).toEqual([]);

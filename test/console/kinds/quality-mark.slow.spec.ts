@@ -123,6 +123,40 @@ test('A quality mark, in the pages of two officers and a member', async () => {
   });
 });
 
+test('A licence that was given to the wrong member is withdrawn by two officers', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 1, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const people = [by.coordinator, by.treasurer, ...members.map((one) => one.by)];
+  const [coordinator, treasurer, member] = await signIn(server, village, people);
+  if (!coordinator || !treasurer || !member) throw new Error('The village needs three people.');
+  await coordinator.goto(`${server.url}/village/marks/new`);
+  await send(coordinator, 'Create mark', { 'Name of the mark': 'Pure oil', Requirements: 'No additives.' });
+  const mark = coordinator.url();
+  await member.goto(mark);
+  await send(member, 'Apply for these products', { 'Product 1': 'Niger seed oil' });
+  await openTask(treasurer, 'Record a check of products');
+  await send(treasurer, 'Record check', { Findings: 'No additives.' });
+  await coordinator.goto(mark);
+  await send(coordinator, 'Approve');
+
+  await coordinator.goto(mark);
+  const holder = rowOf(coordinator, 'Pure oil', 'Presser 0');
+  const publicPage = await holder.getByRole('link', { name: 'Presser 0' }).getAttribute('href');
+  expect(await mend(coordinator, holder, 'Withdraw', { Why: 'Meant for Presser 1.' })).toEqual([]);
+  await treasurer.goto(mark);
+  const card = await treasurer.getByRole('main').innerText();
+  expect(card).toMatch(/Withdraw a licence that was given by mistake[^]*Meant for Presser 1\./);
+  expect(card).toMatch(/Withdraw a licence that was given by mistake[^]*(Evidence|Paper|Document)/);
+  await send(treasurer, 'Approve');
+
+  await coordinator.goto(mark);
+  expect(await coordinator.getByRole('main').innerText()).toContain('No applications yet');
+  await member.goto(`${server.url}${publicPage}`);
+  expect(await member.locator('body').innerText()).toMatch(/^(?![^]*Presser 0)[^]*given by mistake/);
+});
+
 test('An inspector who acts for a member checks the products of other members', async () => {
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());

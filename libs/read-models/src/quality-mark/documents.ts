@@ -67,6 +67,7 @@ export const markHolderShape = defineDocument(
     code: optional(Type.String(), 'The code by which anybody can check its licence. Null before the first licence.'),
     standing: nullable(markStanding, 'The present standing of its licence. Null before the first licence.'),
     licences: described(Type.Array(licence), 'Every change of its licence, the latest last.'),
+    isWithdrawable: described(Type.Boolean(), 'Whether officers can take back its latest licence as a mistake.'),
     application: nullable(
       defineDocument('MarkApplication', 'What a member applies for.', {
         ...licenceFields,

@@ -1,5 +1,6 @@
 // Computes the read model of quality marks from their events.
 import {
+  canWithdrawLicence,
   holderIn,
   isAboutChange,
   qualityMark,
@@ -87,6 +88,7 @@ function putHolder(
     enterpriseId,
     since,
     licences,
+    isWithdrawable: canWithdrawLicence(holderIn(mark, enterpriseId)),
     application,
     ...ifSet({ code }),
     audits,

@@ -46,6 +46,7 @@ const laterActions = new Set([
   'withdrawUse',
   'giveLeftoverGoods',
   'recordBidDeadlineTold',
+  'withdrawMarkLicence',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

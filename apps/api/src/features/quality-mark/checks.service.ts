@@ -32,7 +32,8 @@ export class MarkChecks {
     const [enterprise] = await directory.enterprisesById([enterpriseId]);
     const { standing, products, decidedAt, endsAt, criteriaVersion } = licence;
     const { requirements } = mark!.criteria[criteriaVersion - 1]!;
-    const name = enterprise ? models.name(enterprise.name) : null;
+    // A member that got the licence by mistake is not named in public.
+    const name = enterprise && standing !== 'WITHDRAWN' ? models.name(enterprise.name) : null;
     return { mark: mark!.title, givenBy, requirements, holder: name, standing, products, decidedAt, endsAt, at: time };
   }
 }

@@ -8,6 +8,8 @@ import {
   licenceAt,
   qualityMark,
   RecordMarkAudit,
+  wasLicensed,
+  WithdrawMarkLicence,
 } from '@jointly/domain';
 import {
   directory,
@@ -60,6 +62,7 @@ const actions = [
   CallOffQualityMark,
   EditMarkProducts,
   EditMarkRequirements,
+  WithdrawMarkLicence,
 ].map(({ type }) => fieldName(type));
 
 const target: CommandTarget = {
@@ -89,7 +92,7 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
         ...(!viewer.seesTotals && !own.includes(holder.enterpriseId) && { application: null, audits: null }),
       }));
     // Members without a licence are listed only if the viewer may see their applications and audits.
-    return matchingPage(list, page, ({ licences, audits }) => licences.length > 0 || audits !== null);
+    return matchingPage(list, page, ({ licences, audits }) => wasLicensed(licences) || audits !== null);
   },
 });
 

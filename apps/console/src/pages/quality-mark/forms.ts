@@ -10,4 +10,5 @@ export const qualityMarkForms = [
   defineForm('editMarkProducts', { replacesRecord: true }),
   defineForm('recordMarkAudit', { checks: [citeEarlierPaper] }),
   defineForm('setUpQualityMark'),
+  defineForm('withdrawMarkLicence'),
 ];

@@ -12,6 +12,7 @@ import { Apply, ApplyOnPaper, EditOnPaper } from './apply';
 import { Audit, Audits } from './audit';
 import { CallOff, Criteria, EditLicence, mayEditLicence, MoveLicenceEnd, WithdrawOnPaper } from './mending';
 import { markDocument, type Holder, type Mark } from './query';
+import { mayWithdrawLicence, WithdrawLicence } from './withdraw-licence';
 import { withHeader } from '../../parts/page-content';
 import { nameColumn } from '../../parts/members/member-column';
 
@@ -48,18 +49,22 @@ export async function mark(visit: MemberVisit, id: string): Promise<PageContent 
 }
 
 /** The last day of the latest licence, which ends at the first moment after it. */
-function getLastDay({ licences }: ListedHolder) {
-  const end = licences.at(-1)?.endsAt;
+function getLastDay({ licences, standing }: ListedHolder) {
+  const end = standing === 'WITHDRAWN' ? undefined : licences.at(-1)?.endsAt;
   return end && { at: lastMomentBefore(end) };
 }
 
-const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefined, GIVEN_UP: undefined } as const;
+const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefined, GIVEN_UP: undefined, WITHDRAWN: undefined } as const;
 
 interface ListedHolder extends Pick<Holder, 'code' | 'standing'> {
   readonly enterprise: { readonly name: string | null } | null;
   readonly application: { readonly products: readonly string[] } | null;
   readonly licences: readonly { readonly products: readonly string[]; readonly endsAt: string }[];
 }
+
+/** An application that was withdrawn or has failed leaves nothing to show. Nor does a licence that was given by mistake. */
+export const isListed = ({ application, standing }: ListedHolder): boolean =>
+  application !== null || (standing !== null && standing !== 'WITHDRAWN');
 
 export function holderColumns(visit: Visit): Record<string, Column<ListedHolder>> {
   const { t } = visit;
@@ -91,12 +96,13 @@ export function holderColumns(visit: Visit): Record<string, Column<ListedHolder>
 /** Members that have the mark, had it or applied for it. A licence has a code, which leads to its public page. */
 function Holders({ mark, members }: { readonly mark: Mark; readonly members: readonly Named[] }) {
   const { title } = mark;
-  // An application that was withdrawn or has failed leaves nothing to show.
-  const holders = mark.holders.filter(({ application, licences }) => application || licences.length > 0);
+  const holders = mark.holders.filter(isListed);
   const visit = useMemberVisit();
   const { t } = visit;
   const isOnPaper = ({ application, enterprise }: Holder) =>
     application !== null && members.some(({ id }) => id === enterprise?.id);
+  const hasForms = (holder: Holder) =>
+    isOnPaper(holder) || mayEditLicence(visit, mark, holder) || mayWithdrawLicence(visit, mark, holder);
   return (
     <Table<Holder>
       name={title}
@@ -107,12 +113,13 @@ function Holders({ mark, members }: { readonly mark: Mark; readonly members: rea
       empty={<EmptyState icon="people" title={t('qualityMark.noHolders')} />}
       columns={{
         ...holderColumns(visit),
-        mend: holders.some((holder) => isOnPaper(holder) || mayEditLicence(visit, mark, holder)) && {
+        mend: holders.some(hasForms) && {
           label: t('equipment.booking.actions'),
           cell: (holder) => (
             <FormsInCell>
               <EditLicence mark={mark} holder={holder} />
               <MoveLicenceEnd mark={mark} holder={holder} />
+              <WithdrawLicence mark={mark} holder={holder} />
               {holder.application && holder.enterprise && isOnPaper(holder) && (
                 <>
                   <EditOnPaper mark={mark} enterpriseId={holder.enterprise.id} products={holder.application.products} />

@@ -41,6 +41,13 @@ function LicenceDetails({ licence }: { readonly licence: Licence }) {
   /** An address with a date shows the licence at that time, which may have changed since. */
   const isToday = !address.searchParams.has('at');
   const { mark, givenBy, requirements, holder, standing, products, decidedAt, endsAt, at } = licence;
+  if (standing === 'WITHDRAWN')
+    return (
+      <>
+        <PageHeader title={mark} note={t('qualityMark.check.givenBy', { association: givenBy })} />
+        <Notice tone="bad">{t('qualityMark.check.withdrawn')}</Notice>
+      </>
+    );
   return (
     <>
       <PageHeader title={mark} note={t('qualityMark.check.givenBy', { association: givenBy })} />

@@ -30,6 +30,7 @@ export const markDocument = graphql(
           nodes {
             code
             standing
+            isWithdrawable
             enterprise {
               id
               name

@@ -1,7 +1,7 @@
 import { loadAll } from '../../api/all';
 import { graphql } from '../../api/graphql';
 import { listOf, type LoadSummary } from '../../parts/joint-actions/summary';
-import { holderColumns } from './mark';
+import { holderColumns, isListed } from './mark';
 
 const document = graphql(`
   query MarkSummary($id: ID!, $after: String) {
@@ -41,6 +41,6 @@ export const markSummary: LoadSummary = async (visit, id) => {
   return {
     stage: t(mark.calledOffAt ? 'audit.replay.endedEarly' : 'qualityMark.standings.VALID'),
     figures: [],
-    lists: [listOf(t('qualityMark.holders'), holders, holderColumns(visit))],
+    lists: [listOf(t('qualityMark.holders'), holders.filter(isListed), holderColumns(visit))],
   };
 };

@@ -10,7 +10,7 @@ import { nameSchema, objectSchema, reasonSchema } from '../../framework/schemas'
 import { qualityMarkStream } from '../../framework/streams';
 import { criteriaFields, licenceFields, type QualityMarkEvent } from './events';
 import { refusal } from './refusals';
-import { holderIn, licenceAt, type QualityMark, type QualityMarkState } from './state';
+import { holderIn, licenceAt, wasLicensed, type QualityMark, type QualityMarkState } from './state';
 
 /** The id of the mark that this command sets up. */
 export const newMarkId = newIdOf('mark');
@@ -69,7 +69,7 @@ export const CallOffQualityMark = markCommand({
   fields: { reason: described(reasonSchema, 'The history keeps this explanation.') },
   allowed: [requiresRole('COORDINATOR')],
   rules: [
-    ({ holders }) => (holders.some(({ licences }) => licences.length > 0) ? refusal('MARK_LICENSED') : undefined),
+    ({ holders }) => (holders.some(({ licences }) => wasLicensed(licences)) ? refusal('MARK_LICENSED') : undefined),
   ],
   decide: ({ data }, { holders }) => {
     const applicantIds = [...holders.filter(({ application }) => application).keys()].sort();

@@ -65,7 +65,7 @@ const canBeAudited: MarkRule<Audit> = (mark, { data, now }) => {
   const { application } = isCorrected ? withoutOpenAudit(holder) : holder;
   if (data.subject === 'APPLICATION') return application ? undefined : refusal('NOT_APPLIED_FOR');
   const standing = licenceStanding(mark, data, now);
-  return standing && standing !== 'GIVEN_UP' && standing !== 'EXPIRED' ? undefined : refusal('NOT_LICENSED');
+  return standing && ['VALID', 'SUSPENDED', 'REVOKED'].includes(standing) ? undefined : refusal('NOT_LICENSED');
 };
 
 /**

@@ -12,7 +12,7 @@ import { refusal } from './refusals';
 import { holderIn, licenceAt } from './state';
 
 /** The people who check products or decide on licences. */
-const certifiers = [requiresRole('COORDINATOR', 'COMMISSION', 'INSPECTOR', 'VERIFIER'), isNotClusterAgent];
+export const certifiers = [requiresRole('COORDINATOR', 'COMMISSION', 'INSPECTOR', 'VERIFIER'), isNotClusterAgent];
 
 type Edit = { readonly enterpriseId: EnterpriseId; readonly products: readonly string[] };
 

@@ -151,6 +151,12 @@ export const MarkProductsEdited = defineEvent(
   { ...ofHolder, products: licenceFields.products, endsAt: optional(instantSchema) },
 );
 
+export const MarkLicenceWithdrawn = defineEvent(
+  'MarkLicenceWithdrawn',
+  'Two people took back a member’s latest licence, which was given by mistake. The proposal has the paper on which the member agreed.',
+  { ...ofHolder, reason: personal(reasonSchema, 'enterpriseId') },
+);
+
 export const MarkRequirementsEdited = defineEvent(
   'MarkRequirementsEdited',
   'Two people edited the wording of one version of the criteria. The paper with the full criteria stays.',

@@ -18,5 +18,6 @@ export const qualityMarkFacts: FactTable<QualityMarkState, QualityMarkEvent> = w
   'MarkAuditVoided',
   'MarkNoticeAnswered',
   'MarkLicenceDecided',
+  'MarkLicenceWithdrawn',
   'MarkDecisionTurnedDown',
 );

@@ -31,6 +31,14 @@ export const markProposals: ProposalsOf<QualityMarkEvent, QualityMark> = {
     },
   },
   changesOfPapers: {
+    WithdrawMarkLicence: {
+      effects: ({ enterpriseId }, mark) => {
+        const { licences, latestGrant } = holderIn(mark, enterpriseId as EnterpriseId);
+        const replaced = licences.slice(0, latestGrant?.place ?? 0).at(-1);
+        const productsLicensedAgain = replaced?.standing === 'VALID' ? replaced.products : undefined;
+        return { products: licences.at(-1)?.products, productsLicensedAgain };
+      },
+    },
     EditMarkProducts: {
       before: ({ enterpriseId, endsAt }, mark) => {
         const licence = holderIn(mark, enterpriseId as EnterpriseId).licences.at(-1);

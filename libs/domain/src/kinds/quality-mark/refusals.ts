@@ -22,6 +22,14 @@ export const markRefusals = {
     'endsAt',
   ],
   PRODUCT_NOT_CHECKED: ['A further product needs a check. The member can apply for it.', 'products'],
+  NOTHING_TO_WITHDRAW: [
+    'This member has no licence to withdraw, or its licence has changed since this was entered. Look at the list of holders.',
+    'enterpriseId',
+  ],
+  LICENCE_HAS_FINDINGS: [
+    'A check has found fault with this licence, so it stays on record. The member can give it up, or it can be revoked after a check.',
+    'enterpriseId',
+  ],
   NO_NOTICE: 'No finding waits for an answer here.',
   NOTICE_RUNS: ['The member can answer until {until}. Decide after that, or as soon as it has answered.', 'WAIT'],
 } as const satisfies RefusalTable;

@@ -24,6 +24,7 @@ export const markStanding = enumSchema('MarkStanding', 'The standing of a licenc
   REVOKED: 'It was revoked.',
   GIVEN_UP: 'Its holder gave it up.',
   EXPIRED: 'It has expired.',
+  WITHDRAWN: 'It was given by mistake and taken back. It counts for no day.',
 });
 type Standing = Static<typeof markStanding>;
 
@@ -69,7 +70,9 @@ export interface MarkHolder {
   /** Every change of its licence, the latest last. */
   readonly licences: readonly MarkLicence[];
   /** The auditor on whose audit the latest licence is based. */
-  readonly auditedBy?: PersonId;
+  readonly auditedBy?: PersonId | undefined;
+  /** Where the latest licence begins in `licences`, and the auditor of the one before. Absent once it is withdrawn. */
+  readonly latestGrant?: { readonly place: number; readonly formerAuditor?: PersonId } | undefined;
 }
 
 export interface QualityMark {
@@ -88,6 +91,10 @@ const emptyHolder: MarkHolder = { pending: Map(), licences: [] };
 
 export const holderIn = ({ holders }: QualityMark, enterprise: EnterpriseId): MarkHolder =>
   holders.get(enterprise, emptyHolder);
+
+/** A licence that was given by mistake does not count. */
+export const wasLicensed = (licences: readonly Pick<MarkLicence, 'standing'>[]): boolean =>
+  licences.some(({ standing }) => standing !== 'WITHDRAWN');
 
 /** The status of a licence at some time; undefined before there was one. */
 export function licenceAt<Licence extends MarkLicence>(licences: readonly Licence[], at: Instant): Licence | undefined {
@@ -140,6 +147,22 @@ export function withoutOpenAudit(holder: MarkHolder): MarkHolder {
   if (!openAudit) return holder;
   const application = openAudit.subject === 'APPLICATION' ? openAudit.application : holder.application;
   return { ...withoutPending(holder, openAudit.subject), application };
+}
+
+const withStanding = (licence: MarkLicence, standing: Standing, decidedAt: Instant): MarkLicence => {
+  const { products, criteriaVersion, endsAt } = licence;
+  return { standing, decidedAt, products, criteriaVersion, endsAt };
+};
+
+/** A first licence reads as withdrawn from its first day. A later one gives way to the one that it replaced. */
+function licencesAfterWithdrawal({ licences, latestGrant }: MarkHolder, at: Instant): MarkLicence[] {
+  const earlier = licences.slice(0, latestGrant?.place ?? 0);
+  const [replaced, granted, latest] = [earlier.at(-1), licences[earlier.length], licences.at(-1)];
+  if (!granted || !latest) return earlier;
+  if (!replaced || replaced.standing === 'WITHDRAWN')
+    return [...earlier, ...[granted.decidedAt, at].map((since) => withStanding(granted, 'WITHDRAWN', since))];
+  const staysGivenUp = latest.standing === 'GIVEN_UP' && replaced.standing === 'VALID' && latest.decidedAt < replaced.endsAt;
+  return staysGivenUp ? [...earlier, withStanding(replaced, 'GIVEN_UP', latest.decidedAt)] : earlier;
 }
 
 const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
@@ -197,8 +220,16 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     const { subject, decision, code, products, criteriaVersion, endsAt } = data;
     const licence = { standing: standingAfter[decision], decidedAt, products, criteriaVersion, endsAt };
     const { auditedBy } = holder.pending.get(subject)!;
-    return { ...withoutPending(holder, subject), code, auditedBy, licences: [...holder.licences, licence] };
+    const grant = { place: holder.licences.length, ...ifSet({ formerAuditor: holder.auditedBy }) };
+    const latestGrant = decision === 'GRANT' ? grant : holder.latestGrant;
+    return { ...withoutPending(holder, subject), code, auditedBy, latestGrant, licences: [...holder.licences, licence] };
   }),
+  MarkLicenceWithdrawn: onHolder((holder, { occurredAt }) => ({
+    ...holder,
+    licences: licencesAfterWithdrawal(holder, occurredAt),
+    auditedBy: holder.latestGrant?.formerAuditor,
+    latestGrant: undefined,
+  })),
   MarkDecisionTurnedDown: onHolder((holder, { data: { subject, isWithdrawn } }) =>
     isWithdrawn
       ? { ...holder, openAudit: undefined, pending: holder.pending.delete(subject) }

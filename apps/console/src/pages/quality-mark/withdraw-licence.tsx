@@ -1,0 +1,30 @@
+// The form by which officers take back a licence that was given by mistake.
+import { maySend } from '../../api/mutations';
+import { FoldedForm, ReasonField, SignedPaperInput } from '../../components';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+import type { Holder, Mark } from './query';
+
+/** Nobody withdraws the licence of an enterprise that they act for. */
+export const mayWithdrawLicence = ({ who }: MemberVisit, mark: Mark, { isWithdrawable, enterprise }: Holder): boolean =>
+  isWithdrawable &&
+  maySend({ viewerActions: mark.actionsOnOthers }, 'withdrawMarkLicence') &&
+  !who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+
+export function WithdrawLicence({ mark, holder }: { readonly mark: Mark; readonly holder: Holder }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  if (!holder.enterprise || !mayWithdrawLicence(visit, mark, holder)) return null;
+  return (
+    <FoldedForm
+      title={t(holder.application ? 'qualityMark.withdrawLicence.title' : 'mend.withdraw')}
+      mutation="withdrawMarkLicence"
+      values={{ markId: mark.id, enterpriseId: holder.enterprise.id }}
+      submit={t('common.sendForApproval')}
+      look="plain"
+    >
+      <small>{t('qualityMark.withdrawLicence.help')}</small>
+      <ReasonField />
+      <SignedPaperInput />
+    </FoldedForm>
+  );
+}

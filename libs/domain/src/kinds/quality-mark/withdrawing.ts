@@ -1,0 +1,58 @@
+// Takes back a licence that was given by mistake.
+import { omit } from 'es-toolkit';
+import { accept, described, firstRefusal } from '@jointly/kernel';
+import { needsSecondPerson } from '../../authority';
+import { withEnterprise, type ByEnterprise } from '../../framework/lookups';
+import { enterpriseIdSchema, reasonSchema } from '../../framework/schemas';
+import { notInOwnMatter } from '../../parts/another-person';
+import { evidenceSchema } from '../../parts/evidence';
+import { markCommand, type MarkRule } from './applying';
+import { certifiers } from './editing';
+import { refusal } from './refusals';
+import { holderIn, type MarkHolder } from './state';
+
+/** A withdrawal must not wipe out findings against the licence. */
+export const canWithdrawLicence = ({ latestGrant, licences, pending }: MarkHolder): boolean =>
+  latestGrant !== undefined &&
+  !pending.has('LICENCE') &&
+  licences.slice(latestGrant.place).every(({ standing }) => standing !== 'SUSPENDED' && standing !== 'REVOKED');
+
+/** At the approval, `now` is the time of the proposal. A licence that was given since is not the one that was meant. */
+const isWithdrawable: MarkRule<ByEnterprise> = (mark, { data, now }) => {
+  const holder = holderIn(mark, data.enterpriseId);
+  const granted = holder.latestGrant && holder.licences[holder.latestGrant.place];
+  if (!granted || granted.decidedAt > now) return refusal('NOTHING_TO_WITHDRAW');
+  return canWithdrawLicence(holder) ? undefined : refusal('LICENCE_HAS_FINDINGS');
+};
+
+const withdrawal = needsSecondPerson(
+  markCommand({
+    type: 'WithdrawMarkLicence',
+    description:
+      'A coordinator, the commission, an inspector or a verifier takes back a member’s latest licence, which was given by mistake. It then counts for no day. A licence that it had replaced applies again. The member has to agree on a signed paper, since it gets no notice. It takes two people who do not act for the member.',
+    fields: {
+      enterpriseId: described(enterpriseIdSchema, 'The member that got the licence by mistake.'),
+      reason: described(reasonSchema, 'What the mistake was. Stored encrypted.'),
+      evidence: described(evidenceSchema, 'The paper on which this member agrees.'),
+    },
+    lookups: withEnterprise,
+    allowed: certifiers,
+    rules: [notInOwnMatter, isWithdrawable],
+    decide: ({ data }) => accept({ type: 'MarkLicenceWithdrawn', data: omit(data, ['evidence']) }),
+  }),
+  () => true,
+  (command, mark, known) => firstRefusal(certifiers, command, mark, known),
+);
+
+/** The paper may name a person. So the proposal keeps it sealed, beside the rest of the input. */
+export const WithdrawMarkLicence: typeof withdrawal = {
+  ...withdrawal,
+  decide(command, mark, known) {
+    const events = withdrawal.decide(command, mark, known).events.map((event) => {
+      if (event.type !== 'ChangeProposed') return event;
+      const { evidence, ...said } = event.data['said'] as typeof command.data;
+      return { ...event, data: { ...event.data, said, evidence } };
+    });
+    return accept(...events);
+  },
+};
