@@ -102,7 +102,8 @@ function nameAllPledgers(play: Play, campaignId: string): void {
   const { fundings } = play.world.state<Partial<domain.FundingHistory>>(
     domain.fundingStream(testAssociation, campaignId),
   );
-  const pledges = fundings?.last()?.contributions.filter(({ pledged }) => pledged.minor > 0);
+  const funding = fundings?.last();
+  const pledges = funding?.contributions.filter(({ pledged }) => funding.isRaised && pledged.minor > 0);
   play.officer(domain.EndCampaign, { campaignId, enterpriseIds: [...(pledges?.keys() ?? [])].sort() });
 }
 

@@ -2155,6 +2155,12 @@ export const forms = {
   withdrawMaintenanceRecord: [
     { name: 'maintenanceId', type: 'ID', isRequired: true },
   ] as Fields,
+  withdrawMarkLicence: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'markId', type: 'ID', isRequired: true },
+    { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
   withdrawOfficerDecision: [
     { name: 'decisionId', type: 'ID', isRequired: true },
   ] as Fields,
