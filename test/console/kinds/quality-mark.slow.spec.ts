@@ -148,7 +148,7 @@ test('A licence that was given to the wrong member is withdrawn by two officers'
   await treasurer.goto(mark);
   const card = await treasurer.getByRole('main').innerText();
   expect(card).toMatch(/Withdraw a licence that was given by mistake[^]*Meant for Presser 1\./);
-  expect(card).toMatch(/Withdraw a licence that was given by mistake[^]*(Evidence|Paper|Document)/);
+  expect(card).toMatch(/Withdraw a licence that was given by mistake[^]*View the document/);
   await send(treasurer, 'Approve');
 
   await coordinator.goto(mark);

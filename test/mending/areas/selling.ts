@@ -53,7 +53,7 @@ export const selling: Area = {
   ChangeMarkCriteria: sentAgain('EditMarkRequirements'),
   EditMarkRequirements: sentAgain(),
   ApplyForMark: sentAgain('EditMarkProducts', 'WithdrawMarkLicence'),
-  WithdrawMarkLicence: by('ApplyForMark'),
+  WithdrawMarkLicence: by('RecordMarkAudit'),
   EditMarkProducts: sentAgain(),
   RecordMarkAudit: sentAgain('RecordMarkAudit.corrects'),
   CallOffQualityMark: calledOff,
