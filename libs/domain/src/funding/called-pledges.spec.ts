@@ -128,7 +128,11 @@ describe('A pledge that is added after a campaign’s end', () => {
   it('gives the parts of the campaign in which it was never left out', () => {
     const right = new CampaignStory().budgets(900);
     right.does(OpenFunding, { target: etb(900), closesAt: daysAfter(right.world.now, 10) });
-    for (const [enterpriseId, birr] of [[first, 800], [second, 400], [third, 600]] as const)
+    for (const [enterpriseId, birr] of [
+      [first, 800],
+      [second, 400],
+      [third, 600],
+    ] as const)
       right.does(Pledge, { enterpriseId, amount: etb(birr) }, delegateOf(enterpriseId));
     right.does(CloseFunding, {});
     right.spends(600);

@@ -107,7 +107,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 24,
+  foldVersion: 25,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

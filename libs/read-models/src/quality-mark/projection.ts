@@ -34,7 +34,7 @@ const tables = {
  */
 export const qualityMarks = defineProjection({
   name: 'quality-marks',
-  foldVersion: 5,
+  foldVersion: 6,
   categories: [qualityMark.category],
   aggregates: [qualityMark],
   tables,

@@ -53,10 +53,7 @@ function EndFields({ campaign }: CampaignProps) {
   const { budget, fundings, participants } = campaign;
   const named = participants.flatMap(({ enterprise }) => enterprise ?? []);
   const called = fundings.flatMap(({ pledges }) => pledges.filter((pledge) => pledge.called && counts(pledge)));
-  const members = uniqBy(
-    [...called.flatMap(({ enterprise }) => enterprise ?? []), ...named],
-    ({ id }) => id,
-  );
+  const members = uniqBy([...called.flatMap(({ enterprise }) => enterprise ?? []), ...named], ({ id }) => id);
   return (
     <>
       {members.length > 0 && budget?.lines.some(({ alone }) => alone) && (

@@ -54,7 +54,14 @@ function getLastDay({ licences, standing }: ListedHolder) {
   return end && { at: lastMomentBefore(end) };
 }
 
-const tones = { VALID: 'good', SUSPENDED: 'bad', REVOKED: 'bad', EXPIRED: undefined, GIVEN_UP: undefined, WITHDRAWN: undefined } as const;
+const tones = {
+  VALID: 'good',
+  SUSPENDED: 'bad',
+  REVOKED: 'bad',
+  EXPIRED: undefined,
+  GIVEN_UP: undefined,
+  WITHDRAWN: undefined,
+} as const;
 
 interface ListedHolder extends Pick<Holder, 'code' | 'standing'> {
   readonly enterprise: { readonly name: string | null } | null;

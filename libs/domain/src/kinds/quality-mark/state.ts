@@ -161,7 +161,8 @@ function licencesAfterWithdrawal({ licences, latestGrant }: MarkHolder, at: Inst
   if (!granted || !latest) return earlier;
   if (!replaced || replaced.standing === 'WITHDRAWN')
     return [...earlier, ...[granted.decidedAt, at].map((since) => withStanding(granted, 'WITHDRAWN', since))];
-  const staysGivenUp = latest.standing === 'GIVEN_UP' && replaced.standing === 'VALID' && latest.decidedAt < replaced.endsAt;
+  const staysGivenUp =
+    latest.standing === 'GIVEN_UP' && replaced.standing === 'VALID' && latest.decidedAt < replaced.endsAt;
   return staysGivenUp ? [...earlier, withStanding(replaced, 'GIVEN_UP', latest.decidedAt)] : earlier;
 }
 
@@ -222,7 +223,13 @@ const evolveMarkEvents = evolveByType<QualityMarkState, QualityMarkEvent>({
     const { auditedBy } = holder.pending.get(subject)!;
     const grant = { place: holder.licences.length, ...ifSet({ formerAuditor: holder.auditedBy }) };
     const latestGrant = decision === 'GRANT' ? grant : holder.latestGrant;
-    return { ...withoutPending(holder, subject), code, auditedBy, latestGrant, licences: [...holder.licences, licence] };
+    return {
+      ...withoutPending(holder, subject),
+      code,
+      auditedBy,
+      latestGrant,
+      licences: [...holder.licences, licence],
+    };
   }),
   MarkLicenceWithdrawn: onHolder((holder, { occurredAt }) => ({
     ...holder,
