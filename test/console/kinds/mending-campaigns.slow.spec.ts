@@ -83,7 +83,7 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     await by.coordinator.does('closeFunding', { actionId });
     await shows(coordinator, address, 'Target reached');
     await openInRow(coordinator, 'Town hall', 'Correct');
-    expect(await correct(coordinator, { Amount: '600' })).toMatch(/200(\.00)? ETB more/);
+    expect(await correct(coordinator, { Amount: '600' })).toContain('200 ETB more');
     await shows(treasurer, address, 'All members pay together');
     await approve(treasurer, address);
     await shows(member, address, /Your share is due[^]*900\.00/);
@@ -159,7 +159,7 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
       .getByRole('link', { name: 'Correct' })
       .first()
       .click();
-    expect(await correct(coordinator, { 'Price alone': '1,400' })).toMatch(/100(\.00)? ETB less/);
+    expect(await correct(coordinator, { 'Price alone': '1,400' })).toContain('100 ETB less');
     await approve(treasurer, address);
     await shows(member, address, 'Corrected after spending');
   });

@@ -70,7 +70,7 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await coordinator.getByLabel('Purchase price').fill('9,063');
     await coordinator.getByLabel('Expected life').fill('10');
     await coordinator.getByRole('button', { name: 'Record purchase' }).click();
-    expect(await coordinator.getByRole('alert').innerText()).toContain('297.00 ETB less');
+    expect(await coordinator.getByRole('alert').innerText()).toContain('297 ETB less');
     await coordinator.getByLabel('Yes, this price is right').check();
     await send(coordinator, 'Record purchase');
     await approve(treasurer, address);
@@ -83,7 +83,7 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await coordinator.goto(address);
     await openInRow(coordinator, '5.00 ETB per hour', 'Correct');
     await openedForm(coordinator).getByLabel('wrong from the start').uncheck();
-    expect(await correct(coordinator, { 'Price for members': '50' })).toContain('45.00 ETB more');
+    expect(await correct(coordinator, { 'Price for members': '50' })).toContain('45 ETB more');
     await approve(treasurer, address);
     await shows(member, address, '50.00 ETB per hour');
   });
@@ -91,7 +91,7 @@ test('Mistakes about a machine are mended from their rows', async () => {
   await step('the price and a cost are corrected once it is in service', async () => {
     await coordinator.goto(`${address}/funding`);
     await openInRow(coordinator, '9,063.00', 'Correct');
-    expect(await correct(coordinator, { 'Purchase price': '9,360' })).toContain('297.00 ETB more');
+    expect(await correct(coordinator, { 'Purchase price': '9,360' })).toContain('297 ETB more');
     await approve(treasurer, address);
     await shows(coordinator, `${address}/funding`, /Bought[^]*9,360\.00 ETB/);
 
@@ -184,7 +184,7 @@ test('Mistakes about a machine are mended from their rows', async () => {
     await openInRow(coordinator, 'Niger seed', 'Record as done');
     expect(await submit(coordinator)).toBe('');
     await openInRow(coordinator, 'Niger seed', 'Correct');
-    expect(await correct(coordinator, { Amount: '90' })).toContain('10.00 ETB less');
+    expect(await correct(coordinator, { Amount: '90' })).toContain('10 ETB less');
     await openInRow(coordinator, 'Niger seed', 'Absentees or supplier');
     await openedForm(coordinator).getByLabel('Presser 0').check();
     expect(await submit(coordinator)).toBe('');

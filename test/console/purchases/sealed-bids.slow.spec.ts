@@ -144,7 +144,7 @@ test('Sealed bids from phones', async () => {
     expect(await costs.getByText('Written offer').count()).toBe(2);
     expect(await costs.getByRole('link', { name: /^Correct: (?!Buying)/ }).count()).toBe(1);
     await costs.getByRole('link', { name: 'Correct: Wollo Seed' }).click();
-    expect(await correct(coordinator, { 'ETB per kg': '990' })).toContain('10.00 ETB less');
+    expect(await correct(coordinator, { 'ETB per kg': '990' })).toContain('10 ETB less');
     await approver.goto(purchase);
     await send(approver, 'Approve');
     await coordinator.goto(purchase);

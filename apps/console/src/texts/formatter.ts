@@ -103,12 +103,13 @@ export class Formatter extends DateFormatter {
     if (figures.length === 0) return this.withMoments(sentence);
     // "5 kg" is also the end of "15 kg" and of "2.5 kg".
     const anyFigure = new RegExp(`(?<![\\d.])(?:${figures.join('|')})`, 'g');
-    return this.withMoments(sentence.replace(anyFigure, (text) => this.figureOfRefusal(text)));
+    return this.withMoments(sentence.replace(anyFigure, (text) => this.figureOfRefusal(text, refusal)));
   }
 
-  private figureOfRefusal(text: string): string {
+  private figureOfRefusal(text: string, { message }: Refusal): string {
     const [, figure = '', unit = ''] = figureWithUnit.exec(text) ?? [];
-    if (isCurrency(unit)) return this.money({ amount: figure, currency: unit });
+    // Only the API's refusals have a message. The pages' own questions have their amounts in words already.
+    if (isCurrency(unit)) return message ? this.money({ amount: figure, currency: unit }) : text;
     // The figure stays as it is, since the text may be a title, such as "2026 harvest".
     return `${figure} ${knownUnitFor(Number(figure), unit, this.language)}`;
   }

@@ -41,6 +41,11 @@ it.each([
   expect(formatIn(language).refusal({ code: 'NEW', message: texts.join(', '), values })).toBe(sentence);
 });
 
+it('A question of the pages keeps an amount that is in words already', () => {
+  const values = [{ name: 'approved', text: '19.000 XOF' }];
+  expect(formatIn('es').refusal({ code: 'NOT_APPROVED_BY_OWNER', message: '', values })).toContain(' 19.000 XOF');
+});
+
 it('A day in a refusal is no quantity', () => {
   const refusal = { code: 'NEW', message: 'Pay by 18 February.', values: [{ name: 'day', text: '18 February' }] };
   expect(formatIn('en').refusal(refusal)).toBe('Pay by 18 February.');
