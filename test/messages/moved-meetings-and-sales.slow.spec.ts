@@ -102,4 +102,18 @@ test('A seller and shareholder is told once', async () => {
     await receivers.told(phone, 'A question for');
     expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('A question for'))).toHaveLength(1);
   });
+
+  await step('that the agenda was changed, and that its proxy has ended', async () => {
+    const { consortia } = await coordinator.ask(
+      '{ consortia(first: 1) { nodes { meetings(first: 1) { nodes { id } } } } }',
+    );
+    const meetingId = consortia.nodes[0].meetings.nodes[0].id;
+    const holderId = village.members[1]?.enterpriseId;
+    await member?.by.does('giveProxy', { meetingId, enterpriseId: member.enterpriseId, holderId });
+    for (const text of ['Paint the hall?', 'Mend the roof?'])
+      await coordinator.does('addAgendaItems', { meetingId, agenda: [{ subject: 'RESOLUTION', text }] });
+    await moveClock(server, '2026-01-11T11:00:00.000Z');
+    await receivers.told(phone, 'your proxy has ended');
+    expect(receivers.posts.filter(({ to, text }) => to === phone && text.includes('was changed'))).toHaveLength(1);
+  });
 });

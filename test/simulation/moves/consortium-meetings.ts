@@ -39,6 +39,17 @@ export const meetingDetours: Detours = {
     play.officer(domain.MoveMeeting, { consortiumId, meetingId, startsAt: play.inDays(3), endsAt: play.inDays(3.125) });
     play.officer(domain.CancelMeeting, { consortiumId, meetingId });
   },
+  'an agenda is corrected before the meeting': (play, consortiumId) => {
+    const { meetingId, itemIds } = call(play, consortiumId, [question]);
+    const asking = (text: string) => ({ ...question, text });
+    play.member(domain.GiveProxy, { consortiumId, meetingId, enterpriseId: memberId(1), holderId: memberId(3) });
+    play.officer(domain.AddAgendaItems, { consortiumId, meetingId, agenda: [asking('Shall we paint the hall?')] });
+    for (const itemId of itemIds.slice(0, 1)) {
+      play.officer(domain.CorrectAgendaItem, { consortiumId, itemId, motion: asking('Shall we open on Saturdays?') });
+      play.officer(domain.WithdrawAgendaItem, { consortiumId, itemId });
+    }
+    play.officer(domain.CancelMeeting, { consortiumId, meetingId });
+  },
   'tellers count the votes': (play, consortiumId) => {
     const { meetingId, itemIds } = call(play, consortiumId, [question], true);
     const count = { votesFor: 2, votesAgainst: 0, abstained: 0, evidence: paper };

@@ -3,13 +3,41 @@ import type { InputField } from './input-field';
 
 type Fields = readonly InputField[];
 
-const EvidenceInput: Fields = [
-  { name: 'sha256', type: 'String', isRequired: true },
-  { name: 'uri', type: 'String', isRequired: true },
-];
 const MoneyInput: Fields = [
   { name: 'amount', type: 'Decimal', isRequired: true },
   { name: 'currency', type: 'String', isRequired: true },
+];
+const Office = ['BOARD', 'CHAIR', 'MANAGER', 'TREASURER'];
+const StatutesRuleName = ['BOARD_SEATS', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS', 'FEWEST_MEMBERS', 'GUARANTEES_UP_TO', 'LARGEST_HOLDING', 'LEAST_CAPITAL', 'MAJORITY', 'MOST_MEMBERS', 'NOTICE_DAYS', 'OFFICERS_UP_TO', 'OUTSIDERS_HOLDING', 'PROXIES', 'QUORUM', 'RESERVED_SURPLUS', 'RESERVES_UP_TO', 'SECOND_QUORUM', 'SHARE_PRICE', 'VOTES_BY_SHARES'];
+const DecisionSubject = ['ADMIT', 'APPROVE_ACCOUNTS', 'APPROVE_COSTS', 'APPROVE_EXCESS', 'AWARD', 'BORROW', 'BUDGET', 'CALL_CAPITAL', 'CHANGE_STATUTES', 'DISMISS', 'DISSOLVE', 'ELECT', 'EXCLUDE', 'GUARANTEE', 'INVEST', 'PAY_OUT', 'RESOLUTION', 'SPEND', 'TRANSFER'];
+const StatutesRuleInput: Fields = [
+  { name: 'clause', type: 'String', isRequired: true },
+  { name: 'rule', type: 'StatutesRuleName', isRequired: true, codes: StatutesRuleName },
+  { name: 'subject', type: 'DecisionSubject', codes: DecisionSubject },
+  { name: 'value', type: 'String', isRequired: true },
+];
+const MotionInput: Fields = [
+  { name: 'actionId', type: 'ID' },
+  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
+  { name: 'assetId', type: 'ID' },
+  { name: 'closesAt', type: 'DateTime' },
+  { name: 'dueAt', type: 'DateTime' },
+  { name: 'endsAt', type: 'DateTime' },
+  { name: 'enterpriseId', type: 'ID' },
+  { name: 'office', type: 'Office', codes: Office },
+  { name: 'part', type: 'String' },
+  { name: 'payee', type: 'String' },
+  { name: 'personId', type: 'ID' },
+  { name: 'purchaseId', type: 'ID' },
+  { name: 'purpose', type: 'String' },
+  { name: 'rules', type: 'StatutesRuleInput', isList: true, fields: StatutesRuleInput },
+  { name: 'subject', type: 'DecisionSubject', isRequired: true, codes: DecisionSubject },
+  { name: 'supplierId', type: 'ID' },
+  { name: 'text', type: 'String' },
+];
+const EvidenceInput: Fields = [
+  { name: 'sha256', type: 'String', isRequired: true },
+  { name: 'uri', type: 'String', isRequired: true },
 ];
 const GrantReturn = ['ALIKE', 'FIRST', 'NEVER'];
 const ClusterActivityInput: Fields = [
@@ -46,34 +74,6 @@ const LoginInput: Fields = [
   { name: 'subject', type: 'String', isRequired: true },
 ];
 const MandateScope = ['BOOK', 'COMMIT', 'PLEDGE', 'VOTE'];
-const Office = ['BOARD', 'CHAIR', 'MANAGER', 'TREASURER'];
-const StatutesRuleName = ['BOARD_SEATS', 'EXIT_NOTICE_DAYS', 'EXIT_PAID_DAYS', 'FEWEST_MEMBERS', 'GUARANTEES_UP_TO', 'LARGEST_HOLDING', 'LEAST_CAPITAL', 'MAJORITY', 'MOST_MEMBERS', 'NOTICE_DAYS', 'OFFICERS_UP_TO', 'OUTSIDERS_HOLDING', 'PROXIES', 'QUORUM', 'RESERVED_SURPLUS', 'RESERVES_UP_TO', 'SECOND_QUORUM', 'SHARE_PRICE', 'VOTES_BY_SHARES'];
-const DecisionSubject = ['ADMIT', 'APPROVE_ACCOUNTS', 'APPROVE_COSTS', 'APPROVE_EXCESS', 'AWARD', 'BORROW', 'BUDGET', 'CALL_CAPITAL', 'CHANGE_STATUTES', 'DISMISS', 'DISSOLVE', 'ELECT', 'EXCLUDE', 'GUARANTEE', 'INVEST', 'PAY_OUT', 'RESOLUTION', 'SPEND', 'TRANSFER'];
-const StatutesRuleInput: Fields = [
-  { name: 'clause', type: 'String', isRequired: true },
-  { name: 'rule', type: 'StatutesRuleName', isRequired: true, codes: StatutesRuleName },
-  { name: 'subject', type: 'DecisionSubject', codes: DecisionSubject },
-  { name: 'value', type: 'String', isRequired: true },
-];
-const MotionInput: Fields = [
-  { name: 'actionId', type: 'ID' },
-  { name: 'amount', type: 'MoneyInput', fields: MoneyInput },
-  { name: 'assetId', type: 'ID' },
-  { name: 'closesAt', type: 'DateTime' },
-  { name: 'dueAt', type: 'DateTime' },
-  { name: 'endsAt', type: 'DateTime' },
-  { name: 'enterpriseId', type: 'ID' },
-  { name: 'office', type: 'Office', codes: Office },
-  { name: 'part', type: 'String' },
-  { name: 'payee', type: 'String' },
-  { name: 'personId', type: 'ID' },
-  { name: 'purchaseId', type: 'ID' },
-  { name: 'purpose', type: 'String' },
-  { name: 'rules', type: 'StatutesRuleInput', isList: true, fields: StatutesRuleInput },
-  { name: 'subject', type: 'DecisionSubject', isRequired: true, codes: DecisionSubject },
-  { name: 'supplierId', type: 'ID' },
-  { name: 'text', type: 'String' },
-];
 const VoteChoice = ['ABSTAIN', 'AGAINST', 'FOR'];
 const ApprovalRule = ['NONE', 'REQUIRED'];
 const Weekday = ['FR', 'MO', 'SA', 'SU', 'TH', 'TU', 'WE'];
@@ -510,6 +510,10 @@ export const forms = {
     { name: 'asLoss', type: 'Boolean' },
     { name: 'purchaseId', type: 'ID', isRequired: true },
   ] as Fields,
+  addAgendaItems: [
+    { name: 'agenda', type: 'MotionInput', isRequired: true, isList: true, fields: MotionInput },
+    { name: 'meetingId', type: 'ID', isRequired: true },
+  ] as Fields,
   addDisputeStatement: [
     { name: 'disputeId', type: 'ID', isRequired: true },
     { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
@@ -801,6 +805,10 @@ export const forms = {
   confirmRoundHandOuts: [
     { name: 'entries', type: 'HandOutEntryInput', isRequired: true, isList: true, fields: HandOutEntryInput },
     { name: 'roundId', type: 'ID', isRequired: true },
+  ] as Fields,
+  correctAgendaItem: [
+    { name: 'itemId', type: 'ID', isRequired: true },
+    { name: 'motion', type: 'MotionInput', isRequired: true, fields: MotionInput },
   ] as Fields,
   correctAssetDetails: [
     { name: 'assetId', type: 'ID', isRequired: true },
@@ -2111,6 +2119,9 @@ export const forms = {
   voidRoundInvoice: [
     { name: 'invoiceId', type: 'ID', isRequired: true },
     { name: 'reason', type: 'String', isRequired: true },
+  ] as Fields,
+  withdrawAgendaItem: [
+    { name: 'itemId', type: 'ID', isRequired: true },
   ] as Fields,
   withdrawAward: [
     { name: 'purchaseId', type: 'ID', isRequired: true },

@@ -137,6 +137,13 @@ export function withEndedPapers<E extends DomainEvent>(
 export const rejectLapsedPapers = ({ words: unconfirmed }: HasUnconfirmedCommands): PaperEvent[] =>
   [...unconfirmed.values()].map(turnedDown('Nobody confirmed it in time.'));
 
+/** Rejects the records that were signed for something that has changed since. */
+export const rejectOutdatedPapers = (
+  { words: unconfirmed }: HasUnconfirmedCommands,
+  isOutdated: (paper: UnconfirmedCommand) => boolean,
+): PaperEvent[] =>
+  [...unconfirmed.values()].filter(isOutdated).map(turnedDown('What it was signed for has changed since.'));
+
 /** Whether the member takes back what binds it, and does not commit itself. */
 export const isWithdrawal = ({ command }: UnconfirmedCommand): boolean => command.startsWith('Withdraw');
 

@@ -203,6 +203,8 @@ export interface MeetingDocument extends ListedDocumentOf<typeof meetingShape> {
   readonly secondCallOf?: string;
   /** When its time or place last changed. */
   readonly movedAt?: Instant;
+  /** When its agenda last changed, and the members whose proxies ended by a change. */
+  readonly changedAgenda?: { readonly at: Instant; readonly endedProxies: readonly string[] };
   /** The latest edit of a question on its agenda. */
   readonly editedQuestion?: { readonly at: Instant; readonly text: string };
 }

@@ -51,7 +51,7 @@ const tables = {
 /** The read model of consortia: their present state, their meetings, and the history of their shares. */
 export const consortia = defineProjection({
   name: 'consortia',
-  foldVersion: 11,
+  foldVersion: 12,
   categories: [aggregate.category, rulePack.category],
   aggregates: [aggregate],
   tables,
@@ -88,6 +88,7 @@ export const consortia = defineProjection({
       isCancelled,
       ...ifSet({ movedAt: event.type === 'MeetingMoved' ? event.occurredAt : known?.movedAt }),
       ...ifSet({ editedQuestion: known?.editedQuestion }),
+      ...ifSet({ changedAgenda: changedAgenda(event, known) }),
       since: known?.since ?? sequence,
     });
     const { secondCallOf } = meeting;
@@ -95,6 +96,12 @@ export const consortia = defineProjection({
       tables.meetings.update(secondCallOf, { isCalledAgain: isCalledAgain(consortium, secondCallOf) });
   },
 });
+
+function changedAgenda(event: Recorded<ConsortiumEvent>, known: MeetingDocument | undefined) {
+  if (event.type !== 'AgendaChanged') return known?.changedAgenda;
+  const ended = event.data.endsProxies ? (known?.proxies ?? []).map(({ enterpriseId }) => enterpriseId) : [];
+  return { at: event.occurredAt, endedProxies: uniq([...(known?.changedAgenda?.endedProxies ?? []), ...ended]) };
+}
 
 /** The title of a meeting names its place too, so its edit is told like a move. */
 function editedWords(

@@ -1,5 +1,7 @@
 import {
+  AddAgendaItems,
   CallGuarantee,
+  CorrectAgendaItem,
   CorrectGuaranteedDebt,
   CallMeeting,
   CancelMeeting,
@@ -14,6 +16,7 @@ import {
   RecordMinutes,
   ReportVotes,
   WriteRulePack,
+  WithdrawAgendaItem,
   WithdrawGuaranteeClaim,
   WithdrawOfficerDecision,
 } from '@jointly/domain';
@@ -56,6 +59,9 @@ export const consortiumMutations = [
   mutation(CallMeeting, { returns, creates: ['meetingId', newMeetingId], handle: byTheBooks(CallMeeting) }),
   mutation(CancelMeeting, { returns, part: meetingPart }),
   mutation(MoveMeeting, { returns, part: meetingPart }),
+  mutation(AddAgendaItems, { returns, part: meetingPart, handle: byTheBooks(AddAgendaItems) }),
+  mutation(CorrectAgendaItem, { returns, part: agendaItemPart, handle: byTheBooks(CorrectAgendaItem) }),
+  mutation(WithdrawAgendaItem, { returns, part: agendaItemPart }),
   mutation(GiveProxy, { returns, part: meetingPart }),
   mutation(CastBallot, { returns, part: agendaItemPart, handle: byTheBooks(CastBallot) }),
   mutation(ReportVotes, { returns, part: agendaItemPart, handle: byTheBooks(ReportVotes) }),

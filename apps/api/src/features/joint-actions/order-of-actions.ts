@@ -47,6 +47,9 @@ const laterActions = new Set([
   'giveLeftoverGoods',
   'recordBidDeadlineTold',
   'withdrawMarkLicence',
+  'addAgendaItems',
+  'correctAgendaItem',
+  'withdrawAgendaItem',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

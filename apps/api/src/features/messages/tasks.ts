@@ -25,7 +25,7 @@ import {
   newsOfRoundDeadlines,
   newsOfRounds,
 } from './news/rounds';
-import { newsOfMeetings, newsOfEditedQuestions, newsOfMovedMeetings } from './news/meetings';
+import { newsOfChangedAgendas, newsOfMeetings, newsOfEditedQuestions, newsOfMovedMeetings } from './news/meetings';
 import { newsOfConsortia, newsOfShares, newsOfStatutes } from './news/consortia';
 import { newsOfSaleDates, newsOfSaleDeliveries, newsOfSales, newsOfSaleTerms } from './news/sales';
 import { newsOfBookings, newsOfEnteredUses, newsOfRuns } from './news/bookings';
@@ -75,6 +75,7 @@ const newsFinders = [
   newsOfMeetings,
   newsOfEditedQuestions,
   newsOfMovedMeetings,
+  newsOfChangedAgendas,
   newsOfConsortia,
   newsOfStatutes,
   newsOfShares,

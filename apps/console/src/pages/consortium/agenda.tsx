@@ -1,4 +1,4 @@
-// The agenda of a new meeting. `splitIntoRequests` makes it from the rows named `each.agenda.…` that are chosen.
+// The agenda of a new meeting, or further items for one. `splitIntoRequests` makes it from the rows named `each.agenda.…` that are chosen.
 import { Card, Checkbox, CheckboxWithFields, Hidden, Input, Notice, showsNextRow, Stack } from '../../components';
 import { useVisit } from '../../visit';
 import type { MeetingCallData } from './call.query';
@@ -6,7 +6,7 @@ import { MotionField, listMotions } from './motion-fields';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 
-const offices = ['CHAIR', 'MANAGER', 'TREASURER', 'BOARD'] as const;
+export const offices = ['CHAIR', 'MANAGER', 'TREASURER', 'BOARD'] as const;
 const freeItems = 10;
 
 const rowAt = (place: number): string => `each.agenda.${place}.`;
@@ -21,12 +21,13 @@ export const chooseWrittenItems: Check = (form) => {
 };
 
 /** Elections come after the other decisions, so that a seat that a dismissal frees can be filled. */
-export function Agenda({ of }: { readonly of: MeetingCallData }) {
+export function Agenda({ of, isCalled }: { readonly of: MeetingCallData; readonly isCalled?: boolean }) {
   const visit = useVisit();
   const { t, format } = visit;
   const motions = listMotions(visit, of);
   const delegates = of.consortium!.delegates.toSorted((one, other) => format.compare(one.name ?? '', other.name ?? ''));
-  const excess = of.consortium?.spending?.waitingExcess;
+  const excess = !isCalled && of.consortium?.spending?.waitingExcess;
+  const admitted = visit.address.searchParams.get('admit');
   const afterElections = motions.length + offices.length * delegates.length;
   return (
     <>
@@ -34,7 +35,12 @@ export function Agenda({ of }: { readonly of: MeetingCallData }) {
       <Card title={t('meeting.call.agenda')} note={t('meeting.call.agendaHelp')}>
         <div>
           {motions.map(({ label, values, fields }, place) => (
-            <CheckboxWithFields name={rowAt(place)} value={new URLSearchParams(values).toString()} label={label}>
+            <CheckboxWithFields
+              name={rowAt(place)}
+              value={new URLSearchParams(values).toString()}
+              label={label}
+              checked={values['enterpriseId'] === admitted}
+            >
               {fields.length > 0 && fields.map((field) => <MotionField field={field} row={rowAt(place)} of={of} />)}
             </CheckboxWithFields>
           ))}

@@ -42,11 +42,14 @@ export async function callMeeting(visit: MemberVisit, id: string): Promise<PageC
 type Rules = readonly { readonly rule: string; readonly value: string }[];
 type Statutes = { readonly title: string; readonly rules: Rules; readonly law: Rules };
 
+/** The law applies where the statutes have no rule. */
+export const noticeDays = ({ rules, law }: Omit<Statutes, 'title'>): number =>
+  Number([...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS')?.value) || 0;
+
 /** The fields of a meeting without its agenda. They propose the first day that the notice period allows. */
-export function MeetingTimes({ of: { title, rules, law } }: { readonly of: Statutes }) {
+export function MeetingTimes({ of, byTellers }: { readonly of: Statutes; readonly byTellers?: boolean }) {
   const { t, format } = useVisit();
-  // The law applies where the statutes have no rule.
-  const days = Number([...rules, ...law].find(({ rule }) => rule === 'NOTICE_DAYS')?.value) || 0;
+  const days = noticeDays(of);
   const day = format.fieldInDays(days + 1);
   return (
     <>
@@ -54,7 +57,7 @@ export function MeetingTimes({ of: { title, rules, law } }: { readonly of: Statu
         name="title"
         label={t('meeting.call.name')}
         hint={t('meeting.call.notice', { days })}
-        value={t('meeting.call.usualName', { title })}
+        value={t('meeting.call.usualName', { title: of.title })}
       />
       <Row>
         <Input name="startsAt" label={t('meeting.call.begins')} text={`${day}T10:00`} />
@@ -64,7 +67,7 @@ export function MeetingTimes({ of: { title, rules, law } }: { readonly of: Statu
         name="byTellers"
         type="radio"
         label={t('meeting.call.votingMethod')}
-        value=""
+        value={byTellers ? 'true' : ''}
         options={{ '': t('meeting.call.votingMethods.byPhone'), true: t('meeting.call.votingMethods.byTellers') }}
       />
     </>

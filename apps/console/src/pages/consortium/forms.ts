@@ -5,12 +5,14 @@ import { chooseWrittenItems } from './agenda';
 import { requirePurposes } from './spending-fields';
 
 export const consortiumForms = [
+  defineForm('addAgendaItems', { checks: [chooseWrittenItems, requirePurposes] }),
   defineForm('agreeToShareTransfer'),
   defineForm('callGuarantee'),
   defineForm('callMeeting', { checks: [chooseWrittenItems, requirePurposes] }),
   defineForm('callOffConsortium'),
   defineForm('cancelMeeting'),
   defineForm('castBallot'),
+  defineForm('correctAgendaItem', { checks: [requirePurposes], replacesRecord: true }),
   defineForm('correctGuaranteedDebt', { questions: [showCorrection] }),
   defineForm('correctRegistration'),
   defineForm('correctFoundersPayee'),
@@ -29,6 +31,7 @@ export const consortiumForms = [
   defineForm('registerConsortium'),
   defineForm('reportVotes'),
   defineForm('signStatutes', { questions: [showCorrection] }),
+  defineForm('withdrawAgendaItem'),
   defineForm('withdrawGuaranteeClaim'),
   defineForm('withdrawOfficerDecision'),
 ];

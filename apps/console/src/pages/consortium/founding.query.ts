@@ -17,6 +17,24 @@ export const foundingFields = graphql(
       statutesVersion
       registrationDueAt
       ...DueFields
+      latestMeetings: meetings(first: 5) {
+        nodes {
+          id
+          title
+          isCancelled
+          items {
+            motion {
+              subject
+              enterprise {
+                id
+              }
+            }
+            result {
+              outcome
+            }
+          }
+        }
+      }
       signatures {
         shares
         isAgreed

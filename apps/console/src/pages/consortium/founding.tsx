@@ -9,13 +9,15 @@ import type { Founding } from './founding.query';
 import { Sign } from './sign';
 
 /**
- * The members whose signature a coordinator can record from a paper, while statutes are signed. A coordinator's own
+ * The members whose signature a coordinator can record from a paper, as founders or to join later. A coordinator's own
  * enterprises sign for themselves.
  */
 export const signersFor = async (visit: MemberVisit, { phase }: Founding): Promise<Named[]> =>
-  isSigning(phase) ? membersOnPaper(visit) : [];
+  isSigning(phase) || takesMembers(phase) ? membersOnPaper(visit) : [];
 
 const isSigning = (phase: Founding['phase']): boolean => phase === 'PROPOSED' || phase === 'SIGNING';
+
+const takesMembers = (phase: Founding['phase']): boolean => ['FOUNDED', 'REGISTERED', 'ACTIVE'].includes(phase);
 
 interface FoundingProps {
   readonly of: Founding;
@@ -55,8 +57,7 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
   const { t, linkTo, firm } = visit;
   // Later, an enterprise signs in order to be admitted.
   const mayJoin = firm && !holdsShares && maySend(of, 'signStatutes');
-  const waitsForAdmission =
-    of.signatures.some(({ enterprise }) => enterprise?.id === firm?.id) && maySend(of, 'leaveConsortium');
+  const hasJoiners = takesMembers(of.phase) && of.signatures.length > 0;
   const fields = {
     foundConsortium: (
       <Input
@@ -90,8 +91,8 @@ export function FoundingSteps({ of, members, holdsShares }: FoundingProps & { re
           <LinkButton href={linkTo('consortia', of.id, 'call')}>{t('meeting.call.writeAgenda')}</LinkButton>
         </NextStepCard>
       )}
-      {(isSigning(of.phase) || mayJoin || waitsForAdmission) && (
-        <Sign of={of} members={members} isSigning={isSigning(of.phase)} />
+      {(isSigning(of.phase) || mayJoin || hasJoiners || members.length > 0) && (
+        <Sign of={of} members={members} isSigning={isSigning(of.phase)} holdsShares={holdsShares} />
       )}
     </>
   );

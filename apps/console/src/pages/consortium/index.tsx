@@ -1,12 +1,14 @@
-import { maySend } from '../../api/mutations';
-import { Badge, Card, LinkButton, Notice } from '../../components';
+import { Badge, Card, LinkButton, Notice, Row } from '../../components';
 import type { Page } from '../../page';
-import { useMemberVisit } from '../../visit';
+import { useMemberVisit, type MemberVisit } from '../../visit';
 import { proposalsAbout, ProposalsToDecide } from '../../parts/approvals/decisions';
 import { mayEditTexts } from '../../parts/texts/editable';
 import { Books } from './books';
+import type { MeetingCallData } from './call.query';
+import { addItems, AgendaRules, loadChoices, mayCallMeetings, mayChangeAgenda, MendItem } from './change-agenda';
 import { EditQuestion, hasOpenQuestion } from './edit-question';
 import { describeMotion } from './motion';
+import { AfterCount, newVote } from './new-vote';
 import { SignedList, Why } from './outcome';
 import { meetingDocument, waitsForOthers, type Item, type Meeting } from './query';
 import { FreeSeats, Steps } from './steps';
@@ -19,14 +21,14 @@ import { withHeader } from '../../parts/page-content';
  * `/meetings/…`: the items of a meeting, and the member's own votes. With the number of an item, that item on a large
  * screen.
  */
-export const meeting: Page = async (visit, id, place) => {
+export const meeting: Page = async (visit, id, place, part) => {
   if (id === undefined) return undefined;
   const { t, format, linkTo, firm } = visit;
   const { node: found, proposals } = await visit.query(meetingDocument, { id, firm: firm?.id ?? null });
   if (found?.__typename !== 'Meeting' || !found.consortium) return undefined;
   const { title, startsAt, endsAt, items, consortium, isSecondCall, isCancelled, minutes } = found;
-  if (place !== undefined) return items[Number(place) - 1] && onWall(visit, found, Number(place));
-  const hasBegun = items.some(({ standing, result }) => standing ?? result);
+  if (place !== undefined) return partOfMeeting(visit, found, place, part);
+  const choices = mayChangeAgenda(found) ? await loadChoices(visit, found) : undefined;
   const mayEdit = items.some((item) => hasOpenQuestion(found, item)) && (await mayEditTexts(visit, id));
   // The large screen starts with the first item that is not decided, or with the first of all.
   const current = Math.max(
@@ -64,25 +66,44 @@ export const meeting: Page = async (visit, id, place) => {
       <Steps meeting={found} />
       <FreeSeats meeting={found} />
       {items.map((item, index) => (
-        <AgendaItem meeting={found} item={item} place={index + 1} proposals={proposals} mayEdit={mayEdit} />
+        <AgendaItem
+          meeting={found}
+          item={item}
+          place={index + 1}
+          proposals={proposals}
+          mayEdit={mayEdit}
+          choices={choices}
+        />
       ))}
-      {maySend(consortium, 'callMeeting') && !isCancelled && (
-        <small>{t(hasBegun ? 'meeting.final' : 'meeting.agendaStays')}</small>
+      {choices && !isSecondCall && (
+        <Row>
+          <LinkButton href={linkTo('meetings', id, 'add')}>{t('meeting.change.add')}</LinkButton>
+        </Row>
       )}
+      {choices && <AgendaRules meeting={found} />}
+      {!choices && mayCallMeetings(found) && !isCancelled && <small>{t('meeting.final')}</small>}
       {firm && <Proxies meeting={found} firm={firm} />}
     </>,
   );
 };
+
+function partOfMeeting(visit: MemberVisit, found: Meeting, place: string, part: string | undefined) {
+  if (place === 'add') return addItems(visit, found);
+  const item = found.items[Number(place) - 1];
+  return item && (part === 'again' ? newVote(visit, found, item) : onWall(visit, found, Number(place)));
+}
 
 interface OnAgendaProps {
   readonly meeting: Meeting;
   readonly item: Item;
   readonly place: number;
   readonly mayEdit: boolean;
+  /** Set if the viewer can change the agenda. */
+  readonly choices: MeetingCallData | undefined;
   readonly proposals: Parameters<typeof proposalsAbout>[1];
 }
 
-function AgendaItem({ meeting, item, place, proposals, mayEdit }: OnAgendaProps) {
+function AgendaItem({ meeting, item, place, proposals, mayEdit, choices }: OnAgendaProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo, firm } = visit;
   // `standing` is the presence while voting is open; before and after that, it is null.
@@ -112,6 +133,7 @@ function AgendaItem({ meeting, item, place, proposals, mayEdit }: OnAgendaProps)
         <>
           <Why result={result} />
           <SignedList of={item} />
+          <AfterCount meeting={meeting} item={item} place={place} />
         </>
       )}
       {standing && standing.present > 0 && (
@@ -133,6 +155,7 @@ function AgendaItem({ meeting, item, place, proposals, mayEdit }: OnAgendaProps)
       {waitsForOthers(item) && <p>{t('meeting.countAwaitingOthers')}</p>}
       {firm && <Ballot meeting={meeting} item={item} firm={firm} />}
       {mayEdit && hasOpenQuestion(meeting, item) && <EditQuestion meeting={meeting} item={item} />}
+      {choices && <MendItem meeting={meeting} item={item} choices={choices} />}
       {/* The tellers' count waits for a second person. */}
       {item.reportId && (
         <>

@@ -9,7 +9,7 @@ import { BudgetEnd, daysToPay, PayeeFields } from './spending-fields';
 import { ruleValue } from './statutes';
 
 /** For each kind of motion, the fields to fill in: what its question does not name already. */
-const fieldsOf = {
+export const fieldsOf = {
   ADMIT: [],
   TRANSFER: [],
   DISMISS: [],
@@ -28,7 +28,7 @@ const fieldsOf = {
   DISSOLVE: [],
 } as const;
 type Subject = keyof typeof fieldsOf;
-type FieldName = (typeof fieldsOf)[Subject][number];
+export type FieldName = (typeof fieldsOf)[Subject][number];
 
 export interface Motion {
   readonly label: string;
@@ -38,7 +38,7 @@ export interface Motion {
 }
 
 /** The things to choose from in each field. The `book` of an asset or a purchase is the consortium that owns it. */
-function listChoices({
+export function listChoices({
   consortium,
   sharedAssets,
   bulkPurchases,
@@ -97,9 +97,11 @@ interface MotionFieldProps {
   /** The prefix of the names of its fields. */
   readonly row: string;
   readonly of: MeetingCallData;
+  /** What to choose from, in place of the usual list. */
+  readonly choices?: readonly Named[] | undefined;
 }
 
-export function MotionField({ field, row, of }: MotionFieldProps) {
+export function MotionField({ field, row, of, choices }: MotionFieldProps) {
   const { t, format } = useVisit();
   const { currency, books } = of.consortium!;
   const name = `${row}${field}`;
@@ -122,7 +124,7 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
     case 'purpose':
       return <Input name={name} label={t('meeting.call.purpose')} hint={t('meeting.call.purposeHelp')} />;
     case 'payee':
-      return <PayeeFields row={row} suppliers={listChoices(of).supplierId ?? []} />;
+      return <PayeeFields row={row} suppliers={choices ?? listChoices(of).supplierId ?? []} />;
     case 'billDueAt':
       return <Input name={`${row}dueAt`} day="end" label={t('money.own.dueAt')} text={format.fieldInDays(daysToPay)} />;
     case 'part':
@@ -130,7 +132,9 @@ export function MotionField({ field, row, of }: MotionFieldProps) {
     case 'rules':
       return <AmendmentFields row={row} of={of} />;
     default:
-      return <Input name={name} label={t(`meeting.call.about.${field}`)} options={listChoices(of)[field] ?? []} />;
+      return (
+        <Input name={name} label={t(`meeting.call.about.${field}`)} options={choices ?? listChoices(of)[field] ?? []} />
+      );
   }
 }
 

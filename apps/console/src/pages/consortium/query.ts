@@ -47,7 +47,10 @@ export const meetingDocument = graphql(
               purpose
               payee
               endsAt
+              dueAt
+              closesAt
               action {
+                id
                 title
               }
               enterprise {
@@ -55,15 +58,19 @@ export const meetingDocument = graphql(
                 name
               }
               person {
+                id
                 name
               }
               supplier {
+                id
                 name
               }
               asset {
+                id
                 title
               }
               purchase {
+                id
                 title
               }
               amount {
@@ -72,6 +79,7 @@ export const meetingDocument = graphql(
               }
               rules {
                 rule
+                subject
                 clause
                 value
               }

@@ -7,13 +7,16 @@ import { FormsInCell } from '../../parts/corrections/row-forms';
 import { nameColumn } from '../../parts/members/member-column';
 import type { Named } from '../../parts/pickers/parties';
 import { keepsBooks, useMemberVisit } from '../../visit';
+import { Admission } from './admission';
 import type { Founding } from './founding.query';
 
 interface SignProps {
   readonly of: Founding;
   /** The members whose signature the viewer can record from a paper. */
   readonly members: readonly Named[];
+  /** False after the founding, when an enterprise signs in order to be admitted. */
   readonly isSigning: boolean;
+  readonly holdsShares: boolean;
 }
 
 function priceOfShares(founding: Founding, shares: number) {
@@ -23,7 +26,7 @@ function priceOfShares(founding: Founding, shares: number) {
   return { amount, currency: (founding.exchange ?? founding).currency };
 }
 
-export function Sign({ of, members, isSigning }: SignProps) {
+export function Sign({ of, members, isSigning, holdsShares }: SignProps) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
   const { id: consortiumId, statutesVersion, signatures } = of;
@@ -31,10 +34,10 @@ export function Sign({ of, members, isSigning }: SignProps) {
   const otherMembers = members.filter(({ id }) => !signerIds.has(id));
   const price = format.money(priceOfShares(of, 1));
   // Members see only their own signature, so its number would be wrong for them.
-  const title = keepsBooks(visit)
+  const foundersTitle = keepsBooks(visit)
     ? t('consortium.sign.signedCount', { count: signatures.filter(({ isOutdated }) => !isOutdated).length })
     : t('step.signStatutes.title');
-  const look = maySend(of, 'foundConsortium') ? 'plain' : 'primary';
+  const look = maySend(of, 'foundConsortium') || (!isSigning && maySend(of, 'callMeeting')) ? 'plain' : 'primary';
   const form = { mutation: 'signStatutes', look } as const;
   const values = { consortiumId, statutesVersion, corrects: '' };
   const sharesField = (shares = 1) => (
@@ -53,9 +56,12 @@ export function Sign({ of, members, isSigning }: SignProps) {
     children: [<Input name="enterpriseId" options={otherMembers} />, sharesField(), <SignedPaperInput />],
   };
   return (
-    <Card title={title}>
-      <Signatures of={of} members={members} />
-      {firm && !signerIds.has(firm.id) && maySend(of, 'signStatutes') && (
+    <Card
+      title={isSigning ? foundersTitle : t('consortium.join.title')}
+      note={isSigning ? undefined : t('consortium.join.help')}
+    >
+      <Signatures of={of} members={members} isSigning={isSigning} />
+      {firm && !holdsShares && !signerIds.has(firm.id) && maySend(of, 'signStatutes') && (
         <Form
           {...form}
           values={{ ...values, enterpriseId: firm.id }}
@@ -65,12 +71,16 @@ export function Sign({ of, members, isSigning }: SignProps) {
         </Form>
       )}
       {otherMembers.length > 0 &&
-        (firm ? <FoldedForm {...onPaper} title={t('consortium.sign.onPaper')} look="plain" /> : <Form {...onPaper} />)}
+        (firm || !isSigning ? (
+          <FoldedForm {...onPaper} title={t('consortium.sign.onPaper')} look="plain" />
+        ) : (
+          <Form {...onPaper} />
+        ))}
     </Card>
   );
 }
 
-function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
+function Signatures({ of, members, isSigning }: Omit<SignProps, 'holdsShares'>) {
   const visit = useMemberVisit();
   const { t, format, firm } = visit;
   const mayMend = (id: string | undefined) =>
@@ -88,6 +98,10 @@ function Signatures({ of, members }: Omit<SignProps, 'isSigning'>) {
           value: ({ shares }) => t('consortium.shares.count', { shares }),
           note: ({ shares }) => format.money(priceOfShares(of, shares)),
           place: 'key',
+        },
+        next: !isSigning && {
+          label: t('consortium.join.next'),
+          cell: (signature) => <Admission of={of} signature={signature} />,
         },
         mend: {
           label: t('mend.correct'),

@@ -80,6 +80,7 @@ export const consortiumFacts: FactTable<ConsortiumState, ConsortiumEvent> = {
     'MeetingCalled',
     'MeetingCancelled',
     'MeetingMoved',
+    'AgendaChanged',
     'MeetingOpened',
     'ProxyGiven',
     'BallotCast',

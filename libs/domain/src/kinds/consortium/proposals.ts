@@ -1,6 +1,7 @@
 import { money, type EnterpriseId } from '@jointly/kernel';
 import { toTerms, type ProposalsOf } from '../../framework/proposals';
 import type { ConsortiumEvent } from './events';
+import { outcomeOfCount } from './rules/votes';
 import type { Consortium } from './state/consortium';
 import { multiplyMoney, sharePrice } from './state/statutes';
 
@@ -21,9 +22,12 @@ export const consortiumProposals: ProposalsOf<ConsortiumEvent, Consortium> = {
     // A motion that passes is carried out.
     VotesReported: {
       leftOut: ['itemId'],
-      effects: ({ meetingId, itemId }, { meetings }) => ({
-        motion: meetings.get(meetingId)?.items.get(itemId)?.motion,
-      }),
+      effects: ({ meetingId, itemId }, consortium, now) => {
+        const meeting = consortium.meetings.get(meetingId);
+        const item = meeting?.items.get(itemId);
+        const decides = meeting && item?.report && outcomeOfCount(consortium, meeting, item, now);
+        return { motion: item?.motion, decides };
+      },
     },
   },
   changesOfPapers: {

@@ -95,6 +95,15 @@ export const consortiumRefusals = {
     'All seats on the board are taken; it has {most} ({clause}). Put the dismissal of a member of the board on the agenda, before the election.',
     'agenda',
   ],
+  AGENDA_NEEDS_NOTICE:
+    'Members must hear of this change {days} days before the meeting ({clause}), and fewer are left. Use “Move date or place” to give the meeting a later day first, or call a further meeting.',
+  SECOND_CALL_STAYS:
+    'A second call has only the items of the first meeting, since it needs a lower quorum. Call a further meeting for anything else.',
+  LAST_AGENDA_ITEM: 'This is the only item on the agenda. Add another one first, or call the meeting off.',
+  AGENDA_FULL: 'An agenda has {most} items at most. Withdraw one, or call a further meeting.',
+  ON_AGENDA_ALREADY: 'The same motion is on the agenda already. Leave it out, or withdraw one of the two.',
+  EXCESS_ITEM_STAYS:
+    'Jointly itself puts spending above the officers’ limit on the agenda. Leave this item as it is, so that the members vote on it.',
   MEETING_BEGAN: ['The meeting has begun, or is over.', 'meetingId', 'REFRESH'],
   TOO_MANY_PROXIES: [
     'That member votes for {most} others already, which is the maximum ({clause}). Choose another member.',

@@ -1,4 +1,4 @@
-// Tells shareholders what a meeting decided, that it was moved or cancelled, or that a question was edited.
+// Tells shareholders what a meeting decided, that it was moved or cancelled, or that its agenda changed.
 import { flatMapAsync } from 'es-toolkit';
 import { isRecent, startOfNews, type FindNews, type FoundNews } from '../../joint-actions/news';
 
@@ -29,6 +29,18 @@ export const newsOfEditedQuestions: FindNews = async (member, models) => {
     const holdings = await models.consortia.capTable(meeting.consortiumId);
     const isInvited = holdings.some(({ enterpriseId }) => enterpriseId === member);
     return isInvited ? [{ subjectId, title, became: 'QUESTION_EDITED', version, wording }] : [];
+  });
+};
+
+export const newsOfChangedAgendas: FindNews = async (member, models) => {
+  const meetings = await models.consortia.meetingsUntil(models.clock.now());
+  return flatMapAsync(meetings, async ({ id: subjectId, title, changedAgenda, ...meeting }): Promise<FoundNews[]> => {
+    if (!changedAgenda || meeting.isCancelled || !isRecent(changedAgenda.at, models)) return [];
+    const holdings = await models.consortia.capTable(meeting.consortiumId);
+    if (!holdings.some(({ enterpriseId }) => enterpriseId === member)) return [];
+    const hasProxy = meeting.proxies.some(({ enterpriseId }) => enterpriseId === member);
+    const lostProxy = !hasProxy && changedAgenda.endedProxies.includes(member);
+    return [{ subjectId, title, became: lostProxy ? 'PROXY_ENDED' : 'AGENDA_CHANGED', version: changedAgenda.at }];
   });
 };
 

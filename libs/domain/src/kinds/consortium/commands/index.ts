@@ -1,3 +1,4 @@
+export * from './change-agenda';
 export * from './correct-payee';
 export { CorrectShares } from './correct-shares';
 export * from './founding';

@@ -5,6 +5,7 @@ import { requireExisting } from '../../../framework/existing';
 import { noSuch } from '../../../framework/refusals';
 import { calendarLater } from '../../../parts/time-zone';
 import { refusal } from '../refusals';
+import type { Consortium } from '../state/consortium';
 import { neededRule, ruleValue } from '../state/statutes';
 import type { ConsortiumRule } from './consortium-command';
 
@@ -16,13 +17,17 @@ export interface Times {
 export const endsAfterItBegins: ConsortiumRule<Times> = (_consortium, { data }) =>
   data.endsAt > data.startsAt ? undefined : refusal('DEADLINES_OUT_OF_ORDER', { field: 'endsAt' });
 
-export const isTimely: ConsortiumRule<Times, AssociationLookups> = (consortium, command, known) => {
-  const { data, now } = command;
+/** The notice period with its clause, if fewer days are left until `startsAt`. */
+export function findMissedNotice(consortium: Consortium, startsAt: Instant, now: Instant, known: AssociationLookups) {
   const notice = neededRule(consortium, 'NOTICE_DAYS');
   const { timeZone } = requireExisting(known.association.state);
-  if (data.startsAt < calendarLater(now, { days: ruleValue(notice) }, timeZone))
-    return refusal('SHORT_NOTICE', { days: notice.value, clause: notice.clause });
-  return endsAfterItBegins(consortium, command, known);
+  const isMissed = startsAt < calendarLater(now, { days: ruleValue(notice) }, timeZone);
+  return isMissed ? { days: notice.value, clause: notice.clause } : undefined;
+}
+
+export const isTimely: ConsortiumRule<Times, AssociationLookups> = (consortium, command, known) => {
+  const missed = findMissedNotice(consortium, command.data.startsAt, command.now, known);
+  return missed ? refusal('SHORT_NOTICE', missed) : endsAfterItBegins(consortium, command, known);
 };
 
 export interface OnMeeting {

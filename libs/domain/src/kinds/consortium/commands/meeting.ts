@@ -1,5 +1,5 @@
 // Meetings of a consortium's members: calling and cancelling them, and their minutes.
-import { accept, ifSet, money, newIdOf, optional, described, recordAs } from '@jointly/kernel';
+import { accept, ifSet, newIdOf, optional, described, recordAs } from '@jointly/kernel';
 import { noSuch } from '../../../framework/refusals';
 import { isNotClusterAgent } from '../../../authority';
 import { evidenceSchema } from '../../../parts/evidence';
@@ -8,11 +8,9 @@ import { withAssociation } from '../../../framework/lookups';
 import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
 import { calledFields, motionSchema, NetAssetsNoted, type Motion } from '../events';
 import { refusal } from '../refusals';
-import { motionRefusal } from '../rules/motions';
-import { afterAccounts, shareCapital } from '../state/share-value';
+import { itemRefusal, numbered, seatsRefusal, withNetAssets } from '../rules/agenda';
+import { shareCapital } from '../state/share-value';
 import { excessMotions } from '../state/excesses';
-import { freeSeats } from '../rules/votes';
-import { amendedRules, neededRule } from '../state/statutes';
 import type { Consortium } from '../state/consortium';
 import { hasNotBegun, isTimely, type Times } from './meeting-rules';
 import { lookUpNamed, namesExistingThings, type NamedLookups } from './named';
@@ -25,20 +23,15 @@ interface Calling extends Times {
   readonly secondCallOf?: string;
 }
 
-/** Accounts that name no amount get the net assets that were last noted from the books. */
-function withNetAssets(consortium: Consortium, agenda: readonly Motion[] = []): readonly Motion[] {
-  const { bookSurplus, currency } = consortium;
-  if (bookSurplus === undefined) return agenda;
-  const amount = money(Math.max(0, bookSurplus + shareCapital(consortium).minor), currency);
-  return agenda.map((one) => (one.subject === 'APPROVE_ACCOUNTS' ? { amount, ...one } : one));
-}
+const ownMotions = (consortium: Consortium, agenda: readonly Motion[] = []): Motion[] =>
+  agenda.map((motion) => withNetAssets(consortium, motion));
 
 /** A second call has exactly the items that the first meeting could not decide for lack of a quorum. */
 const wholeAgenda = (consortium: Consortium, { agenda, secondCallOf }: Calling): readonly Motion[] => {
   const firstMeeting = secondCallOf === undefined ? undefined : consortium.meetings.get(secondCallOf);
   const itemsWithoutQuorum =
     firstMeeting?.items.valueSeq().filter(({ result }) => result?.outcome === 'NO_QUORUM') ?? [];
-  return [...withNetAssets(consortium, agenda), ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
+  return [...ownMotions(consortium, agenda), ...[...itemsWithoutQuorum].map(({ motion }) => motion)];
 };
 
 /** What officers spent above their limit comes last on every agenda, as it stands when the meeting is called. */
@@ -58,29 +51,12 @@ const hasAnAgenda: ConsortiumRule<Calling> = (consortium, { data }) => {
   return isCalledAgain ? refusal('SECOND_CALL_ALREADY') : undefined;
 };
 
-/** A payout can rest on accounts that an earlier item of the same meeting approves. */
 const canBeDecided: ConsortiumRule<Calling> = (consortium, { data, now }) => {
-  const agenda = withNetAssets(consortium, data.agenda).filter(({ subject }) => subject !== 'APPROVE_EXCESS');
-  return firstRefusalIn(agenda, (motion) => {
-    const refused = motionRefusal(consortium, motion, now);
-    const accounts = agenda.slice(0, agenda.indexOf(motion)).findLast(({ subject }) => subject === 'APPROVE_ACCOUNTS');
-    return refused && accounts ? motionRefusal(afterAccounts(consortium, accounts.amount!), motion, now) : refused;
-  });
+  const agenda = ownMotions(consortium, data.agenda).filter(({ subject }) => subject !== 'APPROVE_EXCESS');
+  return firstRefusalIn(agenda, (motion) => itemRefusal(consortium, agenda, motion, now));
 };
 
-/** Refused before the members vote: on a board that is full, no candidate could get a seat. */
-const hasSeats: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] } }) => {
-  if (!agenda.some(({ office }) => office === 'BOARD')) return undefined;
-  const rules = amendedRules(
-    consortium.rules,
-    agenda.flatMap((motion) => motion.rules ?? []),
-  );
-  const amended = { ...consortium, rules };
-  const candidates = new Set(agenda.map(({ personId }) => personId));
-  if (freeSeats(amended, 'BOARD', candidates) > 0) return undefined;
-  const { value: seats, clause } = neededRule(amended, 'BOARD_SEATS');
-  return refusal('BOARD_FULL', { most: seats, clause });
-};
+const hasSeats: ConsortiumRule<Calling> = (consortium, { data: { agenda = [] } }) => seatsRefusal(consortium, agenda);
 
 export const CallMeeting = consortiumCommand({
   type: 'CallMeeting',
@@ -112,11 +88,7 @@ export const CallMeeting = consortiumCommand({
   decide: ({ id, data: { agenda, ...called } }, consortium, _known: NamedLookups) => {
     const meetingId = newMeetingId(id);
     const motions = withExcesses(consortium, wholeAgenda(consortium, { ...called, ...ifSet({ agenda }) }));
-    const items = motions.map((motion, place) => ({
-      itemId: `${meetingId}_${String(place + 1).padStart(2, '0')}`,
-      motion,
-    }));
-    return accept({ type: 'MeetingCalled', data: { ...called, meetingId, items } });
+    return accept({ type: 'MeetingCalled', data: { ...called, meetingId, items: numbered(meetingId, motions) } });
   },
 });
 

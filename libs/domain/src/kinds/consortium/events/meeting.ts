@@ -74,13 +74,25 @@ export const calledFields = {
   ),
 };
 
+const agendaItems = nonEmptyListSchema(objectSchema({ itemId: idSchema, motion: motionSchema }), 51);
+
 export const MeetingCalled = defineEvent('MeetingCalled', 'The members were called to a meeting, with its agenda.', {
   ...ofMeeting,
   ...calledFields,
   /** The earlier meeting that lacked a quorum for these items. */
   secondCallOf: optional(idSchema),
-  items: nonEmptyListSchema(objectSchema({ itemId: idSchema, motion: motionSchema }), 51),
+  items: agendaItems,
 });
+
+export const AgendaChanged = defineEvent(
+  'AgendaChanged',
+  'An item on the agenda of a meeting was corrected, withdrawn or added before the meeting began. The event has the whole new agenda.',
+  {
+    ...ofMeeting,
+    items: agendaItems,
+    endsProxies: optionalFlag('Set if the proxies end, since they were given for another agenda.'),
+  },
+);
 
 export const MeetingCancelled = defineEvent('MeetingCancelled', 'A meeting was cancelled.', ofMeeting);
 

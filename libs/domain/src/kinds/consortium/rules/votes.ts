@@ -209,6 +209,19 @@ export function voteEnded(consortium: Consortium, meetingId: string, itemId: str
     : [counted, ...(result.outcome === 'TIED' ? [] : boardDismissalEvents(consortium, meeting, item))];
 }
 
+/**
+ * What confirming the tellers' count of an item decides. Enough votes may not settle it yet, since a candidate or a
+ * payout depends on other counts.
+ */
+export function outcomeOfCount(consortium: Consortium, meeting: Meeting, item: Item, now: Instant) {
+  const { outcome } = item.result ?? decideResult(consortium, meeting, item, now);
+  if (item.result || outcome === 'NO_QUORUM' || outcome === 'REJECTED') return outcome;
+  const group = groupOf(item);
+  const others = meeting.items.filter((other) => group && groupOf(other) === group && other !== item);
+  const isSettled = item.motion.office ? others.every(isCounted) : others.isEmpty();
+  return isSettled ? outcome : 'ENOUGH_VOTES';
+}
+
 /** Whether an item's count is final. Its result may still wait for the counts of other candidates. */
 export const isCounted = ({ report, result }: Item): boolean => result !== undefined || report?.isConfirmed === true;
 

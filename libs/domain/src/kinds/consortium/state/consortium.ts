@@ -1,9 +1,10 @@
+import type { Static } from '@sinclair/typebox';
 import type { Map, OrderedMap } from 'immutable';
 import { sum } from 'es-toolkit';
 import type { EnterpriseId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../../authority/unconfirmed-commands';
 import type { Choice, ConsortiumPhase, Outsiders } from '../events/enums';
-import type { Motion, Result, Count } from '../events/meeting';
+import type { MeetingCalled, Motion, Result, Count } from '../events/meeting';
 import type { BookOwner, Statutes } from '../../../book-owner/state';
 import type { Absent } from '../../../framework/existing';
 
@@ -33,6 +34,9 @@ export interface Item {
   /** The result of its vote, with the rules that were applied. */
   readonly result?: Result;
 }
+
+/** An item of an agenda, as events list it. */
+export type ListedItem = Static<typeof MeetingCalled.schema>['items'][number];
 
 export interface Meeting {
   readonly title: string;

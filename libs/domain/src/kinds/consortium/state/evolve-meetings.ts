@@ -4,7 +4,7 @@ import { ifSet, type EnterpriseId, type EventOf, type RecordedEventOfType } from
 import { unchanged } from '../../../framework/fold-table';
 import { updateOrThrow, getOrThrow } from '../../../framework/get-or-throw';
 import type { TextEdited } from '../../../parties/entry/events';
-import type { Consortium, Item, Meeting } from './consortium';
+import type { Consortium, Item, ListedItem, Meeting } from './consortium';
 import { withExcessesOnAgenda } from './excesses';
 
 type MeetingEvent = EventOf<typeof import('../events/meeting')>;
@@ -15,10 +15,12 @@ type MeetingFolds = {
   ) => Consortium;
 };
 
+const toAgenda = (items: readonly ListedItem[]): Meeting['items'] =>
+  OrderedMap(items.map(({ itemId, motion }): [string, Item] => [itemId, { motion, ballots: Map() }]));
+
 export const meetingFolds: MeetingFolds = {
   MeetingCalled: (consortium, { data }) => {
     const { meetingId, title, startsAt, endsAt, byTellers = false, secondCallOf, items } = data;
-    const agenda = items.map(({ itemId, motion }): [string, Item] => [itemId, { motion, ballots: Map() }]);
     const proxies = OrderedMap<EnterpriseId, EnterpriseId>();
     const meeting = {
       title,
@@ -27,7 +29,7 @@ export const meetingFolds: MeetingFolds = {
       byTellers,
       ...ifSet({ secondCallOf }),
       proxies,
-      items: OrderedMap(agenda),
+      items: toAgenda(items),
     };
     return { ...withExcessesOnAgenda(consortium, data), meetings: consortium.meetings.set(meetingId, meeting) };
   },
@@ -37,6 +39,11 @@ export const meetingFolds: MeetingFolds = {
   }),
   MeetingMoved: (consortium, { data: { meetingId, title, startsAt, endsAt } }) =>
     withMeeting(consortium, meetingId, { title, startsAt, endsAt }),
+  AgendaChanged: (consortium, { data: { meetingId, items, endsProxies } }) =>
+    withMeeting(consortium, meetingId, {
+      items: toAgenda(items),
+      ...(endsProxies && { proxies: OrderedMap<EnterpriseId, EnterpriseId>() }),
+    }),
   MeetingOpened: (consortium, { data: { meetingId, electorate } }) => {
     const { law, rules } = consortium;
     const votes = Map(electorate.map(({ enterpriseId, votes }) => [enterpriseId, votes]));

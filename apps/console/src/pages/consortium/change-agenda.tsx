@@ -1,0 +1,98 @@
+// Mends the agenda of a meeting that has not begun.
+import { maySend } from '../../api/mutations';
+import { FoldedForm, Form, Notice } from '../../components';
+import type { PageContent } from '../../frame';
+import { withHeader } from '../../parts/page-content';
+import { FindSupplier, searchedSupplier } from '../../parts/pickers/find-supplier';
+import { useVisit, type MemberVisit } from '../../visit';
+import { Agenda } from './agenda';
+import { noticeDays } from './call';
+import { callDocument, type MeetingCallData } from './call.query';
+import { FilledMotion } from './filled-motion';
+import type { Item, Meeting } from './query';
+
+export const mayCallMeetings = ({ consortium }: Meeting): boolean =>
+  consortium !== null && maySend(consortium, 'callMeeting');
+
+/** An item has ballots from the beginning of its meeting on. */
+export const mayChangeAgenda = (meeting: Meeting): boolean =>
+  mayCallMeetings(meeting) &&
+  !meeting.isCancelled &&
+  !meeting.items.some(({ standing, result, ballots }) => standing ?? result ?? ballots.length > 0);
+
+/** What motions can name. */
+export const loadChoices = (visit: MemberVisit, { consortium }: Meeting): Promise<MeetingCallData> =>
+  visit.query(callDocument, { id: consortium?.id ?? '', supplier: searchedSupplier(visit) });
+
+/** Says which changes are still possible, and what follows from them. */
+export function AgendaRules({ meeting: { consortium, startsAt, isSecondCall } }: { readonly meeting: Meeting }) {
+  const { t, format } = useVisit();
+  if (isSecondCall) return <small>{t('meeting.change.atSecondCall')}</small>;
+  const days = consortium ? noticeDays(consortium) : 0;
+  const isLate = format.timeField(startsAt) < `${format.fieldInDays(days)}${format.timeField(format.now).slice(10)}`;
+  if (isLate) return <Notice tone="wait">{t('meeting.change.tooLate', { days })}</Notice>;
+  return <small>{t('meeting.change.inTime', { days })}</small>;
+}
+
+interface MendItemProps {
+  readonly meeting: Meeting;
+  readonly item: Item;
+  readonly choices: MeetingCallData;
+}
+
+/** A resolution has "Edit" for its question, and a dissolution has nothing to correct. */
+export function MendItem({ meeting, item: { id: itemId, motion }, choices }: MendItemProps) {
+  const { t } = useVisit();
+  if (motion.subject === 'APPROVE_EXCESS') return null;
+  return (
+    <>
+      {motion.subject !== 'RESOLUTION' && motion.subject !== 'DISSOLVE' && (
+        <FoldedForm
+          title={t('mend.correct')}
+          mutation="correctAgendaItem"
+          values={{ itemId }}
+          submit={t('mend.saveCorrection')}
+          look="plain"
+        >
+          <FilledMotion motion={motion} row="motion." of={choices} />
+          <AgendaRules meeting={meeting} />
+        </FoldedForm>
+      )}
+      {meeting.items.length > 1 && (
+        <FoldedForm
+          title={t('mend.withdraw')}
+          mutation="withdrawAgendaItem"
+          values={{ itemId }}
+          submit={t('meeting.change.withdraw')}
+          look="danger"
+        >
+          <small>{t('meeting.change.withdrawHelp')}</small>
+        </FoldedForm>
+      )}
+    </>
+  );
+}
+
+/** `/meetings/…/add`: further items for the agenda. */
+export async function addItems(visit: MemberVisit, meeting: Meeting): Promise<PageContent | undefined> {
+  if (!mayChangeAgenda(meeting) || meeting.isSecondCall) return undefined;
+  const { t, linkTo } = visit;
+  const choices = await loadChoices(visit, meeting);
+  const back = linkTo('meetings', meeting.id);
+  return withHeader(
+    { back: [back, meeting.title], title: t('meeting.change.add'), isNarrow: true },
+    <>
+      <AgendaRules meeting={meeting} />
+      <FindSupplier of={choices.suppliers} />
+      <Form
+        mutation="addAgendaItems"
+        values={{ meetingId: meeting.id }}
+        then={back}
+        cancel={back}
+        submit={t('meeting.change.addSubmit')}
+      >
+        <Agenda of={choices} isCalled />
+      </Form>
+    </>,
+  );
+}

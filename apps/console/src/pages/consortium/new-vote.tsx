@@ -1,0 +1,72 @@
+// A counted vote is final, so a wrong count is mended by a new vote on the same motion.
+import { Card, Form, LinkButton, Row } from '../../components';
+import type { PageContent } from '../../frame';
+import { withHeader } from '../../parts/page-content';
+import { useMemberVisit, type MemberVisit } from '../../visit';
+import { MeetingTimes } from './call';
+import { loadChoices, mayCallMeetings } from './change-agenda';
+import { FilledMotion } from './filled-motion';
+import { describeMotion } from './motion';
+import type { Item, Meeting } from './query';
+
+/** What passed has been carried out: another yes would do it twice, and a no would not undo it. */
+function canBeVotedAgain({ motion: { subject }, result }: Item): boolean {
+  if (!result || subject === 'APPROVE_EXCESS') return false;
+  if (result.outcome === 'PASSED') return subject === 'RESOLUTION';
+  return ['REJECTED', 'OUTVOTED', 'TIED'].includes(result.outcome);
+}
+
+interface WayOnProps {
+  readonly meeting: Meeting;
+  readonly item: Item;
+  readonly place: number;
+}
+
+/** What whoever calls meetings can do about a vote that is counted. */
+export function AfterCount({ meeting, item, place }: WayOnProps) {
+  const { t, linkTo } = useMemberVisit();
+  if (!mayCallMeetings(meeting) || !meeting.consortium) return null;
+  if (canBeVotedAgain(item))
+    return (
+      <Row>
+        <LinkButton href={linkTo('meetings', meeting.id, `${place}`, 'again')}>{t('meeting.newVote.title')}</LinkButton>
+      </Row>
+    );
+  if (item.result?.outcome !== 'PASSED' || !meeting.byTellers) return null;
+  return (
+    <small>
+      {t('meeting.newVote.carriedOut')}{' '}
+      <a href={linkTo('consortia', meeting.consortium.id, 'call')}>{t('meeting.call.title')}</a>
+    </small>
+  );
+}
+
+/** `/meetings/…/3/again`: calls a meeting with this motion. An election is repeated with all its candidates. */
+export async function newVote(visit: MemberVisit, meeting: Meeting, item: Item): Promise<PageContent | undefined> {
+  const { t, linkTo } = visit;
+  const { consortium } = meeting;
+  if (!consortium || !mayCallMeetings(meeting) || !canBeVotedAgain(item)) return undefined;
+  const choices = await loadChoices(visit, meeting);
+  const { office } = item.motion;
+  const items = office ? meeting.items.filter(({ motion }) => motion.office === office) : [item];
+  const back = linkTo('meetings', meeting.id);
+  return withHeader(
+    { back: [back, meeting.title], title: t('meeting.newVote.title'), note: t('meeting.newVote.help'), isNarrow: true },
+    <Form
+      mutation="callMeeting"
+      values={{ consortiumId: consortium.id }}
+      then={linkTo('meetings', '{id}')}
+      cancel={back}
+      submit={t('meeting.call.submit')}
+    >
+      {items.map((one, place) => (
+        <Card title={describeMotion(visit, one)}>
+          <FilledMotion motion={one.motion} row={`agenda.${place}.`} of={choices} />
+        </Card>
+      ))}
+      <Card>
+        <MeetingTimes of={consortium} byTellers={Boolean(meeting.byTellers)} />
+      </Card>
+    </Form>,
+  );
+}

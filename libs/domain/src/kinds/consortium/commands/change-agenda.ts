@@ -1,0 +1,141 @@
+// An item of an agenda is corrected, withdrawn or added before the meeting begins.
+import { isEqual } from 'es-toolkit';
+import { accept, described, refuse, type Decision, type Instant } from '@jointly/kernel';
+import { isNotClusterAgent, rejectOutdatedPapers, type AssociationLookups, type PaperEvent } from '../../../authority';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { withAssociation } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
+import { idSchema, nonEmptyListSchema } from '../../../framework/schemas';
+import { motionSchema, type ConsortiumEvent, type Motion } from '../events';
+import { refusal } from '../refusals';
+import { itemRefusal, needsNotice, numbered, seatsRefusal, withItemAdded, withNetAssets } from '../rules/agenda';
+import type { Consortium, ListedItem } from '../state/consortium';
+import { consortiumCommand, isOfficerOrCoordinator, type ConsortiumRule } from './consortium-command';
+import { newMeetingId } from './meeting';
+import { findMissedNotice, hasNotBegun } from './meeting-rules';
+import { lookUpNamed, namesExistingThings, type NamedLookups } from './named';
+
+type Items = readonly ListedItem[];
+
+interface Occasion {
+  readonly meetingId: string;
+  readonly now: Instant;
+  readonly known: AssociationLookups;
+}
+
+/** The most items beside the one about the officers' excess. */
+const mostItems = 50;
+
+const motionsOf = (items: Items): Motion[] => items.map(({ motion }) => motion);
+const isExcess = ({ subject }: Motion): boolean => subject === 'APPROVE_EXCESS';
+const meetingOfItem = ({ meetings }: Consortium, itemId: string): string =>
+  meetings.findKey(({ items }) => items.has(itemId)) ?? '';
+
+const itemIsOpen: ConsortiumRule<{ readonly itemId: string }> = (consortium, { data: { itemId } }) => {
+  const meeting = consortium.meetings.get(meetingOfItem(consortium, itemId));
+  if (!meeting) return noSuch('item on an agenda', 'itemId');
+  if (meeting.opened) return refusal('MEETING_BEGAN', { field: 'itemId' });
+  return isExcess(getOrThrow(meeting.items, itemId).motion) ? refusal('EXCESS_ITEM_STAYS') : undefined;
+};
+
+/** Checks the new motions, and that the change makes no other one impossible. */
+function agendaRefusal(consortium: Consortium, before: Motion[], after: Motion[], now: Instant) {
+  if (after.length === 0) return refusal('LAST_AGENDA_ITEM');
+  if (after.filter((motion) => !isExcess(motion)).length > mostItems)
+    return refusal('AGENDA_FULL', { most: mostItems });
+  const refused = firstRefusalIn(after, (motion) => {
+    const timesIn = (agenda: Motion[]) => agenda.filter((other) => isEqual(other, motion)).length;
+    if (timesIn(after) <= timesIn(before))
+      return itemRefusal(consortium, before, motion, now) ? undefined : itemRefusal(consortium, after, motion, now);
+    if (isExcess(motion)) return refusal('EXCESS_ITEM_STAYS');
+    return timesIn(after) > 1 ? refusal('ON_AGENDA_ALREADY') : itemRefusal(consortium, after, motion, now);
+  });
+  return refused ?? (seatsRefusal(consortium, before) ? undefined : seatsRefusal(consortium, after));
+}
+
+/** A change that needs notice ends the proxies, also those on papers that wait for confirmation. */
+function changeAgenda(
+  consortium: Consortium,
+  { now, known, meetingId }: Occasion,
+  change: (items: Items) => Items,
+): Decision<ConsortiumEvent | PaperEvent> {
+  const meeting = getOrThrow(consortium.meetings, meetingId);
+  const before = [...meeting.items].map(([itemId, { motion }]) => ({ itemId, motion }));
+  const items = [...change(before)];
+  if (isEqual(before, items)) return accept();
+  const refused = agendaRefusal(consortium, motionsOf(before), motionsOf(items), now);
+  if (refused) return refuse(refused);
+  const data = { consortiumId: consortium.consortiumId, meetingId, items };
+  if (!needsNotice(before, items)) return accept({ type: 'AgendaChanged', data });
+  if (meeting.secondCallOf !== undefined) return refuse(refusal('SECOND_CALL_STAYS'));
+  const missed = findMissedNotice(consortium, meeting.startsAt, now, known);
+  if (missed) return refuse(refusal('AGENDA_NEEDS_NOTICE', missed));
+  const papers = rejectOutdatedPapers(consortium, ({ said }) => said['meetingId'] === meetingId);
+  const endsProxies = (papers.length > 0 || !meeting.proxies.isEmpty()) && ({ endsProxies: true } as const);
+  return { events: [...papers, { type: 'AgendaChanged', data: { ...data, ...endsProxies } }] };
+}
+
+const itemId = described(idSchema, 'One of the `items` of a meeting that has not begun.');
+
+export const CorrectAgendaItem = consortiumCommand({
+  type: 'CorrectAgendaItem',
+  description:
+    'An officer or a coordinator corrects a motion before its meeting begins. Anything but a lower amount needs the whole notice period, and ends the proxies. One person is enough: only the members’ votes decide.',
+  fields: { itemId, motion: described(motionSchema, 'The whole motion, as it should be.') },
+  lookups: ({ association, data }) => ({
+    ...lookUpNamed(association, [data.motion ?? []].flat()),
+    ...withAssociation({ association, data }),
+  }),
+  allowed: [isNotClusterAgent],
+  rules: [
+    isOfficerOrCoordinator,
+    itemIsOpen,
+    namesExistingThings(({ motion }: { readonly motion: Motion }) => [motion]),
+  ],
+  decide: ({ now, data }, consortium, known: NamedLookups) => {
+    const corrected = { itemId: data.itemId, motion: withNetAssets(consortium, data.motion) };
+    return changeAgenda(consortium, { now, known, meetingId: meetingOfItem(consortium, data.itemId) }, (items) =>
+      items.map((item) => (item.itemId === data.itemId ? corrected : item)),
+    );
+  },
+});
+
+export const WithdrawAgendaItem = consortiumCommand({
+  type: 'WithdrawAgendaItem',
+  description:
+    'An officer or a coordinator takes an item off the agenda before its meeting begins. Withdrawing one of several candidates for an office needs the whole notice period, and ends the proxies. One person is enough: only the members’ votes decide.',
+  fields: { itemId },
+  allowed: [isNotClusterAgent],
+  rules: [isOfficerOrCoordinator, itemIsOpen],
+  decide: ({ now, data }, consortium, known) =>
+    changeAgenda(consortium, { now, known, meetingId: meetingOfItem(consortium, data.itemId) }, (items) =>
+      items.filter((item) => item.itemId !== data.itemId),
+    ),
+});
+
+export const AddAgendaItems = consortiumCommand({
+  type: 'AddAgendaItems',
+  description:
+    'An officer or a coordinator adds items to the agenda of a meeting. This needs the whole notice period, and ends the proxies. One person is enough: only the members’ votes decide.',
+  fields: {
+    meetingId: described(idSchema, 'The meeting, by the id that it got when it was called.'),
+    agenda: described(nonEmptyListSchema(motionSchema, mostItems), 'The further motions, in this order.'),
+  },
+  lookups: ({ association, data }) => ({
+    ...lookUpNamed(association, data.agenda ?? []),
+    ...withAssociation({ association, data }),
+  }),
+  allowed: [isNotClusterAgent],
+  rules: [
+    isOfficerOrCoordinator,
+    hasNotBegun,
+    namesExistingThings(({ agenda }: { readonly agenda: readonly Motion[] }) => agenda),
+  ],
+  decide: ({ id, now, data: { meetingId, agenda } }, consortium, known: NamedLookups) => {
+    const motions = agenda.map((motion) => withNetAssets(consortium, motion));
+    // The ids come from this command, so that none is that of a withdrawn item.
+    const added = numbered(newMeetingId(id), motions);
+    return changeAgenda(consortium, { now, known, meetingId }, (items) => added.reduce(withItemAdded, [...items]));
+  },
+});
