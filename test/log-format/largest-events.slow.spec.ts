@@ -28,6 +28,7 @@ const [articles, baskets, members] = [10_000, 2_000, 10_000];
 /** The lists whose schema has no limit, with the most that the rules allow. A new list of this kind has to be added here. */
 const longest: Readonly<Record<string, number>> = {
   'RoundOrderPlaced.lines': articles,
+  'RoundOrderCorrected.lines': articles,
   'RoundReceiptRecorded.lines': articles,
   'RoundReceiptRecorded.replanned': articles,
   'RoundInvoiceRecorded.lines': articles,

@@ -19,7 +19,7 @@ test('A coordinator takes out a basket after the order, and a treasurer approves
     await coordinator.getByRole('link', { name: 'Presser 0' }).first().click();
   }
   async function sendPaper(button: string, card: RegExp) {
-    await coordinator.locator('[name=evidence]').setInputFiles(paper);
+    await coordinator.locator('[name=evidence]').last().setInputFiles(paper);
     await send(coordinator, button);
     await treasurer.goto(round);
     expect(await treasurer.locator('.approval').innerText()).toMatch(card);

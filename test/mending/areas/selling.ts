@@ -4,7 +4,8 @@ import { by, calledOff, final, sentAgain, type Area } from '../ways';
 export const selling: Area = {
   OpenJointSale: by('CorrectEntry', 'CorrectSaleTerms', 'CancelJointSale'),
   CorrectSaleTerms: sentAgain(),
-  PromiseToSell: sentAgain('CorrectSalePromise'),
+  PromiseToSell: sentAgain('CorrectSalePromise', 'MoveSalePromise'),
+  MoveSalePromise: sentAgain(),
   CorrectSalePromise: sentAgain(),
   MoveSaleDate: sentAgain(),
   AnswerSaleDate: sentAgain('CorrectSalePromise'),

@@ -6,6 +6,7 @@ import { created, type Deed, type Play } from '../play';
 import { leave } from './association';
 import { advance, anyBook, bookField, ending, reason, type Course, type Detours } from './course';
 import { payIn } from './payments';
+import { correctBasket } from './round-correcting';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const articles = [
@@ -105,8 +106,15 @@ export const round: Course = {
   open,
   stages: [
     [fillBaskets, whileOpen],
-    [order],
-    [receive, { 'an unsigned excess stays unpaid': leaveUnsignedUnpaid, ...afterReceipt }],
+    [order, { 'a basket is corrected after the order': correctBasket }],
+    [
+      receive,
+      {
+        'an unsigned excess stays unpaid': leaveUnsignedUnpaid,
+        ...afterReceipt,
+        'a basket is corrected after the delivery': correctBasket,
+      },
+    ],
     [invoiceAndBill, afterBilling],
   ],
 };

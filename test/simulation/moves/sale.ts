@@ -7,6 +7,7 @@ import { created, type Play } from '../play';
 import { leave } from './association';
 import { anyBook, ending, reason, type Course, type Detours } from './course';
 import { settleAction } from './payments';
+import { movePromise } from './sale-moving';
 
 const grade = 'ordinary';
 const sellers = members.slice(0, 3);
@@ -135,6 +136,7 @@ const afterContract: Detours = {
 
 const afterDelivery: Detours = {
   'a weight is corrected': correctWeight,
+  'a promise is moved to another member': movePromise,
   'any member delivers more': (play, saleId) => weigh(play, saleId, play.dice.pick(members)),
   'transport is charged': recordCost,
 };
@@ -146,6 +148,7 @@ const afterSharing: Detours = {
     judge(play, saleId);
     share(play, saleId);
   },
+  'a promise is moved after the sharing': movePromise,
   'the proceeds are shared again': share,
 };
 

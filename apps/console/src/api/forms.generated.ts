@@ -162,6 +162,11 @@ const ShareCapitalInput: Fields = [
   { name: 'capPercent', type: 'Int', isRequired: true },
   { name: 'shares', type: 'Int', isRequired: true },
 ];
+const BasketLineInput: Fields = [
+  { name: 'article', type: 'String', isRequired: true },
+  { name: 'most', type: 'Decimal' },
+  { name: 'quantity', type: 'Decimal', isRequired: true },
+];
 const BatchLineKind = ['BANK', 'CAPITAL', 'CASH', 'DUES', 'JOINING_FEE', 'LOAN', 'MOBILE', 'PAYABLE', 'RECEIVABLE'];
 const CorrectedAmountInput: Fields = [
   { name: 'kind', type: 'BatchLineKind', isRequired: true, codes: BatchLineKind },
@@ -435,11 +440,6 @@ const ExchangeRateInput: Fields = [
   { name: 'publishedAt', type: 'DateTime' },
   { name: 'rate', type: 'Decimal', isRequired: true },
   { name: 'source', type: 'String', isRequired: true },
-];
-const BasketLineInput: Fields = [
-  { name: 'article', type: 'String', isRequired: true },
-  { name: 'most', type: 'Decimal' },
-  { name: 'quantity', type: 'Decimal', isRequired: true },
 ];
 const Outsiders = ['BUYERS', 'INVESTORS', 'PUBLIC_BODIES', 'SUPPLIERS'];
 const ArticleQuantityInput: Fields = [
@@ -816,6 +816,12 @@ export const forms = {
     { name: 'meterUnit', type: 'String' },
     { name: 'owner', type: 'OwnerInput', isRequired: true, fields: OwnerInput },
     { name: 'shareCapital', type: 'ShareCapitalInput', fields: ShareCapitalInput },
+  ] as Fields,
+  correctBasket: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   correctBatch: [
     { name: 'amounts', type: 'CorrectedAmountInput', isList: true, fields: CorrectedAmountInput },
@@ -1317,6 +1323,12 @@ export const forms = {
   ] as Fields,
   moveSaleDate: [
     { name: 'deliveryDueAt', type: 'DateTime', isRequired: true },
+    { name: 'saleId', type: 'ID', isRequired: true },
+  ] as Fields,
+  moveSalePromise: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', isRequired: true, fields: EvidenceInput },
+    { name: 'fromEnterpriseId', type: 'ID', isRequired: true },
     { name: 'saleId', type: 'ID', isRequired: true },
   ] as Fields,
   nameCustodians: [

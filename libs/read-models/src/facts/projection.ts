@@ -107,7 +107,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 25,
+  foldVersion: 26,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

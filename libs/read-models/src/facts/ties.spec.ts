@@ -1,4 +1,11 @@
-import { allCommands, CorrectCommitment, CorrectPledge, MovePurchaseOrder, MoveRoundBasket } from '@jointly/domain';
+import {
+  allCommands,
+  CorrectCommitment,
+  CorrectPledge,
+  MovePurchaseOrder,
+  MoveRoundBasket,
+  MoveSalePromise,
+} from '@jointly/domain';
 import {
   article,
   AssetStory,
@@ -12,6 +19,7 @@ import {
   price,
   PurchaseStory,
   RoundStory,
+  SaleStory,
   treasurer,
   type Answer,
   type Story,
@@ -76,6 +84,19 @@ describe('An order that is mended', () => {
     }
     expect(await corrects(0)).toEqual([[[first, right]], 2]);
     expect(await corrects(300)).toEqual([[[first, wrong, right]], 3]);
+  });
+
+  it('ties the right member of a sale that is shared out, and is no answer of the wrong one', async () => {
+    const story = new SaleStory().contracts(100, 100);
+    story.judges(story.sends(story.delivers(1, 100), story.delivers(2, 100)), 200);
+    story.ends().buyerPays().shares();
+    story.confirms(story.does(MoveSalePromise, move));
+    expect(await partiesIn(story)).toEqual([[first, right]]);
+    const { figure } = await lookAt(story, ({ indicators }) => indicators.participation({}));
+    expect(figure.members.filter(({ responded }) => responded)).toMatchObject([
+      { enterpriseId: first },
+      { enterpriseId: right },
+    ]);
   });
 
   it('ties the right member of a billed round', async () => {

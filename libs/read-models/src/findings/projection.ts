@@ -27,7 +27,7 @@ import { tables, type Tables } from './tables';
  */
 export const findings = defineProjection({
   name: 'findings',
-  foldVersion: 7,
+  foldVersion: 8,
   categories: actingCategories,
   aggregates: [association, bulkPurchase],
   tables,

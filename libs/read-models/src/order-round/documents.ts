@@ -175,7 +175,7 @@ export interface AnswerDocument extends Listed {
   readonly status: 'FILLED' | 'EMPTY' | 'LEFT_OUT';
   readonly leftOutReason?: SealedAt;
   /** Set if a basket was moved to the member or away from it. */
-  readonly mended?: { readonly how: 'ADDED' | 'REMOVED'; readonly at: Instant };
+  readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED'; readonly at: Instant };
 }
 
 /** The last hand-out to a member in a round. `since` is the number of its event. */

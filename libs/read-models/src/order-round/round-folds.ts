@@ -35,7 +35,7 @@ function storeAnswer(
   });
 }
 
-/** After the order, a basket can only be taken out. Its member is told. */
+/** After the order, this event takes a basket out. Its member is told. */
 function setBasket(event: Event<'BasketSet'>, tables: RoundTables): void {
   const { orderedAt } = tables.rounds.getOrThrow(event.data.roundId);
   storeAnswer(event, tables, {
@@ -112,6 +112,8 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
   PhoneOrderRecorded: documentsUnchanged,
   PhoneOrderTold: documentsUnchanged,
   BasketSet: setBasket,
+  BasketCorrected: (event, tables) =>
+    storeAnswer(event, tables, { status: 'FILLED', mended: { how: 'CORRECTED', at: event.occurredAt } }),
   BasketDropped: (event, tables) => storeAnswer(event, tables, { status: 'EMPTY' }),
   BasketLeftOut: (event, tables) =>
     storeAnswer(event, tables, { status: 'LEFT_OUT', leftOutReason: dataWithSealPlaces(event).reason }),
@@ -144,6 +146,7 @@ export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
       orderedAt: occurredAt,
       orderTotal: data.total,
     }),
+    RoundOrderCorrected: ({ data }) => ({ orderTotal: data.total }),
     OrderRoundCancelled: (event) => {
       const { reason: cancelReason } = dataWithSealPlaces(event);
       return { phase: 'CANCELLED', work: 'NONE', calledOffAt: event.occurredAt, cancelReason };

@@ -50,6 +50,8 @@ const laterActions = new Set([
   'addAgendaItems',
   'correctAgendaItem',
   'withdrawAgendaItem',
+  'correctBasket',
+  'moveSalePromise',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

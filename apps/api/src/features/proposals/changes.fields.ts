@@ -18,6 +18,7 @@ import { defineQuery } from '../../core/queries/query';
 import type { Viewer } from '../../core/rights/viewer';
 import { withArticleNames } from '../order-round/proposed-articles';
 import { closingFigures } from '../financial-years/closing-figures';
+import { proposedOrder } from '../order-round/proposed-order';
 import { proposedPrices } from '../order-round/proposed-prices';
 import { auditorInterests } from './auditor-interests';
 import { changeShape, showChanges, type ValueContent } from './change-shapes';
@@ -43,7 +44,9 @@ const changesShown = defineQuery({
     const added = whileOpen ? [await proposedPrices(event, models), await auditorInterests(event, models)] : [];
     const listed = listProposalChanges(event, whileOpen || undefined);
     const named = proposal.roundId ? await withArticleNames(listed, proposal.roundId, models) : listed;
-    const figures = whileOpen ? await closingFigures(event, models) : [];
+    const figures = whileOpen
+      ? [...(await closingFigures(event, models)), ...(await proposedOrder(event, models))]
+      : [];
     const visible = await withoutOthers([...named, ...added.flat(), ...figures], viewer, () =>
       findInterestedFirms(proposal, viewer, models),
     );

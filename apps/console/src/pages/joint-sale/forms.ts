@@ -16,6 +16,7 @@ export const jointSaleForms = [
   defineForm('correctSaleTerms', { checks: [dropEmptiedGrades], questions: [showCorrection], replacesRecord: true }),
   defineForm('excuseSalePromise'),
   defineForm('moveSaleDate'),
+  defineForm('moveSalePromise'),
   defineForm('noteGatePrices', {
     checks: [citeEarlierPaper],
     questions: [askAboutGatePrices, showCorrection],

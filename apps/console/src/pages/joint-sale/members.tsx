@@ -10,6 +10,7 @@ import { useMemberVisit, type Visit } from '../../visit';
 import { memberColumn, nameColumn } from '../../parts/members/member-column';
 import { inGrade } from './grades';
 import { MendPart } from './member-mending';
+import { MovePromise } from './move';
 
 export const sumQuantities = (all: readonly { readonly quantity: Quantity }[], unit: string): Quantity => ({
   value: all.reduce((sum, { quantity }) => sum.plus(quantity.value), new Decimal(0)).toFixed(),
@@ -101,6 +102,7 @@ export function Members({ sale }: OfSale) {
           cell: ({ part, status }) => (
             <FormsInCell>
               <MendPart sale={sale} part={part} isShort={status === 'missing' || status === 'short'} />
+              <MovePromise sale={sale} part={part} />
             </FormsInCell>
           ),
           place: 'end',

@@ -16,6 +16,7 @@ export const orderRoundForms = [
   defineForm('changeRoundCollection', { replacesRecord: true }),
   defineForm('changeRoundDeadline', { replacesRecord: true }),
   defineForm('confirmRoundHandOuts'),
+  defineForm('correctBasket', { questions: [showCorrection], replacesRecord: true }),
   defineForm('endSupplierInterest'),
   defineForm('endSupplyAgreement'),
   defineForm('importPriceListFile', { checks: [requireShown] }),

@@ -53,6 +53,7 @@ const eventsOfOrders = new Set([
   'PurchaseOrderCorrected',
   'BulkPurchaseCancelled',
   'RoundOrderPlaced',
+  'RoundOrderCorrected',
   'OrderRoundCancelled',
 ]);
 

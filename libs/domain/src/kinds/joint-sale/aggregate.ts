@@ -36,6 +36,7 @@ export const jointSale: Aggregate<JointSaleState, JointSaleEvent> = {
       commands.ExcuseSalePromise,
       commands.CorrectSalePromise,
       commands.AnswerSaleDate,
+      commands.MoveSalePromise,
     ]),
   ],
   deadlines: saleDeadlines,

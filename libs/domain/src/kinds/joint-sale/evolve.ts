@@ -176,7 +176,7 @@ function withMovedDate(sale: Sale, moved: SaleData<'SaleDateMoved'>): Sale {
   };
 }
 
-function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
+export function withDelivery(sale: Sale, data: SaleData<'SaleDelivered'>): Sale {
   const { enterpriseId, deliveryId, corrects, grade, quantity, weighedAt, plots, amount, creditId } = data;
   const earlier = sale.deliveries.get(corrects ?? '');
   // For a corrected delivery, `amount` is only the change of its advance.

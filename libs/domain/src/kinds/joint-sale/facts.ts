@@ -33,9 +33,17 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
         ? []
         : [saleFact(event.data, { fact: 'responded', enterprise, response: 'JOINED' })]),
       saleFact(event.data, { fact: 'intended', enterprise, quantity: quantityOf(totalOf(promised), item.unit) }),
+      ...(event.data.movedTo ? [saleFact(sale, { fact: 'responded', enterprise, response: 'NONE' })] : []),
       // Under a contract, a promise changes only by a correction.
       ...commitmentsOf(uniq([enterprise, ...sale.promises.keys()]), event, sale),
       ...(sale.contract && promised.length === 0 ? withdrawnGains(sale, enterprise) : []),
+      // While a contract waits, a promise changes only by a move to the right member.
+      ...(sale.proposed
+        ? [
+            gainFact(promisedGain(sale, enterprise, noPrices), 'ESTIMATED'),
+            ...gainFacts(sale, sale.proposed, 'ESTIMATED'),
+          ]
+        : []),
     ];
   },
   SalePromiseLapsed: (_before, { data: { enterpriseId: enterprise } }, sale) => {
@@ -64,6 +72,11 @@ export const jointSaleFacts: FactTable<JointSaleState, JointSaleEvent> = {
   SaleProceedsShared: (before, { data }) => {
     const parties = new Set([...requireExisting(before).deliveries.values()].map(({ enterpriseId }) => enterpriseId));
     // A `tie` says that these parties acted together.
+    const isTiedWrongly = latestShares(requireExisting(before)).some(
+      ({ enterpriseId, isFinal, quantity }) => isFinal && quantity.value !== '0' && !parties.has(enterpriseId),
+    );
+    if (data.isFinal && isTiedWrongly)
+      return [saleFact(data, { fact: 'tie', parties: [...parties].sort(), isCorrection: true })];
     return data.isFinal && parties.size > 1 ? [saleFact(data, { fact: 'tie', parties: [...parties].sort() })] : [];
   },
   MemberProceedsShared: (_before, { data }) => (data.isFinal ? [gainFact(data, 'REALISED')] : []),

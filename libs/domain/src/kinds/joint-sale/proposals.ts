@@ -4,6 +4,8 @@ import { advanceFor, sumCorrectedAdvances } from './advances';
 import { previewCorrectedContract } from './corrected-contract';
 import { sharingTerms, withCorrectedTerms, type CorrectedTerms } from './corrected-terms';
 import type { JointSaleEvent, SaleData } from './events';
+import type { MovedBetween } from '../../joint-action/moving';
+import { describeMovedPromise } from './moved-promise';
 import { totalCost } from './sharing';
 import { latestShares, type Sale } from './state';
 import type { ProposalsOf } from '../../framework/proposals';
@@ -100,6 +102,7 @@ export const saleProposals: ProposalsOf<JointSaleEvent, Sale> = {
         advances: findCorrectedAdvances(said as CorrectedTerms, sale)?.before,
       }),
     },
+    MoveSalePromise: { effects: (said, sale) => describeMovedPromise(said as unknown as MovedBetween, sale) },
     MoveSaleDate: { before: (_, { contract }) => ({ deliveryDueAt: contract?.deliveryDueAt }) },
   },
   approved: {

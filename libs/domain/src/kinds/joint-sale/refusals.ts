@@ -60,6 +60,12 @@ export const saleRefusals = {
     'shareId',
     'ASK_SOMEBODY',
   ],
+  HAS_OWN_PROMISE: [
+    'This member has a promise of its own in this sale. Correct the deliveries and the promises of both members instead.',
+    'enterpriseId',
+  ],
+  TOO_MANY_DELIVERIES:
+    'A promise can be moved with {most} deliveries at most. Correct the member of the others one by one first.',
   HANDED_OVER: 'Members have handed over goods already. Withdraw their deliveries first.',
 } as const satisfies RefusalTable;
 

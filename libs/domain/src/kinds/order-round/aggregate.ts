@@ -63,6 +63,7 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
     ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [
       commands.SetBasket,
       commands.MoveRoundBasket,
+      commands.CorrectBasket,
     ]),
   ],
   deadlines,

@@ -16,6 +16,7 @@ import { evolveByType, unchanged } from '../../framework/fold-table';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
 import { isPlanFixed } from './rules/allotment';
+import { withCorrectedLines, withCorrectedOrder } from './rules/corrected-basket';
 import { afterCorrection } from './rules/correction';
 import { withMovedBasket } from './rules/moved-basket';
 import {
@@ -59,10 +60,11 @@ export const withOrder = (round: Round, { lines, goods, freight, total }: OrderF
   ),
 });
 
-function withAllotment(round: Round, { article, of, shares, othersStay }: RoundData<'ArticleAllotted'>): Round {
+export function withAllotment(round: Round, { article, of, shares, othersStay }: RoundData<'ArticleAllotted'>): Round {
   const field = of === 'ORDER' ? 'allotted' : 'replanned';
   const quantities = Map(shares.map(({ enterpriseId, quantity }) => [enterpriseId, quantity]));
-  const { articles, done } = round.allotting!;
+  // After a corrected basket, articles are shared anew in one append, so none of them waits.
+  const { articles = [], done = 0 } = round.allotting ?? {};
   const allotting = done + 1 < articles.length ? { of, articles, done: done + 1 } : undefined;
   // Late goods also go to a member whose hand-out was recorded before they came.
   const handOuts = round.handOuts.map((lines, member) =>
@@ -76,7 +78,7 @@ function withAllotment(round: Round, { article, of, shares, othersStay }: RoundD
     ...round,
     [field]: round[field].set(article, staying?.merge(quantities) ?? quantities),
     allotting,
-    handOuts,
+    ...(of === 'RECEIPT' && { handOuts }),
   };
 }
 
@@ -185,6 +187,11 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   },
   BasketDropped: (round, { data: { enterpriseId }, eventId }) =>
     withBasket(withWaiver(round, enterpriseId, 0), { enterpriseId, lines: [], goods: 0, limit: 0 }, eventId),
+  BasketCorrected: (round, { data: { enterpriseId, lines, goods, limit }, eventId }) => {
+    const basket = { enterpriseId, lines, goods: goods.minor, limit: limit.minor };
+    return withBasket(withCorrectedLines(round, basket), basket, eventId);
+  },
+  RoundOrderCorrected: (round, { data }) => withCorrectedOrder(round, data),
   BasketMoved: (round, { data, eventId }) => withMovedBasket(round, data, eventId),
   PoolProgressTold: withToldProgress,
   BasketsClosed: (round) => ({ ...round, status: 'CLOSED' }),

@@ -52,6 +52,7 @@ function correctedTie(round: Round): NewFact[] {
 
 export const roundFacts: FactTable<RoundState, RoundEvent> = {
   BasketSet: committedFacts,
+  BasketCorrected: committedFacts,
   BasketDropped: committedFacts,
   BasketLeftOut: committedFacts,
   BasketMoved: (before, event, after) => {
@@ -82,6 +83,7 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     'PoolProgressTold',
     'BasketsClosed',
     'RoundOrderPlaced',
+    'RoundOrderCorrected',
     'ArticleAllotted',
     'OrderRoundCancelled',
     'OrderRoundFailed',

@@ -126,6 +126,7 @@ export const roundProposals: ProposalsOf<RoundEvent, Round> = {
       effects: ({ enterpriseId, lines }, round) =>
         Array.isArray(lines) && lines.length === 0 ? describeEmptiedBasket(round, enterpriseId as EnterpriseId) : {},
     },
+    CorrectBasket: savedBasket,
     MoveRoundBasket: { effects: (said, round) => describeMovedBasket(said as unknown as MovedBetween, round) },
     VoidRoundInvoice: { effects: voidedPaper },
   },

@@ -79,6 +79,13 @@ export const roundRefusals = {
   ],
   BASKET_HAS_GOODS:
     'The goods of this basket have arrived. Record first that the member took none of them, and then take the basket out.',
+  BASKET_BELOW_GOODS:
+    'Goods were handed out or billed already, and this member has more of {name} ({code}) than the corrected basket. Record first what it really took, and then correct the basket.',
+  BASKET_EMPTIED:
+    'A corrected basket needs at least one article. If the member never ordered, a coordinator takes the basket out.',
+  BASKET_CORRECTION_TOO_LONG:
+    'Too many articles change at once. Correct some of them now, and the others once that is approved.',
+  NOTHING_STAYS_ORDERED: 'With this correction, the baskets fill no case. Check the quantities, or call the round off.',
   NO_BASKET: 'This member has no basket in this round, or its basket was left out.',
   PAPER_BASKETS_WAIT: [
     'Some baskets on paper or by phone are not decided yet. Another person has to confirm or reject them first.',

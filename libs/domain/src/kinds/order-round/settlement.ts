@@ -24,6 +24,7 @@ export const roundSettlementProcess = defineProcessManager<RoundEvent>('round-se
   BasketMoved: ({ data }) => noteWaiver(data.fromEnterpriseId, actionOf(data)),
   BasketLeftOut: ({ data }) => noteWaiver(data.enterpriseId, actionOf(data)),
   RoundOrderPlaced: ({ data }) => countOrder(data),
+  RoundOrderCorrected: ({ data }) => countOrder(data),
   OrderRoundCancelled: ({ data }) => countOrder(data),
   ArticleAllotted: ({ data }) => continueIfUnfinished(data),
   RoundInvoiceRecorded: ({ data }) => [...(data.grounds.length > 0 ? [] : postInvoice(data)), ...countOrder(data)],

@@ -161,12 +161,12 @@ export function observeRound(event: Recorded<RoundEvent | PriceListEvent>, table
     if (Object.keys(limits).length > 0) put({ id, title, supplierId, priceListId, limits });
   }
   if (known && event.type === 'OrderRoundCancelled') put({ ...known, order: undefined });
-  if (known && event.type === 'RoundOrderPlaced') {
+  if (known && (event.type === 'RoundOrderPlaced' || event.type === 'RoundOrderCorrected')) {
     const names = indexBy(listedIn(known.priceListId), 'code');
     const lines = event.data.lines.map(({ article, quantity, unitPrice }) => ({
       goods: names.get(article)?.name ?? article,
       value: money(minorAt(unitPrice, quantity), unitPrice.currency),
     }));
-    put({ ...known, order: { step: toStep(event), lines } });
+    put({ ...known, order: { step: known.order?.step ?? toStep(event), lines } });
   }
 }

@@ -9,6 +9,7 @@ import { PlaceOrder } from './place-order';
 import { loadAnswers, loadRound, type StaffRound } from './query';
 import type { MemberVisit } from '../../../visit';
 import { nameColumn } from '../../../parts/members/member-column';
+import { mayCorrectBasket, mayCorrectBaskets } from './basket-correction';
 import { CorrectLink } from './correct-link';
 import { mayMoveBaskets, MoveBasket } from './move';
 
@@ -64,6 +65,7 @@ export const basketsPage: RoundPage = async (visit, round) => {
   );
   if (mayLeaveOut && ticked.length > 0) return previewWithout(visit, round, ticked);
   const seesBills = unlessWithheld(() => rows.some(({ bill }) => bill));
+  const mayHandOut = maySend(round, 'recordRoundHandOut');
   const filters = {
     all: t('round.answer.all'),
     unpaid: { label: t('round.answer.unpaid'), keeps: (one: Answer) => one.isPaidAhead === false },
@@ -91,10 +93,11 @@ export const basketsPage: RoundPage = async (visit, round) => {
           total: true,
           place: 'brief',
         },
-        correct: maySend(round, 'recordRoundHandOut') && {
+        correct: (mayHandOut || mayCorrectBaskets(visit, round)) && {
           label: t('mend.correct'),
-          cell: ({ enterprise }) =>
-            enterprise && (
+          cell: ({ enterprise, status }) =>
+            enterprise &&
+            (mayHandOut || mayCorrectBasket(visit, round, { enterprise, status })) && (
               <CorrectLink
                 href={visit.linkTo('rounds', round.id, 'members', enterprise.id)}
                 name={visit.format.name(enterprise)}

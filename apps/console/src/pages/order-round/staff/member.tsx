@@ -6,6 +6,7 @@ import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
 import { basketFields, type Basket } from '../fields.query';
 import { isPositive } from '../words';
+import { CorrectBasketForm } from './basket-correction';
 import { subpage, type RoundPage } from './head';
 import { OtherArticles } from './other-articles';
 import type { StaffProps } from './query';
@@ -65,7 +66,6 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
   const basket = (await visit.query(basketDocument, { id: round.id, enterpriseId })).orderRound?.basket;
   if (!basket?.enterprise) return undefined;
   const { phase } = round;
-  const isFixed = phase === 'CLOSED' || phase === 'ORDERED';
   const isFromPaper = phase === 'OPEN' && keepsBooks(visit);
   const editing =
     isFromPaper && (await loadEditing(visit, { roundId: round.id, enterpriseId }, { saved: basket.lines }));
@@ -79,8 +79,11 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
       ) : (
         <EmptyState icon="basket" title={t(`round.answer.${basket.status}`)} />
       )}
-      {isFixed && basket.lines.length > 0 && keepsBooks(visit) && <Notice>{t(`round.wrongBasket.${phase}`)}</Notice>}
+      {phase === 'CLOSED' && basket.lines.length > 0 && keepsBooks(visit) && (
+        <Notice>{t('round.wrongBasket.CLOSED')}</Notice>
+      )}
       {maySend(round, 'recordRoundHandOut') && <HandOutForm round={round} basket={basket} />}
+      <CorrectBasketForm round={round} basket={basket} />
       <TakeOutBasket round={round} basket={basket} />
     </>
   );

@@ -125,19 +125,22 @@ const ownerMayAdvance: SaleRule<Weighed, MemberLookups> = (sale, { data }, known
 
 type Weighing = Omit<SaleData<'SaleDelivered'>, 'deliveryId' | 'amount' | 'creditId'>;
 
-function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing): JointSaleEvent {
+export function deliveredEvent(sale: Sale, { id }: Pick<Command, 'id'>, weighing: Weighing, part = ''): JointSaleEvent {
   const wrong = sale.deliveries.get(weighing.corrects ?? '');
   const { advance: before = money(0, sale.currency), plots } = wrong ?? {};
   const amount = subtractMoney(advanceFor(sale, weighing), before);
   const undone = amount.minor < 0 && ifSet({ undoes: wrong?.creditId });
-  const credited = { amount, creditId: newId('credit', id), ...undone };
+  const credited = { amount, creditId: newId('credit', id, part), ...undone };
   // A corrected weight keeps the plots, unless the correction names others.
   const origin = plots && { plots: [...plots] };
-  return { type: 'SaleDelivered', data: { ...origin, ...weighing, deliveryId: newId('delivery', id), ...credited } };
+  return {
+    type: 'SaleDelivered',
+    data: { ...origin, ...weighing, deliveryId: newId('delivery', id, part), ...credited },
+  };
 }
 
 /** Takes a delivery and its advance away from the member for which it was recorded by mistake. */
-function removedEvent(corrects: string, wrong: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
+export function removedEvent(corrects: string, wrong: Delivery, { saleId, consent }: Weighing): JointSaleEvent {
   const { enterpriseId, grade, weighedAt, advance, creditId: undoes } = wrong;
   const ids = { deliveryId: partId('delivery', corrects, 'removal'), creditId: partId('credit', corrects, 'removal') };
   const nothing = { quantity: { ...wrong.quantity, value: '0' }, amount: negateMoney(advance), ...ifSet({ undoes }) };

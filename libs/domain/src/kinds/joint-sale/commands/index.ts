@@ -4,6 +4,7 @@ export * from './dates';
 export * from './delivery';
 export * from './excuse';
 export * from './lots';
+export * from './move-promise';
 export * from './offers';
 export * from './proceeds';
 export * from './promise';

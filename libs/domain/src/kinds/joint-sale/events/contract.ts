@@ -50,7 +50,13 @@ export const promiseFields = {
 export const SalePromised = defineEvent(
   'SalePromised',
   'A member promised what it will hand over. This replaces its earlier promise.',
-  { ...saleMemberFields, ...promiseFields, consent: consentSchema },
+  {
+    ...saleMemberFields,
+    ...promiseFields,
+    /** Set if the promise ends because it was entered for the wrong member. This is the right one. */
+    movedTo: optional(enterpriseIdSchema),
+    consent: consentSchema,
+  },
 );
 
 export const SalePromiseLapsed = defineEvent(

@@ -64,7 +64,7 @@ export const basketRefusal = (round: Round, articles: Articles, lines: readonly 
 const hasValidLines: BasketRule = (round, { data }, known) => basketRefusal(round, articlesOf(known), data.lines);
 
 /** Leaves out the lines that ask for nothing, as the empty rows of a form do. */
-const wantedLines = (lines: readonly BasketLine[]): BasketLine[] =>
+export const wantedLines = (lines: readonly BasketLine[]): BasketLine[] =>
   lines.filter(({ quantity, most = quantity }) => most !== '0');
 
 const isCoveredByMandate: BasketRule = (round, command, known) => {
@@ -77,7 +77,7 @@ const isMember: BasketRule = (round, command, known) => requiresMembership(comma
 /** What every basket has to meet before the order, whoever enters it. */
 export const basketRules: readonly BasketRule[] = [isMember, basketsAreOpen, hasRoom, hasValidLines];
 
-/** After the order, a basket can only be taken out, and not by its member. After the delivery, a hand-out comes first. */
+/** After the order, this command only takes a basket out, and not by its member. After the delivery, a hand-out comes first. */
 const isOpenOrTakenOut: BasketRule = (round, command, known) => {
   // The lines are read last, since `viewerActions` asks without them.
   const isByOfficer = round.order && consentOf(command, known, 'COMMIT').how !== 'DELEGATE';

@@ -1,6 +1,7 @@
 export * from './basket';
 export * from './bill';
 export * from './confirm-hand-outs';
+export * from './correct-basket';
 export * from './deciding-invoices';
 export * from './empties';
 export * from './goods';

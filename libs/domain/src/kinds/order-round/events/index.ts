@@ -3,9 +3,10 @@ import type { ActionEditEvent } from '../../../parties/entry/events';
 import type { PoolProgressTold } from '../../../parts/progress';
 import { collectEvents } from '../../../framework/collect';
 import * as billing from './billing';
+import * as corrections from './corrections';
 import * as ordering from './ordering';
 
-export const roundEvents = collectEvents(ordering, billing);
+export const roundEvents = collectEvents(ordering, billing, corrections);
 export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** The data of the event of this type. */

@@ -94,7 +94,7 @@ export type BasketLine = Static<typeof basketLineSchema>;
 
 export const basketLinesSchema = listSchema(basketLineSchema, 200);
 
-const basketFields = {
+export const basketFields = {
   ...ofMember,
   lines: basketLinesSchema,
   /** The quantities at list prices. */
@@ -151,14 +151,20 @@ const orderLineSchema = objectSchema({
 });
 export type OrderLine = Static<typeof orderLineSchema>;
 
-export const RoundOrderPlaced = defineEvent('RoundOrderPlaced', 'The order of a round was placed with the supplier.', {
+export const orderFields = {
   ...ofRound,
   agreementId: idSchema,
   lines: Type.Array(orderLineSchema, { minItems: 1 }),
   goods: amountSchema,
   freight: amountSchema,
   total: amountSchema,
-});
+};
+
+export const RoundOrderPlaced = defineEvent(
+  'RoundOrderPlaced',
+  'The order of a round was placed with the supplier.',
+  orderFields,
+);
 
 export const ArticleAllotted = defineEvent('ArticleAllotted', 'One article was shared among the baskets.', {
   ...ofRound,

@@ -31,7 +31,9 @@ export function demandsIn(round: Pick<Round, 'baskets'>): Map<string, ArticleDem
  * The full cases that members want. One more is ordered if they want a part of it, and accept at least the share
  * `fillFrom` of it.
  */
-function orderedQuantity({ caseSize }: Article, { wanted, accepted }: ArticleDemand, fillFrom: string): Decimal {
+export function orderedQuantity({ caseSize }: Article, demand: ArticleDemand | undefined, fillFrom: string): Decimal {
+  if (!demand) return new Decimal(0);
+  const { wanted, accepted } = demand;
   const fullCases = wanted.divToInt(caseSize).times(caseSize);
   const ordersOneMoreCase =
     wanted.gt(fullCases) && accepted.minus(fullCases).gte(new Decimal(caseSize).times(fillFrom));
@@ -62,12 +64,22 @@ export function orderOf(
   demands: ReadonlyMap<string, ArticleDemand>,
   roundUp: readonly string[] = [],
 ): OrderFigures {
-  const { terms, currency } = round;
+  return orderWith(round, articles, demands, (article) =>
+    orderedQuantity(article, demands.get(article.code), roundUp.includes(article.code) ? '0' : round.terms.fillFrom),
+  );
+}
+
+/** The order that has these quantities, at the prices that they reach. */
+export function orderWith(
+  { terms, currency }: Round,
+  articles: Articles,
+  demands: ReadonlyMap<string, ArticleDemand>,
+  quantityOf: (article: Article) => Decimal,
+): OrderFigures {
   const lines = [...articles.values()].flatMap((article) => {
-    const demand = demands.get(article.code);
-    const quantity = demand && orderedQuantity(article, demand, roundUp.includes(article.code) ? '0' : terms.fillFrom);
-    if (!quantity || quantity.isZero()) return [];
-    const rest = Decimal.max(0, quantity.minus(demand.accepted)).toFixed();
+    const quantity = quantityOf(article);
+    if (quantity.isZero()) return [];
+    const rest = Decimal.max(0, quantity.minus(demands.get(article.code)?.accepted ?? 0)).toFixed();
     return {
       article: article.code,
       quantity: quantity.toFixed(),

@@ -1,0 +1,51 @@
+// Moves a promise that was entered for the wrong member.
+import { Form, Input, SignedPaperInput } from '../../components';
+import { formPage } from '../../parts/page-content';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../visit';
+import { loadStaffData, type OfSale, type StaffSale } from './staff.query';
+
+const mayMovePromises = (visit: MemberVisit, { phase }: StaffSale): boolean =>
+  keepsBooks(visit) && phase !== 'CANCELLED';
+
+export function MovePromise({ sale, part }: OfSale & { readonly part: StaffSale['parts'][number] }) {
+  const visit = useMemberVisit();
+  const { t, format, linkTo } = visit;
+  const { enterprise, promised } = part;
+  if (!enterprise || promised.length === 0 || !mayMovePromises(visit, sale)) return null;
+  const label = `${t('purchase.move.link')} ${format.name(enterprise)}`;
+  return (
+    <a href={linkTo('sales', sale.id, 'move', enterprise.id)} aria-label={label}>
+      {t('purchase.move.link')}
+    </a>
+  );
+}
+
+export async function movePromisePage(visit: MemberVisit, saleId: string, fromEnterpriseId = '') {
+  const { t, format, linkTo } = visit;
+  const data = keepsBooks(visit) ? await loadStaffData(visit, saleId) : undefined;
+  if (!data || !mayMovePromises(visit, data.sale)) return undefined;
+  const sellers = data.sale.parts.flatMap(({ enterprise, promised }) => (promised.length > 0 && enterprise) || []);
+  const wrong = sellers.find(({ id }) => id === fromEnterpriseId);
+  if (!wrong) return undefined;
+  const excluded = new Set(sellers.map(({ id }) => id));
+  const receivers = data.members.filter(({ id }) => !excluded.has(id));
+  const salePage = linkTo('sales', saleId);
+  const title = t('purchase.move.title', { name: format.name(wrong) });
+  return formPage(
+    { title, note: t('sale.move.note'), back: [salePage, data.sale.title] },
+    receivers.length === 0 ? (
+      <p>{t('purchase.move.nobodyElse')}</p>
+    ) : (
+      <Form
+        mutation="moveSalePromise"
+        values={{ saleId, fromEnterpriseId }}
+        submit={t('purchase.move.submit')}
+        then={salePage}
+        cancel={salePage}
+      >
+        <Input name="enterpriseId" label={t('purchase.move.rightMember')} options={receivers} blank="–" required />
+        <SignedPaperInput />
+      </Form>
+    ),
+  );
+}

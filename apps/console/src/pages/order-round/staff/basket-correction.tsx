@@ -1,0 +1,58 @@
+// Corrects a basket after the order was placed.
+import { Card, Form, Input, SignedPaperInput } from '../../../components';
+import { keepsBooks, useMemberVisit, type MemberVisit } from '../../../visit';
+import { LineInput } from '../article-lines';
+import type { Basket } from '../fields.query';
+import { isPositive } from '../words';
+import { OtherArticles } from './other-articles';
+import type { StaffProps, StaffRound } from './query';
+
+type Answer = Pick<Basket, 'status'> & { readonly enterprise: { readonly id: string } | null };
+
+export const mayCorrectBaskets = (visit: MemberVisit, { phase }: StaffRound): boolean =>
+  keepsBooks(visit) && ['ORDERED', 'RECEIVED', 'BILLED'].includes(phase);
+
+export const mayCorrectBasket = (visit: MemberVisit, round: StaffRound, { status, enterprise }: Answer): boolean =>
+  mayCorrectBaskets(visit, round) &&
+  status === 'FILLED' &&
+  !visit.who.me?.enterprises.some(({ id }) => id === enterprise?.id);
+
+function WantedInputs({ line, at }: { readonly line: Basket['lines'][number]; readonly at: string }) {
+  const { t } = useMemberVisit();
+  const { article, quantity, most } = line;
+  const { code, name, unit } = article;
+  const label = t('round.correctBasket.wanted', { name, unit });
+  return (
+    <>
+      <LineInput {...{ at, code, label, unit }} value={quantity} expected={null} isCorrection required />
+      {most !== quantity && (
+        <Input name={`${at}.most`} label={t('round.correctBasket.most', { name, unit })} value={most} expected={null} />
+      )}
+    </>
+  );
+}
+
+export function CorrectBasketForm({ round, basket }: StaffProps & { readonly basket: Basket }) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  if (!mayCorrectBasket(visit, round, basket)) return null;
+  // The other lines are goods that the member took without ordering them.
+  const lines = basket.lines.filter(({ most }) => isPositive(most));
+  const note = t(round.phase === 'ORDERED' ? 'round.correctBasket.ordered' : 'round.correctBasket.delivered');
+  return (
+    <Card title={t('round.correctBasket.title')} note={note}>
+      <Form
+        mutation="correctBasket"
+        values={{ roundId: round.id, enterpriseId: basket.enterprise?.id }}
+        submit={t('round.correctBasket.submit')}
+        then={linkTo('rounds', round.id, 'baskets')}
+      >
+        {lines.map((line, row) => (
+          <WantedInputs line={line} at={`lines.${row}`} />
+        ))}
+        <OtherArticles title={t('round.correctBasket.other')} list="lines" start={lines.length} articles={undefined} />
+        <SignedPaperInput />
+      </Form>
+    </Card>
+  );
+}

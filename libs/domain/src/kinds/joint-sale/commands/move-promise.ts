@@ -1,0 +1,80 @@
+// Moves a promise that was entered for the wrong member, with its deliveries, advances and part of the proceeds.
+import { accept, ifSet, type Command } from '@jointly/kernel';
+import type { AccountLookups, MemberLookups } from '../../../authority';
+import { withEnterprise } from '../../../framework/lookups';
+import { noSuch } from '../../../framework/refusals';
+import { bookOf, ownAccountStream } from '../../../framework/streams';
+import { findConsent, mayMove, moveFields, recordMove, type MovedBetween } from '../../../joint-action/moving';
+import type { Consent } from '../../../parts/evidence';
+import type { JointSaleEvent } from '../events';
+import { withDelivery } from '../evolve';
+import { deliveriesOf, isSharedAgain } from '../moved-promise';
+import { refusal } from '../refusals';
+import { hasRoomForMember, type SaleRule } from '../rules';
+import type { Sale } from '../state';
+import { deliveredEvent, removedEvent } from './delivery';
+import { ShareSaleProceeds } from './proceeds';
+import { saleCommand } from './sale-command';
+
+type Confirmed = Command<MovedBetween & { readonly saleId: string; readonly consent: Consent }>;
+
+/** Each takes two events, which have to fit in one append with the parts of all members. */
+const mostDeliveries = 50;
+
+const onlyWrongMemberHasPromised: SaleRule<MovedBetween> = (sale, { data }) => {
+  if (!sale.promises.has(data.fromEnterpriseId)) return noSuch('promise of this member', 'fromEnterpriseId');
+  if (sale.promises.has(data.enterpriseId)) return refusal('HAS_OWN_PROMISE');
+  const isTooLong = deliveriesOf(sale, data.fromEnterpriseId).length > mostDeliveries;
+  return isTooLong ? refusal('TOO_MANY_DELIVERIES', { most: mostDeliveries }) : undefined;
+};
+
+/** The same events as if the promises and each delivery were corrected one by one. */
+function movingEvents(command: Confirmed, sale: Sale): JointSaleEvent[] {
+  const { saleId, enterpriseId, fromEnterpriseId, consent } = command.data;
+  const ofRightMember = { saleId, enterpriseId, consent };
+  const deliveries = deliveriesOf(sale, fromEnterpriseId).flatMap(([movedFrom, wrong]) => {
+    const { grade, quantity, weighedAt, plots } = wrong;
+    const weighing = { ...ofRightMember, grade, quantity, weighedAt, movedFrom, ...ifSet({ plots: plots?.slice() }) };
+    return [deliveredEvent(sale, command, weighing, movedFrom), removedEvent(movedFrom, wrong, weighing)];
+  });
+  return [
+    { type: 'SalePromised', data: { ...ofRightMember, promised: [...sale.promises.get(fromEnterpriseId, [])] } },
+    ...deliveries,
+    {
+      type: 'SalePromised',
+      data: { saleId, enterpriseId: fromEnterpriseId, consent, promised: [], movedTo: enterpriseId },
+    },
+  ];
+}
+
+function withMove(sale: Sale, { enterpriseId, fromEnterpriseId }: MovedBetween, events: readonly JointSaleEvent[]) {
+  const promises = sale.promises.mapKeys((id) => (id === fromEnterpriseId ? enterpriseId : id));
+  return events.reduce<Sale>(
+    (moved, event) => (event.type === 'SaleDelivered' ? withDelivery(moved, event.data) : moved),
+    { ...sale, promises },
+  );
+}
+
+function carryOut(command: Confirmed, sale: Sale, known: MemberLookups) {
+  const events = movingEvents(command, sale);
+  if (!isSharedAgain(sale, command.data)) return accept(...events);
+  const moved = withMove(sale, command.data, events);
+  const sharing = ShareSaleProceeds.decide(command, moved, known as MemberLookups & AccountLookups);
+  return accept(...events, ...sharing.events);
+}
+
+export const MoveSalePromise = saleCommand<MemberLookups, typeof moveFields>({
+  type: 'MoveSalePromise',
+  description:
+    'A coordinator or treasurer moves a promise that was entered for the wrong member, with the right member’s signed paper. Its deliveries and advances follow, and proceeds that were shared out are shared again. Somebody who acts for neither member confirms it. It takes two people.',
+  fields: moveFields,
+  lookups: withEnterprise,
+  lookupsOf: ({ saleId }, association) => ({ account: ownAccountStream(association, bookOf(saleId)) }),
+  allowed: mayMove,
+  rules: [onlyWrongMemberHasPromised, hasRoomForMember],
+  decide(command, sale, known) {
+    const consent = findConsent(command.data);
+    if (!consent) return recordMove(command, sale);
+    return carryOut({ ...command, data: { ...command.data, consent } }, sale, known);
+  },
+});

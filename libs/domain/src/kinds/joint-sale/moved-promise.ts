@@ -1,0 +1,29 @@
+// What changes if a promise was entered for the wrong member, and is moved to the right one.
+import type { EnterpriseId } from '@jointly/kernel';
+import type { Values } from '../../framework/changes';
+import type { MovedBetween } from '../../joint-action/moving';
+import { advanceFor } from './advances';
+import { isReleased } from './rules';
+import { hasSomethingToShare } from './sharing';
+import { creditedTo, type Delivery, type Sale } from './state';
+
+export const deliveriesOf = ({ deliveries }: Sale, member: EnterpriseId): [string, Delivery][] => [
+  ...deliveries.filter(({ enterpriseId }) => enterpriseId === member),
+];
+
+/**
+ * Whether the move also shares the proceeds again. An officer does that later if other changes wait to be shared, or if
+ * the right member may need an excuse first.
+ */
+export const isSharedAgain = (sale: Sale, { fromEnterpriseId }: MovedBetween): boolean =>
+  sale.shared?.isFinal === true && !hasSomethingToShare(sale) && !isReleased(sale, fromEnterpriseId);
+
+/** For whoever confirms: what passes to the right member. */
+export function describeMovedPromise(move: MovedBetween, sale: Sale): Values {
+  const deliveries = deliveriesOf(sale, move.fromEnterpriseId).map(([, delivery]) => {
+    const { grade, quantity, weighedAt } = delivery;
+    return { grade, quantity, weighedAt, advance: advanceFor(sale, delivery) };
+  });
+  const sharing = isSharedAgain(sale, move) && { movedProceeds: creditedTo(sale, move.fromEnterpriseId).inAll };
+  return { promised: sale.promises.get(move.fromEnterpriseId), deliveries, ...sharing };
+}

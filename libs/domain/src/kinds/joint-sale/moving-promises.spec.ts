@@ -1,0 +1,74 @@
+import { coordinator, delegateOf, etb, idIn, memberId, paper, SaleStory, committee, verifier } from '../../testing';
+import { ApproveSaleContract, MoveSalePromise, VerifySaleGain } from './commands';
+import { describeMovedPromise } from './moved-promise';
+
+const [other, wrong, right] = [1, 2, 3];
+const move = { fromEnterpriseId: memberId(wrong), enterpriseId: memberId(right), evidence: paper };
+const moves = (story: SaleStory) => story.confirms(story.does(MoveSalePromise, move));
+
+/** A whole sale, in which the second promise is entered for this member. It is moved after the stage with this name. */
+function play(entered: number, mendedAfter?: string): SaleStory {
+  const story = new SaleStory({ terms: { advance: '0.5' } });
+  let [seller, contractId] = [entered, ''];
+  const stages = {
+    promises: () => [story.promises(other, 100), story.promises(seller, 60)],
+    offer: () => story.gate().offers(),
+    proposal: () => (contractId = idIn(story.proposes(), 'contractId')),
+    contract: () => story.does(ApproveSaleContract, { contractId }, committee),
+    deliveries: () => [story.delivers(other, 100), story.delivers(seller, 40), story.delivers(seller, 20)],
+    lot: () => story.judges(story.sends(...story.sale.deliveries.keys()), 150),
+    payment: () => story.ends().buyerPays(),
+    sharing: () => story.shares(),
+  };
+  for (const [name, stage] of Object.entries(stages)) {
+    stage();
+    if (name !== mendedAfter) continue;
+    expect(moves(story).refusal).toBeUndefined();
+    seller = right;
+  }
+  return story;
+}
+
+const figures = (story: SaleStory) => ({
+  promises: story.sale.promises.toJS(),
+  owed: [other, wrong, right].map((member) => story.owes(memberId(member))),
+  isShared: story.sale.shared?.isFinal,
+});
+
+describe('A promise that was entered for the wrong member', () => {
+  it.each(['promises', 'proposal', 'contract', 'deliveries', 'lot', 'payment', 'sharing'])(
+    'leaves no trace if it is moved after the %s',
+    (stage) => expect(figures(play(wrong, stage))).toEqual(figures(play(right))),
+  );
+
+  it('has its gain verified anew', () => {
+    const story = play(wrong);
+    story.does(VerifySaleGain, { shareId: story.sale.shared?.shareId ?? '' }, verifier);
+    moves(story);
+    expect(story.sale.shared).toMatchObject({ isFinal: true, isVerified: false });
+  });
+
+  it('shares nothing else that waits', () => {
+    const story = play(wrong);
+    story.delivers(other, 5);
+    expect(moves(story).events.map(({ type }) => type)).not.toContain('SaleProceedsShared');
+  });
+
+  it('is confirmed neither by whoever recorded it, nor by one of the two members', () => {
+    const story = play(wrong);
+    const recorded = story.does(MoveSalePromise, move);
+    const people = [coordinator, delegateOf(memberId(right)), delegateOf(memberId(wrong))];
+    const codes = people.map((person) => story.confirms(recorded, person).refusal?.code);
+    expect(codes).toEqual(['SAME_PERSON', 'OWN_MATTER', 'NOT_PERMITTED']);
+  });
+
+  it('does not replace the promise of another member', () => {
+    const answer = play(wrong).tries(MoveSalePromise, { ...move, enterpriseId: memberId(other) });
+    expect(answer.refusal?.code).toBe('HAS_OWN_PROMISE');
+  });
+
+  it('shows its approver the deliveries and the proceeds', () => {
+    const shown = describeMovedPromise(move, play(wrong).sale);
+    expect(shown).toMatchObject({ deliveries: [expect.anything(), expect.anything()], movedProceeds: etb(146.25) });
+  });
+});

@@ -1,0 +1,103 @@
+// Corrects a basket after the order was placed. The order and the members' parts follow.
+import { accept, described, groupBy, inputRefusal } from '@jointly/kernel';
+import type { MemberLookups } from '../../../authority';
+import { requireExisting } from '../../../framework/existing';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { supplyAgreementStream } from '../../../framework/streams';
+import { notInOwnMatter } from '../../../parts/another-person';
+import { firstThatFit } from '../../../parts/appends';
+import type { AgreementLookups } from '../agreement/state';
+import type { RoundEvent } from '../events';
+import { basketLinesSchema } from '../events/ordering';
+import { articlesOf } from '../price-list/price-list';
+import { refusal } from '../refusals';
+import { isPlanFixed } from '../rules/allotment';
+import {
+  changedArticles,
+  followingOrder,
+  followingRound,
+  withCorrectedLines,
+  withCorrectedOrder,
+  type BasketCorrection,
+} from '../rules/corrected-basket';
+import type { OrderFigures } from '../rules/order';
+import { plannedFor } from '../rules/quantities';
+import { acceptedIn } from '../rules/slips';
+import { roundSpendingRefusal } from '../rules/spending';
+import { heaviestFor } from '../rules/weighing';
+import { basketsIn, isInOrder, type Round } from '../state';
+import { basketRefusal, pricedBasket, wantedLines } from './basket';
+import { orderRefusal } from './order';
+import { isNotBusy, memberRoundCommand, type RoundRule } from './round-command';
+
+type CorrectionRule = RoundRule<BasketCorrection, MemberLookups>;
+
+const wantedIn = ({ enterpriseId, lines }: BasketCorrection) => ({ enterpriseId, lines: wantedLines(lines) });
+
+const isInPlacedOrder: CorrectionRule = ({ order, baskets }, { data }) => {
+  if (!order) return refusal('ROUND_NOT_ORDERED');
+  return isInOrder(baskets.get(data.enterpriseId)) ? undefined : refusal('NO_BASKET');
+};
+
+/** All changed articles are shared anew in one append. Each is shared twice, and four shares are as large as one line. */
+function fitsOneAppend(round: Round, codes: readonly string[]): boolean {
+  const claims = groupBy(
+    basketsIn(round).flatMap(({ lines }) => lines),
+    ({ article }) => article,
+  );
+  return firstThatFit(codes, (code) => (claims.get(code)?.length ?? 0) / 2 + 4).length === codes.length;
+}
+
+const isAnotherBasket: CorrectionRule = (round, { data }, known) => {
+  const refused = basketRefusal(round, articlesOf(known), data.lines);
+  if (refused) return refused;
+  if (wantedLines(data.lines).length === 0) return refusal('BASKET_EMPTIED');
+  const changed = changedArticles(round, wantedIn(data));
+  if (changed.length === 0) return inputRefusal('lines', 'must differ from the present ones');
+  return fitsOneAppend(round, changed) ? undefined : refusal('BASKET_CORRECTION_TOO_LONG');
+};
+
+/** Once goods were handed out or billed, only a hand-out changes what a member pays for. */
+const coversPlannedGoods: CorrectionRule = (round, { data }, known) => {
+  const { enterpriseId: member } = data;
+  const accepted = acceptedIn(withCorrectedLines(round, wantedIn(data)).baskets.get(member));
+  return firstRefusalIn(isPlanFixed(round) ? changedArticles(round, wantedIn(data)) : [], (code) => {
+    const article = getOrThrow(articlesOf(known), code);
+    const isCovered = heaviestFor(article, accepted.get(code) ?? '0').gte(plannedFor(round, member, code));
+    if (isCovered || round.handOuts.get(member)?.has(code)) return undefined;
+    return refusal('BASKET_BELOW_GOODS', { code, name: article.name });
+  });
+};
+
+const netCostOf = ({ goods, freight }: Pick<OrderFigures, 'goods' | 'freight'>): number => goods.minor + freight.minor;
+
+/** A dearer order stays within the limits of a new one. A cheaper one may fall below the supplier's minimum. */
+const leavesValidOrder: CorrectionRule = (round, { data, now }, known) => {
+  const order = followingOrder(round, articlesOf(known), wantedIn(data));
+  if (order.lines.length === 0) return refusal('NOTHING_STAYS_ORDERED');
+  if (netCostOf(order) <= netCostOf(round.order ?? order)) return undefined;
+  const agreement = requireExisting((known as typeof known & AgreementLookups).agreement.state);
+  return (
+    orderRefusal(round, order, { ...agreement, orders: agreement.orders.delete(round.roundId) }, now) ??
+    roundSpendingRefusal(round, withCorrectedOrder(round, order), known)
+  );
+};
+
+export const CorrectBasket = memberRoundCommand({
+  type: 'CorrectBasket',
+  description:
+    'A coordinator or treasurer corrects a basket after the order was placed, with a signed paper as evidence. The order, its prices and its freight follow. Goods that have arrived stay ordered, and are shared anew unless some were handed out or billed. It takes two people.',
+  fields: { lines: described(basketLinesSchema, 'All lines that the member really meant to order, 200 at most.') },
+  mandate: 'COMMIT',
+  binds: true,
+  witnesses: ['COORDINATOR', 'TREASURER'],
+  replacesUnconfirmed: true,
+  lookupsOf: ({ agreementId }, association) => ({ agreement: supplyAgreementStream(association, agreementId) }),
+  rules: [notInOwnMatter, isInPlacedOrder, isNotBusy, isAnotherBasket, coversPlannedGoods, leavesValidOrder],
+  decide: ({ data }, round, known) =>
+    accept<RoundEvent>(
+      { type: 'BasketCorrected', data: { ...data, ...pricedBasket(round, articlesOf(known), data.lines) } },
+      ...followingRound(round, articlesOf(known), wantedIn(data)).events,
+    ),
+});

@@ -1,0 +1,43 @@
+// What the person who confirms a corrected basket sees: the supplier's order, the leftovers and the freight.
+import { Decimal, type EnterpriseId } from '@jointly/kernel';
+import { listChanges, type FieldChange, type Values } from '../../framework/changes';
+import { getOrThrow } from '../../framework/get-or-throw';
+import { wantedLines } from './commands/basket';
+import { withAllotment } from './evolve';
+import type { Articles } from './price-list/price-list';
+import { changedArticles, followingRound, type BasketCorrection } from './rules/corrected-basket';
+import { orderedOf, receivedOf, takenInAll, takenOf } from './rules/quantities';
+import { isInOrder, type Round } from './state';
+
+function describeOrder(round: Round, articles: Articles, codes: readonly string[], member: EnterpriseId): Values {
+  const [{ order, terms }, taken] = [round, takenInAll(round)];
+  const orderLines = codes.map((code) => {
+    const { name, unit } = getOrThrow(articles, code);
+    const left = Decimal.max(0, new Decimal(receivedOf(round, code)).minus(taken.get(code) ?? 0));
+    return {
+      name,
+      ordered: { value: orderedOf(round, code), unit },
+      unitPrice: order?.lines.get(code)?.unitPrice,
+      memberGets: { value: takenOf(round, member, code), unit },
+      othersGet: { value: new Decimal(taken.get(code) ?? 0).minus(takenOf(round, member, code)).toFixed(), unit },
+      leftovers: { value: left.toFixed(), unit },
+    };
+  });
+  const isBelowMinimum = (order?.goods.minor ?? 0) < (terms.minimumOrder?.minor ?? 0);
+  const missedMinimum = isBelowMinimum ? terms.minimumOrder : undefined;
+  return { orderLines, freight: order?.freight, orderTotal: order?.total, missedMinimum };
+}
+
+/** Empty if the basket has left the order since the correction was recorded. */
+export function listOrderChanges(round: Round, articles: Articles, given: BasketCorrection): FieldChange[] {
+  if (!isInOrder(round.baskets.get(given.enterpriseId)) || round.allotting) return [];
+  const correction = { ...given, lines: wantedLines(given.lines) };
+  const { corrected, events } = followingRound(round, articles, correction);
+  const after = events.reduce(
+    (state, event) => (event.type === 'ArticleAllotted' ? withAllotment(state, event.data) : state),
+    corrected,
+  );
+  const codes = changedArticles(round, correction);
+  const describe = (state: Round) => describeOrder(state, articles, codes, given.enterpriseId);
+  return listChanges(describe(round), describe(after), {});
+}

@@ -1,0 +1,32 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest } from '../../harness/story';
+import { found } from '../../scenes/village';
+import { paper, send, signIn } from '../driver';
+
+test('A coordinator moves a promise to the right member, and a treasurer approves', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 3);
+  const { by, members, clusterId } = village;
+  const people = [by.coordinator, by.treasurer, members[0]?.by ?? by.treasurer] as const;
+  const [coordinator, treasurer, member] = await signIn(server, village, people);
+  const terms = { target: { value: '120', unit: 'chair' }, grades: ['plain'], priceAlone: 'Two shops' };
+  const item = { name: 'Chairs', unit: 'chair', unitDecimals: 0 };
+  const { saleId } = await by.coordinator.does('openJointSale', { clusterId, title: 'Chairs', item, terms }, 'saleId');
+  const sale = `${server.url}/village/sales/${saleId}`;
+  await member.goto(sale);
+  await send(member, 'Promise this for Presser 0', { 'Quantity (chair)': '70' });
+
+  await coordinator.goto(sale);
+  await coordinator.getByRole('link', { name: 'Wrong member? Presser 0' }).click();
+  await coordinator.getByLabel('Right member').selectOption({ label: 'Presser 2' });
+  await coordinator.locator('[name=evidence]').setInputFiles(paper);
+  await send(coordinator, 'Move to this member');
+  await treasurer.goto(sale);
+  expect(await treasurer.getByRole('main').innerText()).toMatch(/by mistake for\s+Presser 0[^]*plain\s+70 chairs/);
+  await send(treasurer, 'Approve');
+
+  await coordinator.goto(sale);
+  expect(await coordinator.getByRole('row', { name: 'Presser 2' }).innerText()).toContain('70');
+  expect(await coordinator.getByRole('link', { name: 'Wrong member? Presser 0' }).count()).toBe(0);
+}, 120_000);
