@@ -1,5 +1,5 @@
 import * as domain from '@jointly/domain';
-import { etb, oilCluster, paper, supplierId } from '@jointly/domain/testing';
+import { etb, oilCluster, paper, supplierId, testAssociation } from '@jointly/domain/testing';
 import type { EnterpriseId } from '@jointly/kernel';
 import { created, type Play } from '../play';
 import { anyBook, ending, reason, type Course, type Detours } from './course';
@@ -40,12 +40,28 @@ function correctCost(play: Play, campaignId: string): void {
   play.officer(domain.RecordCampaignCost, { ...cost, corrects: play.anyId(campaignId, 'costId') });
 }
 
+/** Later costs still name the first line, so only the second one gets another name. */
+function renameLine(play: Play, campaignId: string): void {
+  const { lines } = play.world.state<domain.Campaign>(domain.campaignStream(testAssociation, campaignId));
+  const formerName = lines[1]?.name;
+  if (formerName === undefined) return;
+  const name = formerName === 'Posters' ? 'Flyers' : 'Posters';
+  const budgeted = { lines: lines.map((line) => (line.name === formerName ? { ...line, name } : line)), assetIds: [] };
+  play.officer(domain.ProposeCampaignBudget, {
+    campaignId,
+    ...budgeted,
+    renamed: [{ formerName, name }],
+    evidence: paper,
+  });
+}
+
 const afterSpending: Detours = {
   'it is called off': ending((play, campaignId) => play.officer(domain.EndCampaign, { campaignId, reason })),
   'posters cost more than planned': (play, campaignId) => spend(play, campaignId, 'Posters', 250),
   'a cost is voided': voidCost,
   'a cost is corrected': correctCost,
   'everybody pays': settleAction,
+  'a budget line is renamed': renameLine,
 };
 
 const afterEnd: Detours = {

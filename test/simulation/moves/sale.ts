@@ -99,7 +99,21 @@ function recordCost(play: Play, saleId: string): void {
   play.officer(domain.RecordSaleCost, { saleId, ...cost, ...play.dice.maybe({ supplierId }), evidence: paper });
 }
 
+function correctPrice(play: Play, saleId: string): void {
+  const offer = saleOf(play, saleId).offers.get(buyerId);
+  if (!offer) return;
+  const { deliveryDueAt, expiresAt } = offer;
+  const corrected = { ...pricedAt(play.dice.pick(['2.8', '2.2', '3.1'])), deliveryDueAt, expiresAt };
+  play.officer(domain.RecordSaleOffer, { saleId, buyerId, ...corrected, corrects: buyerId });
+}
+
 const afterContract: Detours = {
+  'a forgotten promise is added': (play, saleId) => {
+    const enterpriseId = play.dice.pick(members.slice(sellers.length));
+    const promised = [{ grade, quantity: kg(40) }];
+    play.officer(domain.CorrectSalePromise, { saleId, enterpriseId, promised, evidence: paper });
+    if (!play.dice.oneIn(3)) weigh(play, saleId, enterpriseId);
+  },
   'a promise is excused': (play, saleId) => {
     const excuse = { cause: 'WEATHER', isExcused: true, evidence: paper } as const;
     play.officer(domain.ExcuseSalePromise, { saleId, enterpriseId: play.dice.pick(sellers.toReversed()), ...excuse });
@@ -139,6 +153,12 @@ const afterDelivery: Detours = {
   'a promise is moved to another member': movePromise,
   'any member delivers more': (play, saleId) => weigh(play, saleId, play.dice.pick(members)),
   'transport is charged': recordCost,
+  'the share of all advances is corrected': (play, saleId) => {
+    const { target, priceAlone } = saleOf(play, saleId).terms;
+    const kept = { target, priceAlone, unitDecimals: 3, grades: [{ name: grade, formerName: grade }] };
+    const advance = play.dice.pick(['0.5', '0.8']);
+    play.officer(domain.CorrectSaleTerms, { saleId, ...kept, advance, correctsAdvances: true });
+  },
 };
 
 const afterSharing: Detours = {
@@ -149,6 +169,10 @@ const afterSharing: Detours = {
     share(play, saleId);
   },
   'a promise is moved after the sharing': movePromise,
+  'the contract’s price is corrected after the sharing': (play, saleId) => {
+    correctPrice(play, saleId);
+    share(play, saleId);
+  },
   'the proceeds are shared again': share,
 };
 
@@ -159,7 +183,7 @@ export const sale: Course = {
     [promise, { 'a member leaves the association': leave }],
     [contract, afterContract],
     [deliver, afterDelivery],
-    [send],
+    [send, { 'the contract’s price is corrected': correctPrice }],
     [share, afterSharing],
   ],
 };
