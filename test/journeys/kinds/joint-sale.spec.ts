@@ -73,4 +73,10 @@ test('a joint sale, from its promises to the shares of its proceeds', async () =
     await verifier.does('decide', verdict(await treasurer.does('shareSaleProceeds', { saleId }, proposals)));
     expect(await readCredits(village, saleId)).toEqual(['600.00', '1200.00']);
   });
+
+  await step('shows what a corrected price would change', async () => {
+    const preview = 'contractCorrection(prices: ["4", "4"]) { billed { after { amount } } }';
+    const { contractCorrection } = await readSale(village, saleId, preview);
+    expect(contractCorrection).toEqual({ billed: { after: { amount: '2400.00' } } });
+  });
 });

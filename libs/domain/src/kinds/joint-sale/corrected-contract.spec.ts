@@ -16,7 +16,7 @@ import {
   testAssociation,
   treasurer,
 } from '../../testing';
-import { ApproveSaleContract, RecordSaleLotResult, RecordSaleOffer, SendSaleLot } from './commands';
+import { ApproveSaleContract, CloseSaleDeliveries, RecordSaleLotResult, RecordSaleOffer, SendSaleLot } from './commands';
 import { listSaleSteps } from './steps';
 
 const first = memberId(1);
@@ -76,6 +76,33 @@ describe('A corrected contract', () => {
     expect(story.phase).toBe('DELIVERED');
     story.buyerPays().shares();
     expect(story.owes(first)).toBe(-290_00);
+  });
+
+  it('leaves deliveries closed that were closed before their last day', () => {
+    const story = billed();
+    story.does(CloseSaleDeliveries, {});
+    corrects(story, '2.9');
+    approves(story);
+    story.buyerPays().shares();
+    expect([story.phase, story.sale.shared?.isFinal]).toEqual(['PAID', true]);
+  });
+
+  it('opens deliveries again if its price binds another member', () => {
+    const story = new SaleStory();
+    story.promises(2, 50, { leastPrice: price('2.8') });
+    billed(story).does(CloseSaleDeliveries, {});
+    corrects(story, '2.9');
+    approves(story);
+    expect(story.phase).toBe('COLLECTING');
+  });
+
+  it('is compared with what traders paid when the contract was approved', () => {
+    const story = billed().wait(2).gate('2.4');
+    const { contracted } = story.sale.gatePricesThen;
+    corrects(story, '2.9');
+    expect(story.sale.gatePricesThen.proposed).toEqual(contracted);
+    approves(story);
+    expect(story.sale.gatePricesThen).toEqual({ contracted });
   });
 
   it('takes back an advance that the wrong price had raised, although members keep their advances', () => {

@@ -1,9 +1,10 @@
-// What the correction of a contract does to the bills and advances that rest on it.
+// What the correction of a contract does to the bills, advances and deliveries that rest on it.
 import { sumMoney } from '@jointly/kernel';
 import { sumCorrectedAdvances } from './advances';
 import { listCorrectedBills } from './bills';
 import type { PriceList } from './events';
-import type { Sale } from './state';
+import { findShortMembers } from './rules';
+import type { Contract, Sale } from './state';
 
 type Corrected = PriceList & { readonly buyerId: string };
 
@@ -13,6 +14,16 @@ export function withCorrectedContract(sale: Sale, { buyerId, prices, exchange }:
   const { exchange: _, ...contract } = sale.contract;
   return { ...sale, contract: { ...contract, buyerId, prices, ...(exchange && { exchange }) } };
 }
+
+/** Such a correction leaves deliveries closed. A higher price can bind a member that asked for a least price. */
+export const asksForNoMoreGoods = (sale: Sale, contract: Contract): boolean =>
+  contract.corrects !== undefined &&
+  contract.deliveryDueAt === sale.contract?.deliveryDueAt &&
+  findShortMembers({ ...sale, contract }).length === 0;
+
+/** The traders' prices that a contract is compared with. A correction keeps those of the contract that it corrects. */
+export const findComparedPrices = (sale: Sale, { corrects }: Pick<Contract, 'corrects'>) =>
+  corrects ? sale.gatePricesThen.contracted : sale.gatePrices.at(-1);
 
 export const listBillsAfter = (sale: Sale, corrected: Corrected) =>
   listCorrectedBills(sale, withCorrectedContract(sale, corrected).contract);

@@ -11,6 +11,7 @@ import type { JointSaleEvent, SaleData } from './events';
 import { withCorrectedCluster, withCorrectedTitle, withEditedText } from '../../parts/title';
 import { lotsAfterCorrectedContract } from './bills';
 import { lotsAfterCorrection } from './corrected-lots';
+import { asksForNoMoreGoods, findComparedPrices } from './corrected-contract';
 import { withCorrectedTerms } from './corrected-terms';
 import { creditedTo, ofBuyer, ofMembers, ofSuppliers, type GatePrices, type JointSaleState, type Sale } from './state';
 
@@ -63,7 +64,7 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
   SaleContractProposed: (sale, { data, metadata }) => ({
     ...sale,
     proposed: { ...data, proposedBy: metadata.actor },
-    gatePricesThen: { ...sale.gatePricesThen, proposed: sale.gatePrices.at(-1) },
+    gatePricesThen: { ...sale.gatePricesThen, proposed: findComparedPrices(sale, data) },
   }),
   // A contract can replace an earlier one. It has a deadline of its own for handing over.
   SaleContracted: ({ proposed: _, ...sale }, { data: { askedIds, ...contract }, recordedAt: contractedAt }) => ({
@@ -72,9 +73,8 @@ const evolveSaleEvents = evolveByType<JointSaleState, JointSaleEvent>({
     ...(contract.corrects && { lots: lotsAfterCorrectedContract(sale, contract) }),
     contract,
     contractedAt,
-    // Prices that are corrected after the last day don't open the deliveries again.
-    ended: sale.ended && contract.deliveryDueAt <= contractedAt,
-    gatePricesThen: { contracted: sale.gatePrices.at(-1) },
+    ended: sale.ended && (contract.deliveryDueAt <= contractedAt || asksForNoMoreGoods(sale, contract)),
+    gatePricesThen: { contracted: findComparedPrices(sale, contract) },
   }),
   SaleContractRejected: ({ proposed: _, ...sale }) => sale,
   SaleDelivered: (sale, { data }) => withDelivery(sale, data),
