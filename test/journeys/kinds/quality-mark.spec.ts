@@ -3,10 +3,12 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { evidence, found, type Village } from '../../scenes/village';
 
+type Member = Village['members'][number];
+
 const criteria = { title: 'Pure oil', requirements: 'No additives.', years: 3, evidence };
 
-async function readHolders(reader: Client, id: string): Promise<object[]> {
-  const query = 'query ($id: ID!) { qualityMark(id: $id) { holders(first: 5) { nodes { standing code } } } }';
+async function readHolders(reader: Client, id: string, fields = 'standing code'): Promise<object[]> {
+  const query = `query ($id: ID!) { qualityMark(id: $id) { holders(first: 5) { nodes { ${fields} } } } }`;
   return (await reader.ask(query, { id })).qualityMark.holders.nodes;
 }
 
@@ -20,9 +22,9 @@ test('a quality mark, from an application to a licence that is suspended and giv
   const server = await SpawnedServer.here();
   afterTest(() => server.discard());
   afterTest(repeatLater(() => server));
-  const village = await found(server, 'village', 1);
+  const village = await found(server, 'village', 2);
   const { coordinator, inspector, verifier } = village.by;
-  const [member] = village.members as [Village['members'][number]];
+  const [member, rival] = village.members as [Member, Member];
   const { markId } = await coordinator.does('setUpQualityMark', criteria, 'markId');
   const holder = { markId, enterpriseId: member.enterpriseId };
 
@@ -30,6 +32,11 @@ test('a quality mark, from an application to a licence that is suspended and giv
     await member.by.does('applyForMark', { ...holder, products: ['Niger oil'], criteriaVersion: 1 });
     await coordinator.does('decide', await recordAudit(inspector, holder, 'APPLICATION', true));
     expect(await readHolders(member.by, markId)).toEqual([{ standing: 'VALID', code: expect.any(String) }]);
+  });
+
+  await step('tells no other member whether a check has found fault with it', async () => {
+    expect(await readHolders(coordinator, markId, 'isWithdrawable')).toEqual([{ isWithdrawable: true }]);
+    expect(await readHolders(rival.by, markId, 'isWithdrawable')).toEqual([{ isWithdrawable: false }]);
   });
 
   await step('is suspended after a failed audit, once the member has answered', async () => {

@@ -75,6 +75,9 @@ const target: CommandTarget = {
   },
 };
 
+/** A valid licence that can't be withdrawn would give away a failed check. */
+const withoutFindings = { application: null, audits: null, isWithdrawable: false };
+
 /** Licences are public. Applications and findings are not. */
 export const markHolders = defineField(qualityMarkShape, 'holders', {
   description: 'The members that have or had a licence, and applicants that the viewer may see.',
@@ -89,7 +92,7 @@ export const markHolders = defineField(qualityMarkShape, 'holders', {
         ...holder,
         // Whether the licence is valid now or, for example, suspended. Null if the member never had one.
         standing: licenceAt(holder.licences, now)?.standing ?? null,
-        ...(!viewer.seesTotals && !own.includes(holder.enterpriseId) && { application: null, audits: null }),
+        ...(!viewer.seesTotals && !own.includes(holder.enterpriseId) && withoutFindings),
       }));
     // Members without a licence are listed only if the viewer may see their applications and audits.
     return matchingPage(list, page, ({ licences, audits }) => wasLicensed(licences) || audits !== null);
