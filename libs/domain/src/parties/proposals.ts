@@ -44,8 +44,6 @@ const correctionProposalId = ({ subjectId, detail }: { readonly subjectId: strin
   `${subjectId}-correct-${detail.toLowerCase()}`;
 
 // An association has at most one proposed account and one proposal of rules. A new one replaces the previous one.
-const presentCluster = (_said: unknown, { clusterId }: { readonly clusterId: string }) => ({ clusterId });
-
 const accountProposalId = (): string => 'paymentAccount';
 const rulesProposalId = (): string => 'rules';
 const stageProposalId = ({ clusterId }: { readonly clusterId: string }): string => `${clusterId}-stage`;
@@ -198,8 +196,13 @@ export const partyProposals: ProposalsOf<PartyEvent> = {
   },
   changes: partyChanges,
   changesOfPapers: {
-    CorrectCluster: { before: presentCluster },
-    ReclassifyEnterprise: { before: presentCluster },
+    CorrectCluster: { before: (_, { clusterId }: { readonly clusterId: string }) => ({ clusterId }) },
+    ReclassifyEnterprise: {
+      before: (said, { clusterId, kind }: { readonly clusterId: string; readonly kind: string }) => ({
+        clusterId,
+        ...('kind' in said && { kind }),
+      }),
+    },
   },
   approved: {
     RoleConfirmed: roleProposalId,

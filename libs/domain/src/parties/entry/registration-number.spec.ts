@@ -1,4 +1,5 @@
 import type { EnterpriseId } from '@jointly/kernel';
+import { listProposalChanges } from '../../catalogue/changes';
 import { enterpriseStream, legalIdentityStream } from '../../framework/streams';
 import { coordinator, delegateOf, idIn, memberId, PurchaseStory, testAssociation, treasurer } from '../../testing';
 import { ConfirmJoin, JoinEntries } from '../duplicates/commands';
@@ -73,6 +74,16 @@ describe('A corrected registration number', () => {
 });
 
 describe('The kind of an enterprise', () => {
+  it('is shown to the approver beside the present one', () => {
+    const { story, entry } = register();
+    const { kind, clusterId } = entry();
+    story.tries(ReclassifyEnterprise, { enterpriseId: firm, size: 'MICRO', clusterId, kind: 'FAMILY' });
+    const proposal = story.world.log.findLast(({ type }) => type === 'ChangeProposed');
+    const changes = proposal && listProposalChanges(proposal, { state: { kind, clusterId }, now: story.world.now });
+    const shown = changes?.map(({ field, before, after }) => [field, before[0]?.value, after[0]?.value]);
+    expect(shown).toContainEqual(['kind', kind, 'FAMILY']);
+  });
+
   it('is corrected, but never to a consortium', () => {
     const { story, entry } = register();
     const same = { enterpriseId: firm, size: 'MICRO', clusterId: entry().clusterId } as const;
