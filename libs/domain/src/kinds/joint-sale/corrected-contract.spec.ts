@@ -16,7 +16,13 @@ import {
   testAssociation,
   treasurer,
 } from '../../testing';
-import { ApproveSaleContract, CloseSaleDeliveries, RecordSaleLotResult, RecordSaleOffer, SendSaleLot } from './commands';
+import {
+  ApproveSaleContract,
+  CloseSaleDeliveries,
+  RecordSaleLotResult,
+  RecordSaleOffer,
+  SendSaleLot,
+} from './commands';
 import { listSaleSteps } from './steps';
 
 const first = memberId(1);
