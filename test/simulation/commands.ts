@@ -24,7 +24,10 @@ const reasons: Readonly<Record<string, string>> = {
   'Their events are given. A firm counts from its admission, which is played.': 'CreateAssociation RegisterEnterprise',
   'They keep what a programme plans and what firms report to it. No law is about those figures.':
     'cluster programme firmReport',
-  'A quality mark has no bills and no results.': 'qualityMark',
+  'A licence of a quality mark has no bills and no results.': `
+    ApplyForMark AnswerMarkNotice EndApplicationOfLeaver RecordMarkAudit ApproveMarkDecision TurnDownMarkDecision
+    EditMarkProducts ApproveEditMarkProducts RejectEditMarkProducts
+    WithdrawMarkLicence ApproveWithdrawMarkLicence RejectWithdrawMarkLicence`,
   'The API keeps sealed bids outside the log. A tender ends in offers, which are played as recorded ones.': `
     InviteSuppliers ApproveInvitation WithdrawInvitation AnswerBidder RemindSuppliers RecordLinksSent
     RecordBidDeadlineTold

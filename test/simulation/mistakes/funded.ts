@@ -161,6 +161,11 @@ export const campaignMistakes: Mistakes = {
     spoil: wrongAmount,
     correction: corrects('costId'),
   }),
+  'a target was too low when the pledges were called': mistakeIn(domain.OpenFunding, {
+    episode: inEither(),
+    spoil: ({ target }) => ({ target: times(0.8, target) }),
+    correct: ({ play }, { actionId, target }) => play.officer(domain.CorrectFundingTarget, { actionId, target }),
+  }),
   'a called pledge was too high': mistakeIn(domain.Pledge, {
     episode: inEither(),
     spoil: ({ amount }) => ({ amount: times(10, amount) }),

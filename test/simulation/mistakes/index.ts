@@ -2,7 +2,7 @@ import { purchaseMistakes, roundMistakes } from './buying';
 import { campaignMistakes, machineMistakes } from './funded';
 import type { Mistakes } from './mistake';
 import { moneyMistakes } from './money';
-import { consortiumMistakes, saleMistakes } from './selling';
+import { consortiumMistakes, markMistakes, saleMistakes } from './selling';
 
 export const mistakes: Mistakes = {
   ...moneyMistakes,
@@ -12,4 +12,5 @@ export const mistakes: Mistakes = {
   ...campaignMistakes,
   ...saleMistakes,
   ...consortiumMistakes,
+  ...markMistakes,
 };

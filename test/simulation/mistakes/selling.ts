@@ -4,6 +4,7 @@ import { daysAfter, type Quantity } from '@jointly/kernel';
 import { Dice } from '../dice';
 import { saleEnding, saleOf } from '../endings/sale';
 import { consortium } from '../moves/consortium';
+import { setUpMark } from '../moves/mark';
 import { consortiumOf } from '../moves/consortium-meetings';
 import { advance } from '../moves/course';
 import { settleAction } from '../moves/payments';
@@ -99,6 +100,15 @@ export const saleMistakes: Mistakes = {
 };
 
 const inConsortium = (detour?: string): Episode => ({ act: courseOf(consortium, detour) });
+
+export const markMistakes: Mistakes = {
+  'the requirements of a quality mark have a typo': mistakeIn(domain.SetUpQualityMark, {
+    episode: { act: setUpMark },
+    spoil: () => ({ requirements: 'The oil is pressed old.' }),
+    correct: ({ play, recorded }, { requirements }) =>
+      play.officer(domain.EditMarkRequirements, { markId: recorded('markId'), criteriaVersion: 1, requirements }),
+  }),
+};
 
 export const consortiumMistakes: Mistakes = {
   'a founder signs for a wrong number of shares': mistakeIn(domain.SignStatutes, {

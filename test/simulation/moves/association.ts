@@ -4,6 +4,7 @@ import { etb, oilCluster, paper } from '@jointly/domain/testing';
 import { foundedAt, members, yearEndsAt } from '../founding';
 import { created, type Play } from '../play';
 import { reason, type Moves } from './course';
+import { markMoves } from './mark';
 
 const period = (play: Play) => ({ periodStartsAt: play.now, periodEndsAt: play.inDays(30), dueAt: play.inDays(14) });
 const entry = (play: Play) => ({
@@ -27,6 +28,7 @@ export function leave(play: Play): void {
 }
 
 export const associationMoves: Moves = {
+  ...markMoves,
   'the books get an opening list': (play) => {
     const party = { kind: 'MEMBER', id: play.dice.pick(members) } as const;
     const lines = [{ kind: 'RECEIVABLE' as const, party, amount: etb(75), dueAt: foundedAt }];

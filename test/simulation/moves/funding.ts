@@ -51,6 +51,8 @@ export const whileRaising: Detours = {
 export const afterRaising: Detours = {
   'a grant is added after the call': (play, actionId) => grant(play, actionId, domain.AddLateGrant),
   'the grant is corrected after the call': correctGrant,
+  'the target is corrected after the call': (play, actionId) =>
+    play.officer(domain.CorrectFundingTarget, { actionId, target: etb(play.dice.pick([1400, 1600, 600, 4000])) }),
   'somebody advances the grant': (play, actionId) => {
     const bridge = { actionId, grantId: play.anyId(actionId, 'grantId'), evidence: paper };
     const partyId = play.dice.pick(members);

@@ -90,6 +90,21 @@ const whileOpen: Detours = {
   },
 };
 
+const anyBuyer = (play: Play) => play.dice.pick(members.slice(0, 3).toReversed());
+
+function takeOutBasket(play: Play, roundId: string, enterpriseId = anyBuyer(play)): void {
+  play.officer(domain.SetBasket, { roundId, enterpriseId, lines: [], evidence: paper });
+}
+
+/** After the delivery, a hand-out first says that the member took nothing. */
+function takeOutDeliveredBasket(play: Play, roundId: string): void {
+  const enterpriseId = anyBuyer(play);
+  const ordered = roundOf(play, roundId).baskets.get(enterpriseId)?.lines ?? [];
+  const lines = ordered.map((line) => ({ article: line.article, quantity: '0' }));
+  play.officer(domain.RecordRoundHandOut, { roundId, members: [{ enterpriseId, lines }], evidence: paper });
+  takeOutBasket(play, roundId, enterpriseId);
+}
+
 /** Members pay only what they signed for, and then the bills of the next round. They name no bill. */
 function leaveUnsignedUnpaid(play: Play, roundId: string): void {
   const paySigned = (id: string) => {
@@ -106,15 +121,22 @@ export const round: Course = {
   open,
   stages: [
     [fillBaskets, whileOpen],
-    [order, { 'a basket is corrected after the order': correctBasket }],
+    [
+      order,
+      {
+        'a basket is corrected after the order': correctBasket,
+        'a basket is taken out after the order': takeOutBasket,
+      },
+    ],
     [
       receive,
       {
         'an unsigned excess stays unpaid': leaveUnsignedUnpaid,
         ...afterReceipt,
         'a basket is corrected after the delivery': correctBasket,
+        'a basket is taken out after the delivery': takeOutDeliveredBasket,
       },
     ],
-    [invoiceAndBill, afterBilling],
+    [invoiceAndBill, { ...afterBilling, 'a basket is taken out after the bills': takeOutDeliveredBasket }],
   ],
 };
