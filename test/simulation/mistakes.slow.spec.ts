@@ -15,6 +15,11 @@ describe('A mistake leaves no trace in the figures', () => {
     expect(await requireNoTrace(new Play(), name, variant, 0)).toBe(true);
   });
 
+  it.each([1, 2, 3, 4, 5, 6])('if a target is corrected once its money was spent, with seed %i', async (seed) => {
+    const name = 'a target was too low when the pledges were called';
+    expect(await requireNoTrace(new Play(), name, 'mended late', seed)).toBe(true);
+  });
+
   it.each([
     ['a shop price is wrong', 'sent again while it waits'],
     ['a payment has a wrong amount, and is reversed', 'withdrawn while it waits'],

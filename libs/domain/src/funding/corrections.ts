@@ -17,7 +17,7 @@ const isNotSetByMotion: FundRule = ({ action }) =>
 
 const targetCanChange: FundRule = (fund) => {
   const funding = currentFunding(fund);
-  return finalRefusal(fund, funding) ?? (hasGoneBack(funding) ? refusal('FUNDING_OVER') : undefined);
+  return finalRefusal(fund, funding) ?? (funding.outcome === 'CANCELLED' ? refusal('FUNDING_OVER') : undefined);
 };
 
 export const CorrectFundingTarget = needsSecondPerson(
@@ -35,7 +35,10 @@ export const CorrectFundingTarget = needsSecondPerson(
       const ids = fundingIds(fund, funding);
       const closesAt = (!funding.outcome && timeToWithdraw(funding, command.now)) || funding.closesAt;
       return accept<FundingEvent>(
-        { type: 'FundingTargetCorrected', data: { ...ids, was: funding.target, amount: target } },
+        {
+          type: 'FundingTargetCorrected',
+          data: { ...ids, was: funding.target, amount: target, ...returnMark(funding) },
+        },
         ...(closesAt > funding.closesAt ? [{ type: 'FundingDeadlineMoved' as const, data: { ...ids, closesAt } }] : []),
         ...recalculationEvents(command, fund, { ...funding, target }),
       );

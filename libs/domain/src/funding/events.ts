@@ -211,7 +211,7 @@ export const FundingDeadlineMoved = defineEvent(
 export const FundingTargetCorrected = defineEvent(
   'FundingTargetCorrected',
   'The target of a funding was corrected. After the call, a ContributionRecalculated follows for each member whose contribution changes.',
-  { ...ofFunding, ...corrected },
+  { ...ofFunding, ...corrected, isAfterReturn },
 );
 
 export const PledgeCorrected = defineEvent(

@@ -26,6 +26,7 @@ export const fundingSettlementProcess = defineProcessManager<FundingEvent | Acco
       ...recountCampaign(ids),
     ],
     GrantReturned: postGrantDifference,
+    FundingTargetCorrected: ({ data }) => recountCampaign(data),
     GrantCorrected: (event) => [...postGrantDifference(event), ...recountCampaign(event.data)],
     PledgeCorrected: ({ data }) => {
       const { enterpriseId, inPlaceOf, amount, tookPart } = data;

@@ -27,7 +27,7 @@ export function wholeFundingForms(visit: MemberVisit, action: Funded, funding: F
         values: { actionId },
         fields: <Input name="closesAt" day="end" label={t('funding.lastDay')} value={closesAt} />,
       },
-    (!outcome || (outcome === 'REACHED' && funding === action.fundings.at(-1))) &&
+    (!outcome || ((outcome === 'REACHED' || outcome === 'SPENT') && funding === action.fundings.at(-1))) &&
       maySend(action, 'correctFundingTarget') && {
         ...mendingWords(visit, 'correct', t('funding.target')),
         mutation: 'correctFundingTarget',
