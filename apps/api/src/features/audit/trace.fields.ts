@@ -152,9 +152,11 @@ const typesLike = (pattern: RegExp): string[] => allEvents.map(({ type }) => typ
 /** The types of event at each step, by the words that all kinds of joint action use for them. */
 const typesOfStep = {
   BASELINE: typesLike(/BaselineDeclared$/),
-  OFFER: typesLike(/OfferRecorded$|PaperBidEntered|(Award|Contract|SupplyTerms)Proposed|TariffSet|RoundOrderPlaced/),
+  OFFER: typesLike(
+    /OfferRecorded$|PaperBidEntered|(Award|Contract|SupplyTerms)Proposed|TariffSet|RoundOrder(Placed|Corrected)/,
+  ),
   DELIVERY: typesLike(/Delivery(Recorded|Inspected)$|HandOutRecorded|ReceiptRecorded|SaleDelivered|LotJudged/),
-  INVOICE: typesLike(/(Invoice|Cost)(Recorded|Voided)$/),
+  INVOICE: typesLike(/(Invoice|Cost)(Recorded|Voided)$|LotBilledAgain/),
   SHARE: typesLike(/Member\w*(Allocated|Shared|Billed)$|UsageBilled|SalesReported/),
 };
 
