@@ -24,7 +24,7 @@ import type { Installation, ReadModels } from '@jointly/installation';
 import { AddressRefused, type Letter } from '@jointly/messages';
 import { sendAsSystem } from '../../core/commands/as-system';
 import { loadPurchase } from '../../core/queries/states';
-import { restoredWhileSealed } from '../tender/restored';
+import { restoredWhileSealed } from '../../core/queries/restored';
 import type { Letters } from './letters.service';
 import { contactsFor, loadMessages } from './people';
 

@@ -20,7 +20,7 @@ import { WorkBudget } from '../../core/graphql/limits/work-budget';
 import { userError, type UserError } from '../../core/graphql/types/mutation-payload';
 import { Fault } from '../../core/http/fault';
 import { READ_MODELS } from '../../core/installation/tokens';
-import { restoredWhileSealed } from './restored';
+import { restoredWhileSealed } from '../../core/queries/restored';
 import { resultFor } from './result';
 
 /** The link that a supplier's browser sent. */

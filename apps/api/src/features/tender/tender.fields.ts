@@ -21,7 +21,7 @@ import { defineField } from '../../core/fields/define-field';
 import { defineQuery } from '../../core/queries/query';
 import { loadPurchase } from '../../core/queries/states';
 import { contactsFor } from '../messages/people';
-import { restoredWhileSealed } from './restored';
+import { restoredWhileSealed } from '../../core/queries/restored';
 
 const { supplierIds: _, ...invitation } = invitationFields;
 
