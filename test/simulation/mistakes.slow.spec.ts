@@ -1,3 +1,4 @@
+import { playHistory } from './history';
 import { requireNoTrace } from './laws/mended-mistake';
 import { mistakes } from './mistakes';
 import { listVariants } from './mistakes/erring';
@@ -18,6 +19,13 @@ describe('A mistake leaves no trace in the figures', () => {
   it.each([1, 2, 3, 4, 5, 6])('if a target is corrected once its money was spent, with seed %i', async (seed) => {
     const name = 'a target was too low when the pledges were called';
     expect(await requireNoTrace(new Play(), name, 'mended late', seed)).toBe(true);
+  });
+
+  it('if wrong proceeds have paid a member’s other bill', async () => {
+    const seed = 648242;
+    const play = playHistory({ seed, steps: [['purchase', 'runs its course', 0, 'plainly']] });
+    const name = 'a delivery to a sale moves to the right member';
+    expect(await requireNoTrace(play, name, 'mended late', seed)).toBe(true);
   });
 
   it.each([

@@ -14,6 +14,8 @@ import { listActions } from '../moves/course';
 import type { Play } from '../play';
 import { requireSame, type Law } from './law';
 
+type Posting = ReturnType<typeof listPostings>[number];
+
 export const mendedMistake: Law = {
   title: 'Law 4, a mended mistake leaves no trace',
   async check({ history: { seed }, play }) {
@@ -100,13 +102,19 @@ function listExcepted(erring: Erring, plain: Play): RegExp[] {
   return [...raised.map(commitmentsOf), ...weights, ...paidLater, ...paidWrongly];
 }
 
-/** Exception: proceeds that are shared later pay a member's other bills later. @returns these members */
+/**
+ * Exception: proceeds that are shared later pay a member's other bills later. And a bill that wrong proceeds paid is not
+ * late for the time in which the member saw it as paid. @returns these members
+ */
 function listSetOffLate({ mending, mistake, variant }: Erring, { world }: Play): string[] {
   if (!mending || variant !== 'mended late' || !('saleId' in mistake.command.input.properties)) return [];
   const actionOfItem = new Map(listItems(world).map(({ itemId, action }) => [itemId, action?.id]));
-  return listPostings(world)
-    .slice(listPostings(mending.before.world).length)
-    .filter(({ kind, action, amount }) => kind === 'OBLIGATION' && action?.kind === 'jointSale' && amount.minor < 0)
+  const ofSales = ({ kind, action }: Posting) => kind === 'OBLIGATION' && action?.kind === 'jointSale';
+  const sinceMending = listPostings(world).slice(listPostings(mending.before.world).length).filter(ofSales);
+  const lowered = sinceMending.filter(({ amount }) => amount.minor > 0).map(({ party }) => party.id);
+  const wrong = listPostings(mending.before.world).filter((one) => ofSales(one) && lowered.includes(one.party.id));
+  return [...wrong, ...sinceMending]
+    .filter(({ amount }) => amount.minor < 0)
     .filter(({ action, matches }) => matches.some(({ debit }) => actionOfItem.get(debit) !== action?.id))
     .map(({ party }) => party.id);
 }
