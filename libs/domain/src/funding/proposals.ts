@@ -21,7 +21,13 @@ const totalOf = (amounts: Amounts, { currency }: FundingHistory): Money =>
     currency,
   );
 
-/** What the approver of a corrected or withdrawn pledge sees. Nothing is added while the funding is open. */
+/** The pledge that a new one replaces while the funding is open. */
+function presentPledge({ enterpriseId }: JsonObject, { fundings }: FundingHistory): Values {
+  const pledged = fundings.last()?.contributions.get(enterpriseId as EnterpriseId)?.pledged;
+  return pledged?.minor ? { amount: pledged } : {};
+}
+
+/** What the approver of a corrected or withdrawn pledge sees. */
 function pledgeChanges(fund: FundingHistory, said: JsonObject): Record<'before' | 'after', Values> {
   const {
     enterpriseId,
@@ -29,7 +35,7 @@ function pledgeChanges(fund: FundingHistory, said: JsonObject): Record<'before' 
     ...named
   } = said as unknown as Partial<CorrectedPledge> & ByEnterprise;
   const { funding, inPlaceOf } = findCorrected(fund, { ...named, enterpriseId, amount }) ?? {};
-  if (!funding?.isRaised) return { before: {}, after: {} };
+  if (!funding?.isRaised) return { before: presentPledge(said, fund), after: {} };
   const { pledged, called } = funding.contributions.get(enterpriseId) ?? {};
   const correction = { pledgeId: '', enterpriseId, amount, ...ifSet({ inPlaceOf }) };
   const amounts = amountsAfterCorrection(withCorrectedPledge(funding, correction));
@@ -84,6 +90,7 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
         return { amount: grant?.amount, goesBack: grant?.goesBack, allContributions };
       },
     },
+    Pledge: { before: presentPledge },
     CorrectPledge: changesOfPledge,
     WithdrawPledge: changesOfPledge,
     CancelFunding: {

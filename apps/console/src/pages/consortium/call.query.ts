@@ -114,6 +114,7 @@ export const callDocument = graphql(`
       nodes {
         id
         name
+        status
       }
     }
   }

@@ -1,7 +1,7 @@
 // The fields of a motion, for an agenda and for a decision of officers.
 import { Field, Input } from '../../components';
 import { isAboveZero } from '../../parts/money/amounts';
-import type { Named } from '../../parts/pickers/parties';
+import { onlyActive, type Named } from '../../parts/pickers/parties';
 import { useVisit, type Visit } from '../../visit';
 import type { MeetingCallData } from './call.query';
 import { nameOfRule } from './edit-statutes';
@@ -49,7 +49,7 @@ export function listChoices({
     (things?.nodes ?? []).flatMap(({ id, title, book }) => (book?.id === consortium!.id ? { id, name: title } : []));
   return {
     enterpriseId: consortium!.capTable.flatMap(({ enterprise }) => enterprise ?? []),
-    supplierId: suppliers?.nodes ?? [],
+    supplierId: onlyActive(suppliers?.nodes),
     assetId: ownThings(sharedAssets),
     purchaseId: ownThings(bulkPurchases),
     actionId: (jointActions?.nodes ?? []).map(({ id, title }) => ({ id, name: title })),

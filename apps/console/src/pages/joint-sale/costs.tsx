@@ -5,6 +5,7 @@ import { FoldedForm, Input, Table } from '../../components';
 import { FormsInCell } from '../../parts/corrections/row-forms';
 import { CorrectedInput } from '../../parts/corrections/compared-figures';
 import { useMemberVisit, useVisit } from '../../visit';
+import { onlyActive } from '../../parts/pickers/parties';
 import type { StaffData, StaffSale } from './staff.query';
 
 type CostProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly cost: NonNullable<StaffSale['costs']>[number] };
@@ -37,7 +38,10 @@ export function Costs({ sale, suppliers }: StaffData) {
 /** The fields of a new cost, or of the one that is corrected. */
 export function CostFields({ sale, suppliers, cost }: Omit<CostProps, 'cost'> & Partial<CostProps>) {
   const { t, book } = useMemberVisit();
-  const creditors = uniqBy([...(cost?.supplier ? [cost.supplier] : []), ...(suppliers?.nodes ?? [])], ({ id }) => id);
+  const creditors = uniqBy(
+    [...(cost?.supplier ? [cost.supplier] : []), ...onlyActive(suppliers?.nodes)],
+    ({ id }) => id,
+  );
   return (
     <>
       <Input name="what" label={t('sale.fields.costPurpose')} value={cost?.what} />

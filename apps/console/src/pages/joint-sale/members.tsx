@@ -24,6 +24,7 @@ const tones = {
   excused: undefined,
   withdrawn: undefined,
   notBound: undefined,
+  noPromise: undefined,
 } as const;
 
 /**
@@ -45,7 +46,8 @@ export function listMembers({ parts, contract, item, dueAt }: StaffSale, now: st
       );
       const [owed, delivered] = [sumQuantities(binding, item.unit), sumQuantities(deliveries, item.unit)];
       const isShort = Number(delivered.value) < Number(owed.value);
-      const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : 'notBound';
+      const withoutGoods = promised.length > 0 ? 'notBound' : 'noPromise';
+      const withoutShortfall = binding.length + deliveries.length > 0 ? 'complete' : withoutGoods;
       const release = isExcused ? 'excused' : dateStanding === 'WITHDRAWN' && 'withdrawn';
       const status: keyof typeof tones = isShort ? release || withShortfall : withoutShortfall;
       return { enterprise, part, owed, delivered, status };

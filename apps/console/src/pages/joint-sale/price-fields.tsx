@@ -5,6 +5,7 @@ import { EarlierPaper } from '../../parts/corrections/earlier-paper';
 import { Exchange } from '../../parts/money/exchange';
 import { RecordedFigure } from '../../parts/corrections/compared-figures';
 import { useVisit } from '../../visit';
+import { onlyActive } from '../../parts/pickers/parties';
 import { inGrade } from './grades';
 import type { GradePrice, OfSale, StaffData, StaffSale } from './staff.query';
 
@@ -63,7 +64,7 @@ type OfferProps = Pick<StaffData, 'sale' | 'suppliers'> & { readonly wrong?: Off
 /** A supplier can buy too, but only the one buyer of an association is chosen in advance. */
 function Buyer({ suppliers, wrong }: OfferProps) {
   const { t } = useVisit();
-  const active = suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
+  const active = onlyActive(suppliers?.nodes);
   const buyers = active.filter(({ isBuyer }) => isBuyer);
   const chosen = wrong?.buyer ?? (buyers.length === 1 ? buyers[0] : undefined);
   const options = uniqBy(

@@ -1,6 +1,6 @@
 import { Input } from '../../components';
 import { useVisit } from '../../visit';
-import type { Named } from '../pickers/parties';
+import { onlyActive, type Named } from '../pickers/parties';
 
 export type Suppliers = readonly (Named & { readonly status: string })[];
 
@@ -10,12 +10,10 @@ interface SuppliersProps {
   readonly recorded?: Named | null | undefined;
 }
 
-const listActive = (suppliers: Suppliers = []) => suppliers.filter(({ status }) => status === 'ACTIVE');
-
 /** Asks which supplier is owed a cost. Without one, the association has paid it itself. */
 export function CreditorField({ suppliers, recorded }: SuppliersProps) {
   const { t } = useVisit();
-  const options = [...(recorded ? [recorded] : []), ...listActive(suppliers).filter(({ id }) => id !== recorded?.id)];
+  const options = [...(recorded ? [recorded] : []), ...onlyActive(suppliers).filter(({ id }) => id !== recorded?.id)];
   if (options.length === 0) return null;
   const blank = t('funding.noSupplier');
   return <Input name="supplierId" label={t('common.owedTo')} options={options} blank={blank} value={recorded?.id} />;
@@ -24,6 +22,6 @@ export function CreditorField({ suppliers, recorded }: SuppliersProps) {
 /** A grantor that is on the list of suppliers owes the grant on its account, and somebody can advance it. */
 export function GrantorField({ suppliers }: SuppliersProps) {
   const { t } = useVisit();
-  const options = listActive(suppliers);
+  const options = onlyActive(suppliers);
   return options.length > 0 ? <Input name="grantorId" options={options} blank={t('funding.noSupplier')} /> : null;
 }

@@ -60,8 +60,12 @@ export const loadMembers = (visit: MemberVisit): Promise<Named[]> => enterprises
 export const loadSuppliers = ({ query }: MemberVisit) =>
   loadAll(async (after) => (await query(suppliersDocument, { after })).suppliers);
 
+/** The suppliers that a form offers. */
+export const onlyActive = <Supplier extends { readonly status: string }>(suppliers: readonly Supplier[] = []) =>
+  suppliers.filter(({ status }) => status === 'ACTIVE');
+
 export const loadActiveSuppliers = async (visit: MemberVisit): Promise<Named[]> =>
-  (await loadSuppliers(visit)).filter(({ status }) => status === 'ACTIVE');
+  onlyActive(await loadSuppliers(visit));
 
 /** Officers, also of the consortium that the page is about, and the people who act for members. */
 export async function loadPeople(visit: MemberVisit): Promise<Named[]> {

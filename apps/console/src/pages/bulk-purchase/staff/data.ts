@@ -1,6 +1,7 @@
 import type { MemberVisit } from '../../../visit';
 import { searchedSupplier } from '../../../parts/pickers/find-supplier';
 import { membersByName } from '../../../parts/pickers/members-by-name';
+import { onlyActive } from '../../../parts/pickers/parties';
 import { loadParticipants } from './participants.query';
 import { staffDocument } from './staff.query';
 
@@ -9,7 +10,7 @@ export async function loadStaffData(visit: MemberVisit, id: string, orderBy: 'NA
   const data = await visit.query(staffDocument, { id, supplier: searchedSupplier(visit) });
   if (!data.bulkPurchase) return undefined;
   const [participants, members] = await Promise.all([loadParticipants(visit, id, orderBy), membersByName(visit)]);
-  const suppliers = data.suppliers?.nodes.filter(({ status }) => status === 'ACTIVE') ?? [];
+  const suppliers = onlyActive(data.suppliers?.nodes);
   return {
     ...data,
     // The search needs the whole answer, which says whether there are more suppliers. Forms offer only the active ones.

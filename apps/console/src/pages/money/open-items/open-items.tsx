@@ -155,8 +155,17 @@ function buildColumns(visit: MemberVisit, book: Book, total: Money | true | unde
         ),
       place: 'brief',
     },
-    billed: { label: t('money.columns.billed'), value: 'amount', place: 'wide-only' },
-    paid: { label: t('money.columns.settled'), value: computePaid, place: 'wide-only' },
+    // What is left of a payment was never billed.
+    billed: {
+      label: t('money.columns.billed'),
+      value: (row) => (isCredit(row) ? null : row.amount),
+      place: 'wide-only',
+    },
+    paid: {
+      label: t('money.columns.settled'),
+      value: (row) => (isCredit(row) ? null : computePaid(row)),
+      place: 'wide-only',
+    },
     open: { label: t('money.columns.open'), value: 'open', total, place: 'key' },
     action: book.mayRecord && {
       label: t('money.submitPayment'),
