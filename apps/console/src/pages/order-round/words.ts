@@ -3,17 +3,19 @@ import type { Money } from '../../texts/formatter';
 import { isStaff, takesPart, type Visit } from '../../visit';
 import type { Article } from './fields.query';
 import { priced } from '../../parts/money/amounts';
+import { findOwnCode } from '../../texts/article-code';
 import { joinWithDots } from '../../texts/join';
 
 export const getListPrice = ({ tiers }: Pick<Article, 'tiers'>): Money => priced(tiers[0]!.unitPrice);
 
 export const isPositive = (value: string | null | undefined): boolean => Number(value) > 0;
 
-type Packed = Pick<Article, 'code' | 'unit' | 'step' | 'caseSize'> & Partial<Pick<Article, 'deposit'>>;
+type Packed = Pick<Article, 'code' | 'name' | 'unit' | 'step' | 'caseSize'> & Partial<Pick<Article, 'deposit'>>;
 export const comesInCases = ({ step, caseSize }: Packed): boolean => Number(caseSize) > Number(step);
 
 /** Codes are for officers, who deal with the supplier. Members read names. */
-export const shownCode = (visit: Visit, { code }: Pick<Article, 'code'>) => takesPart(visit) && isStaff(visit) && code;
+export const shownCode = (visit: Visit, article: Pick<Article, 'code' | 'name'>) =>
+  takesPart(visit) && isStaff(visit) && findOwnCode(article);
 
 /** "F1 · bag · case of 4" */
 export const describePack = (visit: Visit, article: Packed): string =>

@@ -1,6 +1,7 @@
 // Puts the fields and values of a proposal's changes into words.
 import type { ResultOf } from 'gql.tada';
 import { graphql, type ResultRow } from '../../api/graphql';
+import { nameWithCode } from '../../texts/article-code';
 import { joinWithCommas } from '../../texts/join';
 import { isStaff, takesPart, type Visit } from '../../visit';
 
@@ -101,7 +102,7 @@ function withArticle(visit: Visit, row: readonly Value[]): Value[] {
   if (!code || !name || !unit || !row.some(({ field }) => field === 'quantity')) return [...row];
   return row.flatMap((one): Value | [] => {
     if (one.field === 'article')
-      return { ...one, text: code === name || (takesPart(visit) && !isStaff(visit)) ? name : `${name} (${code})` };
+      return { ...one, text: takesPart(visit) && !isStaff(visit) ? name : nameWithCode({ code, name }) };
     if (one.field === 'quantity') return { ...one, type: 'QUANTITY', quantity: { value: one.text!, unit } };
     return one.field === 'name' || one.field === 'unit' ? [] : one;
   });

@@ -21,6 +21,7 @@ import { choicesAsInput, loadList } from '../../../parts/lists/load-list';
 import { priced } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties';
+import { findOwnCode } from '../../../texts/article-code';
 import { joinWithDots } from '../../../texts/join';
 import { useVisit, type MemberVisit } from '../../../visit';
 import { allAgreements, versionWith } from './agreement.query';
@@ -43,7 +44,7 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
     name: {
       label: t('round.article'),
       value: ({ value }) => value.name,
-      note: ({ value: { code, name, section } }) => joinWithDots(!code.startsWith(name.slice(0, 30)) && code, section),
+      note: ({ value }) => joinWithDots(findOwnCode(value), value.section),
     },
     unit: {
       label: t('round.unit'),

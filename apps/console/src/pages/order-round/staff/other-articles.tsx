@@ -1,4 +1,5 @@
 import { FieldGroup, Input } from '../../../components';
+import { nameWithCode } from '../../../texts/article-code';
 import { useVisit } from '../../../visit';
 
 interface OtherArticlesProps {
@@ -14,7 +15,7 @@ interface OtherArticlesProps {
 export function OtherArticles({ title, list, start, articles }: OtherArticlesProps) {
   const { t, refused } = useVisit();
   const rows = [0, 1, 2].map((row) => `${list}.${start + row}`);
-  const options = articles?.map(({ code, name }) => ({ id: code, name: `${name} (${code})` }));
+  const options = articles?.map((article) => ({ id: article.code, name: nameWithCode(article) }));
   if (articles?.length === 0) return null;
   return (
     <details open={rows.some((row) => refused?.form.get(`${row}.article`))}>
