@@ -3307,6 +3307,7 @@ export type introspection_types = {
       'billDifferences': { name: 'billDifferences'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BillDifference'; ofType: null; }; }; }; } };
       'billedAt': { name: 'billedAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'billing': { name: 'billing'; type: { kind: 'OBJECT'; name: 'RoundBilling'; ofType: null; } };
+      'billingRefusal': { name: 'billingRefusal'; type: { kind: 'OBJECT'; name: 'UserError'; ofType: null; } };
       'book': { name: 'book'; type: { kind: 'OBJECT'; name: 'Consortium'; ofType: null; } };
       'calledOffAt': { name: 'calledOffAt'; type: { kind: 'SCALAR'; name: 'DateTime'; ofType: null; } };
       'cancelReason': { name: 'cancelReason'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };

@@ -3,6 +3,7 @@ import { uniq } from 'es-toolkit';
 import { Type } from '@sinclair/typebox';
 import {
   agreedInvoice,
+  BillRound,
   billsIn,
   borneIn,
   netAmountOf,
@@ -15,6 +16,8 @@ import {
 import { oncePerState, described, moneySchema } from '@jointly/kernel';
 import { defineDocument, orderRoundShape } from '@jointly/read-models';
 import { defineField } from '../../core/fields/define-field';
+import { userError, userErrorShape } from '../../core/graphql/types/mutation-payload';
+import { refusalNow } from '../../core/queries/refusal';
 import { sumFields } from './basket-shapes';
 import { asMoney, shownSums } from './basket-view';
 import { loadRound } from './reading';
@@ -66,6 +69,20 @@ export const billing = defineField(orderRoundShape, 'billing', {
   async answer(viewer, { id }, models) {
     const { round, articles } = await loadRound(id, models);
     return viewer.seesTotals && round.receipt ? billingFigures(round, articles) : null;
+  },
+});
+
+export const billingRefusal = defineField(orderRoundShape, 'billingRefusal', {
+  description:
+    'Why `billRound` would refuse the viewer now, even with `isBeforeInvoice`. Null if it would not, or if the viewer may not see totals.',
+  type: userErrorShape,
+  nullable: true,
+  cost: 200,
+  waitsFor: [],
+  async answer(viewer, { id }, models) {
+    if (!viewer.seesTotals) return null;
+    const refusal = await refusalNow(BillRound, { roundId: id, isBeforeInvoice: true }, viewer, models);
+    return refusal ? userError(refusal) : null;
   },
 });
 

@@ -38,7 +38,7 @@ export const bulkPurchaseForms = [
   defineForm('recordInvoice', { checks: [citeEarlierPaper], questions: [askAboutTotal] }),
   defineForm('recordLinksSent'),
   defineForm('recordOffer', { checks: [citeEarlierPaper], questions: [askAboutOffer, showCorrection] }),
-  defineForm('registerDemand', { questions: [askAboutQuantities] }),
+  defineForm('registerDemand', { questions: [askAboutQuantities, showCorrection] }),
   defineForm('remindSuppliers'),
   defineForm('stateConflictOfInterest'),
   defineForm('voidInvoice'),

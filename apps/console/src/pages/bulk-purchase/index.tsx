@@ -12,6 +12,7 @@ import { correctInspection, correctRecord } from './mending/correct';
 import { giveLeftover } from './mending/leftover';
 import { moveOrder } from './mending/move';
 import { correctOrder } from './mending/order';
+import { correctRequest } from './mending/request';
 import { editTerms } from './mending/terms';
 import { withdrawInspection, withdrawRecord } from './mending/withdraw';
 
@@ -26,6 +27,7 @@ const parts = new Map<string, Part>([
   ['terms', editTerms],
   ['correct', correctRecord],
   ['order', correctOrder],
+  ['request', correctRequest],
   ['move', moveOrder],
   ['leftover', giveLeftover],
   ['inspection', correctInspection],

@@ -13,6 +13,7 @@ import {
   type StaffPurchase,
 } from '../staff/data';
 import { mendingPage } from './form-page';
+import { mayOpenRequestsAgain } from './request';
 
 /** `viewerActions` has no command about a member. It lists `absorbExcessCost` for coordinators and treasurers. */
 function mayCorrectOrder({ who }: MemberVisit, purchase: StaffPurchase, member: Participant): boolean {
@@ -33,6 +34,7 @@ export function findQuantityForm(visit: MemberVisit, purchase: StaffPurchase, me
   const { enterprise, demand, acceptedQuantity } = member;
   if (enterprise && mayCorrectOrder(visit, purchase, member)) return ['order', enterprise.id];
   if (acceptedQuantity && maySend(purchase, 'recordHandOut')) return ['hand-out'];
+  if (enterprise && demand && mayOpenRequestsAgain(purchase)) return ['request', enterprise.id];
   const hasAnswered = isBound(member) || demand !== null;
   return hasAnswered && membersCanAnswer(purchase) && isCoordinator(visit) ? ['answers'] : undefined;
 }

@@ -9,7 +9,7 @@ import { MinimumFields, TermsFields } from '../terms-fields';
 import { mendingPage } from './form-page';
 
 /** Whether bids, an award or orders build on the requests. */
-const isDemandFixed = ({ award, tender, committed }: StaffPurchase): boolean =>
+export const isDemandFixed = ({ award, tender, committed }: StaffPurchase): boolean =>
   award !== null || tender?.isSealed === true || Boolean(committed?.members);
 
 /** The dates that can move now: the deadlines until the order, and then the day of delivery. */

@@ -10,6 +10,8 @@ import { sumValues } from '../../../components/table/columns';
 import { memberColumn } from '../../../parts/members/member-column';
 import { mayMoveOrder, MoveOrder } from '../mending/move';
 import { CorrectQuantity, findQuantityForm } from '../mending/order';
+import { isDemandFixed } from '../mending/terms';
+import { comparesOffers } from '../stage';
 
 /** Whether the member has asked for goods, and has neither ordered nor declined. */
 const hasOnlyRequested = (one: Participant): boolean =>
@@ -84,11 +86,13 @@ export function Answers({ purchase, invoices }: OfPurchase & { readonly invoices
     const label = `${t(`purchase.status.${status}`)} (${format.number(length)})`;
     return [status, { label, keeps: (row: Row) => row.status === status }] as const;
   });
+  const counts = filters.map(([, { label }]) => label).join(' · ');
+  const areRequestsFixed = comparesOffers(purchase.phase) && isDemandFixed(purchase);
   return (
     <Table
       id="members"
       title={t('common.members')}
-      note={filters.map(([, { label }]) => label).join(' · ')}
+      note={areRequestsFixed ? `${counts} · ${t('purchase.correct.request.fixed')}` : counts}
       action={
         invoices.length > 0 && <a href={`${linkTo('invoices')}?action=${purchase.id}`}>{t('purchase.allInvoices')}</a>
       }

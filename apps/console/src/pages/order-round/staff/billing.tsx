@@ -14,13 +14,11 @@ import { CorrectLink } from './correct-link';
 export function BillingCard({ round }: StaffProps) {
   const visit = useMemberVisit();
   const { t, format, linkTo } = visit;
-  const { id, billing, billedAt, nextStep, viewerActions } = round;
+  const { id, billing, billedAt, nextStep, billingRefusal } = round;
   if (!billing) return null;
   const isDue = !billing.isBilled && nextStep?.command !== 'decide' && isViewersStep(round, 'billRound');
+  const mayBill = isDue && !billingRefusal;
   const isBeforeInvoice = nextStep?.command === 'recordRoundInvoice';
-  const action = viewerActions.find(({ command }) => command === 'billRound');
-  const refusal = isDue && action?.refusal?.code !== 'INVOICE_MISSING' && action?.refusal;
-  const isLeftToOthers = action?.refusal?.code === 'SAME_PERSON';
   const borne = Number(billing.borne.amount);
   const submit = billedAt ? t('round.bill.again') : t('round.bill.submit', { amount: format.money(billing.total) });
   return (
@@ -40,12 +38,11 @@ export function BillingCard({ round }: StaffProps) {
           })}
         </Notice>
       )}
-      {isDue && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
+      {mayBill && isBeforeInvoice && <Notice tone="wait">{t('round.bill.beforeInvoice')}</Notice>}
       {isDue && <SellerWarning missing={round.missingSellerDetails} />}
-      {isLeftToOthers && !round.handOutsToConfirm?.length && <Notice tone="wait">{t('step.billRound.waits')}</Notice>}
-      {refusal && <Notice tone="bad">{format.refusal(refusal)}</Notice>}
+      {!billing.isBilled && !mayBill && <StepBeforeBilling round={round} />}
       <Row>
-        {isDue && !refusal && (
+        {mayBill && (
           <Form
             mutation="billRound"
             values={{ roundId: id, isBeforeInvoice: isBeforeInvoice ? 'true' : undefined }}
@@ -61,6 +58,28 @@ export function BillingCard({ round }: StaffProps) {
       </Row>
     </Card>
   );
+}
+
+/** Says what has to happen before the members can be billed. */
+function StepBeforeBilling({ round }: StaffProps) {
+  const { t, format, linkTo } = useMemberVisit();
+  const { id, nextStep, billingRefusal: refusal, handOutsToConfirm } = round;
+  const isOwnRecord = refusal?.code === 'SAME_PERSON';
+  const withLink = (text: string, href: string, link: string) => (
+    <Notice tone="wait">
+      {text} <a href={href}>{link}</a>
+    </Notice>
+  );
+  if (nextStep?.command === 'decide')
+    return withLink(t('round.bill.invoiceWaits'), linkTo('rounds', id), t('round.bill.toApproval'));
+  if (nextStep?.command === 'recordRoundInvoice' && isOwnRecord)
+    return withLink(t('round.bill.invoiceFirst'), linkTo('rounds', id, 'invoice'), t('step.recordRoundInvoice.title'));
+  if (refusal && !isOwnRecord && isViewersStep(round, 'billRound'))
+    return <Notice tone="bad">{format.refusal(refusal)}</Notice>;
+  if (nextStep?.command === 'recordRoundInvoice')
+    return <Notice tone="wait">{t('step.recordRoundInvoice.waits')}</Notice>;
+  if (nextStep?.command !== 'billRound' || handOutsToConfirm?.length) return null;
+  return <Notice tone="wait">{t('step.billRound.waits')}</Notice>;
 }
 
 /** What billing again changes for each member. */

@@ -11,9 +11,11 @@ interface ArticleLinesProps {
   readonly lines: readonly DraftLine[];
   /** The lines are those of a paper that may be wrong. So all are sent, and no price is compared with them. */
   readonly isCorrection?: boolean;
+  /** The code of an article that is shown without a search, however long the list is. */
+  readonly shownCode?: string | null;
 }
 
-export function ArticleLines({ lines, isCorrection = false }: ArticleLinesProps) {
+export function ArticleLines({ lines, isCorrection = false, shownCode }: ArticleLinesProps) {
   const { t, format } = useVisit();
   const column = (name: 'quantity' | 'unitPrice' | 'taxRate', label: string): Column<DraftLine> => ({
     label,
@@ -43,7 +45,7 @@ export function ArticleLines({ lines, isCorrection = false }: ArticleLinesProps)
     <LinesTable
       name={t('round.articles')}
       lines={lines}
-      isKept={() => isCorrection}
+      isKept={({ article }) => isCorrection || article.code === shownCode}
       columns={{
         article: articleColumn({ t }, isCorrection ? undefined : agreed),
         quantity: column('quantity', t('common.quantity')),

@@ -47,16 +47,16 @@ function DocumentFields({ round, kind, total }: PaperProps & { readonly total?: 
 /** The short form, without lines, for an invoice that matches the order. */
 export function InvoiceForm({ round }: StaffProps) {
   const { t, format, linkTo } = useMemberVisit();
-  const { id, billing, invoiceDraft } = round;
+  const { id, billing, billingRefusal, invoiceDraft } = round;
   if (!invoiceDraft) return null;
   // A correction, and what the association would bear, have to be seen on the card for billing first.
-  const mayBillAtOnce = billing && !round.billedAt && Number(billing.borne.amount) === 0;
+  const mayBillAtOnce = billing && !billingRefusal && !round.billedAt && Number(billing.borne.amount) === 0;
   return (
     <Card
       title={t('step.recordRoundInvoice.title')}
       note={t('round.invoice.expected', { amount: format.money(invoiceDraft.total) })}
       action={<a href={linkTo('rounds', id, 'invoice')}>{t('round.invoice.differs')}</a>}
-      footer={!billing?.isBilled && <a href={linkTo('rounds', id, 'billing')}>{t('round.invoice.later')}</a>}
+      footer={!billingRefusal && <a href={linkTo('rounds', id, 'billing')}>{t('round.invoice.later')}</a>}
     >
       <MutationForm mutation="recordRoundInvoice" values={{ roundId: id }} class="form">
         <DocumentFields round={round} kind="INVOICE" total={invoiceDraft.total} />
@@ -84,6 +84,7 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
   if (!draft) return undefined;
   const suppliers = kind === 'OTHER' && (await loadActiveSuppliers(visit));
   const lines = suppliers ? draft.lines.map((line) => ({ ...line, quantity: '0' })) : draft.lines;
+  const corrected = visit.address.searchParams.get('article');
   const titles = {
     INVOICE: 'step.recordRoundInvoice.title',
     OTHER: 'round.invoice.other',
@@ -92,7 +93,7 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
   return subpage(
     visit,
     round,
-    { title: t(titles[kind]) },
+    { title: t(titles[kind]), note: corrected && t('round.price.notInvoiced') },
     <KeepingTyped>
       <MutationForm
         mutation="recordRoundInvoice"
@@ -107,7 +108,7 @@ export const invoicePage: RoundPage = async (visit, round, paper) => {
             </Card>
           )}
           <Card title={t('round.articles')} note={t(credits ? 'round.credit.lines' : 'round.invoice.lines')} isFlush>
-            <ArticleLines lines={lines} />
+            <ArticleLines lines={lines} shownCode={corrected} />
           </Card>
           <FreeLines currency={currency} />
           <Card>

@@ -1,7 +1,7 @@
 // Corrects the price of one article. Members' prices follow the supplier's invoice, so the form corrects that invoice.
 import { Decimal } from 'decimal.js';
 import { graphql, type ResultField } from '../../../api/graphql';
-import { Card, FollowUpButton, Hidden, LinkButton, MutationForm, Row } from '../../../components';
+import { Card, FollowUpButton, Hidden, MutationForm, Row } from '../../../components';
 import type { Check } from '../../../forms/define-form';
 import { readText } from '../../../forms/form-text';
 import { CorrectedInput, RecordedFigure } from '../../../parts/corrections/compared-figures';
@@ -9,6 +9,8 @@ import { EarlierPaper, earlierPaperFields } from '../../../parts/corrections/ear
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { isTreasurer } from './billing';
 import { subpage, type RoundPage } from './head';
+import { invoicePage } from './invoice';
+import { invoiceCorrectionPage } from './invoice-correction';
 import { draftDocument } from './invoice.query';
 import type { StaffProps } from './query';
 
@@ -137,22 +139,6 @@ function PriceForm({ round: { id, currency, billedAt }, paper, draft, line }: Pr
   );
 }
 
-/** Without an invoice, or once it has a credit note, the price is stated by the next paper. */
-function NextPaper({ round, credited }: StaffProps & { readonly credited: Paper | undefined }) {
-  const { t, linkTo } = useMemberVisit();
-  return (
-    <>
-      <p>{t(credited ? 'round.price.credited' : 'round.price.notInvoiced')}</p>
-      <LinkButton
-        href={linkTo('rounds', round.id, ...(credited ? ['correct', credited.id] : ['invoice']))}
-        look="primary"
-      >
-        {credited ? t('purchase.correct.invoice.title', { name: credited.number }) : t('round.invoice.submit')}
-      </LinkButton>
-    </>
-  );
-}
-
 /** Each invoice takes a query of its own. */
 const mostSearched = 10;
 
@@ -175,16 +161,15 @@ export const priceCorrectionPage: RoundPage = async (visit, round) => {
   const article = order?.lines.find((line) => line.article.code === address.searchParams.get('article'))?.article;
   if (!article || !receivedAt || !isTreasurer(round)) return undefined;
   const invoiced = await findInvoiced(visit, id, article.code);
+  // Without an invoice, the next one states the price. After a credit note, that note does.
+  if (!invoiced) return invoicePage(visit, round);
+  if (invoiced.paper.creditsId) return invoiceCorrectionPage(visit, round, invoiced.paper.id);
   return subpage(
     visit,
     round,
     { title: t('round.price.title', { name: article.name }), note: t('round.price.about'), isNarrow: true },
     <Card footer={agreement && <a href={linkTo('rounds', agreement.id)}>{t('round.price.list')}</a>}>
-      {invoiced && !invoiced.paper.creditsId ? (
-        <PriceForm round={round} {...invoiced} />
-      ) : (
-        <NextPaper round={round} credited={invoiced?.paper} />
-      )}
+      <PriceForm round={round} {...invoiced} />
     </Card>,
   );
 };

@@ -148,6 +148,14 @@ const document = graphql(
           ...ActionSavingFields
         }
         ...HandOutsToConfirmFields
+        billingRefusal {
+          code
+          message
+          values {
+            name
+            text
+          }
+        }
         billDifferences {
           articles
           enterprise {

@@ -1,0 +1,96 @@
+// Corrects a member's request after requests were closed: they open again, and close with the correction.
+import { maySend } from '../../../api/mutations';
+import { FollowUpButton, Form, Input, MutationForm, Row, SignedPaperInput } from '../../../components';
+import { RecordedFigure } from '../../../parts/corrections/compared-figures';
+import { formPage } from '../../../parts/page-content';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { PlannedQuantity } from '../planned-quantity';
+import { comparesOffers } from '../stage';
+import { loadStaffData, type OfPurchase, type Participant, type StaffPurchase } from '../staff/data';
+import { isDemandFixed } from './terms';
+
+export const mayOpenRequestsAgain = (purchase: StaffPurchase): boolean =>
+  comparesOffers(purchase.phase) && maySend(purchase, 'movePurchaseDates') && !isDemandFixed(purchase);
+
+function OpenAgain({ purchase: { id, demandClosesAt, commitmentsCloseAt } }: OfPurchase) {
+  const { t, format, linkTo } = useMemberVisit();
+  const lastDay = demandClosesAt > format.now ? demandClosesAt : format.now;
+  return (
+    <Form
+      mutation="movePurchaseDates"
+      values={{ purchaseId: id }}
+      submit={t('purchase.correct.request.open')}
+      done={t('purchase.correct.request.opened')}
+      cancel={linkTo('purchases', id)}
+    >
+      <Input name="demandClosesAt" day="end" label={t('purchase.open.demandUntil')} value={lastDay} required />
+      <Input name="commitmentsCloseAt" day="end" label={t('purchase.open.orderUntil')} value={commitmentsCloseAt} />
+    </Form>
+  );
+}
+
+interface RequestFormProps extends OfPurchase {
+  readonly member: Participant;
+  readonly demand: NonNullable<Participant['demand']>;
+}
+
+/** A new request replaces the whole of the earlier one, so the member's other wishes are sent again. */
+function RequestForm({ purchase, member, demand: { quantity, flexibleMaximum, maximumUnitPrice } }: RequestFormProps) {
+  const { t, linkTo } = useMemberVisit();
+  const { id: purchaseId, termsVersion, currency } = purchase;
+  const [{ unit }, then, label] = [quantity, linkTo('purchases', purchaseId), t('common.quantity')];
+  const values = { purchaseId, termsVersion, enterpriseId: member.enterprise?.id };
+  const done = t('purchase.correct.done');
+  return (
+    <MutationForm mutation="registerDemand" class="form" {...{ values, then, done }}>
+      <Input name="quantity" label={label} unit={unit} value={quantity} expected={null} />
+      <RecordedFigure path="quantity.value" of={quantity} unit={unit} />
+      <PlannedQuantity label={label} purchase={purchase} member={member} />
+      {flexibleMaximum && (
+        <Input
+          name="flexibleMaximum"
+          label={t('purchase.correct.request.most')}
+          unit={unit}
+          value={flexibleMaximum}
+          expected={null}
+        />
+      )}
+      {maximumUnitPrice && (
+        <Input
+          name="maximumUnitPrice"
+          label={t('purchase.fields.maximumPrice', { currency, unit })}
+          currency={currency}
+          value={maximumUnitPrice}
+        />
+      )}
+      <SignedPaperInput />
+      <Row>
+        <FollowUpButton mutation="closeDemand" values={{ purchaseId }} {...{ then, done }}>
+          {t('purchase.correct.request.saveAndClose')}
+        </FollowUpButton>
+        <button>{t('purchase.correct.request.saveOnly')}</button>
+      </Row>
+    </MutationForm>
+  );
+}
+
+export async function correctRequest(visit: MemberVisit, id: string, enterpriseId = '') {
+  const { t, format, linkTo } = visit;
+  const purchase = (await loadStaffData(visit, id))?.purchase;
+  const member = purchase?.participants.find(({ enterprise }) => enterprise?.id === enterpriseId);
+  if (!purchase || !member?.demand) return undefined;
+  const isOpen = purchase.phase === 'OPEN' && maySend(purchase, 'movePurchaseDates');
+  if (!isOpen && !mayOpenRequestsAgain(purchase)) return undefined;
+  return formPage(
+    {
+      back: [linkTo('purchases', id), purchase.title],
+      title: t('purchase.correct.request.title', { name: format.name(member.enterprise) }),
+      note: t(isOpen ? 'purchase.correct.request.second' : 'purchase.correct.request.first'),
+    },
+    isOpen ? (
+      <RequestForm purchase={purchase} member={member} demand={member.demand} />
+    ) : (
+      <OpenAgain purchase={purchase} />
+    ),
+  );
+}

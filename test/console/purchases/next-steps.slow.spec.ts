@@ -1,0 +1,111 @@
+import { moveClock } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { step } from '../../harness/story';
+import { agreed, opened } from '../../scenes/mill';
+import { demanded } from '../../scenes/tender';
+import { birr, evidence, found, kg, type Village } from '../../scenes/village';
+import { paper, send, signIn, type Page } from '../driver';
+import { correct } from './correcting';
+
+let server: SpawnedServer;
+beforeAll(async () => {
+  server = await SpawnedServer.here();
+}, 120_000);
+afterAll(() => server?.discard());
+
+const textOf = (page: Page) => page.getByRole('main').innerText();
+const textAt = (page: Page, url: string) => page.goto(url).then(() => textOf(page));
+const follow = (page: Page, url: string, name: string) =>
+  page.goto(url).then(() => page.getByRole('link', { name }).click());
+
+/** Resolves to the id of a round in which one member has ordered ten pieces of salt. */
+async function ordered(village: Village): Promise<string> {
+  const roundId = await opened(village, (await agreed(village)).agreementId, 1);
+  for (const { by, enterpriseId } of village.members.slice(0, 1))
+    await by.does('setBasket', { roundId, enterpriseId, lines: [{ article: 'S1', quantity: '10' }] });
+  for (const mutation of ['changeRoundDeadline', 'placeRoundOrder'])
+    await village.by.coordinator.does(mutation, { roundId });
+  return roundId;
+}
+
+test('A treasurer who checked in the goods is led to the invoice, and bills after its approval', async () => {
+  const village = await found(server, 'mill', 2, ['coordinator', 'treasurer', 'approver']);
+  const { by } = village;
+  const roundId = await ordered(village);
+  await by.treasurer.does('recordRoundReceipt', { roundId, lines: [] });
+  const [coordinator, treasurer] = await signIn(server, village, [by.coordinator, by.treasurer]);
+  const url = `${server.url}/mill/rounds/${roundId}`;
+  const billing = `${url}/billing`;
+
+  await step('is not offered to bill before the invoice', async () => {
+    expect(await textAt(treasurer, url)).not.toMatch(/Bill at the agreed prices|Record and bill/);
+    expect(await textAt(treasurer, billing)).not.toMatch(/bill them now|Bill 80/);
+    expect(await textAt(coordinator, billing)).toContain('Waiting for a treasurer to record the supplier’s invoice.');
+    await follow(treasurer, billing, 'Record the supplier’s invoice');
+    expect(await treasurer.getByLabel('Price: Salt').count()).toBe(1);
+  });
+
+  await step('corrects a price in the filled-in invoice', async () => {
+    await follow(treasurer, url, 'Correct price: Salt');
+    expect(Number(await treasurer.getByLabel('Price: Salt').inputValue())).toBe(5);
+    await send(treasurer, 'Record invoice', { 'Price: Salt': '4', 'Invoice number': 'A-1', 'Total with tax': '70' });
+  });
+
+  await step('bills once the coordinator has approved the invoice', async () => {
+    await follow(coordinator, billing, 'See what waits for approval');
+    await send(coordinator, 'Approve 70.00 ETB');
+    await treasurer.goto(billing);
+    await send(treasurer, 'Bill 70.00 ETB');
+  });
+});
+
+test('A treasurer who did not check in the goods bills before the invoice', async () => {
+  const village = await found(server, 'press', 2, ['coordinator', 'treasurer', 'approver']);
+  const roundId = await ordered(village);
+  await village.by.coordinator.does('recordRoundReceipt', { roundId, lines: [] });
+  const [treasurer] = await signIn(server, village, [village.by.treasurer]);
+  await follow(treasurer, `${server.url}/press/rounds/${roundId}`, 'No invoice yet? Bill at the agreed prices');
+  await send(treasurer, 'Bill 80.00 ETB');
+});
+
+test('A coordinator corrects a request after requests have closed', async () => {
+  const village = await found(server, 'village', 3);
+  const { by, members, supplierId } = village;
+  const purchaseId = await demanded(village);
+  const url = `${server.url}/village/purchases/${purchaseId}`;
+  const tiers = [{ from: '0', unitPrice: birr(60) }];
+  const offer = { purchaseId, supplierId, tiers, charges: [], expiresAt: '2026-03-01T00:00:00Z', evidence };
+  const { offerId } = await by.coordinator.does('recordOffer', offer, 'offerId');
+  const [coordinator] = await signIn(server, village, [by.coordinator]);
+  const request = async (wrong: string, right: string): Promise<void> => {
+    await follow(coordinator, url, 'Correct: Presser 2');
+    await send(coordinator, 'Open requests again');
+    expect(await coordinator.getByLabel('Quantity').first().inputValue()).toBe(wrong);
+    await coordinator.getByLabel('Photo of what the member signed').setInputFiles(paper);
+    expect(await correct(coordinator, { Quantity: right }, 'Save and close requests')).toContain('50 kg less');
+  };
+  const asked = '{ phase demanded { quantity { value } } }';
+  const load = async () => (await by.coordinator.ask(`{ bulkPurchase(id: "${purchaseId}") ${asked} }`)).bulkPurchase;
+
+  await step('opens them again, and closes them with the right quantity', async () => {
+    await request('300', '250');
+    expect(await load()).toEqual({ phase: 'TENDERING', demanded: { quantity: { value: '550' } } });
+  });
+
+  await step('does so after their last day too, and keeps the member’s other wishes', async () => {
+    await follow(coordinator, url, 'Correct: Presser 2');
+    await send(coordinator, 'Open requests again');
+    const wishes = { quantity: kg(250), flexibleMaximum: kg(400), maximumUnitPrice: birr(65), termsVersion: 1 };
+    await members[2]?.by.does('registerDemand', { purchaseId, enterpriseId: members[2].enterpriseId, ...wishes });
+    await moveClock(server, '2026-01-22T08:00:00.000Z');
+    await request('250', '200');
+    const query = `{ bulkPurchase(id: "${purchaseId}") { participants(first: 9) { nodes { demand { flexibleMaximum { value } } } } } }`;
+    expect(JSON.stringify(await by.coordinator.ask(query))).toContain('400');
+  });
+
+  await step('reads what to do instead once an offer is chosen', async () => {
+    await by.coordinator.does('awardDirectly', { offerId });
+    expect(await textAt(coordinator, url)).toContain('the member gives the right quantity with its order');
+    expect(await coordinator.getByRole('link', { name: 'Correct: Presser 2' }).count()).toBe(0);
+  });
+});
