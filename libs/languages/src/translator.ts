@@ -29,6 +29,8 @@ export interface Translate {
   readonly direction: Direction;
   /** A message with elements. A value can be an element, and a tag such as `<b>` takes a function that makes one. */
   rich<Element>(key: Key, values: RichValues<Element>): string | Element | (string | Element)[];
+  /** Whether this key has a text. */
+  has(key: string): boolean;
   /** The text of a key that may not exist, such as one that ends in a value from the API. */
   optional(key: string, values?: Values): string | undefined;
   /** The texts of some names after a prefix, in the given order, such as the options of a field. */
@@ -72,6 +74,7 @@ function translator(language: string): Translate {
     locale: ownMessages.locale,
     direction: directionOf(ownMessages.locale),
     rich: format as Translate['rich'],
+    has: (key: string) => english().text(key) !== undefined,
     optional: t,
     labels: (prefix: string, names: readonly string[]) =>
       Object.fromEntries(names.map((name) => [name, t(`${prefix}.${name}`)])) as never,

@@ -179,8 +179,8 @@ test('The page of a shared asset', async () => {
       .waitFor();
     const bills = 'amount { amount } correctedAmount { amount }';
     const correction = await treasurer.ask(`{ proposals { id correctedUse { ${bills} } } }`);
-    // At nine, the press had no tariff yet.
-    const correctedUse = { amount: { amount: '40.00' }, correctedAmount: { amount: '0.00' } };
+    // At nine, bookings were not open yet. The use has the tariff with which they were opened.
+    const correctedUse = { amount: { amount: '40.00' }, correctedAmount: { amount: '100.00' } };
     expect(correction.proposals).toMatchObject([{ correctedUse }]);
     await treasurer.does('decide', verdict(correction));
     const used = 'query ($id: ID!) { booking(id: $id) { handOver { at } return { usedMinutes } } }';

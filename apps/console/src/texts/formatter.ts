@@ -106,10 +106,11 @@ export class Formatter extends DateFormatter {
     return this.withMoments(sentence.replace(anyFigure, (text) => this.figureOfRefusal(text, refusal)));
   }
 
-  private figureOfRefusal(text: string, { message }: Refusal): string {
+  private figureOfRefusal(text: string, { code }: Refusal): string {
     const [, figure = '', unit = ''] = figureWithUnit.exec(text) ?? [];
-    // Only the API's refusals have a message. The pages' own questions have their amounts in words already.
-    if (isCurrency(unit)) return message ? this.money({ amount: figure, currency: unit }) : text;
+    // The pages' own questions have their amounts in words already.
+    const isOfApi = this.t.has(`refusal.${code}`);
+    if (isCurrency(unit)) return isOfApi ? this.money({ amount: figure, currency: unit }) : text;
     // The figure stays as it is, since the text may be a title, such as "2026 harvest".
     return `${figure} ${knownUnitFor(Number(figure), unit, this.language)}`;
   }

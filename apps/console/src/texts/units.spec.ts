@@ -33,17 +33,13 @@ it('A refusal has its quantities and moments as people write them', () => {
 });
 
 it.each([
-  ['en', '11,000.00 EUR, 1,000.00 EUR, 2026 harvest'],
-  ['fr', '11\u202f000,00 EUR, 1\u202f000,00 EUR, 2026 harvest'],
-])('In %s, a refusal has amounts as the language writes them', (language, sentence) => {
-  const texts = ['11000.00 EUR', '1000.00 EUR', '2026 harvest'];
-  const values = texts.toReversed().map((text) => ({ name: text, text }));
-  expect(formatIn(language).refusal({ code: 'NEW', message: texts.join(', '), values })).toBe(sentence);
-});
-
-it('A question of the pages keeps an amount that is in words already', () => {
-  const values = [{ name: 'approved', text: '19.000 XOF' }];
-  expect(formatIn('es').refusal({ code: 'NOT_APPROVED_BY_OWNER', message: '', values })).toContain(' 19.000 XOF');
+  ['en', 'NOT_APPROVED_BY_OWNER', '11000.00 EUR', ' 11,000.00 EUR'],
+  ['fr', 'NOT_APPROVED_BY_OWNER', '11000.00 EUR', ' 11\u202f000,00 EUR'],
+  ['en', 'NOT_APPROVED_BY_OWNER', '2026 harvest', ' 2026 harvest'],
+  ['es', 'FIGURE_FAR_OFF', '19.000 XOF', ' 19.000 XOF'],
+])('In %s, the refusal %s writes "%s" as people do', (language, code, text, written) => {
+  const values = ['approved', 'label', 'figure', 'expected'].map((name) => ({ name, text }));
+  expect(formatIn(language).refusal({ code, message: `At most ${text}.`, values })).toContain(written);
 });
 
 it('A day in a refusal is no quantity', () => {
