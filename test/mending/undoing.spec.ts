@@ -24,8 +24,8 @@ const aloneBecause: Readonly<Record<string, string>> = {
     'ProposeSupplyTerms>EndSupplyAgreement',
   'The member does both by itself. Two people are needed only to bind it from a paper.': `
     JoinNetwork>LeaveNetwork WithdrawFromPurchase>RegisterDemand JoinRun>LeaveRun ConfirmBooking>ReleaseBooking
-    RequestBooking>ChangeBooking RequestBooking>ReleaseBooking ExtendBooking>ChangeBooking ExtendBooking>RecordReturn
-    RequestRecurringBooking>ChangeBooking RequestRecurringBooking>ReleaseBooking`,
+    RequestBooking>ReleaseBooking ExtendBooking>RecordReturn
+    RequestRecurringBooking>ReleaseBooking`,
   'It moves no money: nobody has read a bid, and nothing is awarded.':
     'InviteSuppliers>WithdrawInvitation MoveBidDeadline>WithdrawInvitation',
   'All bills stay until somebody who did not record the delivery has inspected it again.':

@@ -67,7 +67,7 @@ test('The page of a shared asset', async () => {
       await open(first);
       const booking = first.getByRole('row').filter({ hasText: 'Wednesday' });
       await booking.locator('summary', { hasText: 'Shorten' }).click();
-      await booking.getByLabel('From').selectOption('10:00');
+      await booking.locator('details', { hasText: 'Shorten' }).getByLabel('From').selectOption('10:00');
       await booking.getByRole('button', { name: 'Shorten booking' }).click();
       await first.getByText('10:00 – 18:00').first().waitFor();
       const kept =
@@ -115,7 +115,10 @@ test('The page of a shared asset', async () => {
     await open(coordinator);
     const booked = coordinator.getByRole('row').filter({ hasText: 'Thursday' });
     await booked.locator('summary', { hasText: 'Cancel' }).click();
-    await booked.getByLabel('Photo of what the member signed').setInputFiles(paper);
+    await booked
+      .locator('details', { hasText: 'Cancel booking' })
+      .getByLabel('Photo of what the member signed')
+      .setInputFiles(paper);
     await booked.getByRole('button', { name: 'Cancel booking' }).click();
     expect(await eventually(seen, (count) => count === 0)).toBe(0);
   });

@@ -79,6 +79,10 @@ export const bookingDetours: Detours = {
     play.member(domain.ConfirmBooking, booking);
     play.member(domain.ChangeBooking, { ...booking, start: play.inDays(3), end: play.inDays(3.0625) });
   },
+  'a booking is moved to another day': (play, assetId) => {
+    const booking = book(play, assetId, { start: play.inDays(5), end: play.inDays(5.125) });
+    play.member(domain.ChangeBooking, { ...booking, start: play.inDays(6), end: play.inDays(6.125) });
+  },
   'a member with bookings leaves the association': leave,
   'a booking is released late, while another member waits': (play, assetId) => {
     const booking = book(play, assetId);

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { Period } from '@jointly/indicators';
 import { freeSlots, freeSpans, type Schedule, type Slot, periodEnd, withBlock } from '@jointly/domain';
-import { ifSet, type Instant, type PersonId } from '@jointly/kernel';
+import { latest, ifSet, type Instant, type PersonId } from '@jointly/kernel';
 import type { LogTime } from '../facts';
 import type { Page, PageRequest } from '../paging';
 import type { Reader } from '../reader';
@@ -94,13 +94,21 @@ export class SharedAssetQueries {
     };
   }
 
-  /** The statement for a period, up to the association's last event; undefined for an unknown asset. */
-  async statement(id: string, period: Period, lastKnown: LogTime): Promise<AssetStatement | undefined> {
+  /**
+   * The statement for a period, up to the association's last event; undefined for an unknown asset.
+   * @param now the time until which a use or a downtime that has not ended counts
+   */
+  async statement(
+    id: string,
+    period: Period,
+    lastKnown: LogTime,
+    now = lastKnown.asOf,
+  ): Promise<AssetStatement | undefined> {
     const [asset, details] = await Promise.all([this.asset(id), this.file(id)]);
     if (!asset || !details) return undefined;
     // The asset may have events that are newer than the last one that the caller knows.
     const { sequence, asOf } = asset.sequence > lastKnown.sequence ? asset : lastKnown;
-    const during = await periodOfAsset(this.reader, questionAbout(details, period, asOf));
+    const during = await periodOfAsset(this.reader, questionAbout(details, period, latest(asOf, now)));
     return buildStatement(asset, details, during, { sequence, asOf });
   }
 

@@ -98,7 +98,7 @@ export const assetStatement = defineField(assetShape, 'statement', {
     // Totals of short periods could reveal a single use, so only people who may see each use can ask for them.
     const period = all ? requestedPeriod : wholeMonths(requestedPeriod, timeZone, models.clock.now());
     const timeOfLastEvent = await models.indicators.time();
-    return (await models.sharedAssets.statement(id, period, timeOfLastEvent)) ?? null;
+    return (await models.sharedAssets.statement(id, period, timeOfLastEvent, models.clock.now())) ?? null;
   },
 });
 

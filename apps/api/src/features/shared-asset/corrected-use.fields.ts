@@ -1,7 +1,7 @@
 import { ID } from '@nestjs/graphql';
 import type { Static } from '@sinclair/typebox';
 import { Matches } from 'class-validator';
-import { CorrectUse, quoteCorrectedTimes, quotePastUse, useToCorrect } from '@jointly/domain';
+import { CorrectUse, quoteCorrectedTimes, quoteEntry, useToCorrect } from '@jointly/domain';
 import { described, ifSet, instantSchema, moneySchema, nullable, type Instant } from '@jointly/kernel';
 import { bookingShape, defineDocument, directory, proposalShape, sharedAssets } from '@jointly/read-models';
 import type { ProposalDocument } from '@jointly/read-models';
@@ -83,6 +83,7 @@ export const correctionQuote = defineField(bookingShape, 'correctionQuote', {
     if (!enterpriseId) return quoteCorrectedTimes(asset, use, { start, end }, models.clock.now()) ?? null;
     const [user] = await models.directory.enterprisesById([enterpriseId]);
     const readings = ifSet({ firstReading: firstReading ?? undefined, lastReading: lastReading ?? undefined });
-    return quotePastUse(asset, { startsAt: start, endsAt: end, ...readings }, user?.membership === 'MEMBER') ?? null;
+    const entry = { corrects: id, enterpriseId, startsAt: start, endsAt: end, ...readings };
+    return quoteEntry(asset, entry, models.clock.now(), user?.membership === 'MEMBER') ?? null;
   },
 });

@@ -20,6 +20,7 @@ import { Times } from './times';
 import { useAssetVisit } from './asset-visit';
 import { NextSteps } from '../../parts/tasks/next-steps';
 import { ExchangeInputs } from './exchanges';
+import { MoveBooking } from './move-booking';
 import { Extend } from './extend';
 import { isOverdue } from './downtime';
 import { decidesOn } from './missed';
@@ -164,6 +165,7 @@ function Actions(props: BookingProps) {
           submit={t(isWaiting ? 'equipment.booking.leaveWaitingList' : 'equipment.booking.cancel')}
         />
       </Row>
+      <MoveBooking {...props} />
       {!isWaiting && <Shorten {...props} />}
       {status === 'CONFIRMED' && <Extend {...props} />}
       {breakdown}
@@ -172,7 +174,7 @@ function Actions(props: BookingProps) {
 }
 
 /**
- * A coordinator cancels a member's booking with the paper that the member signed. A use that runs as booked is no task,
+ * A coordinator moves or cancels a member's booking with the paper that the member signed. A use that runs as booked is no task,
  * but its return can be recorded.
  */
 function OfficersActions({ asset, booking }: BookingProps) {
@@ -183,15 +185,18 @@ function OfficersActions({ asset, booking }: BookingProps) {
     return <NextSteps also={['recordReturn']} values={values} fieldsOf={() => <ExchangeInputs asset={asset} />} />;
   if (booking.handOver || !isCoordinator(visit)) return null;
   return (
-    <FoldedForm
-      title={t('common.cancel')}
-      mutation="releaseBooking"
-      values={values}
-      submit={t('equipment.booking.cancel')}
-      look="danger"
-    >
-      <SignedPaperInput />
-    </FoldedForm>
+    <Stack isTight>
+      <MoveBooking asset={asset} booking={booking} isOnPaper />
+      <FoldedForm
+        title={t('common.cancel')}
+        mutation="releaseBooking"
+        values={values}
+        submit={t('equipment.booking.cancel')}
+        look="danger"
+      >
+        <SignedPaperInput />
+      </FoldedForm>
+    </Stack>
   );
 }
 
@@ -204,7 +209,7 @@ function Shorten({ asset: { rules, timeZone }, booking }: BookingProps) {
   // With only one start and one end, there is nothing to choose.
   if (!choice || starts.length + choice.ends.length < 3) return null;
   // A new booking replaces this one, and has only the purpose that is sent.
-  const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined };
+  const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'shorten' };
   return (
     <FoldedForm
       title={t('equipment.booking.shorten')}

@@ -104,6 +104,7 @@ export async function financesTab(visit: MemberVisit, asset: Asset) {
           <Card title={t('equipment.figures.statement')} note={t('equipment.figures.period')}>
             <Facts of={lines(incomes)} total={[t('equipment.figures.income'), sums.income]} />
             <Facts of={lines(costs)} total={[t('equipment.figures.cost'), sums.cost]} />
+            {!isZero(sums.depreciation) && <small>{t('equipment.figures.depreciationNote')}</small>}
           </Card>
           <Costs asset={asset} costs={rows} suppliers={suppliers?.nodes} />
         </Stack>

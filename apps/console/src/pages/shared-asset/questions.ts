@@ -22,15 +22,19 @@ const releaseDocument = graphql(`
   }
 `);
 
-/** The API says what is wrong with an unclear time. */
-function readTime(form: FormData, name: string): string | null {
-  const text = readText(form, name);
-  return Number.isNaN(Date.parse(text)) ? null : new Date(text).toISOString();
+/** A time that was chosen or typed. The API says what is wrong with an unclear one. */
+function readTime(form: FormData, name: string, { format }: Pick<MemberVisit, 'format'>): string | null {
+  const typed = readText(form, `${name}.at`);
+  const text = typed ? format.moment(typed, 'at') : readText(form, name);
+  return typeof text !== 'string' || !/^(19|2\d)\d\d-/.test(text) || Number.isNaN(Date.parse(text))
+    ? null
+    : new Date(text).toISOString();
 }
 
 /** It is asked when the form is sent, since free cancellation may have ended after the page was shown. */
 export const askAboutLateRelease: Ask = async (form, { query, format }) => {
-  const asked = { id: readText(form, 'bookingId'), start: readTime(form, 'start'), end: readTime(form, 'end') };
+  const time = { start: readTime(form, 'start', { format }), end: readTime(form, 'end', { format }) };
+  const asked = { id: readText(form, 'bookingId'), ...time };
   const quote = asked.id ? (await query(releaseDocument, asked)).booking?.releaseQuote : undefined;
   if (!quote?.isLate) return [];
   const fee = quote.fee ? format.money(quote.fee) : 'none';

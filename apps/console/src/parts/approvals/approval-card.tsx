@@ -15,7 +15,7 @@ const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<
   BATCH_REVERSAL: { lineCorrection: ['changedBy'], runCorrection: ['correctedRun'], withdrawal: [] },
   BOOKING: { booking: ['enterpriseId'] },
   BUDGET: { budget: ['total'] },
-  CHANGE: { change: ['command'] },
+  CHANGE: { useCorrection: ['isCorrection', 'command', 'enterpriseId'], change: ['command'] },
   CONTACT: { contact: ['personId'] },
   CORRECTION: {
     person: ['personId'],
@@ -23,7 +23,13 @@ const questions: Partial<Record<ReturnType<typeof getQuestion>, Readonly<Record<
     number: ['enterpriseId', 'registrationNumber'],
     member: ['enterpriseId'],
   },
-  COST: { cost: ['amount'], purchase: ['total'], run: ['cost'] },
+  COST: {
+    costCorrection: ['isCorrection', 'amount'],
+    purchaseCorrection: ['isCorrection', 'total'],
+    cost: ['amount'],
+    purchase: ['total'],
+    run: ['cost'],
+  },
   GAIN: { sales: ['enterpriseId', 'amount'], gain: ['gain'] },
   INVOICE: { dearer: ['supplierId', 'difference'], invoice: ['supplierId', 'number'], cost: ['amount'] },
   LOGIN: { login: ['personId'] },

@@ -73,6 +73,7 @@ export const sharedAsset: Aggregate<SharedAssetState, SharedAssetEvent> = {
         commands.TransferShare,
         commands.CorrectUse,
         commands.ExtendBooking,
+        commands.ChangeBooking,
       ],
       // The streams that the rules of these commands need. TransferShare also checks the asset's funding.
       commands.withFunding,

@@ -1,4 +1,4 @@
-import { daysAfter } from '@jointly/kernel';
+import { daysAfter, sumMinor, type Money } from '@jointly/kernel';
 import {
   AssetStory,
   coordinator,
@@ -19,6 +19,36 @@ import {
 import * as commands from './commands';
 
 const first = memberId(1);
+
+describe('A corrected purchase of an asset', () => {
+  const purchase = { price: etb(730), salvage: etb(0), lifeYears: 1, supplierId };
+  const listData = ({ world }: AssetStory, wanted: string) =>
+    world.log.filter(({ type }) => type === wanted).map(({ data }) => data);
+
+  function correctedAfter(days: number) {
+    const story = new AssetStory({ until: 'REGISTERED' });
+    const boughtAt = story.world.now;
+    story.does(commands.RecordAcquisition, { ...purchase, price: etb(365) }, coordinator);
+    story.at(daysAfter(boughtAt, days)).does(commands.RecordAcquisition, purchase, coordinator);
+    return { story, boughtAt };
+  }
+
+  it('keeps its due date, unless another is given', () => {
+    const { story, boughtAt } = correctedAfter(7);
+    const dueAt = daysAfter(boughtAt, 90);
+    story.does(commands.RecordAcquisition, { ...purchase, dueAt }, coordinator);
+    const [wrong, corrected, postponed] = listData(story, 'AssetAcquired').map((data) => data['dueAt']);
+    expect([corrected, postponed]).toEqual([wrong, dueAt]);
+  });
+
+  it.each([7, 40])('loses value in the books every 30 days from the purchase, if it is corrected after %i', (days) => {
+    const { story, boughtAt } = correctedAfter(days);
+    story.at(daysAfter(boughtAt, 61));
+    const entries = listData(story, 'AssetDepreciated');
+    const total = sumMinor(entries.map((data) => data['amount'] as Money));
+    expect([total, entries.at(-1)?.['until']]).toEqual([120_00, daysAfter(boughtAt, 60)]);
+  });
+});
 
 describe('A corrected cost of an asset', () => {
   const cost = (birr: number) => ({ category: 'ENERGY', variable: true, amount: etb(birr), supplierId }) as const;

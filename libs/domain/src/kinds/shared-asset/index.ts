@@ -15,4 +15,4 @@ export { sharesIssued } from './rules/shares';
 export { depreciation } from './rules/depreciation';
 export { expectedCharge } from './rules/tariffs';
 export { listBillDifferences } from './rules/billing-again';
-export { quotePastUse } from './rules/proposed-bills';
+export { quoteEntry } from './commands/use/kept-booking';

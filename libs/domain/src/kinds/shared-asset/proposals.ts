@@ -1,13 +1,16 @@
 import { ifSet, money } from '@jointly/kernel';
 import type { SharedAssetEvent, RecordedSharedAssetEvent } from './events';
 import type { Asset } from './state/asset';
+import type { Slot } from './events/schemas';
+import { quoteChange } from './commands/booking/change';
+import { quoteEntry } from './commands/use/kept-booking';
 import { bookingWithReading } from './commands/use/meter';
 import { useToCorrect } from './commands/use/use-correction';
 import { priceOf } from './rules/depreciation';
 import type { Proposal, ProposalsOf } from '../../framework/proposals';
 import { tariffAt } from './state/tariffs';
 import { findTariff } from './rules/billing-again';
-import { describeTariffCorrection, describeUse, quotePastUse, withoutIdlePrice } from './rules/proposed-bills';
+import { changesUser, describeTariffCorrection, describeUse, withoutIdlePrice } from './rules/proposed-bills';
 import { findWrongRate } from './rules/baseline';
 
 const priceProposalId = (assetId: string): string => `${assetId}_price`;
@@ -95,6 +98,7 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
     },
     AssetCostRecorded: {
       leftOut: ['corrects'],
+      effects: ({ corrects }) => ({ isCorrection: corrects && true }),
       before: ({ corrects = '' }, { costs }) => {
         const { category, variable, amount, incurredAt, supplierId } = costs.get(corrects) ?? {};
         return { category, variable, amount, incurredAt, supplierId };
@@ -109,10 +113,10 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       },
     },
     AcquisitionRecorded: {
-      effects: (bill) => ({ total: priceOf(bill) }),
+      effects: (bill, { acquisition }) => ({ total: priceOf(bill), isCorrection: acquisition && true }),
       before: (_, { acquisition }) => {
-        const { price, salvage, lifeYears, granted, supplierId } = acquisition ?? {};
-        return { price, salvage, lifeYears, granted, supplierId };
+        const { price, salvage, lifeYears, granted, supplierId, acquiredAt, dueAt } = acquisition ?? {};
+        return { price, salvage, lifeYears, granted, supplierId, acquiredAt, dueAt };
       },
     },
     RunCostStated: {
@@ -142,14 +146,15 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
       }),
     },
     RecordPastUse: {
-      effects: (said, asset) => ({
+      effects: (said, asset, now) => ({
         corrects: undefined,
-        bill: quotePastUse(asset, said),
-        wrongBill: said['corrects'] && money(0, asset.currency),
+        isCorrection: said['corrects'] && true,
+        bill: quoteEntry(asset, said, now),
+        wrongBill: changesUser(asset, said) ? money(0, asset.currency) : undefined,
       }),
-      before: ({ corrects }, asset) => {
-        const { bill: wrongBill, ...use } = describeUse(asset, corrects);
-        return { ...use, wrongBill };
+      before: (said, asset) => {
+        const { bill, ...use } = describeUse(asset, said['corrects']);
+        return { ...use, [changesUser(asset, said) ? 'wrongBill' : 'bill']: bill };
       },
     },
     WithdrawUse: {
@@ -159,6 +164,17 @@ export const assetProposals: ProposalsOf<SharedAssetEvent, Asset> = {
         bill: money(0, asset.currency),
       }),
       before: ({ bookingId }, asset) => ({ bill: describeUse(asset, bookingId).bill }),
+    },
+    ChangeBooking: {
+      effects: (said, asset, now) => {
+        const booking = asset.bookings.get(said['bookingId'] as string);
+        const quote = booking && quoteChange(asset, booking, said as Slot, now);
+        return { bookingId: undefined, isLateRelease: quote?.isLate || undefined, lateReleaseFee: quote?.fee };
+      },
+      before: ({ bookingId }, { bookings }) => {
+        const { start, end } = bookings.get(bookingId as string) ?? {};
+        return { start, end };
+      },
     },
     ExtendBooking: {
       effects: ({ bookingId }, { bookings }) => ({ start: bookings.get(bookingId as string)?.start }),

@@ -68,10 +68,7 @@ export const assetRefusals = {
   NOT_HELD: 'This booking is no longer held, or needs no confirmation. Check its status.',
   NOT_AWAITING_APPROVAL: 'This booking does not wait for a decision. Check its status.',
   NOT_RELEASABLE: 'The asset was handed over already, or the booking is over. Check its status.',
-  NOT_A_SHORTER_PART: [
-    'The booked time is {booked}. Choose a shorter part of it. To use the asset at another time, book that time first and then release this booking.',
-    'start',
-  ],
+  NOT_A_SHORTER_PART: ['The booked time is {booked} already. Choose another time, or a shorter part of it.', 'start'],
   NOT_EXTENDABLE: ['Only a confirmed or running booking can be extended. Book a new time.', 'bookingId', 'REFRESH'],
   NOT_A_LATER_END: ['The new end has to be after the booked end, and in the future. Choose a later one.', 'end'],
   NOT_FREE_FOR_LONGER: ['The equipment is not free for that long. Choose an earlier end, or return it in time.', 'end'],

@@ -48,21 +48,24 @@ export function depreciationDue({ acquisition, status }: Asset): Deadline[] {
 /** A time after the end of every asset's life. */
 const farFuture = '9999' as Instant;
 
+const lastEntryAt = (from: Instant, now: Instant): Instant =>
+  later(from, Math.floor(millisecondsBetween(from, now) / entryInterval) * entryInterval);
+
 /** If several entries were due, they are combined into one. */
 export function depreciationEvents({ assetId, acquisition }: Asset, now: Instant): SharedAssetEvent[] {
   const from = acquisition!.depreciatedUntil!;
-  const intervalsPassed = Math.floor(millisecondsBetween(from, now) / entryInterval);
-  const until = later(from, intervalsPassed * entryInterval);
+  const until = lastEntryAt(from, now);
   return [{ type: 'AssetDepreciated', data: { assetId, until, amount: depreciation(acquisition!, from, until) } }];
 }
 
-/** After the price was corrected, the loss in value until now is computed again, and the difference is entered. */
+/** After a correction, the books get the loss in value that they would have if the purchase had been right at once. */
 export function depreciationCorrectionEvents(
   { assetId, acquisition }: Asset,
   corrected: Acquisition,
-  until: Instant,
+  now: Instant,
 ): SharedAssetEvent[] {
   if (!acquisition?.depreciatedUntil) return [];
+  const until = lastEntryAt(corrected.acquiredAt, now);
   const amount = subtractMoney(lossUntil(corrected, until), lossUntil(acquisition, acquisition.depreciatedUntil));
   return [{ type: 'AssetDepreciated', data: { assetId, until, amount } }];
 }

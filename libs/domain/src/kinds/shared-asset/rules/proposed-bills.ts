@@ -13,6 +13,10 @@ export function describeUse({ bookings }: Asset, bookingId: JsonValue | undefine
   return { enterpriseId, startsAt: usage?.handedOverAt, endsAt: usage?.returnedAt, bill: bill?.amount };
 }
 
+/** Whether an entry gives a use to another enterprise. */
+export const changesUser = (asset: Asset, { corrects, enterpriseId }: JsonObject): boolean =>
+  corrects !== undefined && describeUse(asset, corrects).enterpriseId !== enterpriseId;
+
 /** The price of the use, by default for a member. A downtime during it lowers the bill. */
 export function quotePastUse(asset: Asset, said: JsonObject, isMember = true): Money | undefined {
   const { startsAt: start, endsAt: end, firstReading = '0', lastReading = '0' } = said as Record<string, Instant>;

@@ -146,7 +146,7 @@ type AssetCost = Omit<RecordedSharedAssetEvent<'AssetCostRecorded'>['data'], 'as
 
 export interface Acquisition extends Omit<
   RecordedSharedAssetEvent<'AssetAcquired'>['data'],
-  'assetId' | 'dueAt' | 'isOthers' | 'replaces' | 'evidence'
+  'assetId' | 'isOthers' | 'replaces' | 'evidence'
 > {
   /** The account's item for its price; absent if somebody else owns the asset. */
   readonly itemId?: string;

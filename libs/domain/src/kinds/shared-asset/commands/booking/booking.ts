@@ -19,7 +19,7 @@ import { isCommissioned, isOwnBooking, type AssetRule, type OfBooking } from '..
 import { slotSchema, bookingIdField, type Slot } from '../../events/schemas';
 import { isOutOfService, isTaken, slotRefusal } from '../../rules/slots';
 import { waitingRefusal } from '../../rules/waitlist';
-import type { Asset } from '../../state/asset';
+import type { Asset, Booking } from '../../state/asset';
 import { memberAssetCommand } from '../asset-command';
 
 /**
@@ -44,6 +44,8 @@ interface NewBooking {
   readonly bookingId: string;
   readonly slot: Slot;
   readonly seriesId?: string;
+  /** Replaces the usual minutes in which it can be taken back. */
+  readonly grace?: Pick<Booking, 'graceEndsAt'>;
 }
 
 /**
@@ -53,13 +55,13 @@ interface NewBooking {
 export function newBooking(
   command: Command<BookingRequest & { readonly insteadOf?: string }>,
   asset: Asset,
-  { bookingId, slot, seriesId }: NewBooking,
+  { bookingId, slot, seriesId, grace }: NewBooking,
   known: MemberLookups,
 ): SharedAssetEvent[] {
   const { enterpriseId, insteadOf } = command.data;
   const terms = {
     ...bookingTerms(asset, command.data, slot, bookingId, known),
-    ...graceTerms(asset, enterpriseId, slot, command.now),
+    ...(grace ?? graceTerms(asset, enterpriseId, slot, command.now)),
     ...ifSet({ seriesId, insteadOf }),
   };
   if (asset.rules.approval === 'REQUIRED')

@@ -1,5 +1,17 @@
 import type { Instant, JsonObject, Money } from '@jointly/kernel';
-import { AssetStory, custodian, delegateOf, january, memberId, type AssetSetting } from '../../../../testing';
+import { allCommands } from '../../../../catalogue/catalogue';
+import {
+  AssetStory,
+  coordinator,
+  custodian,
+  delegateOf,
+  idIn,
+  january,
+  memberId,
+  paper,
+  treasurer,
+  type AssetSetting,
+} from '../../../../testing';
 import { ApproveBooking, ChangeBooking, DeclineBooking, ReleaseBooking, RequestBooking } from '..';
 
 const first = memberId(1);
@@ -101,8 +113,6 @@ describe('A booking that is shortened', () => {
   });
 
   it.each([
-    ['longer', '07:00', '12:00', 'NOT_A_SHORTER_PART'],
-    ['at another time', '12:00', '13:00', 'NOT_A_SHORTER_PART'],
     ['the same', '08:00', '12:00', 'NOT_A_SHORTER_PART'],
     ['shorter than the rules allow', '08:00', '08:30', 'TOO_SHORT'],
     ['without an end after its start', '09:00', '09:00', 'ENDS_BEFORE_IT_STARTS'],
@@ -134,5 +144,61 @@ describe('A booking that is shortened', () => {
     );
     story.handsOver(id, wednesday('08:00'));
     expect(change(wednesday('09:00'), wednesday('12:00')).refusal?.code).toBe('NOT_RELEASABLE');
+  });
+});
+
+describe('A booking that is moved', () => {
+  const thursday = [january(8, '08:00'), january(8, '12:00')] as const;
+  const listBooked = ({ asset }: AssetStory) =>
+    [...asset.bookings.values()].flatMap(({ status, start }) => (status === 'RELEASED' ? [] : `${status} ${start}`));
+
+  it('frees its time, and counts only once for the quota', () => {
+    const { story, change } = booked({ rules: { quota: { period: 'WEEK', minutes: 240 } } });
+    expect(change(thursday[0], january(8, '13:00')).refusal?.code).toBe('QUOTA_EXCEEDED');
+    change(...thursday);
+    expect([listBooked(story), story.owes(first)]).toEqual([[`CONFIRMED ${thursday[0]}`], 0]);
+  });
+
+  it('stays as it is if the new time is taken', () => {
+    const { story, id, change } = booked();
+    story.book(2, ...thursday);
+    expect([change(...thursday).refusal?.code, story.booking(id)?.status]).toEqual(['SLOT_TAKEN', 'CONFIRMED']);
+  });
+
+  it('needs a new approval where bookings need one', () => {
+    const { story, id, change } = booked({ rules: { approval: 'REQUIRED' } });
+    story.does(ApproveBooking, story.naming(id), custodian);
+    change(...thursday);
+    expect(listBooked(story)).toEqual([`REQUESTED ${thursday[0]}`]);
+  });
+
+  it.each([
+    ['another day', ...thursday, 50_00],
+    ['an hour earlier', wednesday('07:00'), wednesday('11:00'), 12_50],
+    ['a time around it', wednesday('07:00'), wednesday('12:00'), 0],
+  ])('to %s after the cut-off costs a fee for the time that is given back', (_, start, end, fee) => {
+    const { story, change } = booked();
+    story.at(january(6, '09:00'));
+    const { events } = change(start, end);
+    expect([story.owes(first), events[0]?.data]).toMatchObject([fee, { late: fee > 0 }]);
+  });
+
+  it('by an hour does not become free to cancel', () => {
+    const { story, change } = booked();
+    story.at(january(6, '09:00'));
+    change(wednesday('07:00'), wednesday('11:00'));
+    const bookingId = story.asset.bookings.findKey(({ status }) => status === 'CONFIRMED') ?? '';
+    story.wait(0.01).does(ReleaseBooking, { bookingId, enterpriseId: first }, delegateOf(first));
+    expect(story.owes(first)).toBe(50_00);
+  });
+
+  it('from a paper waits for a second person', () => {
+    const { story, id } = booked();
+    const move = { ...story.naming(id), start: thursday[0], end: thursday[1], evidence: paper };
+    const wordId = idIn(story.does(ChangeBooking, move, coordinator), 'wordId');
+    expect(listBooked(story)).toEqual([`CONFIRMED ${wednesday('08:00')}`]);
+    const confirm = allCommands.find(({ type }) => type === 'ConfirmSharedAssetWord')!;
+    story.does(confirm, { wordId, enterpriseId: first } as never, treasurer);
+    expect(listBooked(story)).toEqual([`CONFIRMED ${thursday[0]}`]);
   });
 });

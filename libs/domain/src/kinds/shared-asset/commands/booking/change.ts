@@ -1,27 +1,46 @@
-// An enterprise shortens a booking.
-import { accept, ifSet, type Command } from '@jointly/kernel';
-import type { MemberLookups } from '../../../../authority';
+// An enterprise shortens a booking, or moves it to another time.
+import { omit } from 'es-toolkit';
+import { accept, earliest, ifSet, latest, type Command, type Instant } from '@jointly/kernel';
+import { paperRecordedEvent, type MemberLookups } from '../../../../authority';
 import { getOrThrow } from '../../../../framework/get-or-throw';
 import type { SharedAssetEvent } from '../../events';
 import { bookingIdField, type Slot } from '../../events/schemas';
 import { refusal } from '../../refusals';
 import { isOwnBooking, onBooking, type AssetRule, type OfBooking } from '../../rules/asset';
-import { bookingTerms, mayBook, type BookingRequest } from '../../rules/booking-terms';
-import { withPromotions } from '../../rules/freeing';
-import { partRefusal } from '../../rules/slots';
+import { bookingTerms, mayBook, quotaRefusal, type BookingRequest } from '../../rules/booking-terms';
+import { stateAfter, withPromotions } from '../../rules/freeing';
+import { partRefusal, slotRefusal } from '../../rules/slots';
 import type { Asset, Booking } from '../../state/asset';
-import { isUpcoming, bookingIds } from '../../state/bookings';
-import { newBookingId, slotOf, requestFields } from './booking';
+import { isUpcoming, bookingIds, withBooking } from '../../state/bookings';
+import { overlap } from '../../state/calendar';
+import { newBooking, newBookingId, slotOf, requestFields } from './booking';
 import { memberAssetCommand } from '../asset-command';
-import { released } from './release';
+import { quoteRelease, released } from './release';
 
 const isBooked = onBooking((booking) => {
   if (booking.status === 'WAITLISTED') return refusal('ALREADY_WAITING');
   return isUpcoming(booking) ? undefined : refusal('NOT_RELEASABLE');
 });
 
-const isShorterPart: AssetRule<Slot & OfBooking> = (asset, { data, now }) =>
-  partRefusal(asset, getOrThrow(asset.bookings, data.bookingId), data, now);
+const isWithin = (part: Slot, whole: Slot): boolean => part.start >= whole.start && part.end <= whole.end;
+
+/** The time that the booking and the wanted time have in common. */
+const findKeptTime = (booking: Slot, wanted: Slot): Slot | undefined =>
+  overlap(booking, wanted)
+    ? { start: latest(booking.start, wanted.start), end: earliest(booking.end, wanted.end) }
+    : undefined;
+
+/** Another time has to pass the rules for a new booking, as if the former one were released. */
+const canBeChanged: AssetRule<Slot & OfBooking> = (asset, { data, now }) => {
+  const booking = getOrThrow(asset.bookings, data.bookingId);
+  if (isWithin(data, booking)) return partRefusal(asset, booking, data, now);
+  const freed = withBooking(asset, { ...booking, status: 'RELEASED', closedAt: now });
+  return slotRefusal(freed, data, now) ?? quotaRefusal(freed, booking.enterpriseId, data);
+};
+
+/** What it costs now to give back the part of the booking that the wanted time leaves out. */
+export const quoteChange = (asset: Asset, booking: Booking, wanted: Slot, now: Instant) =>
+  quoteRelease(asset, booking, now, findKeptTime(booking, wanted));
 
 /**
  * The booking is released by the usual rules, and a new one replaces it before the rest of the time is offered to those
@@ -30,20 +49,43 @@ const isShorterPart: AssetRule<Slot & OfBooking> = (asset, { data, now }) =>
 export const ChangeBooking = memberAssetCommand({
   type: 'ChangeBooking',
   description:
-    'An enterprise keeps a shorter part of the time that it booked, and gives back the rest. After the cut-off, this counts as a late release of the rest. One person is enough: it is the member’s own affair.',
+    'An enterprise shortens a booking, or moves it to another time by the rules for a new booking. After the cut-off, the time that it gives back counts as a late release. It takes two people if a move is recorded from a signed paper.',
   fields: { ...bookingIdField, ...requestFields },
   mandate: 'BOOK',
-  rules: [isOwnBooking, isBooked, isShorterPart, mayBook],
+  rules: [isOwnBooking, isBooked, canBeChanged, mayBook],
   decide: (command, asset, known) => {
     const { data, now } = command;
     const formerBooking = getOrThrow(asset.bookings, data.bookingId);
-    const kept = slotOf(data);
-    const givenBack = released(asset, formerBooking, { consent: data.consent }, now, kept);
-    return accept(
-      ...withPromotions(asset, [...givenBack, ...replacementEvents(command, asset, formerBooking, known)], now),
-    );
+    const { consent } = data;
+    const isMoved = !isWithin(data, formerBooking);
+    // A new time binds the member, as a new booking does.
+    if (isMoved && consent.how === 'RECORDED_ON_BEHALF')
+      return accept(paperRecordedEvent(command, omit(data, ['consent', 'purpose']), consent.evidence));
+    const givenBack = released(asset, formerBooking, { consent }, now, findKeptTime(formerBooking, data));
+    const replacement = isMoved
+      ? movedEvents(command, stateAfter(asset, givenBack, now), formerBooking, known)
+      : replacementEvents(command, asset, formerBooking, known);
+    return accept(...withPromotions(asset, [...givenBack, ...replacement], now));
   },
 });
+
+/**
+ * The new time is approved like any other. If it overlaps the former one, it takes over that one's limit on fees and its
+ * grace, so that a move makes no late release free.
+ */
+function movedEvents(
+  command: Command<BookingRequest & Slot>,
+  asset: Asset,
+  formerBooking: Booking,
+  known: MemberLookups,
+): SharedAssetEvent[] {
+  const { id, data } = command;
+  const { seriesId, graceEndsAt, bookingId: insteadOf } = formerBooking;
+  const booking = { bookingId: newBookingId(id), slot: slotOf(data), ...ifSet({ seriesId }) };
+  if (!overlap(formerBooking, data)) return newBooking(command, asset, booking, known);
+  const replacing = { ...command, data: { ...data, insteadOf } };
+  return newBooking(replacing, asset, { ...booking, grace: ifSet({ graceEndsAt }) }, known);
+}
 
 /** The new booking has the status of the former one: what was approved is not approved again. */
 function replacementEvents(

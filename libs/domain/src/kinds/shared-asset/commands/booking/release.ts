@@ -75,7 +75,7 @@ export function released(
   now: Instant,
   kept?: Slot,
 ): SharedAssetEvent[] {
-  const isLate = booking.cutOffPassed && !isFreeToRelease(asset, booking, now);
+  const isLate = booking.cutOffPassed && !isFreeToRelease(asset, booking, now, kept);
   const data = { ...bookingIds(asset, booking), late: isLate, ...ifSet({ kept }), ...terms };
   const fee = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return [{ type: 'BookingReleased', data }, ...fee];
@@ -83,13 +83,17 @@ export function released(
 
 /** What a release would mean now, for the whole booking or for the time that is not `kept`. */
 export function quoteRelease(asset: Asset, booking: Booking, now: Instant, kept?: Slot) {
-  const isLate = booking.status === 'CONFIRMED' && booking.cutOffAt <= now && !isFreeToRelease(asset, booking, now);
+  const isLate =
+    booking.status === 'CONFIRMED' && booking.cutOffAt <= now && !isFreeToRelease(asset, booking, now, kept);
   const [charged] = isLate ? feeFor(asset, booking, 'LATE_RELEASE', now, partReleased(booking, kept)) : [];
   return { isLate, fee: charged?.type === 'BookingFeeCharged' ? charged.data.amount : null };
 }
 
-const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant): boolean =>
-  isInGrace(booking, now) || isDearerThanBooked(asset, booking) || isUnavailable(asset, booking, now);
+const isFreeToRelease = (asset: Asset, booking: Booking, now: Instant, kept?: Slot): boolean =>
+  partReleased(booking, kept).isZero() ||
+  isInGrace(booking, now) ||
+  isDearerThanBooked(asset, booking) ||
+  isUnavailable(asset, booking, now);
 
 /** A tariff that is corrected gives no notice. */
 function isDearerThanBooked(asset: Asset, booking: Booking): boolean {

@@ -50,7 +50,7 @@ export const RecordAcquisition = assetCommand({
   type: 'RecordAcquisition',
   mayBeRecordedLater: true,
   description:
-    'A coordinator records that the asset was acquired at `occurredAt`: bought, lent or donated. If it cost more than the association’s limit, another person has to approve it first. Recording it again corrects it, from the price to the supplier. The day of the acquisition stays, unless `occurredAt` is given. The price of an asset that an enterprise or an institution owns is not posted to the books. It takes two people above the association’s limit.',
+    'A coordinator records that the asset was acquired at `occurredAt`: bought, lent or donated. If it cost more than the association’s limit, another person has to approve it first. Recording it again corrects it, from the price to the supplier. The day of the acquisition and the due date stay, unless others are given. The price of an asset that an enterprise or an institution owns is not posted to the books. It takes two people above the association’s limit.',
   fields: {
     price,
     salvage,
@@ -70,7 +70,8 @@ export const RecordAcquisition = assetCommand({
     // Without an `occurredAt`, a command gets the present time.
     const isDateGiven = command.occurredAt !== command.now;
     const acquiredAt = acquisition && !isDateGiven ? acquisition.acquiredAt : command.occurredAt;
-    const data = { ...acquired, ...supplierDebt(command, known), ...ownedByOthers, acquiredAt };
+    const owing = { ...ifSet({ dueAt: acquisition?.dueAt }), ...command.data };
+    const data = { ...acquired, ...supplierDebt({ ...command, data: owing }, known), ...ownedByOthers, acquiredAt };
     const { costLimit } = getRules(known.association);
     // A price above the limit was approved by another person, so nobody can lower it alone either.
     const highestPrice = Math.max(...[acquired, acquisition ?? acquired].map((one) => priceOf(one).minor));

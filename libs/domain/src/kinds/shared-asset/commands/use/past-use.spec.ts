@@ -77,6 +77,33 @@ describe('A use from the logbook', () => {
   });
 });
 
+describe('A booked use that is entered again for the same member', () => {
+  const listResults = (story: AssetStory) => {
+    const results = story.facts('obligationDischarged');
+    const standing = results.filter(({ id }) => !id || !results.some(({ supersedes }) => supersedes === id));
+    return standing.map(({ outcome }) => outcome);
+  };
+
+  it('keeps its booking, and has the record of a use that was right from the start', () => {
+    const [story, right] = [new AssetStory(), new AssetStory()];
+    right.uses(1, tomorrow(8), tomorrow(10));
+    const corrects = story.book(1, tomorrow(8), tomorrow(10));
+    story.handsOver(corrects, tomorrow(8)).takesBack(corrects, tomorrow(11));
+    story.does(RecordPastUse, { ...entry, corrects }, custodian);
+    expect([...story.asset.bookings.keys()]).toEqual([corrects]);
+    expect([story.owes(first), listResults(story)]).toEqual([400_00, listResults(right)]);
+    expect(story.tries(RecordPastUse, { ...entry, corrects }, custodian).refusal?.code).toBe('NOTHING_TO_CORRECT');
+  });
+
+  it('is billed by its corrected readings', () => {
+    const story = new AssetStory({ meterUnit: 'h', tariff: { basis: 'METER', member: price('10') } });
+    const corrects = story.book(1, tomorrow(8), tomorrow(10));
+    story.handsOver(corrects, tomorrow(8), { reading: '100' }).takesBack(corrects, tomorrow(10), { reading: '130' });
+    story.does(RecordPastUse, { ...entry, firstReading: '100', lastReading: '103', corrects }, custodian);
+    expect([story.owes(first), story.booking(corrects)?.status]).toEqual([30_00, 'BILLED']);
+  });
+});
+
 describe('A wrong use', () => {
   const monthly = { rules: { isInvoicedMonthly: true } };
 

@@ -20,13 +20,14 @@ import { billEvents } from '../../rules/billing';
 import { mayBook } from '../../rules/booking-terms';
 import { stateAfter } from '../../rules/freeing';
 import { pastReadingsRefusal, pastTimeRefusal, useIsOver, withdrawalEvents } from '../../rules/past-uses';
-import { dueMaintenance } from '../../rules/upkeep';
+import { dueMaintenance, withDueMaintenance } from '../../rules/upkeep';
 import type { Asset, Booking, SharedAssetState } from '../../state/asset';
 import { isCorrectable } from '../../state/old-bookings';
 import { sumCharged } from '../../state/uninvoiced';
 import { assetCommand } from '../asset-command';
 import { newBookingId } from '../booking/booking';
 import { otherDelegates } from './hand-over';
+import { findKeptBooking, keptBookingEvents, repeatsRecord } from './kept-booking';
 
 const entryFields = {
   enterpriseId: described(enterpriseIdSchema, 'The enterprise that had the asset.'),
@@ -34,7 +35,10 @@ const entryFields = {
   endsAt: described(instantSchema, 'When it gave the asset back.'),
   firstReading: optional(readingSchema, 'The meter before the use. Required if the price is by the meter.'),
   lastReading: optional(readingSchema, 'The meter after the use. Required if the price is by the meter.'),
-  corrects: optional(idSchema, 'A wrong use, such as one of another member. It is withdrawn for this one.'),
+  corrects: optional(
+    idSchema,
+    'A wrong use, such as one of another member. It is withdrawn for this one. A booked use of the same member and time is corrected instead, and keeps its id.',
+  ),
 };
 type Entry = Command<FieldValues<typeof entryFields>>;
 
@@ -94,6 +98,8 @@ const mayHaveUsed: AssetRule<Entry['data'], MemberLookups> = (asset, command, kn
 const fitsTheRecord: AssetRule<Entry['data']> = (asset, command) => {
   const { data, now } = command;
   if (asset.status === 'RETIRED' && data.corrects === undefined) return refusal('ASSET_RETIRED');
+  const kept = findKeptBooking(asset, data);
+  if (kept && repeatsRecord(asset, kept, data)) return refusal('NOTHING_TO_CORRECT', { field: 'endsAt' });
   const cleared = stateAfter(asset, withdrawalOfWrongUse(asset, command), now);
   const time = { start: data.startsAt, end: data.endsAt };
   return pastTimeRefusal(cleared, time, now) ?? pastReadingsRefusal(cleared, time, data);
@@ -111,6 +117,8 @@ export const RecordPastUse = needsSecondPerson(
     allowedWhenClosed: true,
     decide: (command, asset, known: MemberLookups) => {
       const { id, now } = command;
+      const kept = findKeptBooking(asset, command.data);
+      if (kept) return accept(...withDueMaintenance(asset, keptBookingEvents(asset, kept, command), now));
       const events = [...withdrawalOfWrongUse(asset, command), enteredEvent(asset, command, known)];
       const after = stateAfter(asset, events, now);
       const wrong = findUse(asset, command.data.corrects);

@@ -21,7 +21,7 @@ import { minutesOfUse } from './return';
 const keepIfSameMinute = (at: Instant, recorded: Instant): Instant =>
   at.slice(0, 16) === recorded.slice(0, 16) ? recorded : at;
 
-const correctedUse = ({ usage }: Booking, { start, end }: Slot): Slot => ({
+export const correctedUse = ({ usage }: Booking, { start, end }: Slot): Slot => ({
   start: keepIfSameMinute(start, usage!.handedOverAt),
   end: keepIfSameMinute(end, usage!.returnedAt!),
 });
@@ -48,7 +48,7 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
 type Correction = Omit<RecordedSharedAssetEvent<'UseCorrected'>['data'], 'usedMinutes' | 'lateMinutes'>;
 
 /** The right times and, if the use was billed, the new bill. */
-function correctionEvents(asset: Asset, data: Correction, now: Instant): SharedAssetEvent[] {
+export function useCorrectionEvents(asset: Asset, data: Correction, now: Instant): SharedAssetEvent[] {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
   const event: SharedAssetEvent = {
@@ -72,7 +72,7 @@ export const CorrectUse = memberAssetCommand({
   witnesses: ['COORDINATOR'],
   rules: [notInOwnMatter, isOwnBooking, useIsOver, isPast('end'), timesArePossible],
   allowedWhenClosed: true,
-  decide: ({ now, data }, asset) => accept(...correctionEvents(asset, data, now)),
+  decide: ({ now, data }, asset) => accept(...useCorrectionEvents(asset, data, now)),
 });
 
 /** A use as it is recorded, and its bill after a correction that waits for another person. */
@@ -95,6 +95,6 @@ export function useToCorrect(asset: Asset, wordId: string, now: Instant): Correc
 
 /** The bill of a use with these times. Undefined if it is not billed yet. */
 export function quoteCorrectedTimes(asset: Asset, use: Booking, { start, end }: Slot, now: Instant): Money | undefined {
-  const events = correctionEvents(asset, { ...bookingIds(asset, use), start, end } as Correction, now);
+  const events = useCorrectionEvents(asset, { ...bookingIds(asset, use), start, end } as Correction, now);
   return getOrThrow(stateAfter(asset, events, now).bookings, use.bookingId).bill?.amount;
 }

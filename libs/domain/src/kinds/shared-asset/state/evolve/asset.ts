@@ -28,7 +28,7 @@ export const assetFolds: FoldTable<SharedAssetState, EventOf<typeof assetEvents>
   }),
   AssetPriceRejected: ({ recorded: _, ...asset }) => asset,
   AssetAcquired: ({ recorded: _, ...asset }, { data }) => {
-    const acquisition = omit(data, ['assetId', 'dueAt', 'isOthers', 'replaces', 'evidence']);
+    const acquisition = omit(data, ['assetId', 'isOthers', 'replaces', 'evidence']);
     // The price and the loss in value are in the books only if the association or a consortium owns the asset.
     const inBooks = !data.isOthers && { itemId: priceItemOf(data), depreciatedUntil: data.acquiredAt };
     return { ...asset, acquisition: { ...acquisition, ...inBooks } };

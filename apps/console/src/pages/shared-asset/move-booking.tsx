@@ -1,0 +1,34 @@
+import { FoldedForm, SignedPaperInput } from '../../components';
+import { useAssetVisit } from './asset-visit';
+import type { AssetProps } from './asset.query';
+import type { Booking } from './booked.query';
+import { SlotFields } from './slot-fields';
+
+interface MoveProps extends AssetProps {
+  readonly booking: Booking;
+  /** Whether an officer enters it from the member's signed paper. */
+  readonly isOnPaper?: boolean;
+}
+
+/** Moves a booking that has not begun. A place on the waiting list is for one time, and can't move. */
+export function MoveBooking({ asset, booking, isOnPaper }: MoveProps) {
+  const { t, format } = useAssetVisit();
+  if (booking.status === 'WAITLISTED' || booking.start <= format.now) return null;
+  const needsApproval = asset.rules.approval === 'REQUIRED';
+  // A new booking replaces this one, and has only the purpose that is sent. `change` tells its two forms apart.
+  const values = { bookingId: booking.id, purpose: booking.purpose ?? undefined, change: 'move' };
+  return (
+    <FoldedForm
+      title={t('mend.moveDate')}
+      mutation="changeBooking"
+      values={values}
+      submit={t('equipment.booking.submitMove')}
+      done={isOnPaper ? t('equipment.booking.moveEntered') : undefined}
+      look="plain"
+    >
+      <SlotFields asset={asset} slot={booking} />
+      {needsApproval && <small>{t('equipment.booking.moveNeedsApproval')}</small>}
+      {isOnPaper && <SignedPaperInput />}
+    </FoldedForm>
+  );
+}

@@ -1,0 +1,71 @@
+// An entry that corrects only the times or readings of a booked use keeps the booking, and with it the member's record.
+import { Decimal, latest, systemActor, type Instant, type JsonObject, type Money } from '@jointly/kernel';
+import type { PersonId } from '@jointly/kernel';
+import { getOrThrow } from '../../../../framework/get-or-throw';
+import type { SharedAssetEvent } from '../../events';
+import { stateAfter } from '../../rules/freeing';
+import { quotePastUse } from '../../rules/proposed-bills';
+import type { Asset, Booking } from '../../state/asset';
+import { bookingIds, firstHandOver } from '../../state/bookings';
+import { correctedUse, useCorrectionEvents } from './use-correction';
+
+interface EnteredUse {
+  readonly enterpriseId: string;
+  readonly startsAt: Instant;
+  readonly endsAt: Instant;
+  readonly firstReading?: string;
+  readonly lastReading?: string;
+  readonly corrects?: string;
+}
+
+/** Undefined if the entry is of another member or another day, or has readings that the use was recorded without. */
+export function findKeptBooking({ bookings }: Asset, entry: EnteredUse): Booking | undefined {
+  const booking = bookings.get(entry.corrects ?? '');
+  const { returnedAt, outReadingId, inReadingId } = booking?.usage ?? {};
+  if (!booking || !returnedAt || booking.isFromLogbook || booking.enterpriseId !== entry.enterpriseId) return undefined;
+  const isAtBookedTime = entry.startsAt >= firstHandOver(booking) && entry.startsAt < latest(booking.end, returnedAt);
+  const addsReadings = entry.firstReading !== undefined && !(outReadingId && inReadingId);
+  return isAtBookedTime && !addsReadings ? booking : undefined;
+}
+
+function readingEvents({ assetId, readings }: Asset, { usage }: Booking, entry: EnteredUse, correctedBy: PersonId) {
+  const entered = [
+    [usage?.outReadingId, entry.firstReading],
+    [usage?.inReadingId, entry.lastReading],
+  ];
+  return entered.flatMap(([readingId, reading]): SharedAssetEvent[] => {
+    const was = readings.find((one) => one.readingId === readingId)?.value;
+    if (!readingId || !reading || !was || new Decimal(was).eq(reading)) return [];
+    const reason = 'The use was corrected.';
+    return [{ type: 'MeterReadingCorrected', data: { assetId, readingId, was, reading, correctedBy, reason } }];
+  });
+}
+
+/** Whether the entry has the recorded times and readings. */
+export function repeatsRecord(asset: Asset, booking: Booking, entry: EnteredUse): boolean {
+  const { start, end } = correctedUse(booking, { start: entry.startsAt, end: entry.endsAt });
+  const isSameTime = start === booking.usage?.handedOverAt && end === booking.usage.returnedAt;
+  return isSameTime && readingEvents(asset, booking, entry, systemActor).length === 0;
+}
+
+interface Sent {
+  readonly data: EnteredUse;
+  readonly actor: PersonId;
+  readonly now: Instant;
+}
+
+/** The right readings, the right times and, if the use was billed, the new bill. */
+export function keptBookingEvents(asset: Asset, booking: Booking, { data, actor, now }: Sent): SharedAssetEvent[] {
+  const readings = readingEvents(asset, booking, data, actor);
+  const times = { ...bookingIds(asset, booking), start: data.startsAt, end: data.endsAt };
+  return [...readings, ...useCorrectionEvents(stateAfter(asset, readings, now), times, now)];
+}
+
+/** The bill that an entry leads to. A booked use is still billed from its booked start. */
+export function quoteEntry(asset: Asset, said: JsonObject, now: Instant, isMember = true): Money | undefined {
+  const data = said as unknown as EnteredUse;
+  const booking = findKeptBooking(asset, data);
+  if (!booking) return quotePastUse(asset, said, isMember);
+  const after = stateAfter(asset, keptBookingEvents(asset, booking, { data, actor: systemActor, now }), now);
+  return getOrThrow(after.bookings, booking.bookingId).bill?.amount;
+}

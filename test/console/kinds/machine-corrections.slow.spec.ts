@@ -1,0 +1,81 @@
+import { moveClock, proposals, verdict } from '../../harness/client';
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { birr, found } from '../../scenes/village';
+import { hourly, local, personOf, press, slot } from '../../scenes/workshop';
+import { paper, send, signIn, type Page } from '../driver';
+import { approve, correct, openInRow, shows } from './mending';
+
+async function openMove(page: Page, day: string) {
+  const form = page.locator('details', { has: page.locator('summary', { hasText: 'Move date' }) }).last();
+  await form.locator('summary').click();
+  expect(await form.getByLabel('From').inputValue()).toMatch(/T09:00$/);
+  await form.getByLabel('From').fill(`${day}T09:00`);
+  await form.getByLabel('Until').fill(`${day}T12:00`);
+  return form;
+}
+
+test('Mistakes with a machine are mended where they are shown', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { by, members } = village;
+  const { enterpriseId, by: delegate } = members[0]!;
+  const keeper = members[1]!.by;
+  const people = [by.coordinator, by.treasurer, delegate, keeper] as const;
+  const [coordinator, treasurer, member, custodian] = await signIn(server, village, [...people]);
+  const planer = press(village, await personOf(keeper));
+  const rules = { ...planer.rules, cutOffHours: 24, reviewDays: 0 };
+  const { assetId } = await by.coordinator.does('registerAsset', { ...planer, rules }, 'assetId');
+  const purchase = { assetId, price: birr('40000'), salvage: birr('0'), lifeYears: 10 };
+  await by.treasurer.does('decide', verdict(await by.coordinator.does('recordAcquisition', purchase, proposals)));
+  await by.coordinator.does('setTariff', { assetId, ...hourly, member: birr('20'), lateReleaseFee: birr('10') });
+  await by.coordinator.does('commissionAsset', { assetId });
+  const address = `${server.url}/village/equipment/${assetId}`;
+  const tasks = `${server.url}/village/tasks`;
+
+  await step('a member moves its booking, and is told the fee first', async () => {
+    await delegate.does('requestBooking', { assetId, enterpriseId, ...slot(6, '09:00', '12:00') });
+    await moveClock(server, local(5, '16:00'));
+    await shows(member, address, 'Move date');
+    await (await openMove(member, '2026-01-09')).getByRole('button').click();
+    expect(await member.getByRole('alert').innerText()).toContain('costs 10.00 ETB');
+    await member.getByLabel('Yes, give the time back').check();
+    await send(member, 'Move booking');
+    await shows(coordinator, address, /Friday,? 9 January\s+9:00 – 12:00/);
+  });
+
+  await step('an officer moves it from a paper, and another confirms that', async () => {
+    const form = await openMove(coordinator, '2026-01-08');
+    await form.locator('input[type=file]').setInputFiles(paper);
+    await send(coordinator, 'Move booking');
+    await shows(treasurer, tasks, /9 January[^]*8 January/);
+    await approve(treasurer, tasks);
+    await shows(member, address, /Thursday,? 8 January\s+9:00 – 12:00/);
+  });
+
+  await step('a running use counts until now', async () => {
+    const asked = `{ sharedAsset(id: "${assetId}") { bookings(first: 1, statuses: [CONFIRMED]) { nodes { id } } } }`;
+    const bookingId = (await by.coordinator.ask(asked)).sharedAsset.bookings.nodes[0].id;
+    await moveClock(server, local(8, '09:00'));
+    await keeper.does('recordHandOver', { bookingId, condition: 'GOOD' });
+    await moveClock(server, local(8, '12:00'));
+    expect(await shows(coordinator, address, 'Used')).toMatch(/Used\s+3\s/);
+    await keeper.does('recordReturn', { bookingId, condition: 'GOOD' });
+  });
+
+  await step('a corrected use keeps its booking, and the approver sees both bills', async () => {
+    await custodian.goto(`${address}/uses`);
+    await openInRow(custodian, '9:00 – 12:00', 'Correct');
+    expect(await correct(custodian, { Until: '2026-01-08T11:00' })).toContain('40.00 ETB in place of 60.00 ETB');
+    await shows(treasurer, tasks, /Correct this use by Presser 0\?[^]*Bill\s+60\.00[^]*40\.00/);
+    await approve(treasurer, tasks);
+    await shows(member, `${address}/uses`, /9:00 – 11:00\s+By the person who handed it over\s+40\.00/);
+  });
+
+  await step('the approver of a corrected purchase sees the old and the new day', async () => {
+    await by.coordinator.does('recordAcquisition', { ...purchase, occurredAt: local(2, '00:00') });
+    await shows(treasurer, tasks, /Approve the corrected purchase[^]*Bought on\s+5 January[^]*2 January/);
+    await shows(coordinator, `${address}/finances`, 'every 30 days from the purchase');
+  });
+});
