@@ -112,7 +112,7 @@ test('Two officers whose firms were mixed up in a purchase, and a round for the 
     await second?.by.does('setBasket', basket);
     for (const mutation of ['changeRoundDeadline', 'placeRoundOrder']) await coordinator.does(mutation, { roundId });
     const basketUrl = `${server.url}/village/rounds/${roundId}/members/${second?.enterpriseId}`;
-    await shows(hisPage, basketUrl, 'a coordinator takes the basket out here');
+    await shows(hisPage, basketUrl, 'This member never ordered');
     await coordinator.does('recordRoundReceipt', { roundId, lines: [] });
     await treasurer.does('recordRoundInvoice', { roundId, number: 'B', total: birr(530), evidence });
     await treasurer.does('billRound', { roundId });
