@@ -49,7 +49,7 @@ test('Mistakes with a machine are mended where they are shown', async () => {
     const form = await openMove(coordinator, '2026-01-08');
     await form.locator('input[type=file]').setInputFiles(paper);
     await send(coordinator, 'Move booking');
-    await shows(treasurer, tasks, /9 January[^]*8 January/);
+    expect(await shows(treasurer, tasks, 'moves its booking')).toMatch(/From\s+9 January[^]*8 January[^]*Until/);
     await approve(treasurer, tasks);
     await shows(member, address, /Thursday,? 8 January\s+9:00 – 12:00/);
   });

@@ -124,7 +124,7 @@ function withEntryName({ t }: Visit, changes: readonly Change[]): readonly Chang
 
 /** A time reads "From" and then "Until", with nothing between them. */
 function withTimeInOrder(changes: readonly Change[]): readonly Change[] {
-  const [start, end] = ['startsAt', 'endsAt'].map((name) => changes.find(({ field }) => field === name));
+  const [start, end] = [/^start(sAt)?$/, /^end(sAt)?$/].map((name) => changes.find(({ field }) => name.test(field)));
   if (!start || !end) return changes;
   const asStart = <One extends { readonly field: string }>(one: One): One => ({ ...one, field: 'start' });
   const from = { ...asStart(start), before: start.before.map(asStart), after: start.after.map(asStart) };
