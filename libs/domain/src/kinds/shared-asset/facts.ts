@@ -57,6 +57,7 @@ export const sharedAssetFacts: FactTable<Asset, SharedAssetEvent> = {
   ReturnOverdue: overdue,
   AssetReturned: returned,
   UseCorrected: returned,
+  UseCorrectedFromLogbook: returned,
   UseEntered: entered,
   UseWithdrawn: withdrawn,
   UseDisputed: noFacts,

@@ -8,14 +8,20 @@ import { hireBaselineClass } from './facts/usage';
 import type { Asset } from './state/asset';
 import { usesOfNextInvoice } from './state/uninvoiced';
 
+type UseEvent = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook' | 'UseEntered'>;
+
+const tookPartAtStart = (asset: Asset, { data }: UseEvent) => [
+  tookPart(partOf(asset, data.bookingId), data.enterpriseId, data.start),
+];
+
 export const sharedAssetResults: ResultTable<Asset, SharedAssetEvent> = {
   AssetHandedOver: (asset, { data: { bookingId, enterpriseId, at, isAsBooked = false } }) => [
     { ...tookPart(partOf(asset, bookingId), enterpriseId, at), isUnconfirmed: isAsBooked },
   ],
 
-  UseCorrected: (asset, { data }) => [tookPart(partOf(asset, data.bookingId), data.enterpriseId, data.start)],
-
-  UseEntered: (asset, { data }) => [tookPart(partOf(asset, data.bookingId), data.enterpriseId, data.start)],
+  UseCorrected: tookPartAtStart,
+  UseCorrectedFromLogbook: tookPartAtStart,
+  UseEntered: tookPartAtStart,
 
   BookingExcused: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],
   UseWithdrawn: (asset, { data }) => [tookNoPart(asset, data.bookingId, data.enterpriseId)],

@@ -127,7 +127,14 @@ export const notUsedYet = {
 export function noteLength(
   event:
     | NewBooking
-    | EventOfType<'AssetHandedOver' | 'AssetReturned' | 'UseCorrected' | 'UseEntered' | 'BookingExtended'>,
+    | EventOfType<
+        | 'AssetHandedOver'
+        | 'AssetReturned'
+        | 'UseCorrected'
+        | 'UseCorrectedFromLogbook'
+        | 'UseEntered'
+        | 'BookingExtended'
+      >,
   from: Instant,
   until: Instant,
   tables: AssetTables,

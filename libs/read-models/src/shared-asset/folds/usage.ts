@@ -34,21 +34,8 @@ export const usageFolds = {
     }));
     noteReadingAndLength(event, 'RETURN', tables);
   },
-  UseCorrected: (event, tables) => {
-    const { start: handedOverAt, end: at, usedMinutes, lateMinutes } = event.data;
-    updateBooking(event, tables, ({ start, end, enteredAt, overdueAt, handOver, return: returned }) => ({
-      takenFrom: earliest(start, handedOverAt),
-      takenUntil: earliest(end, at),
-      // A use from the logbook has no booked time of its own.
-      ...(enteredAt && { start: handedOverAt, end: at, takenFrom: handedOverAt, takenUntil: at }),
-      dispute: null,
-      overdueAt: overdueAt !== null && at <= overdueAt ? null : overdueAt,
-      handOver: handOver && { ...handOver, at: handedOverAt },
-      return: returned && { ...returned, at, usedMinutes, lateMinutes },
-    }));
-    const { takenFrom, end } = tables.bookings.getOrThrow(event.data.bookingId);
-    noteLength(event, takenFrom, latest(end, at), tables);
-  },
+  UseCorrected: correctTimes,
+  UseCorrectedFromLogbook: correctTimes,
   MeterRead: (event, tables) => {
     const { readingId: id, at, reading } = event.data;
     noteReading(event, { id, of: 'READING', at, reading }, tables);
@@ -129,3 +116,19 @@ function appendToLedger(
 
 const unitsIn = (interval: BillDocument['interval'] | undefined): Decimal =>
   interval ? new Decimal(interval.to).minus(interval.from) : new Decimal(0);
+
+function correctTimes(event: EventOfType<'UseCorrected' | 'UseCorrectedFromLogbook'>, tables: AssetTables): void {
+  const { start: handedOverAt, end: at, usedMinutes, lateMinutes } = event.data;
+  updateBooking(event, tables, ({ start, end, enteredAt, overdueAt, handOver, return: returned }) => ({
+    takenFrom: earliest(start, handedOverAt),
+    takenUntil: earliest(end, at),
+    // A use from the logbook has no booked time of its own.
+    ...(enteredAt && { start: handedOverAt, end: at, takenFrom: handedOverAt, takenUntil: at }),
+    dispute: null,
+    overdueAt: overdueAt !== null && at <= overdueAt ? null : overdueAt,
+    handOver: handOver && { ...handOver, at: handedOverAt },
+    return: returned && { ...returned, at, usedMinutes, lateMinutes },
+  }));
+  const { takenFrom, end } = tables.bookings.getOrThrow(event.data.bookingId);
+  noteLength(event, takenFrom, latest(end, at), tables);
+}

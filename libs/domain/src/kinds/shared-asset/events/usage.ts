@@ -76,8 +76,14 @@ const { usedMinutes, lateMinutes } = returnFields;
 
 export const UseCorrected = defineEvent(
   'UseCorrected',
-  'Two people corrected when the asset was handed over and returned. The wrong times stay on record. `consent` is absent if they had no signed paper.',
-  { ...bookingIdFields, ...timesOfUse, usedMinutes, lateMinutes, consent: optional(consentSchema) },
+  'Two people corrected when the asset was handed over and returned. The wrong times stay on record.',
+  { ...bookingIdFields, ...timesOfUse, usedMinutes, lateMinutes, consent: consentSchema },
+);
+
+export const UseCorrectedFromLogbook = defineEvent(
+  'UseCorrectedFromLogbook',
+  'Two people corrected the times of a booked use by the logbook, without a paper of the enterprise.',
+  { ...bookingIdFields, ...timesOfUse, usedMinutes, lateMinutes },
 );
 
 export const MeterRead = defineEvent('MeterRead', 'Somebody read the meter outside a hand-over or a return.', {

@@ -50,7 +50,10 @@ export function overdue(asset: Asset, event: RecordedSharedAssetEvent<'ReturnOve
  * Only the time of the return counts, since damage is a claim until somebody decides on it. The return may have been
  * overdue, or recorded with another time. This result then replaces the earlier one.
  */
-export function returned(asset: Asset, event: RecordedSharedAssetEvent<'AssetReturned' | 'UseCorrected'>): NewFact[] {
+export function returned(
+  asset: Asset,
+  event: RecordedSharedAssetEvent<'AssetReturned' | 'UseCorrected' | 'UseCorrectedFromLogbook'>,
+): NewFact[] {
   const booking = bookingIn(asset, event);
   if (booking.isFromLogbook) return [];
   // A return has only its own time. A correction has the start and the end of the use.

@@ -45,16 +45,18 @@ const timesArePossible: AssetRule<Slot & OfBooking> = (asset, { data }) => {
     : undefined;
 };
 
-type Correction = Omit<RecordedSharedAssetEvent<'UseCorrected'>['data'], 'usedMinutes' | 'lateMinutes'>;
+type Corrected = RecordedSharedAssetEvent<'UseCorrected'>['data'];
+type Correction = Omit<Corrected, 'usedMinutes' | 'lateMinutes' | 'consent'> & Partial<Pick<Corrected, 'consent'>>;
 
 /** The right times and, if the use was billed, the new bill. */
 export function useCorrectionEvents(asset: Asset, data: Correction, now: Instant): SharedAssetEvent[] {
   const booking = getOrThrow(asset.bookings, data.bookingId);
   const use = correctedUse(booking, data);
-  const event: SharedAssetEvent = {
-    type: 'UseCorrected',
-    data: { ...data, ...use, ...minutesOfUse(booking.isFromLogbook ? { ...booking, ...use } : booking, use) },
-  };
+  const { consent, ...ids } = data;
+  const times = { ...ids, ...use, ...minutesOfUse(booking.isFromLogbook ? { ...booking, ...use } : booking, use) };
+  const event: SharedAssetEvent = consent
+    ? { type: 'UseCorrected', data: { ...times, consent } }
+    : { type: 'UseCorrectedFromLogbook', data: times };
   const after = stateAfter(asset, [event], now);
   const corrected = getOrThrow(after.bookings, data.bookingId);
   return [event, ...(corrected.bill ? billEvents(after, corrected, now) : [])];

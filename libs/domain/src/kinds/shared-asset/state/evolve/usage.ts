@@ -8,6 +8,7 @@ import { amendedBooking, withBooking } from '../bookings';
 import type { Asset, Booking, SharedAssetState } from '../asset';
 import { withoutFalseAlarm } from '../wear';
 import { readingCorrected } from '../readings';
+import type { RecordedSharedAssetEvent } from '../../events';
 import type * as usageEvents from '../../events/usage';
 import { addUninvoiced, withNextInvoiceIssued } from '../uninvoiced';
 
@@ -34,15 +35,8 @@ export const usageFolds: FoldTable<SharedAssetState, EventOf<typeof usageEvents>
     };
     return amendedBooking(withReadingIn(asset, data), data, { status: 'RETURNED', usage, returnJudgedBy: eventId });
   },
-  // The meter readings keep their times. Only the times of the use change.
-  UseCorrected: (asset, { data, eventId }) => {
-    const { start: handedOverAt, end: returnedAt, usedMinutes } = data;
-    const booking = omit(getOrThrow(asset.bookings, data.bookingId), ['dispute']);
-    const usage = { ...booking.usage!, handedOverAt, returnedAt, usedMinutes };
-    // A use from the logbook has no booked time of its own.
-    const time = booking.isFromLogbook && { start: handedOverAt, end: returnedAt };
-    return withBooking(asset, { ...booking, ...time, usage, returnJudgedBy: eventId });
-  },
+  UseCorrected: withCorrectedTimes,
+  UseCorrectedFromLogbook: withCorrectedTimes,
   MeterRead: (asset, { data }) => withReadingIn(asset, data),
   // Maintenance that was due only because of the wrong reading is no longer due.
   MeterReadingCorrected: (asset, { data }) => withoutFalseAlarm(readingCorrected(asset, data.readingId, data.reading)),
@@ -107,4 +101,16 @@ interface ReadingInEvent {
 function withReadingIn(asset: Asset, { at, readingId, reading: value, bookingId }: ReadingInEvent): Asset {
   if (readingId === undefined || value === undefined) return asset;
   return { ...asset, readings: asset.readings.push({ readingId, at, value, ...ifSet({ bookingId }) }) };
+}
+
+type Corrected = RecordedSharedAssetEvent<'UseCorrected' | 'UseCorrectedFromLogbook'>;
+
+/** The meter readings keep their times. Only the times of the use change. */
+function withCorrectedTimes(asset: Asset, { data, eventId }: Corrected): Asset {
+  const { start: handedOverAt, end: returnedAt, usedMinutes } = data;
+  const booking = omit(getOrThrow(asset.bookings, data.bookingId), ['dispute']);
+  const usage = { ...booking.usage!, handedOverAt, returnedAt, usedMinutes };
+  // A use from the logbook has no booked time of its own.
+  const time = booking.isFromLogbook && { start: handedOverAt, end: returnedAt };
+  return withBooking(asset, { ...booking, ...time, usage, returnJudgedBy: eventId });
 }
