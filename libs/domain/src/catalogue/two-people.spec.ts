@@ -67,7 +67,7 @@ const otherwiseByTwo = {
     'OpenBids',
   ],
   'The step after it refuses its sender': ['RecordRoundEmpties', 'RecordRoundHandOut', 'RecordSaleCost'],
-  'It opens a proposal that no story here has': ['ChangeOwnContacts', 'CorrectRunCost'],
+  'It opens a proposal that no story here has': ['ChangeBooking', 'ChangeOwnContacts', 'CorrectRunCost'],
 };
 
 it('A command that says it takes two people opens a proposal, or is one of a pair of steps', () => {

@@ -133,6 +133,7 @@ function used(story: AssetStory): void {
   const times = { ...slot(12, '09:00', '15:00'), usedMinutes: 360, lateMinutes: 300 };
   const consent = { how: 'CONFIRMED_ON_BEHALF', wordId: 'word_1', recordedBy: treasurer };
   story.tell({ type: 'UseCorrected', data: { assetId: story.id, ...story.naming(late), ...times, consent } });
+  story.tell({ type: 'UseCorrectedFromLogbook', data: { assetId: story.id, ...story.naming(late), ...times } });
 }
 
 /** A breakdown takes longer than was first expected. */

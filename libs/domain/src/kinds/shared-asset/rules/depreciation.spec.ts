@@ -56,7 +56,8 @@ describe('the value of a bought asset', () => {
     expect([story.owes(dealer), story.owes(supplierId)]).toEqual([0, 0]);
     expect(story.tries(ApproveAssetPrice, {}, coordinator).refusal?.code).toBe('SAME_PERSON');
     story.does(ApproveAssetPrice, {}, treasurer);
-    expect([story.owes(dealer), story.owes(supplierId), worth(story)]).toEqual([600_000_00, -100_00, 90]);
+    // The last entry was due after 360 of 3,650 days.
+    expect([story.owes(dealer), story.owes(supplierId), worth(story)]).toEqual([600_000_00, -100_00, 90.14]);
     story.at(later(year, days(4000)));
     expect([worth(story), story.balance(`cost:sharedAsset:${filterPressId}`)]).toEqual([0, 100_00]);
     story.does(RecordAcquisition, { ...corrected, price: etb(110) });
