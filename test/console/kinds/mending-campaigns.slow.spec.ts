@@ -84,7 +84,7 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     await shows(coordinator, address, 'Target reached');
     await openInRow(coordinator, 'Town hall', 'Correct');
     expect(await correct(coordinator, { Amount: '600' })).toContain('200 ETB more');
-    await shows(treasurer, address, 'All members pay together');
+    await shows(treasurer, address, 'All members’ contributions');
     await approve(treasurer, address);
     await shows(member, address, /Your share is due[^]*900\.00/);
 
@@ -130,6 +130,7 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     await openedForm(coordinator).getByLabel('Member').selectOption({ label: 'Presser 1' });
     expect(await submit(coordinator, { Amount: '2,000' })).toBe('');
     await shows(treasurer, address, /Took part in the campaign\s+Yes/i);
+    await shows(treasurer, address, 'Members pay only what was spent of these contributions');
     await approve(treasurer, address);
     await shows(member, address, /Your final share[^]*\b60\.00/);
   });
@@ -147,7 +148,7 @@ test('Mistakes in a campaign and its funding are mended from their rows', async 
     await follow(coordinator, 'Add a missing grant');
     await openedForm(coordinator).getByLabel('Not at all').check();
     expect(await submit(coordinator, { Grantor: 'Trade office', Amount: '90' })).toBe('');
-    await shows(treasurer, address, /All members pay together[^]*1,710\.00[^]*Grantor\s+Trade office/);
+    await shows(treasurer, address, /All members’ contributions[^]*1,710\.00[^]*Grantor\s+Trade office/);
     await approve(treasurer, address);
     await shows(coordinator, address, /Trade office\s+Grant/);
     await shows(member, address, /Your final share[^]*\b30\.00/);

@@ -7,6 +7,7 @@ import { findCorrected, findTookPart, type CorrectedPledge } from './called-pled
 import { namedFunding } from './cancelling';
 import type { FundingEvent } from './events';
 import { findGrant } from './grants';
+import { hasGoneBack } from './recalculation';
 import { amountsAfterCorrection, currentFunding, totalRaised, withGranted } from './rules';
 import { withCorrectedPledge, withNewGrant, type Funding, type FundingHistory, type Grant } from './state';
 
@@ -20,6 +21,10 @@ const totalOf = (amounts: Amounts, { currency }: FundingHistory): Money =>
     [...amounts.values()].flatMap((amount) => amount ?? []),
     currency,
   );
+
+/** Once the rest has gone back, contributions only say how the costs are shared. */
+const returnNote = (funding: Funding | undefined): Values =>
+  funding && hasGoneBack(funding) ? { isRestReturned: true } : {};
 
 /** The pledge that a new one replaces while the funding is open. */
 function presentPledge({ enterpriseId }: JsonObject, { fundings }: FundingHistory): Values {
@@ -48,6 +53,7 @@ function pledgeChanges(fund: FundingHistory, said: JsonObject): Record<'before' 
       amount,
       contribution,
       allContributions: totalOf(amounts, fund),
+      ...returnNote(funding),
       onlyPaid: undefined,
       tookPart: findTookPart(fund, { ...named, enterpriseId, amount }),
     },
@@ -73,7 +79,8 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
     AddLateGrant: {
       effects: (said, fund) => {
         const grant = { ...(said as unknown as Pick<Grant, 'amount' | 'goesBack'>), grantId: 'new' };
-        return { allContributions: totalOf(amountsAfterCorrection(withNewGrant(currentFunding(fund), grant)), fund) };
+        const funding = withNewGrant(currentFunding(fund), grant);
+        return { allContributions: totalOf(amountsAfterCorrection(funding), fund), ...returnNote(funding) };
       },
       before: (_, fund) => ({ allContributions: totalOf(calledIn(currentFunding(fund)), fund) }),
     },
@@ -82,7 +89,7 @@ export const fundingProposals: ProposalsOf<FundingEvent, FundingHistory> = {
         const { grantId, amount } = said as unknown as { grantId: string; amount: Money };
         const funding = findGrant(fund, grantId)?.funding;
         const amounts = funding && amountsAfterCorrection(withGranted(funding, grantId, { amount }));
-        return { grantId: undefined, allContributions: amounts && totalOf(amounts, fund) };
+        return { grantId: undefined, allContributions: amounts && totalOf(amounts, fund), ...returnNote(funding) };
       },
       before: ({ grantId }, fund) => {
         const { funding, grant } = findGrant(fund, grantId as string) ?? {};
