@@ -3,6 +3,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, found } from '../../scenes/village';
 import { hourly, local, personOf, press, slot } from '../../scenes/workshop';
+import { lookAt } from '../browser/browser';
 import { paper, send, signIn, type Page } from '../driver';
 import { approve, correct, openInRow, shows } from './mending';
 
@@ -46,6 +47,15 @@ test('Mistakes with a machine are mended where they are shown', async () => {
   });
 
   await step('an officer moves it from a paper, and another confirms that', async () => {
+    await lookAt(coordinator, async (shown) => {
+      await shown.locator('summary', { hasText: 'Move date' }).last().click();
+      for (const width of [360, 1280]) {
+        await shown.setViewportSize({ width, height: 800 });
+        const field = await shown.locator('.table details[open]').getByLabel('From').boundingBox();
+        expect(field?.width).toBeGreaterThan(200);
+        expect(await shown.locator('html').evaluate(({ scrollWidth }) => scrollWidth)).toBe(width);
+      }
+    });
     const form = await openMove(coordinator, '2026-01-08');
     await form.locator('input[type=file]').setInputFiles(paper);
     await send(coordinator, 'Move booking');

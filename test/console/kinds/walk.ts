@@ -57,6 +57,13 @@ async function submit(page: Page, form: Element, answers: Answers): Promise<stri
   // This button only asks for the price. The form is then shown again.
   const again = button?.name === 'ask' && formsOn(page).find((one) => mutationOf(one) === mutationOf(form));
   if (again) return submit(page, again, answers);
+  // Both officers enter the same figures, and the second one says that this is another entry.
+  const alerts = await page.getByRole('alert').allTextContents();
+  const [tick] = all(page, 'input[name="agreed"]');
+  const asked = tick?.closest('form');
+  if (!tick || !asked || !alerts.join().includes('may be recorded already')) return alerts;
+  tick.checked = true;
+  await (page as HttpPage).submit(asked, asked.querySelectorAll('button')[0]);
   return page.getByRole('alert').allTextContents();
 }
 

@@ -105,7 +105,7 @@ test('Officers mend what they entered about members, suppliers and officers', as
 
   await step('A buyer that was entered as a supplier moves to the buyers at once', async () => {
     await editIn(coordinator, 'Salt Works');
-    await coordinator.getByLabel('Listed under').selectOption({ label: 'Buyers' });
+    await coordinator.getByLabel('Supplier or buyer').selectOption({ label: 'We sell to it' });
     await send(coordinator, 'Save');
     expect([await open('members/buyers'), await countWaiting()]).toEqual([expect.stringContaining('Salt Works'), 0]);
     expect(await open('members/suppliers')).not.toContain('Salt Works');

@@ -57,7 +57,7 @@ function Details({ of, then }: { readonly of: Supplier; readonly then: string })
       <Input
         name="isBuyer"
         label={t('people.suppliers.listedUnder')}
-        options={{ false: t('people.suppliers.title'), true: t('people.buyers.title') }}
+        options={{ false: t('people.suppliers.weBuy'), true: t('people.suppliers.weSell') }}
         value={String(isBuyer === true)}
         required
       />
