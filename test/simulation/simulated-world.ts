@@ -27,6 +27,12 @@ export class SimulatedWorld extends World {
     this.now = latest(this.now, until);
   }
 
+  /** A server's processes take the events in the order of the log. So a voided bill is reversed before the next is posted. */
+  protected override settle(events: readonly RecordedEvent[]): void {
+    const queue = [...events];
+    for (const event of queue) this.carryOut(event, (next) => queue.push(...next));
+  }
+
   protected override keep(event: RecordedEvent): RecordedEvent {
     const { commandId } = event.metadata;
     this.streams.add(event.stream);

@@ -1,6 +1,16 @@
 import { sumBy } from 'es-toolkit';
 import * as domain from '@jointly/domain';
-import { etb, kg, oilCluster, paper, price, supplierId, testAssociation } from '@jointly/domain/testing';
+import {
+  etb,
+  kg,
+  oilCluster,
+  paper,
+  price,
+  supplierId,
+  testAssociation,
+  secondTreasurer,
+  verifier,
+} from '@jointly/domain/testing';
 import type { EnterpriseId } from '@jointly/kernel';
 import { buyerId, members } from '../founding';
 import { created, type Play } from '../play';
@@ -108,12 +118,6 @@ function correctPrice(play: Play, saleId: string): void {
 }
 
 const afterContract: Detours = {
-  'a forgotten promise is added': (play, saleId) => {
-    const enterpriseId = play.dice.pick(members.slice(sellers.length));
-    const promised = [{ grade, quantity: kg(40) }];
-    play.officer(domain.CorrectSalePromise, { saleId, enterpriseId, promised, evidence: paper });
-    if (!play.dice.oneIn(3)) weigh(play, saleId, enterpriseId);
-  },
   'a promise is excused': (play, saleId) => {
     const excuse = { cause: 'WEATHER', isExcused: true, evidence: paper } as const;
     play.officer(domain.ExcuseSalePromise, { saleId, enterpriseId: play.dice.pick(sellers.toReversed()), ...excuse });
@@ -146,6 +150,12 @@ const afterContract: Detours = {
     for (const enterpriseId of play.dice.most(sellers))
       play.member(domain.AnswerSaleDate, { saleId, enterpriseId, keepsPromise: !play.dice.oneIn(3) });
   },
+  'a forgotten promise is added': (play, saleId) => {
+    const enterpriseId = play.dice.pick(members.slice(sellers.length));
+    const promised = [{ grade, quantity: kg(40) }];
+    play.officer(domain.CorrectSalePromise, { saleId, enterpriseId, promised, evidence: paper });
+    if (!play.dice.oneIn(3)) weigh(play, saleId, enterpriseId);
+  },
 };
 
 const afterDelivery: Detours = {
@@ -174,6 +184,13 @@ const afterSharing: Detours = {
     share(play, saleId);
   },
   'the proceeds are shared again': share,
+  'the gain is rejected after a late cost': (play, saleId) => {
+    recordCost(play, saleId);
+    settleAction(play, saleId);
+    play.send(domain.ShareSaleProceeds, { saleId }, [secondTreasurer]);
+    play.send(domain.RejectSaleGain, { saleId, shareId: play.anyId(saleId, 'shareId') }, [verifier]);
+    share(play, saleId);
+  },
 };
 
 export const sale: Course = {

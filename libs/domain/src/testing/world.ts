@@ -28,12 +28,12 @@ import {
   type StreamId,
   type KeyedHash,
 } from '@jointly/kernel';
-import { allAggregates, allCommands, allEvents, allProcesses } from '../catalogue/catalogue';
+import { allAggregates, allCommands, allEvents } from '../catalogue/catalogue';
 import { factsOf } from '../catalogue/facts';
-import { commandOnLeaving } from '../catalogue/leaving';
 import { LinkIdentity } from '../parties/identity/commands';
 import { decideOn } from './deciding';
 import { printGolden } from './golden';
+import { consequencesOf } from './consequences';
 
 /** The association and the person in most tests. */
 export const testAssociation = 'reop' as AssociationId;
@@ -138,7 +138,7 @@ export class World {
     occurredAt?: Instant,
   ): Answer {
     const answer = this.decide(definition, this.command(definition, data, actor, { occurredAt }));
-    for (const event of answer.events) this.settle(event);
+    this.settle(answer.events);
     return answer;
   }
 
@@ -177,7 +177,7 @@ export class World {
 
   /** Records the deadlines of a stream that have passed. */
   tick(stream: StreamId): void {
-    for (const event of this.passDeadlines(stream)) this.settle(event);
+    this.settle(this.passDeadlines(stream));
   }
 
   private passDeadlines(stream: StreamId): RecordedEvent[] {
@@ -196,30 +196,25 @@ export class World {
   /** Lets all processes handle the whole log again, as after a restore. @returns the events that they add */
   startOver(): readonly RecordedEvent[] {
     const before = this.log.length;
-    for (const event of [...this.log]) this.settle(event);
+    this.settle([...this.log]);
     return this.log.slice(before);
   }
 
-  /** Carries out the commands that follow from an event, and those that follow from their events. */
-  private settle(cause: RecordedEvent): void {
-    for (const [index, { type, data }] of this.consequencesOf(cause).entries()) {
+  /** Carries out the commands that follow from these events, and those that follow from their events. */
+  protected settle(events: readonly RecordedEvent[]): void {
+    for (const event of events) this.carryOut(event, (next) => this.settle(next));
+  }
+
+  protected carryOut(cause: RecordedEvent, onRecorded: (events: readonly RecordedEvent[]) => void): void {
+    for (const [index, { type, data }] of consequencesOf(cause, this.log).entries()) {
       const key = `${cause.eventId}:${index}`;
       if (this.done.has(key)) continue;
       const definition = allCommands.find((candidate) => candidate.type === type)!;
       const { refusal, events } = this.decide(definition, this.command(definition, data, systemActor, { cause }));
       if (refusal) throw new Error(`${type} was refused: ${refusal.message}`);
       if (events.length > 0) this.done.add(key);
-      for (const next of events) this.settle(next);
+      onRecorded(events);
     }
-  }
-
-  private consequencesOf(cause: RecordedEvent) {
-    const leaver = cause.type === 'MembershipEnded' ? cause.data['enterpriseId'] : undefined;
-    const aboutLeaver = leaver ? this.log.filter(({ data }) => data['enterpriseId'] === leaver) : [];
-    return [
-      ...allProcesses.flatMap(({ react }) => react(cause)),
-      ...aboutLeaver.flatMap((one) => commandOnLeaving(one) ?? []),
-    ];
   }
 
   private append(stream: StreamId, event: DomainEvent, by: By, occurredAt: Instant): RecordedEvent {
