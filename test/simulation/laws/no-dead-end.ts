@@ -1,5 +1,6 @@
 // Law 5. From any state, the people who exist can end each joint action or call it off, and settle each bill.
 import { allProposals, lookUp } from '@jointly/domain';
+import { partId } from '@jointly/kernel';
 import { proposalOn, ProposalQueries, proposals, wholeList } from '@jointly/read-models';
 import { listDebts } from '../books';
 import { Dice } from '../dice';
@@ -67,9 +68,13 @@ async function decideOnListed(play: Play): Promise<string[]> {
   const { entries } = await withReadModels(play.world, [proposals], (open) =>
     new ProposalQueries(open(proposals)).open(wholeList),
   );
-  const opened = play.world.log.flatMap((event) => lookUp(allProposals.opened, event) ?? []);
+  const opened = play.world.log.flatMap((event) => {
+    const proposal = lookUp(allProposals.opened, event);
+    // What is proposed again is listed under another id.
+    return proposal ? { proposal, ids: [proposalOn(proposal.id), partId('proposal', proposal.id, event.eventId)] } : [];
+  });
   return entries.flatMap(({ id, kind }) => {
-    const proposal = opened.findLast((candidate) => proposalOn(candidate.id) === id);
+    const proposal = opened.findLast(({ ids }) => ids.includes(id))?.proposal;
     const isDecided = proposal && (play.decide(proposal, 'reject') || play.decide(proposal, 'approve'));
     return isDecided ? [] : `Nobody can decide on the ${kind} ${id}.`;
   });
