@@ -56,6 +56,8 @@ test('Members pool money, in the pages alone', async () => {
     await send(coordinator, 'Record cost', { Amount: '1,800' });
     await send(coordinator, 'Record cost', { Amount: '300' });
     expect([await stat(coordinator, 'Spent'), await stat(coordinator, 'Not spent')]).toEqual(['2,100.00', '300.00']);
+    // Members have not paid yet, so the end is offered but not due.
+    await coordinator.locator('summary', { hasText: 'End the campaign' }).click();
     for (const name of ['Presser 0', 'Presser 1']) await coordinator.getByRole('checkbox', { name }).check();
     await send(coordinator, 'End campaign');
     expect(await coordinator.getByText('Next', { exact: true }).count()).toBe(0);
