@@ -97,6 +97,6 @@ export function useToCorrect(asset: Asset, wordId: string, now: Instant): Correc
 
 /** The bill of a use with these times. Undefined if it is not billed yet. */
 export function quoteCorrectedTimes(asset: Asset, use: Booking, { start, end }: Slot, now: Instant): Money | undefined {
-  const events = useCorrectionEvents(asset, { ...bookingIds(asset, use), start, end } as Correction, now);
+  const events = useCorrectionEvents(asset, { ...bookingIds(asset, use), start, end }, now);
   return getOrThrow(stateAfter(asset, events, now).bookings, use.bookingId).bill?.amount;
 }
