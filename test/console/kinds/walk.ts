@@ -63,7 +63,8 @@ async function submit(page: Page, form: Element, answers: Answers): Promise<stri
   const asked = tick?.closest('form');
   if (!tick || !asked || !alerts.join().includes('may be recorded already')) return alerts;
   tick.checked = true;
-  await (page as HttpPage).submit(asked, asked.querySelectorAll('button')[0]);
+  const [save] = asked.querySelectorAll('button');
+  await (page as HttpPage).submit(asked, save);
   return page.getByRole('alert').allTextContents();
 }
 
