@@ -9,7 +9,7 @@ async function read(headings: string, lines: readonly string[], answers?: Answer
       (row) => `${row.direction === 'IN' ? '+' : '-'}${row.amount}${row.currency ?? ''}${row.isFee ? ' fee' : ''}`,
     ),
     ...[...unread, ...doubts].map(({ row, reason }) => `${row} ${reason}`),
-    ...notes,
+    ...notes.filter((code) => code !== 'UNUSED_COLUMNS'),
   ];
 }
 

@@ -14,6 +14,8 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   file: join(__dirname, 'kind.js'),
   meanings: bankMeanings,
   several: ['text', 'fee'],
+  // The cells of each column are checked in `decide`.
+  takesProposed: bankMeanings,
   needs: [['day'], ['amount', 'net', 'in', 'out']],
   readsAllSheets: true,
   ownFormat: readOwnFormat,

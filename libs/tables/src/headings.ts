@@ -2,6 +2,7 @@
 import { countBy, maxBy, orderBy, sortBy, uniq } from 'es-toolkit';
 import { headingsOf } from '@jointly/languages';
 import type { Cell } from './cell';
+import { isContainer, isCurrencyCode, isMeasured, usualDecimals } from './units';
 
 /** The indexes of the columns that have each meaning. */
 export type Columns<Meaning extends string> = Readonly<Partial<Record<Meaning, readonly number[] | undefined>>>;
@@ -10,6 +11,8 @@ export interface Match {
   readonly meaning: string;
   /** The languages that have this very heading. Empty if it only contains a known one. */
   readonly languages: readonly string[];
+  /** Whether it has only known and harmless words. Otherwise it only proposes its meaning. */
+  readonly isWhole: boolean;
 }
 type Matches = readonly (Match | undefined)[];
 
@@ -22,6 +25,17 @@ export const wordsOf = (text: string): string =>
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]+/gu, ' ')
     .trim();
+
+const harmlessWords = new Set('in of the en de du des del la el em van di euro euros dollar dollars'.split(' '));
+
+const isUnit = (word: string): boolean => isMeasured(word) || isContainer(word) || usualDecimals(word) === 0;
+
+/** A number, a year, a currency or a unit beside a known heading leaves its meaning as it is. */
+const isHarmless = (word: string): boolean =>
+  harmlessWords.has(word) ||
+  isCurrencyCode(word.toUpperCase()) ||
+  /^\d+$/.test(word) ||
+  isUnit(word.replace(/^\d+/, ''));
 
 /**
  * Gives the function that finds the known heading that a cell equals, or else the longest one that it contains as whole
@@ -37,25 +51,24 @@ export function headingMatcher(kind: string): (cell: Cell) => Match | undefined 
     const words = ` ${wordsOf(`${cell}`)} `;
     const letters = words.replaceAll(' ', '');
     const equal = known.filter((one) => one.letters === letters);
-    const best =
-      equal[0] ??
-      maxBy(
-        known.filter((one) => words.includes(one.words)),
-        (one) => one.words.length,
-      );
-    return best && { meaning: best.meaning, languages: uniq(equal.map(({ language }) => language)) };
+    const contained = known.filter((one) => words.includes(one.words));
+    const best = equal[0] ?? maxBy(contained, (one) => one.words.length);
+    if (!best) return undefined;
+    const knownWords = new Set(contained.flatMap((one) => one.words.split(' ')));
+    const isWhole = equal.length > 0 || words.split(' ').every((word) => knownWords.has(word) || isHarmless(word));
+    return { meaning: best.meaning, languages: uniq(equal.map(({ language }) => language)), isWhole };
   };
 }
 
-const isWhole = (match: Match | undefined): boolean => Boolean(match?.languages.length);
+const isExact = (match: Match | undefined): boolean => Boolean(match?.languages.length);
 
-export const countMeanings = (matches: Matches, isWholeOnly = false): number =>
-  new Set(matches.flatMap((match) => (match && (!isWholeOnly || isWhole(match)) ? match.meaning : []))).size;
+export const countMeanings = (matches: Matches, isExactOnly = false): number =>
+  new Set(matches.flatMap((match) => (match && (!isExactOnly || isExact(match)) ? match.meaning : []))).size;
 
-/** "Phone 1" and "Phone 2" are both phones. A column with a whole heading comes first. */
+/** "Phone 1" and "Phone 2" are both phones. A column with the very heading that is known comes first. */
 export function columnsOf<Meaning extends string>(matches: Matches): Columns<Meaning> {
   const columns: Partial<Record<Meaning, number[]>> = {};
-  for (const [index, match] of sortBy([...matches.entries()], [([, one]) => Number(!isWhole(one))]))
+  for (const [index, match] of sortBy([...matches.entries()], [([, one]) => Number(!isExact(one))]))
     if (match) (columns[match.meaning as Meaning] ??= []).push(index);
   return columns;
 }

@@ -45,6 +45,8 @@ export function namesMeasure(words: string, measure: Measure): boolean {
 
 const currencyCodes = new Set(Intl.supportedValuesOf('currency'));
 
+export const isCurrencyCode = (text: string): boolean => currencyCodes.has(text);
+
 /** Whether a text has the sign or the code of another currency. @param pattern finds the words that may be one */
 export const namesOtherCurrency = (text: string, currency: string, pattern = /\p{Sc}|\b[A-Z]{3}\b/gu): boolean =>
   (text.match(pattern) ?? []).some(

@@ -14,9 +14,10 @@ describe('The headings of a list', () => {
     });
   });
 
-  it('match longer headings by the longest known name, and prefer an exact match', () => {
+  it('match longer headings by the longest known name, and only propose by a word among unknown ones', () => {
     const rows = [['Name of the responsible person', 'Short name', 'Name', 'Phone 1', 'Phone 2']];
-    expect(tableIn(rows).columns).toEqual({ person: [0], name: [2, 1], phone: [3, 4] });
+    expect(tableIn(rows).columns).toEqual({ person: [0], name: [2], phone: [3, 4] });
+    expect(tableIn(rows).proposed).toEqual({ name: [1] });
   });
 
   it('need at least two known names, since one word may be part of a title', () => {

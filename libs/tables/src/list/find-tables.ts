@@ -32,7 +32,9 @@ export function tableFinder<Meaning extends string>(kind: string) {
         );
       const matches = matchRow(heading.cells);
       const title = titles.slice(0, 200).join(' \n ');
-      return { sheet, title, heading, lines, language: languageOf(matches), columns: columnsOf<Meaning>(matches) };
+      const columns = columnsOf<Meaning>(matches.map((one) => (one?.isWhole ? one : undefined)));
+      const proposed = columnsOf<Meaning>(matches.map((one) => (one?.isWhole ? undefined : one)));
+      return { sheet, title, heading, lines, language: languageOf(matches), columns, proposed };
     });
   };
 }

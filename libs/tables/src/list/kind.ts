@@ -18,7 +18,14 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
   readonly meanings: readonly Meaning[];
   /** The meanings that several columns can have. Otherwise a chosen column replaces the one that the headings propose. */
   readonly several?: readonly Meaning[];
-  /** A table needs a column for one meaning of each group. */
+  /** The meanings that one value can stand for in all rows. It is the answer to `ALL:<meaning>`, and a column comes first. */
+  readonly constants?: readonly Meaning[];
+  /**
+   * The meanings for which a column is taken although its heading only proposes it, since they change no figure. Other
+   * such columns are taken only for a group of `needs` that has no whole heading, or by `decide` from `table.proposed`.
+   */
+  readonly takesProposed?: readonly Meaning[];
+  /** A table needs a column or a constant for one meaning of each group. */
   readonly needs: readonly (readonly Meaning[])[];
   /** Whether the tables of all sheets are read. Otherwise the other sheets are only named. */
   readonly readsAllSheets?: boolean;
@@ -30,6 +37,8 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
   decide?(table: ListTable<Meaning>, known: Known): Columns<Meaning>;
   /** Looks at a whole table, and gives the function that reads its lines in order. That gives undefined for a line that is no row. */
   rowReader(table: ListTable<Meaning>, known: Known): (line: ListLine<Meaning, Value>) => Value | undefined;
+  /** Lines with the same shape are read in the same way. Without it, the pattern of the used cells is the shape. */
+  shapeOf?(line: TakenLine<Meaning, Value>): string;
   /** Looks at the taken lines of all tables. It may doubt or refuse a line, or change its value. */
   check?(lines: readonly TakenLine<Meaning, Value>[], known: Known, report: Report): Summary;
 }

@@ -1,5 +1,6 @@
 // Reads the lines of one table, after the checks that hold for every kind of list.
 import { textIn } from '../cell';
+import { asksForColumns, usedIn } from './columns';
 import type { ListKind } from './kind';
 import { Unanswered, unlessUnanswered } from './report';
 import { endOfLine, type ListLine, type ListTable } from './table';
@@ -13,8 +14,12 @@ export function readLines<Meaning extends string, Value, Known>(
   known: Known,
 ): void {
   const read = unlessUnanswered(() => kind.rowReader(table, known));
-  if (!read) return;
-  const used = kind.meanings.flatMap((meaning) => table.columns[meaning] ?? []);
+  // A fault, such as two tables side by side, says more than a question about their columns.
+  if ((table.report.faults.length === 0 && asksForColumns(kind, table)) || !read) {
+    for (const line of table.lines) line.wait();
+    return;
+  }
+  const used = usedIn(kind, table);
   const checkWidth = widthChecker(table, used);
   for (const line of table.lines as ListLine<Meaning, Value>[])
     try {
@@ -23,7 +28,7 @@ export function readLines<Meaning extends string, Value, Known>(
       if (!line.isTotal) checkWidth(line);
       line.value = read(line);
     } catch (error) {
-      if (error instanceof Unanswered) line.refuse(error.remark.code, undefined, error.remark.values);
+      if (error instanceof Unanswered) line.wait(error.remark);
       else if (error !== endOfLine) throw error;
     }
 }

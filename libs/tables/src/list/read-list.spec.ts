@@ -45,7 +45,7 @@ describe('A list of any kind', () => {
     ['as it was written', 'Name,Amount\nAda,1,280.06\nBo,2.00\nCy,3.00'],
     ['after a spreadsheet saved it', 'Name,Amount,\nAda,1,280.06\nBo,2.00,\nCy,3.00,'],
   ])('asks about a cell too many, %s', async (_, list) => {
-    expect(await read(list)).toEqual(['2 WRONG EXTRA_CELL C', '3 Bo 2', '4 Cy 3']);
+    expect(await read(list)).toEqual(['2 WAITING EXTRA_CELL C', '3 Bo 2', '4 Cy 3']);
     const answers = [{ question: 'EXTRA_CELL', answer: 'IGNORE' }];
     expect(await read(list, { answers })).toContain('2 Ada 1 UNUSED_CELL C');
   });

@@ -1,11 +1,14 @@
 // Reads a list of any kind: headings propose, cells decide, and nothing is dropped without a word.
+import { createHash } from 'node:crypto';
 import { sortBy } from 'es-toolkit';
 import { describeColumns } from '../choices';
 import { readSheets, type Sheets } from '../sheets';
+import { noteUnusedColumns, usedIn } from './columns';
 import type { ListKind, TakenLine } from './kind';
 import type { ListRow, ListToRead, Reading } from './reading';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
+import { shapesOf } from './shapes';
 import type { ListLine, ListTable } from './table';
 import { missingIn, prepareTables, type Corrections } from './tables';
 
@@ -34,7 +37,7 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   { sheets, hidden }: Sheets,
 ): Reading<Value, Summary> {
   const { all, main, corrections, layout, remembered } = prepareTables(kind, list, sheets);
-  const { report, title, columns } = main;
+  const { report, title } = main;
   for (const { sheet, rows } of hidden)
     report.note('HIDDEN', { sheet, count: rows.length, rows: rows.slice(0, 20).join(', ') });
   if (title) report.note('TITLE', { text: title.replaceAll(' \n ', ' · ').slice(0, 300) });
@@ -49,12 +52,13 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   for (const table of tables) readLines(kind, table, list.known);
   const taken = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
   const summary = kind.check?.(taken as TakenLine<Meaning, Value>[], list.known, report);
-  const rows = tables.flatMap((table) => rowsOf<Meaning, Value>(table, kind.meanings));
+  if (report.faults.length === 0) noteUnusedColumns(kind, tables);
+  const rows = tables.flatMap((table) => rowsOf(kind, table));
   return {
     ...report.told,
     rows: withCorrections(rows, corrections),
     summary,
-    columns: describeColumns(main, (index) => kind.meanings.find((one) => columns[one]?.includes(index))),
+    columns: describeColumns(main, (index) => kind.meanings.find((one) => main.columns[one]?.includes(index))),
     hidden,
     layout,
     remembered,
@@ -70,18 +74,32 @@ function withCorrections<Value>(rows: readonly ListRow<Value>[], corrections: Co
   return [...rows, ...others].map((row) => ({ ...row, original: corrections.get(row.place)?.original }));
 }
 
-function rowsOf<Meaning extends string, Value>(
+/** The shape of each taken line. Lines with other remarks, or below other headings, have another. */
+function shapesIn<Meaning extends string, Value, Known>(
+  kind: ListKind<Meaning, Value, Known, unknown>,
   table: ListTable<Meaning>,
-  meanings: readonly Meaning[],
+): Map<number, string> {
+  const taken = table.lines.filter(({ value }) => value !== undefined) as TakenLine<Meaning, Value>[];
+  const shapes = kind.shapeOf ? taken.map(kind.shapeOf) : shapesOf(taken, usedIn(kind, table));
+  const headings = createHash('sha256').update(table.heading.cells.join('\t')).digest('hex').slice(0, 8);
+  return new Map(
+    taken.map(({ row, remarks }, at) => [row, [headings, shapes[at], ...remarks.map(({ code }) => code)].join(' ')]),
+  );
+}
+
+function rowsOf<Meaning extends string, Value, Known>(
+  kind: ListKind<Meaning, Value, Known, unknown>,
+  table: ListTable<Meaning>,
 ): ListRow<Value>[] {
-  const used = meanings.flatMap((one) => table.columns[one] ?? []);
+  const [used, shapes] = [usedIn(kind, table), shapesIn(kind, table)];
   const lines = [...table.lines, ...table.leftOut.map((line) => Object.assign(line, asLeftOut))];
   return sortBy(lines as ListLine<Meaning, Value>[], ['row'])
     .filter(({ status, value }) => status !== 'TAKEN' || value !== undefined)
-    .map(({ place, status, value, remarks, cells }) => ({
+    .map(({ row, place, status, value, remarks, cells }) => ({
       place,
       status,
       value,
+      shape: shapes.get(row),
       remarks,
       cells,
       used,

@@ -28,10 +28,15 @@ export interface Question extends Remark {
 export interface ListRow<Value> {
   /** Its number in a spreadsheet: "6", or "Seed!6" in another sheet than that of the first table. */
   readonly place: string;
-  /** `WRONG`: it can't be read. `SKIPPED`: it is no entry, as a total is none. `LEFT_OUT`: the person said so. */
-  readonly status: 'TAKEN' | 'WRONG' | 'SKIPPED' | 'LEFT_OUT';
+  /**
+   * `WRONG`: it can't be read. `WAITING`: a question is open. `SKIPPED`: it is no entry, as a total is none.
+   * `LEFT_OUT`: the person said so.
+   */
+  readonly status: 'TAKEN' | 'WRONG' | 'WAITING' | 'SKIPPED' | 'LEFT_OUT';
   /** Only a taken row has one. */
   readonly value?: Value | undefined;
+  /** Taken rows with the same shape are written and read alike. */
+  readonly shape?: string | undefined;
   /** Why it is not taken, or else what is doubtful. */
   readonly remarks: readonly Remark[];
   readonly cells: readonly Cell[];

@@ -47,6 +47,17 @@ export class Report {
     return this.answers.find(({ question }) => question === code)?.answer;
   }
 
+  /** What the person said about this list, or else about an earlier one. */
+  given(code: string): string | undefined {
+    return this.answerTo(code) ?? this.usual.find(({ question }) => question === code)?.answer;
+  }
+
+  /** Asks whatever was answered before, since that did not settle it. */
+  askAgain(code: string, options: readonly string[], values: Remark['values']): void {
+    if (!this.questions.some((one) => one.code === code))
+      this.questions.push({ code, options, values, answer: undefined });
+  }
+
   /**
    * The answer, now or for an earlier list. While there is none, the list can't be imported. A question is asked once.
    * @param code for several questions of one kind, followed by their subject: "TAX_KEY:2"
@@ -58,13 +69,13 @@ export class Report {
     values: Remark['values'] = {},
     proposed?: Option,
   ) {
-    const given = this.answerTo(code) ?? this.usual.find(({ question }) => question === code)?.answer ?? proposed;
+    const given = this.given(code) ?? proposed;
     const answer = options.length > 0 ? options.find((one) => one === given) : (given as Option | undefined);
     if (!this.questions.some((one) => one.code === code)) this.questions.push({ code, options, values, answer });
     return answer;
   }
 
-  /** As `ask`, but without an answer the row is refused. Outside a row's reader, the table is not read. */
+  /** As `ask`, but without an answer the row waits. Outside a row's reader, all rows of the table wait. */
   require<Option extends string>(
     code: string,
     options: readonly Option[],

@@ -18,7 +18,10 @@ export interface FoundTable<Meaning extends string> {
   readonly language: Language;
   /** Row 0, without cells, if the table has no headings. */
   readonly heading: Line;
+  /** By whole headings. */
   readonly columns: Columns<Meaning>;
+  /** By headings that have a known word among unknown ones. */
+  readonly proposed: Columns<Meaning>;
   /** The rows below the headings, without empty ones. */
   readonly lines: readonly Line[];
 }
@@ -30,6 +33,9 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
   readonly language;
   readonly heading;
   columns;
+  readonly proposed;
+  /** What the person said for all rows. It counts for a meaning without a column. */
+  constants: Readonly<Partial<Record<string, string>>> = {};
   readonly lines: ListLine<Meaning>[];
   /** The lines that the person left out. They are not read, but a running balance still counts them. */
   readonly leftOut: ListLine<Meaning>[];
@@ -49,6 +55,7 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
     this.language = found.language;
     this.heading = found.heading;
     this.columns = found.columns;
+    this.proposed = found.proposed;
     this.chosen = new Map(choices.map(({ column, meaning }) => [columnIndex(column), meaning]));
     const lines = found.lines.map(({ row, cells }) => new ListLine(this, row, cells));
     [this.leftOut, this.lines] = partition(lines, ({ place }) => Boolean(leftOut?.has(place)));
@@ -56,6 +63,15 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
 
   headingOf(index: number): string {
     return textIn(this.heading.cells[index]).slice(0, 60);
+  }
+
+  /** Whether a column or a constant has this meaning. */
+  has(meaning: Meaning): boolean {
+    return Boolean(this.columns[meaning] ?? this.constants[meaning]);
+  }
+
+  isFilled(index: number): boolean {
+    return this.lines.some((line) => !line.isTotal && line.text(index) !== '');
   }
 
   /** The filled cells of these columns, without those of totals. */
@@ -109,9 +125,10 @@ export class ListLine<Meaning extends string, Value = unknown> {
     return this.table.prefix + this.row;
   }
 
-  /** For a meaning, the first of its cells that is filled. */
+  /** For a meaning, the first of its cells that is filled, or its constant if it has no column. */
   cell(at: At<Meaning>): Cell {
-    return this.cells[this.indexOf(at) ?? -1] ?? '';
+    const index = this.indexOf(at);
+    return (index === undefined && typeof at === 'string' ? this.table.constants[at] : this.cells[index ?? -1]) ?? '';
   }
 
   text(at: At<Meaning>): string {
@@ -130,6 +147,12 @@ export class ListLine<Meaning extends string, Value = unknown> {
     return endOfLine;
   }
 
+  /** The row can't be read until a question about the whole list is answered. */
+  wait(question?: Remark): void {
+    [this.status, this.value, this.remarks] = ['WAITING', undefined, []];
+    if (question) this.doubt(question.code, undefined, question.values);
+  }
+
   /** The row is no entry, and is listed with this reason. A row's reader throws the result. */
   skip(code: string, at?: At<Meaning>, values?: Remark['values']): Error {
     [this.status, this.value, this.remarks] = ['SKIPPED', undefined, []];
@@ -137,7 +160,7 @@ export class ListLine<Meaning extends string, Value = unknown> {
     return endOfLine;
   }
 
-  /** The answer to a question about the whole list, with this cell as the example. Without one, the row is refused. */
+  /** The answer to a question about the whole list, with this cell as the example. Without one, the row waits. */
   ask<Option extends string>(code: string, options: readonly Option[], at?: At<Meaning>, proposed?: Option): Option {
     return this.table.report.require(code, options, { row: this.place, ...this.describe(at) }, proposed);
   }
@@ -150,7 +173,7 @@ export class ListLine<Meaning extends string, Value = unknown> {
 
   private describe(at: At<Meaning>): Remark['values'] {
     const index = this.indexOf(at);
-    if (index === undefined) return { column: '', heading: '', text: '' };
+    if (index === undefined) return { column: '', heading: '', text: this.text(at) };
     return { column: columnName(index), heading: this.table.headingOf(index), text: this.text(index).slice(0, 60) };
   }
 }

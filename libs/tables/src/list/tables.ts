@@ -2,13 +2,17 @@
 import { createHash } from 'node:crypto';
 import { corrected } from '../choices';
 import type { Sheets } from '../sheets';
+import { withAnsweredColumns, withoutEqualCandidates, withProposed } from './columns';
 import { tableFinder } from './find-tables';
 import type { ListKind } from './kind';
 import type { ListRow, ListToRead } from './reading';
 import { Report } from './report';
 import { ListTable, type FoundTable } from './table';
 
-type Kind<Meaning extends string, Known> = Omit<ListKind<Meaning, unknown, Known, unknown>, 'rowReader' | 'check'>;
+type Kind<Meaning extends string, Known> = Omit<
+  ListKind<Meaning, unknown, Known, unknown>,
+  'rowReader' | 'shapeOf' | 'check'
+>;
 
 /** The rows that the person corrected, by their places. */
 export type Corrections = Map<string, Pick<ListRow<never>, 'cells' | 'original'>>;
@@ -16,8 +20,8 @@ export type Corrections = Map<string, Pick<ListRow<never>, 'cells' | 'original'>
 /** A meaning for which the table needs a column, and has none. */
 export const missingIn = <Meaning extends string>(
   { needs }: { readonly needs: readonly (readonly Meaning[])[] },
-  { columns }: FoundTable<Meaning>,
-): Meaning | undefined => needs.find((group) => !group.some((meaning) => columns[meaning]))?.[0];
+  table: ListTable<Meaning>,
+): Meaning | undefined => needs.find((group) => !group.some((meaning) => table.has(meaning)))?.[0];
 
 /** Identifies the headings of a table, and the columns in which they stand. */
 const layoutOf = ({ heading: { cells } }: FoundTable<string>): string | undefined =>
@@ -54,10 +58,10 @@ export function prepareTables<Meaning extends string, Known>(
   const layout = layoutOf(main);
   const remembered = earlier?.find((one) => one.layout === layout);
   const [report, leftOut] = [new Report(choices.answers, remembered?.answers), new Set(choices.leftOut)];
+  const chosen = withAnsweredColumns(kind.meanings, choices.columns ?? remembered?.columns ?? [], report);
   const all = found.map((one) => {
     // The choices of columns apply to all tables with the headings of the main one.
-    const columns =
-      one === main || (layout && layoutOf(one) === layout) ? (choices.columns ?? remembered?.columns) : [];
+    const columns = one === main || (layout && layoutOf(one) === layout) ? chosen : [];
     return decide(kind, known, new ListTable(one, prefixOf(one.sheet), report, columns, leftOut));
   });
   return { all, main: all[found.indexOf(main)]!, corrections, layout, remembered };
@@ -77,7 +81,10 @@ function findMain<Meaning extends string, Known>(
 }
 
 function decide<Meaning extends string, Known>(kind: Kind<Meaning, Known>, known: Known, table: ListTable<Meaning>) {
-  table.use(table.columns, kind.several);
+  const constants = (kind.constants ?? []).map((meaning) => [meaning, table.report.given(`ALL:${meaning}`)?.trim()]);
+  table.constants = Object.fromEntries(constants.filter(([, text]) => text));
+  table.use(withProposed(kind, table), kind.several);
   if (kind.decide) table.use(kind.decide(table, known), kind.several);
+  table.columns = withoutEqualCandidates(kind, table);
   return table;
 }

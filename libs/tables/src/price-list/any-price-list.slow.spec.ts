@@ -1,7 +1,10 @@
 // Renders known price lists with random traits.
+import { headingMatcher } from '../headings';
 import { readList } from '../list/read-list';
 import { checkAnyList, type Dice, type KnownList, type Value } from '../testing';
 import { prices } from './kind';
+
+const match = headingMatcher('prices');
 
 const meanings = 'code name unit pack price casePrice grossPrice tax priceAlone deposit available'.split(' ');
 const headingsByLanguage = [
@@ -105,13 +108,23 @@ it('A price list is read right, or a question or a problem names the place', () 
             ? { ...one, meaning: 'none' }
             : one,
         );
-        const { rows, faults, questions, notes } = await readList(prices, {
+        const {
+          rows,
+          faults,
+          questions,
+          notes,
+          columns: read,
+        } = await readList(prices, {
           content,
           known: { currency: 'EUR' },
           choices: given ? { columns, answers } : {},
         });
         const open = questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL');
-        const [asked] = [...faults, ...open, ...notes.filter(({ code }) => code === 'UNUSED_COLUMNS')];
+        // Every unused column is named. That stands for a question only where a heading is not known.
+        const isUnknown = read.some(
+          ({ heading, meaning }) => heading && meaning === 'none' && !match(heading)?.isWhole,
+        );
+        const [asked] = [...faults, ...open, ...notes.filter(({ code }) => isUnknown && code === 'UNUSED_COLUMNS')];
         if (asked) return { asksAbout: Object.values(asked.values).join(' ') };
         const results = rows.flatMap(({ value: one, remarks }) => {
           if (!one || remarks.length > 0) return [];

@@ -124,7 +124,9 @@ describe('reading a price list', () => {
   it.each(['#DIV/0!', 'NaN', '-6', '6 or 12'])(
     'refuses the case size "%s", instead of assuming one piece',
     async (pack) => {
-      expect((await remarks(['Name;Unit;Case;Price', `Oil;bottle;${pack};4.00`], untaxed)).at(-1)).toMatch(/^2 WRONG/);
+      expect((await remarks(['Name;Unit;Case;Price', `Oil;bottle;${pack};4.00`], untaxed)).at(-1)).toMatch(
+        /^2 (WRONG|WAITING)/,
+      );
     },
   );
 

@@ -1,7 +1,6 @@
 // A supplier's price list, as a kind of list.
 import { join } from 'node:path';
 import { groupBy, isEqual, omit } from 'es-toolkit';
-import { columnName } from '../choices';
 import type { ListKind, TakenLine } from '../list/kind';
 import { namesOtherCurrency } from '../units';
 import { ArticleReader, codeFrom, loneTextIn } from './article';
@@ -16,13 +15,14 @@ import {
   type PriceListKnown,
   type PriceTable,
 } from './meanings';
-import { means, mentions } from './words';
+import { mentions } from './words';
 
 export const prices: ListKind<Meaning, ListedArticle, PriceListKnown> = {
   name: 'prices',
   file: join(__dirname, 'kind.js'),
   meanings,
   several: ['variety', 'from', 'tierPrice'],
+  takesProposed: ['code', 'name', 'article', 'variety', 'section', 'unit', 'content', 'pack', 'tax', 'from'],
   needs: [
     ['name', 'article'],
     ['price', 'unitPrice', 'casePrice', 'grossPrice'],
@@ -44,7 +44,6 @@ function rowReader(table: PriceTable, known: PriceListKnown) {
   const loneTexts = new Map(table.lines.map((line) => [line.row, loneTextIn(line)]));
   const remarks = [...table.title.split(' \n '), ...loneTexts.values()].filter((text) => text !== undefined);
   if (!hasClearPrices(table, known, remarks)) return () => undefined;
-  noteUnusedColumns(table);
   const reader = new ArticleReader(table, known, remarks);
   const filled = table.lines.filter(({ row }) => loneTexts.get(row) !== '');
   const aboveArticles = new Set(filled.filter((_, at) => filled[at + 1] && !loneTexts.get(filled[at + 1]!.row)));
@@ -66,18 +65,6 @@ function standsAlone(line: PriceLine, text: string): boolean {
   return (
     !/\d[.,]\d\d\b/.test(text) && !(line.text((name ?? article)?.[0]) === text && [...line.cells.keys()].some(saysMore))
   );
-}
-
-/** Figures, or yes and no, under an unknown heading may change what is offered. */
-function noteUnusedColumns(table: PriceTable): void {
-  const mayMatter = (index: number) =>
-    table.hasMostly(
-      index,
-      (text) => (/[1-9]/.test(text) && text.length < 20) || means(text, 'yes') || means(text, 'no'),
-    );
-  const unused = unusedColumns(table).filter(mayMatter);
-  const text = unused.map((index) => table.headingOf(index) || columnName(index)).join(', ');
-  if (text) table.report.note('UNUSED_COLUMNS', { text });
 }
 
 /** Otherwise it reports why no row can be read. */

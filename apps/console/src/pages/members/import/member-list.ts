@@ -49,6 +49,7 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   file: join(__dirname, 'member-list.js'),
   meanings,
   several: ['phone'],
+  takesProposed: meanings,
   needs: [nameMeanings],
   decide,
   rowReader(table, country) {

@@ -1,0 +1,86 @@
+import type { ListChoices } from '../choices';
+import type { ListKind } from './kind';
+import { readList } from './read-list';
+
+const debts: ListKind<'name' | 'balance' | 'paid' | 'currency', string, null> = {
+  name: 'opening',
+  file: '',
+  meanings: ['name', 'balance', 'paid', 'currency'],
+  constants: ['currency'],
+  needs: [['name'], ['balance']],
+  rowReader: () => (line) =>
+    debts.meanings
+      .map((meaning) => line.text(meaning))
+      .filter(Boolean)
+      .join(' '),
+};
+
+const reading = (content: string, choices: ListChoices = {}) => readList(debts, { content, known: null, choices });
+
+const read = async (...list: Parameters<typeof reading>) => {
+  const { rows, questions, notes } = await reading(...list);
+  return [
+    ...rows.map(({ value, status }) => value ?? status),
+    ...questions.map(({ code, options }) => `${code} ${options.join('')}`),
+    ...notes.map(({ code, values }) => `${code} ${values['text']}`),
+  ];
+};
+
+describe('Two candidates for one meaning', () => {
+  const list = 'Name;Opening balance;Closing balance\nAda;300;45';
+
+  it.each([list, 'Name;Balance 2025;Balance 2026\nAda;300;45', 'Name;Balance;Outstanding\nAda;300;45'])(
+    'give a question, for which the rows wait: %j',
+    async (some) => expect(await read(some)).toEqual(['WAITING', 'COLUMN:balance BC']),
+  );
+
+  it.each<ListChoices>([
+    { answers: [{ question: 'COLUMN:balance', answer: 'C' }] },
+    { columns: [{ column: 'C', meaning: 'balance' }] },
+  ])('are settled by %j', async (choices) =>
+    expect(await read(list, choices)).toEqual(['Ada 45', 'UNUSED_COLUMNS Opening balance']),
+  );
+
+  it('need no question if one is empty, or both say the same', async () => {
+    expect(await read('Name;Balance;Outstanding\nAda;;45')).toEqual(['Ada 45']);
+    expect(await read('Name;Balance;Outstanding\nAda;45;45')).toEqual(['Ada 45', 'UNUSED_COLUMNS Outstanding']);
+  });
+});
+
+describe('A heading', () => {
+  it.each(['Paid', 'Paid in EUR', 'Paid 2026 (€)'])('decides if it is whole, as "%s" is', async (heading) =>
+    expect(await read(`Name;Balance;${heading}\nAda;45;5`)).toEqual(['Ada 45 5']),
+  );
+
+  it('changes no figure by one known word among unknown ones', async () =>
+    expect(await read('Name;Balance;Times paid late\nAda;45;5')).toEqual(['Ada 45', 'UNUSED_COLUMNS Times paid late']));
+
+  it('is taken for its known word if a needed field has no other candidate', async () =>
+    expect(await read('Name;Final balance\nAda;45')).toEqual(['Ada 45']));
+});
+
+describe('A constant', () => {
+  const answers = [{ question: 'ALL:currency', answer: 'EUR' }];
+
+  it('stands for a meaning without a column', async () =>
+    expect(await read('Name;Balance\nAda;45', { answers })).toEqual(['Ada 45 EUR']));
+
+  it('never replaces a column', async () =>
+    expect(await read('Name;Balance;Currency\nAda;45;USD', { answers })).toEqual(['Ada 45 USD']));
+});
+
+describe('Unused columns', () => {
+  it('are named if they are filled, also without a heading and where the person left them out', async () => {
+    const list = 'Name;;Balance;Paid;Note;Empty\nAda;x;45;5;late;';
+    const columns = [{ column: 'D', meaning: 'none' }];
+    expect(await read(list, { columns })).toEqual(['Ada 45', 'UNUSED_COLUMNS B, Paid, Note']);
+  });
+});
+
+describe('The shape of a row', () => {
+  it('follows from how its cells are written, and not from names or digits', async () => {
+    const { rows } = await reading('Name;Balance\nAda;45.00\nBo Mill;1,200.50\nCy;-3.00\nDi;4.00 CR\nEd;7.10 CR');
+    const shapes = rows.map(({ shape }) => shape);
+    expect(shapes.map((shape) => shapes.indexOf(shape))).toEqual([0, 0, 2, 3, 3]);
+  });
+});
