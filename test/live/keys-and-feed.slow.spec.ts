@@ -213,7 +213,7 @@ test('Auditors and programs with a key read the event feed', async () => {
     const authorization = `Bearer ${await server.token('operator')}`;
     for (const [path, type, bytes, limit] of [
       ['/evidence', 'application/pdf', 11 << 20, '10 MB'],
-      ['/graphql', 'application/json', 300_000, '256 kB'],
+      ['/graphql', 'application/json', 11 << 20, '10 MB'],
       ['/demo/clock', 'application/json', 300_000, '256 kB'],
       ['/enter', 'application/x-www-form-urlencoded', 11 << 20, '10 MB'],
       ['/oauth/token', 'application/x-www-form-urlencoded', 5_000, '4 KB'],

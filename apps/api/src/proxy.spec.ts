@@ -2,13 +2,14 @@ import { generateKeyPairSync } from 'node:crypto';
 import { Controller, Get, Req } from '@nestjs/common';
 import { Query, Resolver } from '@nestjs/graphql';
 import type { FastifyRequest } from 'fastify';
+import { SignJWT } from 'jose';
 import { TokenVerifier } from '@jointly/installation';
 import { maxPaperBytes } from '@jointly/papers';
 import { WorkBudget } from './core/graphql/limits/work-budget';
 import { createLogger } from './core/http/log';
 import { bareServer } from './testing/bare-server';
 
-const { publicKey } = generateKeyPairSync('ed25519');
+const { publicKey, privateKey } = generateKeyPairSync('ed25519');
 const verifier = new TokenVerifier(async () => publicKey, { issuer: 'urn:test', audience: 'jointly' });
 
 @Resolver()
@@ -35,6 +36,27 @@ it('A server waits for the largest paper from a phone that sends 35 kB a second'
   const { requestTimeout } = server.getHttpServer() as { requestTimeout: number };
   await server.close();
   expect((requestTimeout / 1_000) * 35_000).toBeGreaterThanOrEqual(maxPaperBytes);
+});
+
+it('A server takes one file of 7 MB in the variables, and nothing else beyond its limit', async () => {
+  const server = await bareServer({ ...parts, budget: new WorkBudget(10_000), providers: [Nothing] });
+  await server.init();
+  const claims = new SignJWT({ iss: 'urn:test', aud: 'jointly', sub: 'almaz' }).setExpirationTime('5m');
+  const authorization = `Bearer ${await claims.setProtectedHeader({ alg: 'EdDSA' }).sign(privateKey)}`;
+  const statusOf = async (payload: object | string, type = 'application/json') =>
+    (await server.inject({ method: 'POST', url: '/graphql', headers: { authorization, 'content-type': type }, payload }))
+      .statusCode;
+  const query = '{ nothing }';
+  const file = Buffer.alloc(7 << 20, 'oats').toString('base64');
+  const statuses = [
+    await statusOf({ query, variables: { input: { file } } }),
+    await statusOf({ query, variables: { text: file } }),
+    await statusOf({ query, variables: { file, rows: Array(9_000).fill(0) } }),
+    await statusOf({ query: `${query} # file "${file}"` }),
+    await statusOf(query.padEnd(20_000), 'application/graphql'),
+  ];
+  await server.close();
+  expect(statuses).toEqual([200, 413, 413, 413, 413]);
 });
 
 it('A server takes the client’s address only from the nearest proxy', async () => {

@@ -14,6 +14,7 @@ import { requireBearer, type VerifyKey } from './core/auth/bearer';
 import { graphqlPath } from './core/graphql/execution/options';
 import { takeInTurn } from './core/http/admission';
 import { manageConnections } from './core/http/connections';
+import { allowFileInBody } from './core/http/file-in-body';
 import { logResponses, nestLogger } from './core/http/log';
 import { refuseUnreadableBodies, requireAcceptable, removeNullExtensions } from './core/http/respond';
 import { UpgradingOnlyToWebSocket } from './core/http/upgrades';
@@ -84,7 +85,8 @@ function httpServer({ log, bodyLimit, behindProxy = false }: ServerParts): Fasti
   return http;
 }
 
-function addHooks(http: FastifyInstance, { verifier, verifyKey }: ServerParts): void {
+function addHooks(http: FastifyInstance, { verifier, verifyKey, bodyLimit }: ServerParts): void {
+  allowFileInBody(http, graphqlPath, bodyLimit);
   refuseUnreadableBodies(http);
   takeInTurn(http);
   requireAcceptable(http, graphqlPath);

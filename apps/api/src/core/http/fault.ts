@@ -147,7 +147,7 @@ const fastifyFaults: Readonly<Record<string, [FaultCode, string]>> = {
 };
 
 /** For a body or a file with more than `maxBytes`. */
-function tooLarge(maxBytes: number): Fault {
+export function tooLarge(maxBytes: number): Fault {
   const size = maxBytes < 2 ** 20 ? `${maxBytes >> 10} kB` : `${maxBytes >> 20} MB`;
   const message = `This is larger than the limit of ${size}. Send a smaller file, or less at once.`;
   return new Fault('PAYLOAD_TOO_LARGE', message, 413, { maxBytes });

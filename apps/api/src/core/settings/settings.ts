@@ -154,7 +154,7 @@ export class Settings implements InstallationSettings {
   @IsIn(['fatal', 'error', 'warn', 'info', 'debug', 'trace', 'silent'], { message: 'it must be one of $constraint1' })
   logLevel = 'info';
 
-  @Setting('JOINTLY_BODY_LIMIT', 'Maximum size of a request in bytes.', '262144')
+  @Setting('JOINTLY_BODY_LIMIT', 'Maximum size of a request in bytes, apart from a file in it.', '262144')
   @IsWhole(1024, 8_388_608)
   bodyLimit = 262_144;
 

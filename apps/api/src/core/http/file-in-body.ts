@@ -1,0 +1,32 @@
+// A list is sent as Base64 inside a GraphQL request. That file does not count towards the limit for requests.
+import type { FastifyInstance } from 'fastify';
+import { maxPaperBytes } from '@jointly/papers';
+import { tooLarge } from './fault';
+
+/** The start of a long Base64 text. Some programs write its slashes and line breaks with a backslash. */
+const base64Start = /"[A-Za-z0-9+/=\\]{1000}/;
+
+/** This is measured before the body is parsed, since parsing many small values takes much longer than parsing one text. */
+function sizeWithoutFile(body: string): number {
+  const start = /\b(file|bankFile)\b/.test(body) ? body.search(base64Start) : -1;
+  const fileLength = start < 0 ? 0 : Math.max(0, body.indexOf('"', start + 1) - start);
+  return Buffer.byteLength(body) - fileLength;
+}
+
+/** Lets requests to `path` be as large as a document, if all but one file in their variables is within `bodyLimit`. */
+export function allowFileInBody(server: FastifyInstance, path: string, bodyLimit: number): void {
+  const parseJson = server.getDefaultJsonParser('error', 'error');
+  server.addHook('onRoute', (route) => {
+    if (route.url === path) route.bodyLimit = maxPaperBytes;
+  });
+  server.addContentTypeParser<string>('application/json', { parseAs: 'string' }, (request, body, done) => {
+    // A character has three bytes at most.
+    if (request.routeOptions.url === path && body.length * 3 > bodyLimit && sizeWithoutFile(body) > bodyLimit)
+      done(tooLarge(bodyLimit));
+    else void parseJson(request, body, done);
+  });
+  server.addHook('preValidation', (request, _reply, done) => {
+    const { query } = (request.body ?? {}) as { readonly query?: unknown };
+    done(typeof query === 'string' && query.length > bodyLimit ? tooLarge(bodyLimit) : undefined);
+  });
+}
