@@ -44,8 +44,14 @@ it('A server takes one file of 7 MB in the variables, and nothing else beyond it
   const claims = new SignJWT({ iss: 'urn:test', aud: 'jointly', sub: 'almaz' }).setExpirationTime('5m');
   const authorization = `Bearer ${await claims.setProtectedHeader({ alg: 'EdDSA' }).sign(privateKey)}`;
   const statusOf = async (payload: object | string, type = 'application/json') =>
-    (await server.inject({ method: 'POST', url: '/graphql', headers: { authorization, 'content-type': type }, payload }))
-      .statusCode;
+    (
+      await server.inject({
+        method: 'POST',
+        url: '/graphql',
+        headers: { authorization, 'content-type': type },
+        payload,
+      })
+    ).statusCode;
   const query = '{ nothing }';
   const file = Buffer.alloc(7 << 20, 'oats').toString('base64');
   const statuses = [

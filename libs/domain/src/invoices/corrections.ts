@@ -1,10 +1,21 @@
 // Documents that follow an invoice without a new billing: its replacement, and the credit note for a dispute's decision.
-import { accept, daysAfter, described, moneySchema, partId, refusals, type Policy } from '@jointly/kernel';
+import {
+  accept,
+  daysAfter,
+  described,
+  moneySchema,
+  partId,
+  refusals,
+  streamId,
+  type Policy,
+  type StreamState,
+} from '@jointly/kernel';
 import { isPrepayment } from '../accounts/rules/waiver';
 import { getRules, mayKeepBooks, type AssociationLookups } from '../authority';
 import { withAssociation } from '../framework/lookups';
 import { idSchema } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
+import { billedAmounts, decisionContent, type TaxedAction } from './decision-lines';
 import { ofMember, type InvoiceBookEvent } from './events';
 import { numbering, withLog, numbersCommand, type InvoiceNumbers, type LogLookups } from './numbers';
 
@@ -36,21 +47,28 @@ export const ReplaceMemberInvoice = numbersCommand({
   },
 });
 
+type DecisionLookups = AssociationLookups & LogLookups & { readonly action: StreamState<TaxedAction> };
+
 /** Does nothing if the item has its document, or if the joint action was billed without invoices. */
 export const InvoiceDecision = numbersCommand({
   type: 'InvoiceDecision',
   description: 'The system issues a credit note for what a decision on a dispute takes off a bill, or the opposite.',
   fields: { ...ofMember, itemId: idSchema, undoes: idSchema, amount: moneySchema },
-  lookups: (command) => ({ ...withAssociation(command), ...withLog(command) }),
+  lookups: (command) => ({
+    ...withAssociation(command),
+    ...withLog(command),
+    action: streamId(command.data.action.kind, command.association, command.data.action.id),
+  }),
   rules: [systemOnly],
-  decide: ({ data: { amount: total, ...data }, now }, numbers, known: AssociationLookups & LogLookups) => {
+  decide: ({ data: { amount: total, ...data }, now }, numbers, known: DecisionLookups) => {
     const billingId = partId('billing', data.itemId, data.enterpriseId);
     // The invoice for a prepayment follows later, and states the amount without the decision.
     const hasInvoices = numbers.actions.has(data.action.id) || isPrepayment(data.undoes);
     if (numbers.billings.has(billingId) || !hasInvoices) return accept();
-    const lines = [{ kind: 'DECISION' as const, minor: total.minor }];
-    const dueAt = total.minor > 0 ? daysAfter(now, getRules(known.association).paymentDueDays) : now;
-    const memberInvoice = { billingId, deliveredAt: now, dueAt, lines, taxes: [], total };
+    const rules = getRules(known.association);
+    const billed = numbers.decisions.get(data.undoes) ?? billedAmounts(known.action.state, data, rules);
+    const dueAt = total.minor > 0 ? daysAfter(now, rules.paymentDueDays) : now;
+    const memberInvoice = { billingId, deliveredAt: now, dueAt, ...decisionContent(total, billed), total };
     return accept<InvoiceBookEvent>(
       { type: 'DecisionInvoiced', data: { ...data, memberInvoice } },
       numbering({ action: data.action, billingId, count: 1 }, numbers, known),

@@ -1,7 +1,10 @@
 // What the catalogue needs to know about members' invoices.
-import { Set } from 'immutable';
-import { parseStreamId, type Aggregate, type RecordedEvent } from '@jointly/kernel';
+import type { Static } from '@sinclair/typebox';
+import { sumBy } from 'es-toolkit';
+import { Map, Set } from 'immutable';
+import { money, parseStreamId, type Aggregate, type RecordedEvent } from '@jointly/kernel';
 import type { AccountEvent } from '../accounts/events';
+import { postTransfer } from '../accounts/settlement/postings';
 import type { Posting } from '../accounts/state/account';
 import { withoutFacts } from '../framework/fact-table';
 import type { Kind } from '../framework/kind';
@@ -9,18 +12,23 @@ import { defineProcessManager, type Reaction } from '../framework/process-manage
 import { billingDetails, BillingDetailsSet } from './billing-details';
 import { billingCategories, findMemberInvoice } from './content';
 import { InvoiceDecision, invoiceRefusals, ReplaceMemberInvoice } from './corrections';
+import { grossAmountsOf } from './decision-lines';
 import { DecisionInvoiced, InvoicesNumbered, MemberInvoiceReplaced, type InvoiceBookEvent } from './events';
 import { NumberInvoices, type InvoiceNumbers } from './numbers';
 import { restores } from './restores';
 
 export const invoiceNumbers: Aggregate<InvoiceNumbers, InvoiceBookEvent> = {
   category: 'invoiceNumbers',
-  initial: { series: undefined, next: 1, billings: Set(), actions: Set() },
+  initial: { series: undefined, next: 1, billings: Set(), actions: Set(), decisions: Map() },
   evolve: (numbers, event) => {
+    if (event.type === 'DecisionInvoiced') {
+      const { itemId, memberInvoice } = event.data;
+      return { ...numbers, decisions: numbers.decisions.set(itemId, grossAmountsOf(memberInvoice)) };
+    }
     if (event.type !== 'InvoicesNumbered') return numbers;
     const { series, first, count, billingId, action } = event.data;
     const [billings, actions] = [numbers.billings.add(billingId), numbers.actions.add(action.id)];
-    return { series, next: first + count, billings, actions };
+    return { ...numbers, series, next: first + count, billings, actions };
   },
   commands: [NumberInvoices, ReplaceMemberInvoice, InvoiceDecision],
 };
@@ -42,14 +50,20 @@ function invoiceDecision({ party, action, itemId, undoes, amount, byDispute }: P
   return [{ type: InvoiceDecision.type, data }];
 }
 
+/** The whole reduction was booked as a loss. The association no longer owes the tax in it. */
+function bookTaxOfDecision({ action, itemId, memberInvoice }: Static<typeof DecisionInvoiced.schema>): Reaction[] {
+  const amount = money(0 - sumBy(memberInvoice.taxes, ({ tax }) => tax), memberInvoice.total.currency);
+  return postTransfer({ itemId: `${itemId}_tax`, action, amount, against: 'loss', to: 'tax' });
+}
+
 export const invoiceKind: Kind = {
   refusals: ['Members’ invoices', invoiceRefusals],
   aggregates: [invoiceNumbers, billingDetails, restores],
   events: [InvoicesNumbered, MemberInvoiceReplaced, DecisionInvoiced, BillingDetailsSet],
   facts: withoutFacts('InvoicesNumbered', 'MemberInvoiceReplaced', 'DecisionInvoiced', 'BillingDetailsSet'),
-  process: defineProcessManager<AccountEvent>(
+  process: defineProcessManager<AccountEvent | InvoiceBookEvent>(
     'invoice-numbers',
-    { ItemPosted: ({ data }) => invoiceDecision(data) },
+    { ItemPosted: ({ data }) => invoiceDecision(data), DecisionInvoiced: ({ data }) => bookTaxOfDecision(data) },
     numberBilling,
   ),
 };

@@ -1,8 +1,9 @@
 // The numbers of members' invoices. Each book has one stream, so that no number is left out or used twice.
-import type { Set } from 'immutable';
+import type { Map, Set } from 'immutable';
 import { accept, ifSet, logStream, streamId, type Command, type StreamState } from '@jointly/kernel';
 import { bookOf } from '../framework/streams';
 import { systemOnly } from '../framework/system-only';
+import type { GrossAmounts } from './decision-lines';
 import { billingFields, type InvoicesNumberedEvent, type InvoiceBookEvent } from './events';
 import type { Restores } from './restores';
 import { commandsIn } from '../framework/commands-in';
@@ -20,6 +21,8 @@ export interface InvoiceNumbers {
   /** The billings that have their numbers, and their joint actions. */
   readonly billings: Set<string>;
   readonly actions: Set<string>;
+  /** The documents for decisions on disputes, by their items. One that undoes such an item has the same rates of tax. */
+  readonly decisions: Map<string, GrossAmounts>;
 }
 
 /** A number as it is printed: "000017", or "MJK3X9AB-000017" after a restore. */

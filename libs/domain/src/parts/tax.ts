@@ -7,3 +7,12 @@ export const roundedPart = (minor: Decimal | number, rate = '0'): Decimal =>
 
 export const taxOn = ({ minor, currency }: Money, rate?: string): Money =>
   money(roundedPart(minor, rate).toNumber(), currency);
+
+/**
+ * The rate of tax that is added to members' charges. Undefined if the association buys in the members' names, or is not
+ * registered for tax.
+ */
+export const outputTax = (
+  { terms }: { readonly terms: { readonly buyerOfRecord?: string } },
+  { salesTax = '0' }: { readonly salesTax?: string },
+) => (terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' && Number(salesTax) > 0 ? salesTax : undefined);

@@ -8,7 +8,7 @@ import type { Purchase } from '../../kinds/bulk-purchase/state/purchase';
 import { articlesOf, type PriceListLookups } from '../../kinds/order-round/price-list/price-list';
 import { agreedLine, isHigher } from '../../kinds/order-round/rules/invoice';
 import { takenOf } from '../../kinds/order-round/rules/quantities';
-import { sharedLinesOf } from '../../kinds/order-round/rules/shared-lines';
+import { sharedLinesOf } from '../../kinds/order-round/rules/invoice';
 import type { Round } from '../../kinds/order-round/state';
 import type { Asset } from '../../kinds/shared-asset/state/asset';
 import type { Known, TriedEvent } from './trial';

@@ -68,5 +68,5 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
   ],
   deadlines,
   passDeadline,
-  snapshot: plainSnapshot(4),
+  snapshot: plainSnapshot(5),
 };

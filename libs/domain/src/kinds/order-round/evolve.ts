@@ -5,6 +5,7 @@ import {
   daysAfter,
   Decimal,
   ifSet,
+  partId,
   type EnterpriseId,
   type EventId,
   type PersonId,
@@ -13,6 +14,7 @@ import {
 import { withUnconfirmedCommands } from '../../authority/unconfirmed-commands';
 import { withWaiver } from '../../accounts/rules/waiver';
 import { evolveByType, unchanged } from '../../framework/fold-table';
+import { grossAmountsOf } from '../../invoices/decision-lines';
 import { noProgress, withChangedPart, withToldProgress } from '../../parts/progress';
 import type { RoundData, RoundEvent } from './events';
 import { isPlanFixed } from './rules/allotment';
@@ -120,6 +122,11 @@ function withRecorder(
 
 const asBilled = (entries: Round['handOuts']) => entries.map((lines) => lines.map(({ by: _by, ...line }) => line));
 
+function withTaxedItem({ taxedItems = Map() }: Round, { enterpriseId, memberInvoice }: RoundData<'RoundMemberBilled'>) {
+  const itemId = partId('item', memberInvoice.billingId, enterpriseId);
+  return memberInvoice.taxes.length > 0 && { taxedItems: taxedItems.set(itemId, grossAmountsOf(memberInvoice)) };
+}
+
 function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
   const { enterpriseId, memberInvoice, sums } = data;
   const { billingId = memberInvoice.billingId, lines = [], unsigned: before = 0 } = round.bills.get(enterpriseId) ?? {};
@@ -131,7 +138,7 @@ function withBill(round: Round, data: RoundData<'RoundMemberBilled'>): Round {
     ...(unsigned > 0 && { unsigned }),
   };
   const billing = { ...round.billing!, done: round.billing!.done + 1 };
-  return { ...round, billing, bills: round.bills.set(enterpriseId, bill) };
+  return { ...round, billing, bills: round.bills.set(enterpriseId, bill), ...withTaxedItem(round, data) };
 }
 
 const withCheckedReceipt = (round: Round): Round =>

@@ -5,6 +5,7 @@ import type { Map } from 'immutable';
 import type { EnterpriseId, EventId, Instant, Money, PersonId } from '@jointly/kernel';
 import type { UnconfirmedCommands } from '../../authority';
 import type { BilledLine } from '../../invoices/content';
+import type { GrossAmounts } from '../../invoices/decision-lines';
 import type { Progress } from '../../parts/progress';
 import type { RoundData } from './events';
 import type { FreeLine, InvoicedLine, Owed, Sums } from './events/billing';
@@ -116,6 +117,8 @@ export interface Round extends Readonly<RoundData<'OrderRoundOpened'>> {
   /** The last billing, and how many of its members have their document. */
   readonly billing?: Readonly<RoundData<'RoundBilled'>> & { readonly done: number };
   readonly bills: Map<EnterpriseId, MemberBill>;
+  /** The members' documents that state tax, by the ids of their items. */
+  readonly taxedItems?: Map<string, GrossAmounts>;
   /** Whether the receipt, a hand-out or an invoice has changed since the last billing. */
   readonly isUnbilled: boolean;
 }

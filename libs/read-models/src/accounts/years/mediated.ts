@@ -6,21 +6,23 @@ import type { Reader } from '../../reader';
 import type { accounts } from '../projection';
 import type { Cut } from './cuts';
 
-/** The transfer that books a loss has the id of the item that caused it, and this. */
-const suffix = '_loss';
+/** The transfers that book a loss, and take its tax off it, have the id of the item that caused them and an ending. */
+const causeOf = (transferId: string): string => transferId.replace(/_(loss|tax)$/, '');
 
 /** The sum of these losses before a cut, in minor units. */
 export async function sumMediated(reader: Reader<typeof accounts>, book: string | null, { until, sequence }: Cut) {
   const losses = await reader
     .from('entries', { book, account: 'loss', kind: 'TRANSFER' })
-    .where(sql<boolean>`coalesce("belongsAt", "datedAt") < ${until} AND "itemId" GLOB ${`*${suffix}`}`)
+    .where(
+      sql<boolean>`coalesce("belongsAt", "datedAt") < ${until} AND ("itemId" GLOB '*_loss' OR "itemId" GLOB '*_tax')`,
+    )
     .where('sequence', '<', sequence ?? Number.MAX_SAFE_INTEGER)
     .select(['itemId', 'minor'])
     .execute();
-  const causeIds = losses.map(({ itemId }) => itemId.slice(0, -suffix.length));
+  const causeIds = losses.map(({ itemId }) => causeOf(itemId));
   const mediated = (await reader.byIds('items', causeIds)).filter(({ id, undoesId }) =>
     isChangeByDispute({ itemId: id, ...ifSet({ undoes: undoesId ?? undefined }) }),
   );
-  const lossIds = new Set(mediated.map(({ id }) => id + suffix));
-  return sumMinor(losses.filter(({ itemId }) => lossIds.has(itemId)));
+  const mediatedIds = new Set(mediated.map(({ id }) => id));
+  return sumMinor(losses.filter(({ itemId }) => mediatedIds.has(causeOf(itemId))));
 }

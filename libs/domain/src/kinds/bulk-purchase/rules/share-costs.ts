@@ -9,7 +9,7 @@ import { allocateInvoices, isSharedAgain, unallocatedInvoices } from './allocati
 import { isAboveContract } from './contract';
 import { issuesInvoices } from './member-invoice';
 import { allocationEvents, countLines } from './sharing';
-import { outputTax } from './tax';
+import { outputTax } from '../../../parts/tax';
 
 /** The most lines times members in one decision, so that later commands do not wait long. */
 const mostShares = 15_000;

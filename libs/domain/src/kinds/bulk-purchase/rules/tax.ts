@@ -1,9 +1,8 @@
 // Sales tax on invoices and on members' charges.
 import { addMoney, money, sumMoney, type Currency, type Money } from '@jointly/kernel';
-import type { AssociationRules } from '../../../parties/association/rules';
 import { taxOn } from '../../../parts/tax';
 import type { InvoiceLine } from '../events/schemas';
-import type { Invoice, Purchase } from '../state/purchase';
+import type { Invoice } from '../state/purchase';
 
 type Line = Pick<InvoiceLine, 'amount' | 'taxRate' | 'tax'>;
 
@@ -41,10 +40,3 @@ export const netOfAll = (lines: readonly Line[], currency: Currency): Money =>
 /** The part of a line that members share. Tax that the association gets back is left out. */
 export const sharedCost = ({ recovered }: Pick<Invoice, 'recovered'>, line: Line): Money =>
   recovered ? line.amount : grossAmount(line);
-
-/**
- * The rate of tax that is added to members' charges. Undefined if the association buys in the members' names, or is not
- * registered for tax.
- */
-export const outputTax = ({ terms }: Purchase, { salesTax = '0' }: Pick<AssociationRules, 'salesTax'>) =>
-  terms.buyerOfRecord === 'ASSOCIATION_AS_PRINCIPAL' && Number(salesTax) > 0 ? salesTax : undefined;

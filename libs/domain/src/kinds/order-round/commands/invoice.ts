@@ -52,13 +52,13 @@ import {
   netAmountOf,
   nothingInvoiced,
   restated,
+  sharedLinesOf,
   standingPapers,
   taxedLinesIn,
-  uninvoiced,
+  expectedOfSupplier,
 } from '../rules/invoice';
 import { amountBeyondOrder, approvalGrounds, excessIn, hasPlainInvoice } from '../rules/invoice-approval';
 import { roundSpendingRefusal } from '../rules/spending';
-import { sharedLinesOf } from '../rules/shared-lines';
 import { withPaper, type Round, withoutPaper } from '../state';
 import {
   decimalsRefusal,
@@ -123,7 +123,8 @@ const senderOf = (round: Round, data: Pick<Input, 'credits' | 'supplierId'>): st
 /** The invoice before and after this paper, and by how much the paper raises it with tax. */
 function readPaper(round: Round, articles: Articles, data: Input) {
   const credited = findCredited(round, data);
-  const expected = senderOf(round, data) === round.supplierId ? uninvoiced(round, articles) : nothingInvoiced;
+  const expected =
+    senderOf(round, data) === round.supplierId ? expectedOfSupplier(round, articles, data) : nothingInvoiced;
   const [before, after] = [credited ?? nothingInvoiced, restated(round, articles, credited ?? expected, data)];
   return { credited, before, after, gross: grossAmountOf(round, after) - grossAmountOf(round, before) };
 }

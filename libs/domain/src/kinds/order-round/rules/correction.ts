@@ -4,7 +4,7 @@ import { Decimal, groupBy, indexBy, sumMinor } from '@jointly/kernel';
 import { computeTaxes, type BilledLine, type BilledTax } from '../../../invoices/content';
 
 const keyOf = ({ kind, code, name, taxRate }: BilledLine): string =>
-  kind === 'OTHER' ? `${kind} ${taxRate} ${name}` : `${kind} ${code}`;
+  kind === 'OTHER' || kind === 'RELIEF' ? `${kind} ${taxRate} ${name}` : `${kind} ${code}`;
 
 /** Adds up shared lines of the same name, so that a correction can tell all lines apart. Lines of nothing are left out. */
 export const merged = (lines: readonly BilledLine[]): BilledLine[] =>

@@ -11,12 +11,12 @@ import {
   invoicedIn,
   isHigher,
   netAmountOf,
+  sharedLinesOf,
   standingInvoice,
   standingPapers,
   together,
   type Invoiced,
 } from './invoice';
-import { sharedLinesOf } from './shared-lines';
 
 /**
  * By how much the papers and the goods that are not invoiced yet exceed the agreed amount. A discount that the

@@ -1,6 +1,6 @@
 // The suppliers' invoices beside what was received and agreed.
 import { sumBy } from 'es-toolkit';
-import { oncePerState, Decimal, groupBy, ifSet, indexBy, sumDecimalsBy, sumMinor } from '@jointly/kernel';
+import { oncePerState, Decimal, groupBy, ifSet, indexBy, sumDecimalsBy, sumMinor, type Money } from '@jointly/kernel';
 import type { UnitPrice } from '../../../framework/price';
 import { sumWithTax } from '../../../invoices/content';
 import type { FreeLine, InvoicedLine } from '../events/billing';
@@ -14,6 +14,9 @@ import { depositAmounts } from './order';
 export type Invoiced = Pick<SupplierInvoice, 'lines' | 'freight' | 'freeLines'>;
 
 export const nothingInvoiced: Invoiced = { lines: [], freight: 0 };
+
+export const sharedLinesOf = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): FreeLine[] =>
+  freeLines.filter(({ borneBy }) => borneBy === 'MEMBERS');
 
 /** The received quantity at the agreed price: the tier that the order reached, or else the list price. */
 export const agreedLine = (round: Round, article: Article): InvoicedLine => ({
@@ -50,7 +53,17 @@ const quantityIn = (lines: readonly InvoicedLine[] = []): Decimal => sumDecimals
 
 const hasInvoiceForGoods = (round: Round): boolean => round.invoices.some((paper) => isForGoods(round, paper));
 
-/** The agreed goods that no invoice has charged yet. The freight is expected on the supplier's first invoice only. */
+/** The agreed freight that no invoice states. It is expected on the supplier's first invoice only. */
+const unstatedFreight = (round: Round): number =>
+  hasInvoiceForGoods(round) ? 0 : Math.max(0, (round.order?.freight.minor ?? 0) - invoicedIn(round).freight);
+
+/** What members share of invoices without goods. A driver's bill is often typed as such a free line. */
+function chargedWithoutGoods(round: Round): number {
+  const { freeLines = [] } = together(...[...standingPapers(round).values()].filter(({ lines }) => lines.length === 0));
+  return Math.max(0, sumMinor(sharedLinesOf({ freeLines }).map(({ amount }) => amount)));
+}
+
+/** The agreed goods and freight that no invoice has charged yet. */
 export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoiced => {
   const [agreed, invoiced] = [agreedInvoice(round, articles), invoicedIn(round)];
   const charged = groupBy(invoiced.lines, ({ article }) => article);
@@ -58,7 +71,7 @@ export const uninvoiced = oncePerState((round: Round, articles: Articles): Invoi
     ...line,
     quantity: new Decimal(line.quantity).minus(quantityIn(charged.get(line.article))).toFixed(),
   }));
-  const freight = hasInvoiceForGoods(round) ? 0 : Math.max(0, agreed.freight - invoiced.freight);
+  const freight = Math.max(0, unstatedFreight(round) - chargedWithoutGoods(round));
   return { lines: lines.filter(isInvoiced), freight };
 });
 
@@ -106,6 +119,20 @@ export const netAmountOf = (invoice: Invoiced): number => sumMinor(amountsOf(inv
 
 export const grossAmountOf = ({ terms }: Round, invoice: Invoiced): number =>
   sumWithTax(amountsOf(invoice, terms.freightTaxRate));
+
+/** What a paper of the round's supplier starts from. After a bill without goods, its total shows whether it has the freight. */
+export function expectedOfSupplier(
+  round: Round,
+  articles: Articles,
+  paper: Stated & { readonly total: Money },
+): Invoiced {
+  const expected = uninvoiced(round, articles);
+  const withFreight = { ...expected, freight: unstatedFreight(round) };
+  if (withFreight.freight === expected.freight) return expected;
+  const gapOf = (before: Invoiced) =>
+    Math.abs(grossAmountOf(round, restated(round, articles, before, paper)) - paper.total.minor);
+  return gapOf(withFreight) < gapOf(expected) ? withFreight : expected;
+}
 
 /** The printed total may differ by a minor unit for each taxed line, since suppliers round in different ways. */
 export const taxedLinesIn = ({ terms }: Round, invoice: Invoiced): number =>

@@ -1,7 +1,7 @@
 // What one member pays in a round, and what it saves.
 import { sumBy } from 'es-toolkit';
 import { Decimal, ifSet, sumMinor } from '@jointly/kernel';
-import { sumWithTax, taxOnLines, type BilledLine } from '../../../invoices/content';
+import { taxOnLines, type BilledLine } from '../../../invoices/content';
 import { roundedPart } from '../../../parts/tax';
 import type { Sums } from '../events/billing';
 import { minorAt, type Article } from '../price-list/article';
@@ -10,8 +10,8 @@ import type { Basket, MemberBill, Round } from '../state';
 import { takenBy } from './quantities';
 import { merged, takenBack } from './correction';
 import { membersPrices } from './invoice';
-import { basketValue, depositAmounts, limitWithTax } from './order';
-import { acceptedIn } from './slips';
+import { depositAmounts } from './order';
+import { reliefLines } from './relief';
 
 export const noSums: Sums = { goods: 0, freight: 0, fee: 0, tax: 0, total: 0, covered: 0, alone: 0, saving: 0 };
 
@@ -47,24 +47,6 @@ const emptiesOf = ({ empties }: Round, articles: Articles, { enterpriseId }: Bas
     .flatMap(([code, { quantity }]) => depositLines(articles.get(code)!, quantity, 'EMPTIES'))
     .map(takenBack);
 
-/**
- * By how much these lines exceed the most of the basket, which grows by the goods that the member takes beyond it. Only
- * shared lines and other rates of tax can lead there.
- */
-function excessOver(round: Round, articles: Articles, basket: Basket, lines: readonly BilledLine[]): number {
-  const goods = lines.filter(({ kind }) => kind === 'GOODS');
-  const hasSharedLines = lines.some(({ kind }) => kind === 'OTHER');
-  if (!hasSharedLines && goods.every(({ code, taxRate }) => taxRate === articles.get(code!)!.taxRate)) return 0;
-  const accepted = acceptedIn(basket);
-  for (const { code, quantity } of goods)
-    accepted.set(code!, Decimal.max(quantity!, accepted.get(code!) ?? 0).toFixed());
-  const most = [...accepted].map(([article, quantity]) => ({ article, quantity }));
-  // What earlier versions billed at a higher rate of tax stays.
-  const billed = hasSharedLines ? 0 : (round.bills.get(basket.enterpriseId)?.sums.total ?? 0);
-  const mostWithTax = Math.max(billed, limitWithTax(round, articles, most).minor);
-  return Math.max(0, sumMinor(lines) - basketValue(round, articles, most).limit, sumWithTax(lines) - mostWithTax);
-}
-
 /** A member's goods, and its parts of the freight and of the free lines. */
 interface Parts {
   readonly goodsLines: readonly BilledLine[];
@@ -85,15 +67,15 @@ export function billOf(round: Round, articles: Articles, basket: Basket, parts: 
     ...sharedLines,
     { kind: 'FEE', minor: fee, ...ifSet({ taxRate: salesTax }) },
   ];
-  const relief = excessOver(round, articles, basket, charged);
-  const lines = merged([...charged, { kind: 'RELIEF', minor: -relief }, ...emptiesOf(round, articles, basket)]);
+  const relief = reliefLines(round, articles, basket, charged);
+  const lines = merged([...charged, ...relief, ...emptiesOf(round, articles, basket)]);
   const [net, tax] = [sumMinor(lines), taxOnLines(lines)];
   const other = net - goods - freight - fee;
   const saving = computeSaving(
     round,
     goodsLines,
     articles,
-    freight + fee + shared - Math.min(relief, Math.max(0, shared)),
+    freight + fee + shared - Math.min(-sumMinor(relief), Math.max(0, shared)),
   );
   const sums = { goods, freight, fee, ...(other !== 0 && { other }), tax, total: net + tax, ...saving };
   return { lines: salesTax === undefined ? withTaxAsCost(lines, tax) : lines, sums };

@@ -4,16 +4,12 @@ import { allocate, Decimal, sumMinor } from '@jointly/kernel';
 import { getOrThrow } from '../../../framework/get-or-throw';
 import type { BilledLine } from '../../../invoices/content';
 import type { RoundData } from '../events';
-import type { FreeLine } from '../events/billing';
 import { listPriceOf, minorAt } from '../price-list/article';
 import type { Articles } from '../price-list/price-list';
 import type { Round, SupplierInvoice } from '../state';
-import { standingPapers, type Invoiced } from './invoice';
+import { sharedLinesOf, standingPapers, type Invoiced } from './invoice';
 
 type InvoiceWeights = NonNullable<RoundData<'RoundBilled'>['invoiceWeights']>;
-
-export const sharedLinesOf = ({ freeLines = [] }: Pick<Invoiced, 'freeLines'>): FreeLine[] =>
-  freeLines.filter(({ borneBy }) => borneBy === 'MEMBERS');
 
 const articlesOn = ({ lines }: Invoiced): string[] => lines.map(({ article }) => article);
 

@@ -52,7 +52,8 @@ import {
   type Correcting,
 } from '../../rules/purchase';
 import { mostLines } from '../../rules/share-costs';
-import { withTotal, grossOfAll, netOfAll, outputTax, allowedRounding } from '../../rules/tax';
+import { withTotal, grossOfAll, netOfAll, allowedRounding } from '../../rules/tax';
+import { outputTax } from '../../../../parts/tax';
 import type { Purchase } from '../../state/purchase';
 import { purchaseCommand } from '../purchase-command';
 import { type AssociationRules } from '../../../../parties/association/rules';

@@ -1,0 +1,76 @@
+// What the association takes off a bill, so that no member pays more than the most of its basket.
+import { allocate, Decimal, groupBy, money, sumMinor } from '@jointly/kernel';
+import { getOrThrow } from '../../../framework/get-or-throw';
+import { sumWithTax, type BilledLine } from '../../../invoices/content';
+import type { Articles } from '../price-list/price-list';
+import type { Basket, Round } from '../state';
+import { basketValue, limitWithTax } from './order';
+import { acceptedIn } from './slips';
+
+/** Makes the function that says by how much lines exceed the most of the basket, without tax or with it. */
+function excessMeter(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
+  // The most grows by the goods that the member takes beyond it.
+  const accepted = acceptedIn(basket);
+  for (const { kind, code = '', quantity = '0' } of charged)
+    if (kind === 'GOODS') accepted.set(code, Decimal.max(quantity, accepted.get(code) ?? 0).toFixed());
+  const most = [...accepted].map(([article, quantity]) => ({ article, quantity }));
+  // What earlier versions billed at a higher rate of tax stays.
+  const hasSharedLines = charged.some(({ kind }) => kind === 'OTHER');
+  const billed = hasSharedLines ? 0 : (round.bills.get(basket.enterpriseId)?.sums.total ?? 0);
+  const mostWithTax = Math.max(billed, limitWithTax(round, articles, most).minor);
+  const { limit } = basketValue(round, articles, most);
+  return (lines: readonly BilledLine[]) => Math.max(0, sumMinor(lines) - limit, sumWithTax(lines) - mostWithTax);
+}
+
+/** Only shared lines and other rates of tax can take a bill above the most. */
+const findCauses = (articles: Articles, charged: readonly BilledLine[]): BilledLine[] =>
+  charged.filter(
+    ({ kind, code = '', minor, taxRate }) =>
+      minor > 0 && (kind === 'OTHER' || (kind === 'GOODS' && taxRate !== getOrThrow(articles, code).taxRate)),
+  );
+
+/** A reduction by this amount without tax, shared among the rates of the lines that caused it. */
+function reductionOf({ currency, number }: Round, causes: readonly BilledLine[], net: number): BilledLine[] {
+  const byRate = groupBy(causes, ({ taxRate = '0' }) => new Decimal(taxRate).toFixed());
+  const shares = [...byRate].map(([id, lines]) => ({ id, weight: new Decimal(sumMinor(lines)) }));
+  const parts = allocate(money(-net, currency), shares, { action: String(number), line: 'relief' });
+  return [...parts].map(([taxRate, { minor }]) => ({ kind: 'RELIEF', minor, taxRate }));
+}
+
+/** The smallest reduction of the taxed amounts that is enough. `enough` is an amount that is. */
+function smallestReduction(
+  reduce: (net: number) => BilledLine[],
+  fits: (lines: BilledLine[]) => boolean,
+  enough: number,
+) {
+  let tooLittle = 0;
+  let smallest = enough;
+  while (smallest - tooLittle > 1) {
+    const middle = Math.floor((smallest + tooLittle) / 2);
+    if (fits(reduce(middle))) smallest = middle;
+    else tooLittle = middle;
+  }
+  return reduce(smallest);
+}
+
+/** Whether the member was billed this relief without tax, as earlier versions did. Such a bill keeps its figures. */
+const wasBilledUntaxed = ({ bills }: Round, { enterpriseId }: Basket, excess: number): boolean =>
+  (bills.get(enterpriseId)?.lines ?? []).some(
+    ({ kind, minor, taxRate }) => kind === 'RELIEF' && taxRate === undefined && minor === -excess,
+  );
+
+/** The lines that bring a bill down to the most of its basket. Where the invoice states tax, they lower the taxed amounts. */
+export function reliefLines(round: Round, articles: Articles, basket: Basket, charged: readonly BilledLine[]) {
+  const causes = findCauses(articles, charged);
+  if (causes.length === 0) return [];
+  const excessOf = excessMeter(round, articles, basket, charged);
+  const excess = excessOf(charged);
+  if (excess === 0) return [];
+  const untaxed: BilledLine[] = [{ kind: 'RELIEF', minor: -excess }];
+  if (round.salesTax === undefined || wasBilledUntaxed(round, basket, excess)) return untaxed;
+  return smallestReduction(
+    (net) => reductionOf(round, causes, net),
+    (reduction) => excessOf([...charged, ...reduction]) === 0,
+    excess,
+  );
+}
