@@ -25,6 +25,15 @@ export function editedRowsAbout(subject: string) {
   return Type.Array(objectSchema({ row: textSchema(70), inFile: text, corrected: optional(text) }));
 }
 
+export const listedAsSchema = described(
+  textSchema(1_000),
+  'What the member’s row says in the file, if somebody corrected it. Whoever approves a change from this row sees it.',
+);
+
+/** The same in an event. `subject` is the field with the id whose key seals it. */
+export const listedAsAbout = (subject: string) =>
+  optional(personal(textSchema(1_000), subject), 'What its row of a list of members says, if somebody corrected it.');
+
 type EditedRow = { readonly row: string; readonly inFile: unknown; readonly corrected?: unknown };
 
 /** The rows among the changes of a proposal, with their parts in the order in which people read them. */

@@ -1,5 +1,6 @@
 // The mutations that create, correct and erase associations, people and enterprises.
 import { Type } from '@sinclair/typebox';
+import { omit } from 'es-toolkit';
 import { idsOf, optional, platform, named, described, type JsonObject } from '@jointly/kernel';
 import {
   AppointDelegate,
@@ -116,7 +117,7 @@ const officer = named(
   }),
 );
 
-const { enterpriseId: _of, personId: _whose, identity: _how, ...mandate } = AppointDelegate.input.properties;
+const mandate = omit(AppointDelegate.input.properties, ['enterpriseId', 'personId', 'identity', 'listedAs']);
 const delegate = named(
   'Delegate',
   'A delegate of an enterprise, appointed by a signed paper.',
@@ -199,7 +200,7 @@ export const registrationMutations = [
     },
   ),
   mutation(CorrectEntry, {
-    omit: ['identity', 'former', 'legalIdentity'],
+    omit: ['identity', 'former', 'legalIdentity', 'listedAs'],
     add: { login: optional(login, 'The person’s login, as they gave it to you in person.') },
     returns: [changedEntity(Node)],
     normalize: withContacts,

@@ -61,7 +61,7 @@ async function seesChanges(viewer: Viewer, proposal: ProposalDocument, models: R
 }
 
 const isContact = ({ field, value }: TypedValue): boolean =>
-  value instanceof EntryDetail ? value.detail !== 'name' : field === 'phone' || field === 'email';
+  value instanceof EntryDetail ? value.detail !== 'name' : ['phone', 'email', 'listedAs'].includes(field);
 
 /**
  * People without an office get no contacts, and no rows about other members, except the firms of the officers for whom

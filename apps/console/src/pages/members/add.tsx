@@ -1,4 +1,4 @@
-import { Form, Input } from '../../components';
+import { Form, Hidden, Input } from '../../components';
 import type { PageContent } from '../../frame';
 import { useVisit, type MemberVisit } from '../../visit';
 import { loadClusters } from '../../parts/pickers/clusters';
@@ -39,6 +39,8 @@ export function DelegateFields() {
   return (
     <>
       <Input name="members.0.person" label={t('people.members.delegate')} size={32} required />
+      {/* The form asks first if an officer has this name. */}
+      <Hidden values={{ 'members.0.isNewPerson': 'true' }} />
       <Input name="members.0.phones" type="tel" label={t('people.phone')} size={20} autocomplete="off" />
       <Input name="evidence" label={t('people.members.paper')} />
     </>

@@ -1,6 +1,7 @@
 // The events of a person's telephone number and e-mail address.
 import { defineEvent, optional, personal, described, enumSchema, type EventOf } from '@jointly/kernel';
 import { recordedEmailSchema, idSchema, personIdSchema, phoneSchema } from '../../framework/schemas';
+import { listedAsAbout } from '../../lists/edited-rows';
 
 export const contactSchema = enumSchema('Contact', 'A way to reach a person.', {
   PHONE: 'The telephone number.',
@@ -17,6 +18,7 @@ export const ContactProposed = defineEvent(
     contactId: idSchema,
     phone: optional(personal(phoneSchema, 'personId')),
     email: optional(personal(recordedEmailSchema, 'personId')),
+    listedAs: listedAsAbout('personId'),
   },
 );
 

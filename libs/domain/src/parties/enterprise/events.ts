@@ -13,6 +13,7 @@ import {
   reasonSchema,
   objectSchema,
 } from '../../framework/schemas';
+import { listedAsAbout } from '../../lists/edited-rows';
 import type { JoinEvent } from '../duplicates/events';
 import type { EntryEvent } from '../entry/events';
 import { type CorrectionEvent } from '../entry/corrections';
@@ -106,6 +107,7 @@ export const DelegateAppointed = defineEvent(
      * How the enterprise agreed. A signed mandate is a paper about the person, so it is sealed with the person's key.
      */
     consent: Type.Union([consentAbout('personId'), objectSchema({ how: Type.Literal('ELECTED') })]),
+    listedAs: listedAsAbout('personId'),
   },
 );
 

@@ -30,6 +30,7 @@ import { requireExisting } from '../../framework/existing';
 import { withPerson } from '../../framework/lookups';
 import { refusal, noSuch } from '../../framework/refusals';
 import { enterpriseIdSchema, idSchema, instantSchema, personIdSchema, type FieldValues } from '../../framework/schemas';
+import { listedAsSchema } from '../../lists/edited-rows';
 import { evidenceSchema } from '../../parts/evidence';
 import { duplicateRefusal, personIsNoDuplicate } from '../duplicates/is-duplicate';
 import { isMandateInForce, type EnterpriseState, everMandated } from './state';
@@ -51,6 +52,7 @@ const appointDelegateFields = {
     evidenceSchema,
     'The mandate that the enterprise signed, if a coordinator records it. One signed list can serve for several enterprises.',
   ),
+  listedAs: optional(listedAsSchema),
 };
 type AppointDelegateInput = FieldValues<typeof appointDelegateFields>;
 type AppointDelegateLookups = AssociationLookups & PersonLookups;

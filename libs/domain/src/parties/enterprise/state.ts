@@ -71,7 +71,7 @@ export const evolveEnterprise = evolveByType<EnterpriseState, EnterpriseEvent>({
   MemberAdmitted: (enterprise) => ({ ...enterprise, membership: 'MEMBER' }),
   MembershipEnded: (enterprise, { recordedAt: leftAt }) => ({ ...enterprise, membership: 'FORMER', leftAt }),
   DelegateAppointed: (enterprise, { data, metadata }) => {
-    const { enterpriseId: _, consent, ...mandate } = data;
+    const { consent, ...mandate } = omit(data, ['enterpriseId', 'listedAs']);
     const unconfirmed = consent.how === 'RECORDED_ON_BEHALF' && { awaits: metadata.actor };
     const elected = consent.how === 'ELECTED' && { isElected: true as const };
     return withMandate(enterprise, { ...mandate, ...unconfirmed, ...elected });

@@ -37,6 +37,7 @@ import {
   associationBook,
   platformStream,
 } from '../../framework/streams';
+import { listedAsSchema } from '../../lists/edited-rows';
 import { isInForce } from '../association/roles';
 import { isMember, type EnterpriseState } from '../enterprise/state';
 import type { IdentityState } from '../identity/state';
@@ -96,6 +97,7 @@ const correction = objectSchema({
   ...numberFields,
   identity: optional(keyedHashSchema, 'The keyed hash of the person’s login.'),
   ...textFields,
+  listedAs: optional(listedAsSchema),
 });
 type Correction = Static<typeof correction>;
 type CorrectionRule<Lookups = unknown> = Policy<Correction, HasStatus, Lookups>;
@@ -150,6 +152,12 @@ function personCorrections(command: Command<Correction>): CorrectionEvents {
   ];
 }
 
+/** Whoever approves a change from a corrected row of a list sees what the file says. */
+const withListedRow = <Event extends CorrectionEvents[number]>(event: Event, { listedAs }: Correction): Event =>
+  listedAs && (event.type === 'ContactProposed' || event.type === 'CorrectionProposed')
+    ? { ...event, data: { ...event.data, listedAs } }
+    : event;
+
 const correctEntry = defineCommand<
   Correction,
   HasStatus,
@@ -181,10 +189,13 @@ const correctEntry = defineCommand<
     loginIsFree,
     numberIsFree,
   ],
-  decide: (command, state, known) => {
+  decide: (given, state, known) => {
+    const command = { ...given, data: omit(given.data, ['listedAs']) };
     if (titledStream(command)) return accept(...textEvents(withPresentQuestion(state, command.data)));
-    if (command.data.id.startsWith('person_')) return accept(...personCorrections(command));
-    return accept(...firmCorrections(command), ...proposedNumber(command, state as EnterpriseState, known));
+    const events = command.data.id.startsWith('person_')
+      ? personCorrections(command)
+      : [...firmCorrections(command), ...proposedNumber(command, state as EnterpriseState, known)];
+    return accept(...events.map((event) => withListedRow(event, given.data)));
   },
 });
 

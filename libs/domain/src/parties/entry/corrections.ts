@@ -20,6 +20,7 @@ import {
   recordedEmailSchema,
   textSchema,
 } from '../../framework/schemas';
+import { listedAsAbout } from '../../lists/edited-rows';
 
 const detailSchema = enumSchema('CorrectedDetail', 'What a correction changes.', {
   NAME: 'The name of a person, an enterprise or a supplier.',
@@ -53,6 +54,7 @@ export const CorrectionProposed = defineEvent(
     email: optional(personal(recordedEmailSchema, 'subjectId')),
     registrationNumber: optional(personal(textSchema(100), 'subjectId')),
     legalIdentity: optional(keyedHashSchema, 'The keyed hash of the registration number.'),
+    listedAs: listedAsAbout('subjectId'),
   },
 );
 

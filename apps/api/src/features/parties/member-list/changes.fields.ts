@@ -37,6 +37,11 @@ const shape = defineDocument('ListedChange', 'What one row of a list of members 
     'The member that it is or, if that is unclear, up to five that it may be.',
   ),
   differences: described(Type.Array(difference), 'The old and the new values.'),
+  officer: nullable(
+    Type.String(),
+    'The name of the officer who is taken to be the row’s person, and gets the mandate. Send `isNewPerson` if it is somebody else.',
+  ),
+  keptEmail: nullable(Type.String(), 'An officer’s e-mail address, if the row has another one. A list never replaces it.'),
 });
 
 class MemberListArgs {
@@ -60,6 +65,12 @@ function listDifferences(
     ...rowsOf({ ...entry, ...(number && { registrationNumber: number }), ...admission }, known, 'name'),
     ...rowsOf(person, delegate, delegate ? 'person' : 'newPerson'),
   ];
+}
+
+function aboutOfficer(plan: Plan, { email }: Listed) {
+  const { delegate, isAppointed, person = {} } = 'differences' in plan ? plan.differences : {};
+  const isKept = email && !('email' in person) && !delegate?.contacts.includes(email);
+  return { officer: (isAppointed && delegate?.name) || null, keptEmail: (isKept && delegate?.email) || null };
 }
 
 function shown(plan: Plan, row: Listed) {
@@ -86,6 +97,6 @@ export const changes = defineField('Query', 'memberListChanges', {
     const list = await tidied({ members: args.members.map((one) => domainData(listedSchema, one)) }, ask);
     const members = list['members'] as unknown as Listed[];
     const { plans } = await ask(planned, { members, request: 'preview' });
-    return plans.map((plan, index) => shown(plan, members[index]!));
+    return members.map((row, index) => ({ ...shown(plans[index]!, row), ...aboutOfficer(plans[index]!, row) }));
   },
 });

@@ -2,6 +2,7 @@
 import { ifSet } from '@jointly/kernel';
 import { isAlike, sameName } from '../../../core/lists/search';
 import type { Listed } from './listed-member';
+import { findOfficer, missingDetails } from './officers';
 import type { KnownDelegate, KnownMember } from './register';
 
 type Values = Readonly<Record<string, string>>;
@@ -12,6 +13,8 @@ export interface Differences {
   /** The new values of `delegate`. Without one, the details of a new person. */
   readonly person: Values;
   readonly delegate?: KnownDelegate | undefined;
+  /** Set if `delegate` is an officer who does not act for the member yet. */
+  readonly isAppointed?: true;
 }
 
 export const listContacts = ({ phones = [], email }: Listed): string[] => [...phones, ...(email ? [email] : [])];
@@ -27,13 +30,28 @@ export function listedPerson({ name, person, phones = [], email, sex, yearOfBirt
 const changedValues = (known: object, listed: Values): Values =>
   Object.fromEntries(Object.entries(listed).filter(([field, value]) => (known as Values)[field] !== value));
 
-export function findDifferences(row: Listed, known: KnownMember): Differences {
+/** The person of a row who does not act for its member yet: an officer, or else a new one. */
+export function newDelegate(row: Listed, officers: readonly KnownDelegate[]): Omit<Differences, 'entry'> {
+  const person = listedPerson(row);
+  const officer = 'name' in person ? findOfficer(row, officers) : undefined;
+  return officer ? { delegate: officer, person: missingDetails(officer, row), isAppointed: true } : { person };
+}
+
+export function findDifferences(row: Listed, known: KnownMember, officers: readonly KnownDelegate[] = []): Differences {
   const entry = changedValues(known, ifSet({ name: row.name, village: row.village }));
-  const delegate = findListedPerson(row, known.delegates) ?? onlyDelegate(row, known);
+  const added = newDelegate(row, officers);
+  const find = (people: readonly KnownDelegate[]) =>
+    findListedPerson(row, people) ?? people.find(({ id }) => id === added.delegate?.id);
+  const delegate = find(known.delegates) ?? (added.delegate ? undefined : onlyDelegate(row, known));
   // A row with an id is an officer's own decision, and may appoint somebody again.
-  const isDismissed = !delegate && !row.id && findListedPerson(row, known.dismissed) !== undefined;
+  const isDismissed = !delegate && !row.id && find(known.dismissed) !== undefined;
   if (isDismissed || namesAllDelegates(row, known)) return { entry, person: {} };
-  if (!delegate) return { entry, person: listedPerson(row) };
+  if (!delegate) return { entry, ...added };
+  const isOfficer = officers.some(({ id }) => id === delegate.id);
+  return { entry, delegate, person: isOfficer ? missingDetails(delegate, row) : changedDetails(delegate, row) };
+}
+
+function changedDetails(delegate: KnownDelegate, row: Listed): Values {
   const { name: _, phone, otherPhones, email, ...details } = listedPerson(row);
   const isNew = (contact: string): boolean => !delegate.contacts.includes(contact);
   const listed = {
@@ -41,7 +59,7 @@ export function findDifferences(row: Listed, known: KnownMember): Differences {
     ...(row.phones?.some(isNew) && { phone, otherPhones }),
     ...(email && isNew(email) && { email }),
   };
-  return { entry, delegate, person: changedValues(delegate, ifSet({ ...listed, ...details })) };
+  return changedValues(delegate, ifSet({ ...listed, ...details }));
 }
 
 /** The person whom the row means: by name, else by a contact, else by a similar name if the row has no contacts. */

@@ -3,6 +3,7 @@ import { mapValues } from 'es-toolkit';
 import {
   emailSchema,
   enterpriseIdSchema,
+  listedAsSchema,
   listSchema,
   nameSchema,
   nonEmptyListSchema,
@@ -27,9 +28,14 @@ export const listedSchema = named(
     registrationNumber: optional(textSchema(100), 'Its registration or tax number. Absent if it has none.'),
     village: optional(nameSchema, 'Its village or town.'),
     person: optional(nameSchema, 'The person who acts for it. Absent if the member’s name is the name of a person.'),
+    isNewPerson: optional(
+      Type.Boolean(),
+      'True if that person is not the officer whose name or contact the row has. Otherwise the officer gets the mandate.',
+    ),
     phones: optional(listSchema(phoneSchema, 6), 'The telephone numbers of that person.'),
     email: optional(emailSchema, 'The e-mail address of that person.'),
     ...details,
+    listedAs: optional(listedAsSchema),
   }),
 );
 export type Listed = Static<typeof listedSchema>;

@@ -1,10 +1,10 @@
 // Decides what each row of a list of members is: a new member, a known one, or a question for the person.
 import { isDeepStrictEqual } from 'node:util';
-import { mapAsync, uniq } from 'es-toolkit';
+import { mapAsync, pickBy, uniq } from 'es-toolkit';
 import { directory } from '@jointly/read-models';
 import { defineQuery } from '../../../core/queries/query';
 import { isAlike, plain, sameName } from '../../../core/lists/search';
-import { findDifferences, listContacts, type Differences } from './differences';
+import { findDifferences, listContacts, newDelegate, type Differences } from './differences';
 import type { Listed } from './listed-member';
 import { loadRegister, type KnownMember, type Register } from './register';
 
@@ -12,7 +12,12 @@ type Doubt = 'SAME_NAME' | 'NUMBER_OF_ANOTHER';
 
 export type Plan =
   /** `identity` is what it is registered under: its number, or else its name. */
-  | { readonly is: 'NEW'; readonly identity: string; readonly number: string | undefined }
+  | {
+      readonly is: 'NEW';
+      readonly identity: string;
+      readonly number: string | undefined;
+      readonly differences: Omit<Differences, 'entry'>;
+    }
   /** `number` is set if the member gets its registration number now. */
   | {
       readonly is: 'KNOWN';
@@ -37,15 +42,27 @@ export const planned = defineQuery({
   async answer(_viewer, { members, request }: Asked, models) {
     const register = await loadRegister(models);
     const plans = await mapAsync(members, (row, index) => planRow(row, register, `namesake ${index} of ${request}`));
-    const completed = withoutRepeats(members, plans).map((plan) => withLeftPerson(plan, register));
+    const completed = withOfficersOnce(withoutRepeats(members, plans)).map((plan) => withLeftPerson(plan, register));
     return { plans: completed, nextNumber: register.nextNumber };
   },
 });
 
 export const changesSomething = (plan: Extract<Plan, { is: 'KNOWN' }>): boolean =>
   Object.keys({ ...plan.differences.entry, ...plan.differences.person }).length > 0 ||
+  plan.differences.isAppointed === true ||
   plan.number !== undefined ||
   plan.known.membership === 'NONE';
+
+/** An officer can act for several members. Only the first of their rows adds details, so that each is approved once. */
+function withOfficersOnce(plans: readonly Plan[]): Plan[] {
+  const added = new Set<string>();
+  return plans.map((plan) => {
+    if (!('differences' in plan) || !plan.differences.isAppointed) return plan;
+    const { delegate, person } = plan.differences;
+    const isFirst = (field: string) => added.size < added.add(`${delegate?.id} ${field}`).size;
+    return { ...plan, differences: { ...plan.differences, person: pickBy(person, (_, field) => isFirst(field)) } } as Plan;
+  });
+}
 
 /** Reuses the person whom an interrupted import has entered for this member, so that they are not entered twice. */
 const withLeftPerson = (plan: Plan, { takeLeftPerson }: Register): Plan =>
@@ -58,18 +75,16 @@ async function planRow(row: Listed, register: Register, namesakeIdentity: string
   const identity = number ?? `without number ${name}`;
   const numberHolder = await register.withNumber(identity);
   const chosen = row.isNew ? await register.withNumber(namesakeIdentity) : register.withId(row.id ?? '');
-  if (chosen) return knownAs(row, chosen, numberHolder ? undefined : number);
+  if (chosen) return knownAs(row, chosen, register, numberHolder ? undefined : number);
   if (row.isNew)
-    return numberHolder || !number
-      ? { is: 'NEW', identity: namesakeIdentity, number: undefined }
-      : { is: 'NEW', identity, number };
+    return numberHolder || !number ? asNew(row, register, namesakeIdentity) : asNew(row, register, identity, number);
   const original = findOriginal(row, number ? [numberHolder] : register.withName(name));
-  if (original) return knownAs({ ...row, name: original.name ?? name }, original);
+  if (original) return knownAs({ ...row, name: original.name ?? name }, original, register);
   if (numberHolder && number)
-    return fitsNumber(row, numberHolder) ? knownAs(row, numberHolder) : unclear('NUMBER_OF_ANOTHER', [numberHolder]);
+    return fitsNumber(row, numberHolder) ? knownAs(row, numberHolder, register) : unclear('NUMBER_OF_ANOTHER', [numberHolder]);
   const like = lookAlikes(row, register, numberHolder);
-  if (like.length === 0) return { is: 'NEW', identity, number };
-  return number ? withUnknownNumber(row, number, like, register) : withoutNumber(row, like);
+  if (like.length === 0) return asNew(row, register, identity, number);
+  return number ? withUnknownNumber(row, number, like, register) : withoutNumber(row, like, register);
 }
 
 /** A row that still has the name of a joined duplicate is about the original, and does not rename it. */
@@ -78,11 +93,18 @@ const findOriginal = ({ name }: Listed, [only, another]: readonly (KnownMember |
 
 const unclear = (why: Doubt, like: readonly KnownMember[]): Plan => ({ is: 'UNCLEAR', why, like: like.slice(0, 5) });
 
+const asNew = (row: Listed, { officers }: Register, identity: string, number?: string): Plan => ({
+  is: 'NEW',
+  identity,
+  number,
+  differences: newDelegate(row, officers),
+});
+
 /** An import never admits somebody again. A row with an id is an officer's own decision about the details. */
-const knownAs = (row: Listed, known: KnownMember, number?: string): Plan =>
+const knownAs = (row: Listed, known: KnownMember, { officers }: Register, number?: string): Plan =>
   !row.id && (known.membership === 'FORMER' || known.name === null)
     ? { is: 'LEFT', known }
-    : { is: 'KNOWN', known, differences: findDifferences(row, known), number };
+    : { is: 'KNOWN', known, differences: findDifferences(row, known, officers), number };
 
 /** The members with this name, the one that was once registered under it, and those with a contact and nearly the name. */
 function lookAlikes(row: Listed, register: Register, numberHolder: KnownMember | undefined): KnownMember[] {
@@ -124,11 +146,11 @@ const fitsNumber = (row: Listed, numberHolder: KnownMember): boolean =>
   numberHolder.name === null || isAlike(numberHolder.name, row.name) || isConfirmed(row, numberHolder);
 
 /** The plan for a row without a registration number that resembles members in the register. */
-function withoutNumber(row: Listed, like: readonly KnownMember[]): Plan {
+function withoutNumber(row: Listed, like: readonly KnownMember[], register: Register): Plan {
   const named = like.filter((one) => hasName(row, one) && !isAnotherPerson(row, one));
   const confirmed = named.filter((one) => isConfirmed(row, one));
   const fitting = confirmed.length > 0 ? confirmed : named.filter((one) => !contradicts(row, one));
-  const plans = fitting.map((one) => knownAs(row, one));
+  const plans = fitting.map((one) => knownAs(row, one, register));
   const unchanged = plans.find((plan) => plan.is === 'KNOWN' && !changesSomething(plan));
   return unchanged ?? (plans.length === 1 ? plans[0]! : unclear('SAME_NAME', like));
 }
@@ -147,13 +169,13 @@ async function withUnknownNumber(
   const spellings = digits ? ['', '0', '00', '000', '0000', '00000'].map((zeros) => zeros + digits) : [];
   const owners = await mapAsync(spellings, (spelling) => register.withNumber(spelling));
   const numberHolder = like.find((one) => owners.includes(one));
-  if (numberHolder) return knownAs(row, numberHolder);
+  if (numberHolder) return knownAs(row, numberHolder, register);
   const possible = like.filter((one) => isConfirmed(row, one) || (one.memberNumber && !contradicts(row, one)));
   const [only, another] = possible;
-  if (!only) return { is: 'NEW', identity: number, number };
+  if (!only) return asNew(row, register, number, number);
   const isSure =
     !another && only.memberNumber && hasName(row, only) && isConfirmed(row, only) && !isAnotherPerson(row, only);
-  return isSure ? knownAs(row, only, number) : unclear('SAME_NAME', possible);
+  return isSure ? knownAs(row, only, register, number) : unclear('SAME_NAME', possible);
 }
 
 /** Two rows can't be the same new member, and can't both change the same known one. */

@@ -1,8 +1,11 @@
 // The register of enterprises, as a list of members is compared with it.
 import {
+  associationStream,
   enterpriseStream,
+  grantsIn,
   keepsReservedNumber,
   legalIdentityStream,
+  type AssociationState,
   type EnterpriseState,
   type LegalIdentityState,
 } from '@jointly/domain';
@@ -43,6 +46,8 @@ export interface KnownDelegate {
 export interface Register {
   readonly nextNumber: number;
   readonly takeLeftPerson: TakeLeftPerson;
+  /** The people with a role, also one that waits for confirmation. */
+  readonly officers: readonly KnownDelegate[];
   withId(id: string): KnownMember | undefined;
   /** By its member number or its registration number, or by what else it was registered under. */
   withNumber(number: string): Promise<KnownMember | undefined>;
@@ -84,11 +89,17 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   return {
     nextNumber: nextMemberNumber([...entries, ...entries.flatMap(({ id }) => duplicatesOf(id))]),
     takeLeftPerson: await leftPeople(people, models),
+    officers: (await loadOfficerIds(models)).flatMap((id) => people.get(id) ?? []),
     withId: (id) => byId(id)[0],
     withName: (name) => byName(plain(name)),
     withContact: buildLookup(all, ({ delegates }) => delegates.flatMap(({ contacts }) => contacts)),
     withNumber: async (number) => byNumber(plain(number))[0] ?? byId((await findOwnerId(number, models)) ?? '')[0],
   };
+}
+
+async function loadOfficerIds({ association, load, clock }: ReadModels): Promise<string[]> {
+  const grants = grantsIn((await load<AssociationState>(associationStream(association))).state);
+  return [...new Set(grants.flatMap(({ personId, end }) => (end === undefined || clock.now() < end ? personId : [])))];
 }
 
 /** The enterprise that the number is reserved for, unless a correction has freed the number. */

@@ -8,11 +8,11 @@ import {
   ReserveLegalIdentity,
   type Evidence,
 } from '@jointly/domain';
-import { ifSet, type JsonObject } from '@jointly/kernel';
+import { ifSet, parseStreamId, type JsonObject } from '@jointly/kernel';
 import type { MutationContext } from '../../../core/commands/handler';
 import { enterEnterprise, hashLegalIdentity } from '../enter-enterprise';
 import { enterPerson, hashLogin } from '../people';
-import { listedPerson } from './differences';
+import type { Differences } from './differences';
 import type { Listed } from './listed-member';
 import { planned, type Plan } from './plan.queries';
 
@@ -64,8 +64,6 @@ export async function enterRow(
   const { name, village } = member;
   const { identity, number: registrationNumber } = plan;
   const kind = registrationNumber ? 'FIRM' : 'ARTISAN';
-  const person = listedPerson(member);
-  const delegate = isEmpty(person) ? undefined : { person, scopes, evidence };
   // The list does not say how large a member is, so the smallest size is entered.
   const entered = {
     name,
@@ -73,12 +71,13 @@ export async function enterRow(
     identity,
     registrationNumber,
     memberNumber,
-    delegate,
     kind,
     size: 'MICRO',
     isMember: true,
   };
-  await enterEnterprise(work, ifSet({ ...entered, ...about }) as JsonObject);
+  const admitted = await enterEnterprise(work, ifSet({ ...entered, ...about }) as JsonObject);
+  const enterpriseId = parseStreamId(admitted!.stream).id;
+  await enterDelegate(work, { enterpriseId, evidence, ...listedAs(member) }, plan.differences);
 }
 
 const isEmpty = (values: object): boolean => Object.keys(values).length === 0;
@@ -87,7 +86,7 @@ const isEmpty = (values: object): boolean => Object.keys(values).length === 0;
 async function amend(
   work: MutationContext,
   member: Listed,
-  { known, differences: { entry, person, delegate }, number, personId: enteredId }: Extract<Plan, { is: 'KNOWN' }>,
+  { known, differences, number, personId }: Extract<Plan, { is: 'KNOWN' }>,
   evidence: Evidence,
 ): Promise<void> {
   const { id: enterpriseId } = known;
@@ -98,9 +97,23 @@ async function amend(
       enterpriseId,
       legalIdentity: hashLegalIdentity(work, number, member.name),
     });
-  if (!isEmpty(entry)) await work.send(CorrectEntry, { id: enterpriseId, ...entry });
-  if (isEmpty(person)) return;
-  if (delegate) return void (await work.send(CorrectEntry, { id: delegate.id, ...person }, 'delegate'));
-  const personId = enteredId ?? newPersonId((await enterPerson(work, person)).commandId);
-  await work.send(AppointDelegate, { enterpriseId, personId, identity: hashLogin(work), scopes, evidence });
+  const { entry } = differences;
+  if (!isEmpty(entry)) await work.send(CorrectEntry, { id: enterpriseId, ...entry, ...listedAs(member) });
+  await enterDelegate(work, { enterpriseId, evidence, ...listedAs(member) }, differences, personId);
+}
+
+const listedAs = (row: Pick<Listed, 'listedAs'>) => ifSet({ listedAs: row.listedAs });
+
+/** Corrects the person who acts for a member, or appoints one. `enteredId` is that of a new person who is entered already. */
+async function enterDelegate(
+  work: MutationContext,
+  mandate: { readonly enterpriseId: string; readonly evidence: Evidence; readonly listedAs?: string },
+  { person, delegate, isAppointed }: Omit<Differences, 'entry'>,
+  enteredId?: string,
+): Promise<void> {
+  if (delegate && !isEmpty(person))
+    await work.send(CorrectEntry, { id: delegate.id, ...person, ...listedAs(mandate) }, 'delegate');
+  if (delegate ? !isAppointed : isEmpty(person)) return;
+  const personId = delegate?.id ?? enteredId ?? newPersonId((await enterPerson(work, person)).commandId);
+  await work.send(AppointDelegate, { ...mandate, personId, identity: hashLogin(work), scopes });
 }

@@ -1,4 +1,5 @@
 // Asks the API what the members of a list would change, with the person's answers to "Is this the same?".
+import { rowText, type Remark } from '@jointly/tables';
 import { graphql, type ResultRow } from '../../../api/graphql';
 import { takenRows, type TakenRow } from '../../../parts/lists/list-preview';
 import type { LoadedList } from '../../../parts/lists/load-list';
@@ -9,6 +10,8 @@ const document = graphql(`
   query MemberListChanges($members: [ListedMemberInput!]!) {
     memberListChanges(members: $members) {
       outcome
+      officer
+      keptEmail
       enterprises {
         id
         name
@@ -33,6 +36,8 @@ export interface Compared extends Change {
   readonly like?: Change['enterprises'] | undefined;
   /** The id of the member that the person said it is, or "new". */
   readonly answer: string | undefined;
+  /** The officer whose name or contact the row has, also if the person said that it is somebody else. */
+  readonly likeOfficer: string | null;
 }
 
 /** Asks the API once for the rows as they are, and again if the person has answered a question about an unclear one. */
@@ -45,16 +50,32 @@ export async function compareMembers(
   const ask = async (inputs: readonly object[]) =>
     (await query(document, { members: inputs as never })).memberListChanges!;
   const unanswered = await ask(rows.map(({ value }) => value));
-  const answered = rows.map(({ value, place }, index) => {
+  const answered = rows.map(({ value, place, original }, index) => {
     const like = unanswered[index]!.outcome === 'UNCLEAR' ? unanswered[index]!.enterprises : undefined;
     // After a cell was corrected, an earlier answer may not fit any more.
     const answer = like && ['new', ...like.map(({ id }) => id)].find((one) => one === list.said[`match.${place}`]);
-    return { like, answer, input: { ...value, ...(answer && (answer === 'new' ? { isNew: true } : { id: answer })) } };
+    const input = {
+      ...value,
+      ...(answer && (answer === 'new' ? { isNew: true } : { id: answer })),
+      ...(original && { listedAs: rowText(original).slice(0, 1_000) || '–' }),
+    };
+    return { like, answer, input };
   });
-  const changes = answered.some(({ answer }) => answer) ? await ask(answered.map(({ input }) => input)) : unanswered;
-  return rows.map((row, index) => ({
-    ...row,
-    remarks: answered[index]!.like ? [{ code: 'LIKE_ANOTHER', values: {} }, ...row.remarks] : row.remarks,
-    value: { ...answered[index]!, ...changes[index]! },
-  }));
+  const placed = answered.some(({ answer }) => answer) ? await ask(answered.map(({ input }) => input)) : unanswered;
+  const decided = rows.map(({ place }, index) => {
+    const [row, likeOfficer] = [answered[index]!, placed[index]!.officer];
+    const isNewPerson = likeOfficer !== null && list.said[`person.${place}`] === 'new';
+    return { ...row, likeOfficer, input: { ...row.input, ...(isNewPerson && { isNewPerson }) } };
+  });
+  const changes = decided.some(({ input }) => input.isNewPerson) ? await ask(decided.map(({ input }) => input)) : placed;
+  return rows.map((row, index) => {
+    const value = { ...decided[index]!, ...changes[index]! };
+    return { ...row, remarks: [...remarksOn(value), ...row.remarks], value };
+  });
 }
+
+const remarksOn = ({ like, officer, keptEmail }: Compared): Remark[] => [
+  ...(like ? [{ code: 'LIKE_ANOTHER', values: {} }] : []),
+  ...(officer ? [{ code: 'IS_OFFICER', values: { name: officer } }] : []),
+  ...(keptEmail ? [{ code: 'EMAIL_KEPT', values: { text: keptEmail } }] : []),
+];

@@ -25,7 +25,7 @@ export const memberColumns = (t: Translate): TableColumns<Row> => ({
   changes: {
     label: t('people.import.changes'),
     place: 'full',
-    cell: (row) => [askWhich(t, row), listDifferences(t, row.value)],
+    cell: (row) => [askWhich(t, row), askWho(t, row), listDifferences(t, row.value)],
   },
 });
 
@@ -53,6 +53,19 @@ function askWhich(t: Translate, { place, value: { like, answer } }: Row) {
       label={t('people.import.isItTheSame')}
       options={options}
       value={answer}
+    />
+  );
+}
+
+function askWho(t: Translate, { place, value: { likeOfficer: name, officer } }: Row) {
+  if (!name) return null;
+  return (
+    <ListField
+      name={`person.${place}`}
+      type="radio"
+      label={t('people.import.isItTheOfficer')}
+      options={{ officer: t('people.import.isSame', { member: name }), new: t('people.import.isNewPerson') }}
+      value={officer ? 'officer' : 'new'}
     />
   );
 }
