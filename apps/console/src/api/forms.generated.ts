@@ -469,6 +469,8 @@ const ListedMemberInput: Fields = [
   { name: 'email', type: 'String' },
   { name: 'id', type: 'ID' },
   { name: 'isNew', type: 'Boolean' },
+  { name: 'isNewPerson', type: 'Boolean' },
+  { name: 'listedAs', type: 'String' },
   { name: 'name', type: 'String', isRequired: true },
   { name: 'person', type: 'String' },
   { name: 'phones', type: 'String', isList: true },

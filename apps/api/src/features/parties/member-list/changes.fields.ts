@@ -41,7 +41,10 @@ const shape = defineDocument('ListedChange', 'What one row of a list of members 
     Type.String(),
     'The name of the officer who is taken to be the row’s person, and gets the mandate. Send `isNewPerson` if it is somebody else.',
   ),
-  keptEmail: nullable(Type.String(), 'An officer’s e-mail address, if the row has another one. A list never replaces it.'),
+  keptEmail: nullable(
+    Type.String(),
+    'An officer’s e-mail address, if the row has another one. A list never replaces it.',
+  ),
 });
 
 class MemberListArgs {

@@ -1,7 +1,7 @@
 // Recognises an officer in a row of a list. A second entry would hide that the officer acts for the member.
 import { intersection } from 'es-toolkit';
 import { ifSet } from '@jointly/kernel';
-import { plain } from '../../../core/lists/search';
+import { plain, sameName } from '../../../core/lists/search';
 import type { Listed } from './listed-member';
 import type { KnownDelegate } from './register';
 
@@ -10,8 +10,11 @@ type Values = Readonly<Record<string, string>>;
 const partsOf = (name: string | null): string[] => (name ?? '').split(/[\s,]+/).flatMap((part) => plain(part) || []);
 
 /** Lists write the family name first or last. */
+export const hasSameParts = (one: string, other: string): boolean =>
+  sameName(one, other) || partsOf(one).sort().join() === partsOf(other).sort().join();
+
 const hasName = ({ name, confirmedName }: KnownDelegate, listed: string): boolean =>
-  [name, confirmedName].some((one) => one && partsOf(one).sort().join() === partsOf(listed).sort().join());
+  [name, confirmedName].some((one) => one && hasSameParts(one, listed));
 
 /** Officers enter their own phone for members who have none, so a part of the name has to fit too. */
 function hasContact({ name, contacts }: KnownDelegate, row: Listed): boolean {

@@ -6,6 +6,7 @@ import { defineQuery } from '../../../core/queries/query';
 import { isAlike, plain, sameName } from '../../../core/lists/search';
 import { findDifferences, listContacts, newDelegate, type Differences } from './differences';
 import type { Listed } from './listed-member';
+import { hasSameParts } from './officers';
 import { loadRegister, type KnownMember, type Register } from './register';
 
 type Doubt = 'SAME_NAME' | 'NUMBER_OF_ANOTHER';
@@ -60,7 +61,10 @@ function withOfficersOnce(plans: readonly Plan[]): Plan[] {
     if (!('differences' in plan) || !plan.differences.isAppointed) return plan;
     const { delegate, person } = plan.differences;
     const isFirst = (field: string) => added.size < added.add(`${delegate?.id} ${field}`).size;
-    return { ...plan, differences: { ...plan.differences, person: pickBy(person, (_, field) => isFirst(field)) } } as Plan;
+    return {
+      ...plan,
+      differences: { ...plan.differences, person: pickBy(person, (_, field) => isFirst(field)) },
+    } as Plan;
   });
 }
 
@@ -81,7 +85,9 @@ async function planRow(row: Listed, register: Register, namesakeIdentity: string
   const original = findOriginal(row, number ? [numberHolder] : register.withName(name));
   if (original) return knownAs({ ...row, name: original.name ?? name }, original, register);
   if (numberHolder && number)
-    return fitsNumber(row, numberHolder) ? knownAs(row, numberHolder, register) : unclear('NUMBER_OF_ANOTHER', [numberHolder]);
+    return fitsNumber(row, numberHolder)
+      ? knownAs(row, numberHolder, register)
+      : unclear('NUMBER_OF_ANOTHER', [numberHolder]);
   const like = lookAlikes(row, register, numberHolder);
   if (like.length === 0) return asNew(row, register, identity, number);
   return number ? withUnknownNumber(row, number, like, register) : withoutNumber(row, like, register);
@@ -120,7 +126,7 @@ const isConfirmed = (row: Listed, { delegates }: KnownMember): boolean =>
   delegates.some(
     ({ name, contacts }) =>
       listContacts(row).some((contact) => contacts.includes(contact)) ||
-      (name && row.person && !sameName(row.person, row.name) && sameName(name, row.person)),
+      (name && row.person && !sameName(row.person, row.name) && hasSameParts(name, row.person)),
   );
 
 /** Relatives can share a name and a phone. Another year of birth or another sex tells them apart. */

@@ -67,7 +67,9 @@ export async function compareMembers(
     const isNewPerson = likeOfficer !== null && list.said[`person.${place}`] === 'new';
     return { ...row, likeOfficer, input: { ...row.input, ...(isNewPerson && { isNewPerson }) } };
   });
-  const changes = decided.some(({ input }) => input.isNewPerson) ? await ask(decided.map(({ input }) => input)) : placed;
+  const changes = decided.some(({ input }) => input.isNewPerson)
+    ? await ask(decided.map(({ input }) => input))
+    : placed;
   return rows.map((row, index) => {
     const value = { ...decided[index]!, ...changes[index]! };
     return { ...row, remarks: [...remarksOn(value), ...row.remarks], value };
