@@ -121,9 +121,8 @@ it('A price list is read right, or a question or a problem names the place', () 
         });
         const open = questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL');
         // Every unused column is named. That stands for a question only where a heading is not known.
-        const isUnknown = read.some(
-          ({ heading, meaning }) => heading && meaning === 'none' && !match(heading)?.isWhole,
-        );
+        const isUnknown =
+          !given && read.some(({ heading, meaning }) => heading && meaning === 'none' && !match(heading)?.isWhole);
         const [asked] = [...faults, ...open, ...notes.filter(({ code }) => isUnknown && code === 'UNUSED_COLUMNS')];
         if (asked) return { asksAbout: Object.values(asked.values).join(' ') };
         const results = rows.flatMap(({ value: one, remarks }) => {
