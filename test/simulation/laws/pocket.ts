@@ -121,6 +121,8 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
   if (costAlone.minor === 0 && costTogether.minor === 0) return;
   const billed = invoices.flatMap((invoice) => invoice.lines);
   const tax = sumBy(invoices, ({ total }) => total.minor) - sumMinor(billed);
+  const isTaxed = billed.some(({ taxRate }) => taxRate !== undefined);
+  requireThat(!isTaxed || billed.every(({ taxRate }) => taxRate), `${name} has a line that leaves the tax as it was.`);
   const hasOtherThings =
     play.ids(action.id, 'line').includes('Posters') ||
     billed.some(({ kind, code }) => kind === 'DEPOSIT' || code === 'SALT');
@@ -130,7 +132,8 @@ function checkCost(play: Play, { name, action, lines, items, invoices, prepaid }
   // A write-off or a decision takes off a part of the tax too.
   const isWhole = paid === charged(items) && !billed.some(({ kind }) => kind === 'DECISION');
   const most = isWhole ? paid - tax : paid;
-  const least = hasOtherThings ? 0 : paid - tax - prepaid;
+  const passedOn = sumMinor(billed.filter(({ kind }) => kind === 'SUPPLIER_TAX'));
+  const least = hasOtherThings ? 0 : paid - tax - Math.max(0, passedOn) - prepaid;
   const rounding = tax === 0 ? 0 : invoices.length;
   const fits = costTogether.minor >= least - rounding && costTogether.minor <= most + rounding;
   requireThat(fits, `${name} is told a cost of ${costTogether.minor}, but pays ${paid} with a tax of ${tax}.`);

@@ -7,6 +7,7 @@ import { leave } from './association';
 import { advance, anyBook, bookField, ending, reason, type Course, type Detours } from './course';
 import { payIn } from './payments';
 import { correctBasket } from './round-correcting';
+import { otherPapers } from './round-papers';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const articles = [
@@ -133,6 +134,7 @@ export const round: Course = {
       {
         'an unsigned excess stays unpaid': leaveUnsignedUnpaid,
         ...afterReceipt,
+        ...otherPapers,
         'a basket is corrected after the delivery': correctBasket,
         'a basket is taken out after the delivery': takeOutDeliveredBasket,
       },

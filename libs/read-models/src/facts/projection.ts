@@ -107,7 +107,7 @@ const factTables = {
  */
 export const facts = defineProjection({
   name: 'facts',
-  foldVersion: 26,
+  foldVersion: 27,
   categories: actingCategories,
   aggregates: allAggregates,
   tables: factTables,

@@ -26,10 +26,10 @@ export const roundResults: ResultTable<RoundState, RoundEvent> = {
   },
 };
 
-/** The compared goods' share of the relief that exceeds the shared lines. */
+/** The compared goods' share of the relief that exceeds the shared lines. What only takes back tax lowers no cost. */
 function furtherRelief(lines: MemberBill['lines'], { covered, goods }: MemberBill['sums']): number {
   const sumOf = (wanted: string) => sumMinor(lines.filter(({ kind }) => kind === wanted));
-  const beyondShared = -sumOf('RELIEF') - Math.max(0, sumOf('OTHER'));
+  const beyondShared = -sumOf('RELIEF') - Math.max(0, sumOf('OTHER')) - sumOf('SUPPLIER_TAX');
   return beyondShared > 0 && covered > 0 ? Math.round(beyondShared * (covered / goods)) : 0;
 }
 

@@ -11,12 +11,14 @@ import {
   etb,
   idIn,
   memberId,
+  price,
   PurchaseStory,
   RoundStory,
   secondTreasurer,
   treasurer,
   type Answer,
 } from '../../testing';
+import { roundResults } from './results';
 
 const [ama, bekele] = [memberId(1), memberId(2)];
 
@@ -73,24 +75,34 @@ describe('The relief above the most of a basket', () => {
     expect(documentsIn(invoicedAtOtherRate('0'))).toMatchObject([{ taxes: [], total: etb(53.5) }]);
   });
 
+  it('is no saving where it only takes back tax that was passed on', () => {
+    const tea = article('TEA', '50', { priceAlone: price('60') });
+    const story = received([tea], [{ TEA: 1 }], {}, '0');
+    approve(story, story.invoice({ lines: [{ article: 'TEA', taxRate: '0.2' }], total: etb(60) }));
+    const billed = story.billed().events.find(({ type }) => type === 'RoundMemberBilled');
+    expect(roundResults.RoundMemberBilled?.(story.round, billed as never, story.round)).toMatchObject([
+      { bill: 50_00, compared: 50_00 },
+    ]);
+  });
+
   it('leaves every line taxed and the total within a few cents of the most, for any rates and surcharges', () => {
     const rate = fc.constantFrom('0', '0.055', '0.07', '0.19');
     const cents = fc.integer({ min: 1, max: 9_999 });
-    const property = fc.property(rate, rate, rate, cents, cents, (listed, invoiced, onCharge, price, charge) => {
-      const story = received([article('TEA', String(price / 100), { taxRate: listed })], [{ TEA: 1 }]);
+    const property = fc.property(rate, rate, rate, cents, cents, (listed, invoiced, onCharge, goods, charge) => {
+      const story = received([article('TEA', String(goods / 100), { taxRate: listed })], [{ TEA: 1 }]);
       const freeLines = [{ name: 'Ice', amount: money(charge, 'ETB'), taxRate: onCharge, borneBy: 'MEMBERS' as const }];
       const gross = sumWithTax([
-        { minor: price, taxRate: invoiced },
+        { minor: goods, taxRate: invoiced },
         { minor: charge, taxRate: onCharge },
       ]);
       const lines = [{ article: 'TEA', taxRate: invoiced }];
       approve(story, story.invoice({ lines, freeLines, total: money(gross, 'ETB') }));
       const [document] = documentsIn(story.billed());
-      const most = sumWithTax([{ minor: price, taxRate: listed }]);
+      const most = sumWithTax([{ minor: goods, taxRate: listed }]);
       const net = sumBy(document?.taxes ?? [], (one) => one.net);
       expect(document?.lines.filter(({ taxRate }) => taxRate === undefined)).toEqual([]);
-      expect([net <= price, story.owes(ama) <= most]).toEqual([true, true]);
-      expect(Math.min(price - net, most - story.owes(ama))).toBeLessThan(3);
+      expect([net <= goods, story.owes(ama) <= most]).toEqual([true, true]);
+      expect(Math.min(goods - net, most - story.owes(ama))).toBeLessThan(3);
     });
     fc.assert(property, { seed: 1, numRuns: 25 });
   });

@@ -1,0 +1,39 @@
+// Suppliers' papers that change what members are charged in a round.
+import * as domain from '@jointly/domain';
+import { etb, paper, testAssociation } from '@jointly/domain/testing';
+import { money } from '@jointly/kernel';
+import { buyerId } from '../founding';
+import type { Play } from '../play';
+import type { Detours } from './course';
+import { roundOf } from './round-settling';
+
+const nextNumber = (play: Play, roundId: string): string => `paper-${play.ids(roundId, 'invoiceId').length}`;
+
+function recordDriversBill(play: Play, roundId: string): void {
+  const freeLines = [{ name: 'Transport', amount: etb(10), taxRate: '0', borneBy: 'MEMBERS' as const }];
+  const bill = { roundId, supplierId: buyerId, number: nextNumber(play, roundId), lines: [], freeLines };
+  play.officer(domain.RecordRoundInvoice, { ...bill, freight: etb(0), total: etb(10), evidence: paper });
+  play.officer(domain.BillRound, { roundId, isBeforeInvoice: true });
+}
+
+/** The tax takes bills above the most of their baskets. */
+function recordHigherTax(play: Play, roundId: string): void {
+  const round = roundOf(play, roundId);
+  if (!round.receipt) return;
+  const stream = domain.priceListStream(testAssociation, round.priceListId);
+  const expected = domain.uninvoiced(round, play.world.state<domain.SupplierPriceList>(stream).articles);
+  const taxed = { ...expected, lines: expected.lines.map((line) => ({ ...line, taxRate: '0.25' })) };
+  play.officer(domain.RecordRoundInvoice, {
+    roundId,
+    number: nextNumber(play, roundId),
+    lines: taxed.lines.map(({ article, quantity, taxRate }) => ({ article, quantity, taxRate })),
+    freight: money(taxed.freight, 'ETB'),
+    total: money(domain.grossAmountOf(round, taxed), 'ETB'),
+    evidence: paper,
+  });
+}
+
+export const otherPapers: Detours = {
+  'a driver’s bill comes before the invoice': recordDriversBill,
+  'the invoice has a higher rate of tax': recordHigherTax,
+};
