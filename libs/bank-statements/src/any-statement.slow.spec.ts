@@ -20,6 +20,9 @@ const sides = [
   ['+', '-'],
 ];
 
+// Nobody answers here, so fees are read as a program gets them.
+const books = { currency: 'EUR', decimals: 2, isUnattended: true };
+
 const figure = (cents: number): Value => ({ figure: (cents / 100).toFixed(2) });
 
 /** The columns that the list has, by their meanings. */
@@ -66,7 +69,7 @@ it('A bank statement is read right, or a question or a problem names the place',
     {
       draw,
       async read(file, _list, answers) {
-        const { rows, faults, questions, notes } = await readStatement(file, { currency: 'EUR', decimals: 2 }, answers);
+        const { rows, faults, questions, notes } = await readStatement(file, books, answers);
         const open = questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL');
         const [asked] = [...faults, ...open, ...notes.filter(({ code }) => code === 'UNUSED_AMOUNTS')];
         if (asked) return { asksAbout: Object.values(asked.values).join(' ') };

@@ -37,7 +37,10 @@ describe('The direction of a payment', () => {
     ['Text,Amount', 'PAYMENT RECEIVED - THANK YOU'],
     ['Text,Amount', 'Ihre Zahlung. Vielen Dank'],
   ])('is questioned in the list of a credit card: %s, %s', async (headings, text) => {
-    expect(await read(headings, ['Mill,45.10', 'Shop,60.00', `${text},-105.10`])).toContain('CARD_SIGNS');
+    const lines = ['Mill,45.10', 'Shop,60.00', `${text},-105.10`];
+    await expect(read(headings, lines)).rejects.toThrow('PLAIN_AMOUNTS');
+    const answers = [{ question: 'PLAIN_AMOUNTS', answer: 'OUT' }];
+    expect(await read(headings, lines, { answers })).toEqual(['-45.1', '-60', '+105.1']);
     expect(await read(headings, ['Mill,-45.10', 'Shop,-60.00', `${text},105.10`])).not.toContain('CARD_SIGNS');
   });
 
@@ -48,7 +51,7 @@ describe('The direction of a payment', () => {
 
   it('follows from a running balance below an unknown heading', async () => {
     const lines = ['Mill,120.00,120.00', 'Shop,20.00,100.00', 'Mill,5.00,105.00'];
-    expect(await read('Name,Amount,Kolom', lines)).toEqual(['-20', '+5', '2 NO_DIRECTION']);
+    expect(await read('Name,Amount,Kolom', lines)).toEqual(['-20', '+5', '2 NO_DIRECTION', 'SIGNS_BY_BALANCE']);
   });
 });
 
@@ -68,9 +71,6 @@ describe('A fee is a row of its own, and the payment keeps its gross amount', ()
   it.each([
     ['gross and net amounts', 'Gross,Fee,Net', ['120.00,-3.00,117.00', '-50.00,-1.00,-51.00']],
     ['net amounts only', 'Net,Fee', ['117.00,3.00', '-51.00,1.00']],
-    ['a balance that falls by both', 'Amount,Fee,Balance', ['120.00,3.00,217.00', '-50.00,1.00,166.00']],
-    ['a balance that shows net amounts', 'Amount,Fee,Balance', ['117.00,3.00,217.00', '-51.00,1.00,166.00']],
-    ['two columns of fees', 'Paid in,Paid out,Fee,Commission', ['120.00,,2.00,1.00', ',50.00,1.00,']],
   ])('with %s', async (_trait, headings, lines) => {
     expect(await read(headings, lines)).toEqual(['+120', '-3 fee', '-50', '-1 fee']);
   });

@@ -13,7 +13,7 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   name: 'bank',
   file: join(__dirname, 'kind.js'),
   meanings: bankMeanings,
-  several: ['text', 'fee'],
+  several: ['text', 'fee', 'refund'],
   // The cells of each column are checked in `decide`.
   takesProposed: bankMeanings,
   needs: [['day'], ['amount', 'net', 'in', 'out']],

@@ -6,6 +6,8 @@ export type Direction = 'IN' | 'OUT';
 export interface Books {
   readonly currency: string;
   readonly decimals: number;
+  /** Set for a program that can't be asked. It gets the usual reading of fees and signs, with a note. */
+  readonly isUnattended?: boolean;
 }
 
 /** One booking of a bank's list. */

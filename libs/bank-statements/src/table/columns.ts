@@ -1,18 +1,20 @@
 // Finds out what each column of a bank's list contains. Headings propose, and cells decide.
 import { difference, intersection, maxBy, uniq } from 'es-toolkit';
-import { withDayForNumber, writtenDay, type Columns } from '@jointly/tables';
+import { withDayForNumber, type Columns } from '@jointly/tables';
 import type { Books } from '../list';
 import { isStatus } from './beside-bookings';
 import { findCurrency } from './currency';
+import { findDayColumns } from './day-columns';
 import type { BankTable, Meaning } from './meanings';
 import { findMoneyColumns, isAmount } from './money-columns';
-import { isDay, Sample } from './sample';
+import { dayMeanings, isDay, Sample } from './sample';
 import { directionInCell, directionInSide, findPair } from './sides';
+import { findTextColumns } from './text-columns';
 
-/** If it is not clear which column has the days or the amounts, none has, and the person is asked. */
+/** If it is not clear which column has the days or the amounts, none or several have, and the person is asked. */
 export function decideColumns(table: BankTable, books: Books): Columns<Meaning> {
   const sample = new Sample(table);
-  const headedDays = sample.headed('bookingDay', 'day', 'valueDay');
+  const headedDays = sample.headed(...dayMeanings);
   const days = uniq([
     ...sample.columnsWith((cell) => isDay(withDayForNumber(cell)), headedDays),
     ...sample.columnsWith(isDay),
@@ -24,34 +26,20 @@ export function decideColumns(table: BankTable, books: Books): Columns<Meaning> 
   const money = findMoneyColumns(sample, amounts, books);
   const columns = {
     ...money,
-    day: findDay(sample, difference(days, sample.headed('other'))),
+    day: findDayColumns(sample, days),
     side: findSide(sample, difference(sample.columns, [...days, ...Object.values(money).flat()])),
     currency: findCurrencyColumn(sample),
-    status: [
-      ...sample.headed('status'),
-      ...sample.columnsWith((cell) => isStatus(`${cell}`), sample.unknown, 0.6),
-    ].slice(0, 1),
+    status: findStatus(sample),
   };
   const used = [...days, ...Object.values(columns).flat(), ...sample.headed('side', 'currency', 'status')];
-  return {
-    ...columns,
-    text: difference(findTexts(sample, amounts), used),
-    reference: sample.headed('reference').slice(0, 1),
-  };
+  return { ...columns, ...findTextColumns(sample, amounts, difference(sample.columns, used)) };
 }
 
-function findDay(sample: Sample, days: readonly number[]): number[] {
-  const named = intersection(sample.headed('bookingDay', 'day'), days);
-  const [first = days[0], second] = [...named.slice(0, 1), ...difference(days, sample.headed('valueDay'))];
-  const hasHeadings = Object.keys(sample.table.columns).length > 0;
-  const dayIn = (text: string) => JSON.stringify(writtenDay(text));
-  // No heading says which of two different days is that of the booking.
-  const isUnclear =
-    named.length === 0 &&
-    hasHeadings &&
-    second !== undefined &&
-    sample.lines.some((line) => dayIn(line.text(first)) !== dayIn(line.text(second)));
-  return first === undefined || isUnclear ? [] : [first];
+/** A column "State" can have a part of an address, so those with known statuses come first. */
+function findStatus(sample: Sample): number[] {
+  const withStatuses = (columns: readonly number[]) => sample.columnsWith((cell) => isStatus(`${cell}`), columns, 0.6);
+  const headed = sample.headed('status');
+  return [withStatuses(headed), headed, withStatuses(sample.unknown)].find(({ length }) => length > 0) ?? [];
 }
 
 /**
@@ -79,12 +67,5 @@ function findCurrencyColumn(sample: Sample): number[] {
   const withCodes = [...sample.headed('valueDay'), ...sample.unknown].filter(
     (column) => sample.lines.length > 0 && sample.lines.every((line) => isCode(line.text(column))),
   );
-  return [...sample.headed('currency'), ...withCodes].slice(0, 1);
-}
-
-/** Words below an unknown heading may name the payer. */
-function findTexts(sample: Sample, amounts: readonly number[]): number[] {
-  const headed = sample.headed('text');
-  const others = headed.length > 0 ? sample.unknown : difference(sample.columns, sample.headed('other'));
-  return uniq([...headed, ...sample.columnsWith((cell) => /\p{L}/u.test(`${cell}`), difference(others, amounts))]);
+  return sample.headed('currency').length > 0 ? sample.headed('currency') : withCodes;
 }

@@ -1,6 +1,4 @@
 // Finds out whether each payment came in or went out.
-import { partition } from 'es-toolkit';
-import { wordsOf } from '@jointly/tables';
 import type { Direction } from '../list';
 import { findBreaks, findSigns, type Sign } from './balance';
 import { isPayment, type Entry, type Payment } from './entry';
@@ -8,7 +6,7 @@ import type { BankTable } from './meanings';
 import { directionInSide, findPair } from './sides';
 
 const signs = { IN: 1, OUT: -1 } as const;
-const hasMinus = ({ written }: Payment): boolean => written.minor < 0;
+export const hasMinus = ({ written }: Payment): boolean => written.minor < 0;
 
 /** Sets the signs that the lines themselves show. @returns whether the list writes a minus before money out */
 export function setWrittenSigns(payments: readonly Payment[], table: BankTable): boolean {
@@ -17,25 +15,16 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
   const marks = payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
   const plainOut = payments.filter((one, at) => !hasMinus(one) && marks[at] === 'OUT');
   const isSigned = payments.filter((one, at) => hasMinus(one) && marks[at] !== 'IN').length > plainOut.length;
+  const isMostlyMarked = marks.filter(Boolean).length >= marks.length * 0.8;
   for (const [at, payment] of payments.entries()) {
     const [mark, bySign] = [marks[at] && signs[marks[at]], hasMinus(payment) ? -1 : 1] as const;
     payment.sign = mark ? (isSigned ? bySign : mark) : hasMinus(payment) ? -1 : undefined;
     // In a list without signs, a minus beside "DR" may take the payment back.
     if (mark && (isSigned ? mark !== bySign : hasMinus(payment))) payment.doubts.push('DIRECTION');
+    // Among "Credit" and "Debit", a word such as "Memo" may mean that no money moved.
+    if (!mark && isSigned && isMostlyMarked && payment.line.text('side')) payment.doubts.push('DIRECTION');
   }
   return isSigned;
-}
-
-const cardWords = /\b(credit ?card|card ?member|kreditkarten?|(carte|carta|cartao|tarjeta) d[ei] credito?)\b/;
-/** What the issuer of a card writes beside a repayment. */
-const thanks = /\b(payment received|thank you|vielen dank|merci|gracias|obrigado|grazie|bedankt)\b/;
-
-/** Whether it may be the list of a credit card, where purchases have no sign and repayments have a minus. */
-export function looksLikeCard(payments: readonly Payment[], { columns, title, heading }: BankTable): boolean {
-  const [withMinus, plain] = partition(payments, hasMinus);
-  if (columns.in || columns.out || withMinus.length === 0 || withMinus.length > plain.length) return false;
-  const isNamedSo = cardWords.test(wordsOf(`${title} ${heading.cells.join(' ')}`));
-  return isNamedSo || withMinus.some(({ text }) => thanks.test(wordsOf(text)));
 }
 
 /** For a table with one column for money in and one for money out. */
@@ -69,7 +58,11 @@ export function setOtherSigns(entries: readonly Entry[], isSigned: boolean): voi
   const payments = entries.filter(isPayment);
   const found = isSigned && findBreaks(entries).length === 0 ? undefined : findSigns(entries);
   const usual: Sign | undefined = isSigned && ![...(found?.values() ?? [])].includes(-1) ? 1 : undefined;
-  for (const payment of payments) payment.sign ??= found?.get(payment) ?? usual;
+  for (const payment of payments.filter(({ sign }) => !sign)) {
+    payment.sign = found?.get(payment) ?? usual;
+    // The balance contradicts a list that writes a minus before other money out.
+    if (isSigned && payment.sign === -1) payment.doubts.push('DIRECTION');
+  }
   // Nothing shows the direction of a row before the first balance. It probably came in if all others did.
   const [other, ...more] = payments.filter(({ sign }) => sign !== 1);
   if (!other || other.sign || more.length > 0 || !found || !other.line.table.columns.balance) return;

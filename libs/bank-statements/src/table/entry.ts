@@ -8,7 +8,7 @@ export interface Entry extends Step {
   readonly currency: string;
   readonly written: Written | NoPayment;
   /** The codes of what the person should check. */
-  readonly doubts: ('DIRECTION' | 'FEE' | 'BALANCE')[];
+  readonly doubts: ('DIRECTION' | 'FEE' | 'FEE_TWICE' | 'BALANCE')[];
   text: string;
   /** The provider's fee, which is below zero if it was given back. */
   fee: number;

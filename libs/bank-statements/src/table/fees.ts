@@ -1,31 +1,90 @@
-// Finds out what a payment service took for each payment. The payment itself keeps its gross amount.
-import { findBreaks } from './balance';
+// Asks how a payment service shows its fees. The running balance may propose an answer or object to one.
+import { sumBy } from 'es-toolkit';
+import { groupBy } from '@jointly/kernel';
+import type { Books } from '../list';
+import { findBreaks, findSigns } from './balance';
 import { isPayment, type Entry, type Payment } from './entry';
+import type { BankTable } from './meanings';
 
-/** Some lists write a minus before each fee. A fee with the rarer sign was given back. */
-export function setFees(payments: readonly Payment[]): void {
+/**
+ * `BESIDE_AMOUNT`: the amount is what was paid, and the fee leaves the account too. `IN_AMOUNT`: the amount is what
+ * changed the account. `OWN_ROW`: the column only informs, since the fee is booked in another row or later.
+ */
+const readings = ['BESIDE_AMOUNT', 'IN_AMOUNT', 'OWN_ROW'] as const;
+type FeeReading = (typeof readings)[number];
+
+/** What the payer paid, or the payee got, with its sign. */
+export const grossOf = ({ amount, sign = 1, fee, charged }: Entry): number => amount * sign + fee - charged;
+
+/** Sets the fees of a table as the person says. @param currencies its lines, by their currency */
+export function setFees(table: BankTable, currencies: readonly (readonly Entry[])[], books: Books): void {
+  const payments = currencies.flat().filter(isPayment);
+  readFees(payments);
+  const withFee = payments.filter(({ fee }) => fee !== 0);
+  const example = withFee.find(({ sign }) => sign !== -1) ?? withFee[0];
+  if (!example) return;
+  const repeated = findRepeated(payments);
+  const stated = readingByHeadings(withFee);
+  const assumed = stated ?? (repeated.size > 0 ? undefined : readingByBalance(currencies));
+  const isAssumed = !stated && books.isUnattended && table.report.given('FEES') === undefined;
+  const reading = table.report.require('FEES', readings, describe(example, books), isAssumed ? assumed : stated);
+  if (isAssumed) table.report.note('FEES_ASSUMED');
+  for (const payment of withFee) {
+    const isRepeated = reading !== 'OWN_ROW' && repeated.has(payment) && payment.written.net === undefined;
+    if (isRepeated) payment.doubts.push('FEE_TWICE');
+    if (stated && reading !== stated) payment.doubts.push('FEE');
+    if (reading === 'OWN_ROW') payment.fee = 0;
+    payment.charged = reading === 'BESIDE_AMOUNT' ? payment.fee : 0;
+  }
+}
+
+/** Some lists write a minus before each fee. A fee with the rarer sign was given back, unless the net amount says otherwise. */
+function readFees(payments: readonly Payment[]): void {
   const signs = payments.map(({ written }) => Math.sign(written.fee));
   const usualSign = signs.filter((sign) => sign > 0).length > signs.filter((sign) => sign < 0).length ? 1 : -1;
   for (const payment of payments) {
-    const { fee, net, column } = payment.written;
+    const { fee, net } = payment.written;
     const gross = payment.amount * (payment.sign ?? 1);
-    // The net amount shows whether the fee was taken or given back.
     const byNet = [fee * usualSign, -fee * usualSign].find((one) => Math.abs(gross - one) === Math.abs(net ?? NaN));
     payment.fee = byNet ?? fee * usualSign;
-    payment.charged = column === 'net' ? 0 : payment.fee;
     if (byNet === undefined && (net !== undefined || payment.fee < 0)) payment.doubts.push('FEE');
   }
 }
 
-/** The running balance shows whether the amounts are before or after their fees. @param entries those of one currency */
-export function chargeAsBalanced(entries: readonly Entry[]): void {
-  const withFee = entries
-    .filter(isPayment)
-    .filter(({ charged, written }) => charged !== 0 && written.net === undefined);
-  if (withFee.length === 0) return;
-  const uncharged = entries.map((entry) => ({ ...entry, charged: 0 }));
-  if (findBreaks(uncharged).length < findBreaks(entries).length) for (const payment of withFee) payment.charged = 0;
+/** A column of net amounts says what the amounts are, by itself or beside them. */
+function readingByHeadings(withFee: readonly Payment[]): FeeReading | undefined {
+  if (withFee.every(({ written }) => written.column === 'net')) return 'IN_AMOUNT';
+  return withFee.every(({ written }) => written.net !== undefined) ? 'BESIDE_AMOUNT' : undefined;
 }
 
-/** What the payer paid, or the payee got, with its sign. */
-export const grossOf = ({ amount, sign = 1, fee, charged }: Entry): number => amount * sign + fee - charged;
+/** The amounts are before their fees, unless only the other reading fits the running balance. */
+function readingByBalance(currencies: readonly (readonly Entry[])[]): FeeReading {
+  const misfits = (chargedOf: (entry: Entry) => number) =>
+    sumBy(currencies, (entries) => {
+      const steps = entries.map((entry) => ({ ...entry, charged: chargedOf(entry) }));
+      return findSigns(steps) ? 0 : findBreaks(steps).length;
+    });
+  return misfits(() => 0) < misfits(({ fee }) => fee) ? 'IN_AMOUNT' : 'BESIDE_AMOUNT';
+}
+
+/** The payments whose fee may be a row too: one has just this amount, or that of all fees of the day or of the list. */
+function findRepeated(payments: readonly Payment[]): Set<Payment> {
+  const withFee = payments.filter(({ fee }) => fee > 0);
+  const paidOut = new Set(payments.flatMap(({ amount, sign, fee }) => (sign !== 1 && fee === 0 ? amount : [])));
+  const groups = [...withFee.map((one) => [one]), ...groupBy(withFee, ({ day }) => day).values(), withFee];
+  return new Set(groups.filter((group) => paidOut.has(sumBy(group, ({ fee }) => fee))).flat());
+}
+
+/** The example of the question. `gross` is what the payment would be if its fee were in the amount. */
+function describe(payment: Payment, { decimals }: Books) {
+  const { line, amount, fee, text } = payment;
+  const write = (minor: number) => (Math.abs(minor) / 10 ** decimals).toFixed(decimals);
+  return {
+    row: line.place,
+    text: text.slice(0, 60),
+    heading: (line.table.columns.fee ?? []).map((column) => line.table.headingOf(column)).join(' + '),
+    amount: write(amount),
+    fee: write(fee),
+    gross: write(grossOf({ ...payment, charged: 0 })),
+  };
+}

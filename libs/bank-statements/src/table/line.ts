@@ -13,6 +13,8 @@ export interface TableFormat {
   readonly books: Books;
   /** The currency of the whole list, if it names one. */
   readonly currency: string | undefined;
+  /** Whether a figure counts cents, or another smallest unit of the currency. */
+  readonly isInMinorUnits: boolean;
   readonly readDay: (cell: Cell) => string | undefined;
   readonly readFigure: (cell: Cell) => Figure | undefined;
 }
@@ -81,17 +83,27 @@ function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> 
   if (unreadable !== undefined) return { remark: 'NO_AMOUNT', at: unreadable };
   const [column = gross[0] ?? 'net', another] = gross.filter((meaning) => read(meaning)!.minor !== 0);
   if (another) return { remark: 'NO_AMOUNT', at: another };
+  const foreignFee = columns.fee?.find((at) => isOtherCurrency(read(at), read(column)?.currency ?? currencyOf(line, format)));
+  if (foreignFee !== undefined) return { remark: 'NO_AMOUNT', at: foreignFee };
   const net = column === 'net' || isBlank(line.cell('net')) ? undefined : read('net')!.minor;
   return { ...read(column)!, column, net, fee: sumBy(columns.fee ?? [], (at) => read(at)!.minor) };
 }
 
+const isOtherCurrency = (fee: Amount | undefined, currency: string): boolean =>
+  fee?.minor !== 0 && (fee?.currency ?? currency) !== currency;
+
+/** The currency of a line whose amount names none. */
+export const currencyOf = (line: BankLine, format: TableFormat): string =>
+  findCurrency(line.text('currency').toUpperCase()) ?? format.currency ?? format.books.currency;
+
 /** An empty cell is zero. Undefined if the cell has something else than an amount. */
-function readAmount(cell: Cell, { readFigure, books }: TableFormat): Amount | undefined {
+function readAmount(cell: Cell, { readFigure, books, isInMinorUnits }: TableFormat): Amount | undefined {
+  const decimals = isInMinorUnits ? 0 : books.decimals;
   const figure = readFigure(isBlank(cell) ? 0 : cell);
-  if (!figure || (figure.value.split('.')[1]?.length ?? 0) > books.decimals) return undefined;
+  if (!figure || (figure.value.split('.')[1]?.length ?? 0) > decimals) return undefined;
   const mark = directionInCell(figure.words.replace(/^.*\s/, ''));
   const currency = currencyIn(mark ? figure.words.replace(/\S+$/, '') : figure.words.replace('+', ''), books);
-  const minor = Math.round(Number(figure.value) * 10 ** books.decimals) * (figure.isNegative ? -1 : 1);
+  const minor = Math.round(Number(figure.value) * 10 ** decimals) * (figure.isNegative ? -1 : 1);
   return currency === 'UNKNOWN' || !Number.isSafeInteger(minor) ? undefined : { minor, mark, currency };
 }
 

@@ -1,6 +1,9 @@
 import type { ListLine, ListTable } from '@jointly/tables';
 
-/** What a person can say that a column contains. `side` is the direction in words, and `net` the amount after fees. */
+/**
+ * What a person can say that a column contains. `side` is the direction in words, and `net` the amount after fees.
+ * `refund` is what was paid back later. The list does not say when, so it is named with its row and not entered.
+ */
 export const bankMeanings = [
   'day',
   'text',
@@ -14,14 +17,16 @@ export const bankMeanings = [
   'currency',
   'status',
   'reference',
+  'refund',
 ] as const;
 
 export type Meaning =
   | (typeof bankMeanings)[number]
   /** A heading that says that it is the day of booking. It counts before one that only says "date". */
   | 'bookingDay'
-  /** The day of value, or the day on which the payment was begun. */
   | 'valueDay'
+  /** The day on which the payment was begun. */
+  | 'startDay'
   /** A column that is known but not needed. */
   | 'other'
   /** Amounts that are not used, although nothing says that they are not needed. */

@@ -1,5 +1,5 @@
 // Finds the columns with the amounts, the fees and the running balance.
-import { difference, intersection, windowed } from 'es-toolkit';
+import { difference, intersection, union, windowed } from 'es-toolkit';
 import { namesMeasure, withPlainDigits, writtenFigure, type Cell } from '@jointly/tables';
 import type { Books } from '../list';
 import { findCurrency } from './currency';
@@ -25,28 +25,60 @@ const hasMoney = ({ lines }: Sample, column: number): boolean =>
   lines.some((line) => isFilled(line, column) && /[.,]\d{1,3}\D*$|\p{Sc}|\b[A-Z]{3}\b/u.test(line.text(column)));
 
 /** @param amounts the columns whose cells are amounts */
-export function findMoneyColumns(sample: Sample, amounts: readonly number[], { decimals }: Books): MoneyColumns {
-  const first = (...meanings: readonly Meaning[]) =>
-    sample
-      .headed(...meanings)
-      .filter(isPossible)
-      .slice(0, 1);
-  const isPossible = (column: number) => amounts.includes(column) || sample.table.chosen.has(column);
+export function findMoneyColumns(sample: Sample, amounts: readonly number[], { currency, decimals }: Books): MoneyColumns {
+  const unknown = intersection(sample.unknown, amounts);
+  const payments = findPayments(sample, amounts);
+  const paid = Object.values(payments).flat();
+  const balance = findBalance(sample, headedAmong(sample, amounts, 'balance'), difference(unknown, paid), paid);
+  // A fee that can't be read is named with its row. Only a rate or a code is no fee.
+  const rates = sample.columnsWith((cell) => `${cell}`.includes('%'));
+  const codes = sample.columnsWith((cell) => /^\p{L}/u.test(`${cell}`) && !isAmount(cell, currency), sample.columns, 1);
+  const named = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
+  const fee = difference(named, [...paid, ...rates, ...codes]);
+  const refund = difference(intersection(sample.headed('refund'), amounts), paid);
+  const unused = difference([...unknown, ...headedAmong(sample, amounts, 'amount', 'in', 'out')], [...paid, ...balance]);
+  // Beside columns for money in and out, a column of amounts may only repeat them.
+  const unexplained = unused.filter((column) => (decimals === 0 || hasMoney(sample, column)) && !repeats(sample, column, paid));
+  return { ...payments, balance, fee, refund, unexplained };
+}
+
+const hasAny = ({ lines }: Sample, column: number): boolean => lines.some((line) => isFilled(line, column));
+
+/** The candidates for a meaning. A column of zeros is none beside one that has amounts. */
+function headedAmong(sample: Sample, amounts: readonly number[], ...meanings: readonly Meaning[]): number[] {
+  const all = sample.headed(...meanings).filter((one) => amounts.includes(one) || sample.table.chosen.has(one));
+  const filled = all.filter((column) => hasAny(sample, column));
+  return filled.length > 0 ? filled : all;
+}
+
+/** Whether a column has in each row the size that one of the others has. */
+function repeats({ lines }: Sample, column: number, others: readonly number[]): boolean {
+  const sizeIn = (line: BankLine, at: number | undefined) => Math.abs(toNumber(line.cell(at), 0)) || 0;
+  return lines.every((line) => sizeIn(line, column) === sizeIn(line, others.find((one) => isFilled(line, one))));
+}
+
+/** One column of amounts, or one for each direction. Empty if the headings have both, and neither is clearly meant. */
+function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns {
+  const headed = (...meanings: readonly Meaning[]) => headedAmong(sample, amounts, ...meanings);
   const unknown = intersection(sample.unknown, amounts);
   // Headings such as "Value" or "Debit credit" can also stand above the amounts.
-  const amount = [...first('amount'), ...intersection(sample.headed('valueDay', 'side'), amounts)].slice(0, 1);
-  const [credit, debit, net] = [first('in'), first('out'), first('net')];
-  const payments =
-    credit.length + debit.length > 0 && !sample.isChosen('amount')
-      ? withOpposite(sample, credit, debit, [...unknown, ...intersection(sample.headed('fee'), amounts)])
-      : { amount: amount.length + net.length > 0 ? amount : guessAmount(sample, unknown, first('balance')), net };
-  const paid = Object.values(payments).flat();
-  const others = difference(unknown, paid);
-  const balance = [...first('balance'), ...others.filter((column) => isBalanceOf(sample, paid, column))].slice(0, 1);
-  const unexplained = difference(others, balance).filter((column) => decimals === 0 || hasMoney(sample, column));
-  // A fee that can't be read is named with its row. Only a rate is no fee.
-  const fee = difference(sample.headed('fee'), [...paid, ...sample.columnsWith((cell) => `${cell}`.includes('%'))]);
-  return { ...payments, balance, unexplained, fee };
+  const amount = headed('amount').length > 0 ? headed('amount') : headed('valueDay', 'side');
+  const net = headed('net');
+  const single = { amount: amount.length + net.length > 0 ? amount : guessAmount(sample, unknown, headed('balance')), net };
+  if (headed('in', 'out').length === 0 || sample.isChosen('amount')) return single;
+  const pair = withOpposite(sample, headed('in'), headed('out'), [...unknown, ...headed('fee', 'refund')]);
+  const sides = Object.values(pair).flat();
+  const rival = intersection(amount, sample.whole('amount')).find((column) => !repeats(sample, column, sides));
+  if (rival === undefined || sample.isChosen('in', 'out')) return pair;
+  if (sample.whole('in', 'out').length === 0) return single;
+  return sample.headed('in').length > 0 && sample.headed('out').length > 0 ? pair : {};
+}
+
+/** Of several balances, or below an unknown heading, the running one is that which follows from the amounts. */
+function findBalance(sample: Sample, headed: number[], unknown: readonly number[], paid: readonly number[]): number[] {
+  if (headed.length === 1) return headed;
+  const following = (headed.length > 0 ? headed : unknown).filter((column) => isBalanceOf(sample, paid, column));
+  return following.length > 0 ? following : headed;
 }
 
 /** If only one heading is known, the other direction is in the column beside it that is filled in the other rows. */
@@ -54,8 +86,7 @@ function withOpposite(sample: Sample, credit: number[], debit: number[], candida
   const known = credit[0] ?? debit[0]!;
   const opposite = candidates
     .filter((column) => Math.abs(column - known) === 1)
-    .filter((column) => !sample.lines.some((line) => isFilled(line, column) && isFilled(line, known)))
-    .slice(0, 1);
+    .filter((column) => !sample.lines.some((line) => isFilled(line, column) && isFilled(line, known)));
   return { in: credit.length > 0 ? credit : opposite, out: debit.length > 0 ? debit : opposite };
 }
 

@@ -7,6 +7,8 @@ export const isDay = (cell: Cell): boolean => typeof cell === 'string' && writte
 /** Banks write a dash in the column that a payment is not in. */
 export const isBlank = (cell: Cell): boolean => /^[-–—]?$/.test(`${cell}`);
 
+export const dayMeanings = ['bookingDay', 'day', 'startDay', 'valueDay'] as const;
+
 /** The first bookings of a table, whose cells show what each column contains. */
 export class Sample {
   readonly lines: readonly BankLine[];
@@ -16,7 +18,7 @@ export class Sample {
   readonly unknown: readonly number[];
 
   constructor(readonly table: BankTable) {
-    const days = this.headed('bookingDay', 'day', 'valueDay');
+    const days = this.headed(...dayMeanings);
     // Titles, totals and notes between the bookings have no day.
     const hasDay = ({ cells }: BankLine) =>
       cells.some((cell, column) => isDay(days.includes(column) ? withDayForNumber(cell) : cell));
@@ -33,6 +35,13 @@ export class Sample {
   /** The columns that headings or the person propose for these meanings. */
   headed(...meanings: readonly Meaning[]): number[] {
     return meanings.flatMap((meaning) => this.table.columns[meaning] ?? []);
+  }
+
+  /** The same, without those whose heading has unknown words too. */
+  whole(...meanings: readonly Meaning[]): number[] {
+    const { proposed, chosen } = this.table;
+    const unsure = meanings.flatMap((meaning) => proposed[meaning] ?? []);
+    return this.headed(...meanings).filter((column) => chosen.has(column) || !unsure.includes(column));
   }
 
   isChosen(...meanings: readonly Meaning[]): boolean {

@@ -1,14 +1,15 @@
 // Reads the bookings of a bank's list that is a table. All lines are looked at together, since they explain each other.
 import { sortBy } from 'es-toolkit';
 import { groupBy, indexBy } from '@jointly/kernel';
-import { columnName, dayReader, figureReader } from '@jointly/tables';
+import { columnName, dayReader, figureReader, wordsOf } from '@jointly/tables';
 import type { Booking, Books, ClosingBalance } from '../list';
 import { findBreaks, findLastBalance } from './balance';
 import { findCurrency, findCurrencyInTitle, isMoney } from './currency';
-import { looksLikeCard, setOtherSigns, setWrittenSigns } from './directions';
+import { setOtherSigns, setWrittenSigns } from './directions';
 import { isPayment, type Entry } from './entry';
-import { chargeAsBalanced, grossOf, setFees } from './fees';
-import { readBalance, readLine, textOf, type TableFormat } from './line';
+import { grossOf, setFees } from './fees';
+import { currencyOf, readBalance, readLine, textOf, type TableFormat } from './line';
+import { askAboutPlainAmounts } from './plain-amounts';
 import type { BankLine, BankTable } from './meanings';
 
 export function bookingReader(table: BankTable, books: Books): (line: BankLine) => Booking | undefined {
@@ -16,9 +17,9 @@ export function bookingReader(table: BankTable, books: Books): (line: BankLine) 
   // The running balance also counts the lines that are left out.
   const entries = sortBy([...table.lines, ...table.leftOut], ['row']).map((line) => toEntry(line, format));
   const byCurrency = groupBy(joinTexts(entries), ({ currency }) => currency);
-  settle(table, entries, [...byCurrency.values()]);
   for (const column of table.columns.unexplained ?? [])
     table.report.note('UNUSED_AMOUNTS', { column: columnName(column), heading: table.headingOf(column) });
+  settle(table, [...byCurrency.values()], books);
   const closing = findClosing(byCurrency.get(books.currency) ?? [], books);
   const byLine = indexBy(entries, 'line');
   return (line) => toBooking(byLine.get(line)!, books, closing);
@@ -32,14 +33,26 @@ function findFormat(table: BankTable, books: Books): TableFormat {
   return {
     books,
     currency: findCurrency(money.map((column) => table.headingOf(column)).join(' ')) ?? findCurrencyInTitle(title),
+    isInMinorUnits: books.decimals > 0 && countsMinorUnits(table),
     readDay: dayReader(table.cells('day'), title, report),
     readFigure: figureReader(table.cells(...money), books.decimals, language, report),
   };
 }
 
+/** Payment services export 45.00 as 4500 below a heading such as "amount_cents". */
+function countsMinorUnits({ columns, lines, heading }: BankTable): boolean {
+  const column = (['amount', 'in', 'out', 'net'] as const)
+    .flatMap((meaning) => columns[meaning] ?? [])
+    .find((index) => minorUnits.test(wordsOf(`${heading.cells[index]}`.replace(/\p{Lu}\p{Ll}/gu, ' $&'))));
+  const example = column === undefined ? undefined : lines.find((line) => line.text(column) !== '');
+  return example?.ask('AMOUNTS_IN', ['CENTS', 'WHOLE'], column) === 'CENTS';
+}
+
+const minorUnits = /\b(cents?|centimes|centavos|centimos|centesimi|pence|kobo|paise|pesewas|minor|subunits?)\b/;
+
 function toEntry(line: BankLine, format: TableFormat): Entry {
   const [written, balance] = [readLine(line, format), readBalance(line, format)];
-  const currency = findCurrency(line.text('currency').toUpperCase()) ?? format.currency ?? format.books.currency;
+  const currency = currencyOf(line, format);
   const entry = { line, written, balance, currency, text: textOf(line), fee: 0, charged: 0, doubts: [] };
   if ('remark' in written) {
     const movesNothing = ['NO_PAYMENT', 'MORE_TEXT'].includes(written.remark);
@@ -62,18 +75,19 @@ function joinTexts(entries: readonly Entry[]): Entry[] {
 }
 
 /** Finds the directions and the fees, and checks them by the running balance of each currency. */
-function settle(table: BankTable, entries: readonly Entry[], currencies: readonly (readonly Entry[])[]): void {
+function settle(table: BankTable, currencies: readonly (readonly Entry[])[], books: Books): void {
+  const entries = currencies.flat();
   const payments = entries.filter(isPayment);
   const isSigned = setWrittenSigns(payments, table);
   const showsNoDirection = !payments.some(({ sign }) => sign) && entries.every(({ balance }) => balance === undefined);
-  if (showsNoDirection && payments.length > 0) table.report.note('ALL_RECEIVED');
-  if (looksLikeCard(payments, table)) table.report.note('CARD_SIGNS');
-  setFees(payments);
+  if (isSigned || showsNoDirection) askAboutPlainAmounts(entries, table, books);
+  setFees(table, currencies, books);
+  const unsigned = payments.filter(({ sign }) => !sign);
   for (const some of currencies) {
-    chargeAsBalanced(some);
-    setOtherSigns(some, isSigned || showsNoDirection);
+    setOtherSigns(some, isSigned);
     if (some.every(({ sign }) => sign)) for (const entry of findBreaks(some)) entry.doubts.push('BALANCE');
   }
+  if (!isSigned && unsigned.some(({ sign }) => sign === -1)) table.report.note('SIGNS_BY_BALANCE');
 }
 
 function findClosing(entries: readonly Entry[], { decimals }: Books): ClosingBalance | undefined {
@@ -100,6 +114,8 @@ function toBooking(entry: Entry, books: Books, closing: ClosingBalance | undefin
   if (!entry.sign) throw line.refuse('NO_DIRECTION', written.column);
   if (![amount, fee].every((one) => isMoney(one, currency))) throw line.refuse('NO_AMOUNT', written.column);
   for (const code of entry.doubts) line.doubt(code, code === 'BALANCE' ? 'balance' : written.column);
+  const refund = line.table.columns.refund?.find((column) => /[1-9]/.test(line.text(column)));
+  if (refund !== undefined) line.doubt('REFUND', refund);
   return {
     day: written.day,
     amount,

@@ -8,6 +8,7 @@ import { PapersModule } from '../papers/papers.module';
 import { accountMutations } from './account.mutations';
 import * as accountFields from './account.fields';
 import * as bankComparisonFields from './bank-comparison.fields';
+import * as bankQuestionsFields from './bank-questions.fields';
 import * as bankRowsFields from './bank-rows.fields';
 import * as cashBookFields from './cash-book.fields';
 import * as doubtsFields from './doubts.fields';
@@ -25,6 +26,7 @@ import { itemsShownTo } from './item.queries';
     ...collectFields(
       accountFields,
       bankComparisonFields,
+      bankQuestionsFields,
       bankRowsFields,
       cashBookFields,
       doubtsFields,

@@ -1,7 +1,7 @@
 // Reads the bank statement in the arguments of a query.
 import { currencyDigits } from '@jointly/kernel';
 import type { ReadModels } from '@jointly/installation';
-import { readListInThread } from '@jointly/tables';
+import { readListInThread, type Remark } from '@jointly/tables';
 import { bank, withFeeRows } from '@jointly/bank-statements';
 import { checkedChoices, decodeContent, refuseUnreadable, withAnswers } from '../../core/fields/list-choices';
 import { badInput, forbidden } from '../../core/http/fault';
@@ -19,7 +19,7 @@ export async function readBankList(viewer: Viewer, args: BankRowsArgs, models: R
   const choices = checkedChoices(args.choices, bank.meanings);
   const list = await readListInThread(bank, {
     content: decodeContent(args),
-    known: { currency, decimals: currencyDigits(currency) },
+    known: { currency, decimals: currencyDigits(currency), isUnattended: true },
     choices: withAnswers(choices, { DAY_ORDER: dayOrder, DECIMAL_MARK: decimalMark }),
   }).catch(refuseUnreadable);
   return { ...list, currency, timeZone, rows: withFeeRows(list.rows) };
@@ -39,16 +39,25 @@ const questions: Readonly<Record<string, readonly [question: string, message: st
   NO_DIRECTION: ['COLUMNS', columns],
 };
 
+/** Other questions have the same name as in `choices`. */
+function describeQuestion({ code, options = [] }: Remark & { readonly options?: readonly string[] }) {
+  const toAnswer = `Answer ${code} in \`choices.answers\` with one of ${options.join(', ')}.`;
+  const known = questions[code];
+  return known ?? [code.startsWith('COLUMN:') ? 'COLUMNS' : code, `The list can be read in several ways. ${toAnswer}`];
+}
+
 /** The payments of a list, each with its remarks. @throws Fault BAD_USER_INPUT if it can be read in several ways */
 export function requirePayments(list: BankList) {
   const payments = list.rows.flatMap(({ value, remarks }) => (value ? { ...value, remarks } : []));
   const firstRow = list.columns.flatMap(({ examples }) => examples.slice(0, 1)).join(' / ');
-  const open = [
-    ...(firstRow ? list.faults : []),
-    ...list.questions.filter(({ answer }) => !answer),
-    ...(payments.length === 0 ? list.rows.flatMap(({ remarks }) => remarks) : []),
-  ].find(({ code }) => code in questions);
+  const isKnown = ({ code }: Remark) => code in questions;
+  const [open] = [
+    ...(firstRow ? list.faults : []).filter(isKnown),
+    // A row with a cell too many is listed as not read, and the others are read.
+    ...list.questions.filter(({ answer, code }) => !answer && code !== 'EXTRA_CELL'),
+    ...(payments.length === 0 ? list.rows.flatMap(({ remarks }) => remarks) : []).filter(isKnown),
+  ];
   if (!open) return payments;
-  const [[question, message], example] = [questions[open.code]!, open.values['text'] ?? firstRow];
+  const [[question, message], example] = [describeQuestion(open), open.values['text'] || firstRow];
   throw badInput(`${message} The list says: ${example}`, { question, example });
 }

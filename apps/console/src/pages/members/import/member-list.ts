@@ -1,9 +1,10 @@
 // A list of members, as an association keeps it in a spreadsheet.
 import { join } from 'node:path';
 import { uniq } from 'es-toolkit';
-import { emailPattern, ifSet } from '@jointly/kernel';
+import { ifSet } from '@jointly/kernel';
 import { phonesIn, type CountryCode } from '@jointly/contacts';
-import { withPlainDigits, type Columns, type ListKind, type ListLine, type ListTable } from '@jointly/tables';
+import { withPlainDigits, type ListKind, type ListLine } from '@jointly/tables';
+import { decide, emailRegex, meanings, type Meaning } from './member-columns';
 import { sexReader, type Sex } from './sex-in-list';
 
 /** What the list does not contain is absent. */
@@ -19,36 +20,19 @@ export interface ListedMember {
   readonly village?: string;
 }
 
-/** A column `name` has the enterprise's name, or the person's if another column has the enterprise's. */
-const meanings = [
-  'enterprise',
-  'name',
-  'givenName',
-  'surname',
-  'person',
-  'phone',
-  'email',
-  'village',
-  'registrationNumber',
-  'memberNumber',
-  'sex',
-  'yearOfBirth',
-] as const;
-/** A column `contact` has people, phone numbers or e-mail addresses. Its cells show which. */
-type Meaning = (typeof meanings)[number] | 'contact';
 type Line = ListLine<Meaning>;
 type Country = CountryCode | undefined;
 
 const nameMeanings = ['enterprise', 'name', 'surname', 'givenName', 'person'] as const;
 /** A long number that a spreadsheet shortened, such as 2.51911E+11. */
 const lostDigits = /^\d[.,]\d+E\+\d+$/i;
-const emailRegex = new RegExp(emailPattern);
 
 export const members: ListKind<Meaning, ListedMember, Country> = {
   name: 'members',
   file: join(__dirname, 'member-list.js'),
   meanings,
   several: ['phone'],
+  // `decide` checks their cells.
   takesProposed: meanings,
   needs: [nameMeanings],
   decide,
@@ -72,7 +56,10 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
         ),
         village: shortText(line, 'village') || undefined,
       };
-      return { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };
+      const member = { ...readNames(line), ...readNumber(line), phones, ...ifSet(details) };
+      const hasPerson = member.person ?? member.email ?? phones[0];
+      if (!hasPerson && (member.sex ?? member.yearOfBirth)) line.doubt('NO_PERSON');
+      return member;
     };
   },
   check(lines) {
@@ -89,30 +76,6 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
     }
   },
 };
-
-function decide(table: ListTable<Meaning>): Columns<Meaning> {
-  const { contact = [], person = [], phone = [], email = [], name, ...others } = table.columns;
-  const people = [...person, ...contact];
-  const emails = people.filter((column) => table.hasMostly(column, (text) => emailRegex.test(text)));
-  const phones = people.filter((column) =>
-    table.hasMostly(column, (text) => /^[^@]*\p{Nd}(?:.?\p{Nd}){5}[^@]*$/u.test(text)),
-  );
-  // Beside given names, a column "Name" has the family names. Beside family names, it has the given names.
-  const nameIs = others.givenName
-    ? others.surname || others.enterprise
-      ? 'name'
-      : 'surname'
-    : others.surname
-      ? 'givenName'
-      : 'name';
-  return {
-    ...others,
-    [nameIs]: name,
-    person: people.filter((column) => ![...phones, ...emails].includes(column)),
-    phone: [...phone, ...phones],
-    email: [...email, ...emails],
-  };
-}
 
 /** Two numbers or names are the same if they differ only in spaces, punctuation or capitals. */
 const comparable = (text = ''): string =>

@@ -35,7 +35,12 @@ export function paymentColumns(visit: MemberVisit, book: Book): TableColumns<Row
   const signed = ({ direction, amount }: Match) =>
     `${direction === 'OUT' ? '−' : ''}${format.exact(amount)}${amount.currency === who.association?.currency ? '' : ` ${amount.currency}`}`;
   return {
-    text: { label: t('common.details'), value: ({ value }) => value.text },
+    text: {
+      label: t('common.details'),
+      value: ({ value }) => value.text,
+      // The bank's number is stored behind the text.
+      note: ({ value }) => value.reference.slice(value.text.length).trim(),
+    },
     day: { label: t('common.date'), value: ({ value }) => ({ at: format.noonOf(value.day) }), place: 'brief' },
     amount: {
       label: t('common.amount'),

@@ -90,6 +90,30 @@ describe('An imported list of opening debts', () => {
     expect(await read(list)).toContain(remark);
   });
 
+  it.each([
+    ['Balance brought forward;Balance carried forward', ['B', 'C']],
+    ['Balance 2024;Balance 2025', ['B', 'C']],
+    ['Amount;Current balance', ['B', 'C']],
+    ['Total;Past due', ['B', 'C']],
+    ['Opening balance;Year end', ['B', 'C']],
+  ])('asks which of %s is still open', async (amounts, options) => {
+    const content = `Name;${amounts}\nAlmaz Oil;700.00;55.00`;
+    expect((await readList(opening, { content, known })).questions).toMatchObject([{ code: 'COLUMN:balance', options }]);
+    const answers = [{ question: 'COLUMN:balance', answer: 'C' }];
+    expect(await read(content, { answers })).toEqual(['almaz RECEIVABLE 55.00']);
+  });
+
+  it('does not take the movements of a year for the debt', async () => {
+    const content = 'Name;Opening balance;Debit;Credit;Closing balance\nAlmaz Oil;700.00;100.00;300.00;500.00';
+    expect((await readList(opening, { content, known })).questions).toMatchObject([{ options: ['B', 'E'] }]);
+  });
+
+  it('names the amounts that it does not use', async () => {
+    const content = 'Name;Amount;Balance;Credit limit\nAlmaz Oil;700.00;55.00;900.00';
+    const { notes } = await readList(opening, { content, known });
+    expect(notes).toMatchObject([{ code: 'UNUSED_COLUMNS', values: { text: 'Amount, Credit limit' } }]);
+  });
+
   it('asks if a date can be read in two ways, and follows the answer', async () => {
     const list = 'Name;Amount;Due\nAlmaz Oil;5;02/03/2025';
     expect(await read(list)).toEqual(['2 DAY_ORDER']);

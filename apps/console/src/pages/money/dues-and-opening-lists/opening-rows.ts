@@ -12,10 +12,8 @@ import {
   type ListLine,
   type ListTable,
 } from '@jointly/tables';
+import { amountColumns, decide, meanings, type Meaning } from './opening-columns';
 
-const amountColumns = ['balance', 'amount', 'paid', 'receivable', 'payable'] as const;
-const meanings = ['name', ...amountColumns, 'side', 'currency', 'due', 'document'] as const;
-type Meaning = (typeof meanings)[number];
 type Line = ListLine<Meaning>;
 
 export interface Party {
@@ -47,14 +45,8 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   file: join(__dirname, 'opening-rows.js'),
   meanings,
   needs: [['name'], ['amount', 'balance', 'receivable', 'payable']],
-  // A column "Due" can have amounts instead of days.
-  decide(table) {
-    const { due, balance, ...others } = table.columns;
-    const hasAmounts =
-      !balance &&
-      table.hasMostly('due', (text) => /^\D*[\d ',.]+[.,]\d\d\D*$/.test(text) && !/\d\.\d\d?\.\d/.test(text));
-    return hasAmounts ? { ...others, balance: due } : table.columns;
-  },
+  takesProposed: ['side', 'currency', 'due', 'document'],
+  decide,
   rowReader(table, known) {
     // A member is also known by its member number, which tells apart two of the same name.
     const names = known.parties.flatMap((party) =>

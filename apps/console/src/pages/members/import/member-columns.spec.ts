@@ -1,0 +1,45 @@
+import { readList } from '@jointly/tables';
+import { members } from './member-list';
+
+/** The open questions and faults, or else the first member with the columns that are named as not used. */
+async function read(lines: readonly string[], answers: Readonly<Record<string, string>> = {}) {
+  const choices = { answers: Object.entries(answers).map(([question, answer]) => ({ question, answer })) };
+  const list = await readList(members, { content: lines.join('\n'), known: 'ET', choices });
+  const open = [...list.faults, ...list.questions.filter(({ answer }) => !answer)];
+  if (open.length > 0) return open.map(({ code, values }) => `${code} ${values['text'] ?? ''}`.trim()).join();
+  const unused = list.notes.find(({ code }) => code === 'UNUSED_COLUMNS')?.values['text'];
+  return `${Object.values(list.rows[0]?.value ?? {}).flat().join()}; unused: ${unused ?? ''}`;
+}
+
+const withRows = (headings: string, row: (number: number) => string) => [headings, ...[1, 2, 3, 4].map(row)];
+
+describe('The columns of a list of members', () => {
+  it.each([
+    ['Region name;Dairy name;Phone', 'COLUMN:enterprise Region name, Dairy name'],
+    ['Region name;Dairy;Phone', 'COLUMN:enterprise Region name, Dairy'],
+    ['Business;Trade name;Phone', 'COLUMN:enterprise Business, Trade name'],
+  ])('are asked about with the headings %s', async (headings, asked) => {
+    const list = withRows(headings, (number) => `Hills ${number};Elm ${number};091122334${number}`);
+    expect(await read(list)).toBe(asked);
+    expect(await read(list, { 'COLUMN:enterprise': 'B' })).toBe(`Elm 1,+251911223341; unused: ${headings.split(';')[0]}`);
+  });
+
+  it('never name the members after a region that repeats', async () => {
+    const list = withRows('Region name;Phone', (number) => `North;091122334${number}`);
+    expect(await read(list)).toBe('NO_COLUMN');
+  });
+
+  it.each([
+    ['Name;Business type', (number: number) => `Elm ${number};Dairy`, 'Elm 1; unused: Business type'],
+    ['Name;Registration date', (number: number) => `Elm ${number};2020-01-0${number}`, 'Elm 1; unused: Registration date'],
+    ['Name;Web address', (number: number) => `Elm ${number};www.elm${number}.example`, 'Elm 1; unused: Web address'],
+    ['Business;Owner;Ring', (number: number) => `Elm ${number};Ada;091122334${number}`, 'Elm 1,Ada; unused: Ring'],
+    ['Name;TIN;Member no', (number: number) => `Elm ${number};77${number};${number}`, 'Elm 1,771; unused: Member no'],
+  ])('are named if nothing is stored from them: %s', async (headings, row, result) => {
+    expect(await read(withRows(headings, row))).toBe(result);
+  });
+
+  it('are asked about if two can have the contact person', async () => {
+    expect(await read(['Business;Name;Manager', 'Elm;Ada;Bea'])).toBe('COLUMN:person Name, Manager');
+  });
+});

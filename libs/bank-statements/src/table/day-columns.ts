@@ -1,0 +1,20 @@
+// Finds the column with the day of booking.
+import { difference, intersection, uniqBy } from 'es-toolkit';
+import { withDayForNumber, writtenDay } from '@jointly/tables';
+import type { Sample } from './sample';
+
+/**
+ * The columns that can have the day of booking. If there are several with different days, the person is asked.
+ * @param days the columns whose cells are days
+ */
+export function findDayColumns(sample: Sample, days: readonly number[]): number[] {
+  const dayIn = (column: number) => sample.lines.map((line) => writtenDay(`${withDayForNumber(line.cell(column))}`));
+  // Only some payments have a day of a refund or a dispute.
+  const isUsual = (column: number) => dayIn(column).filter(Boolean).length * 2 >= sample.lines.length;
+  const possible = difference(days, sample.headed('other'));
+  const [booked, plain] = [sample.whole('bookingDay'), sample.whole('day')];
+  const others = difference(possible, sample.headed('valueDay')).filter(isUsual);
+  const ranks = [booked.filter(isUsual), plain, sample.headed('bookingDay'), others, possible];
+  const best = ranks.map((rank) => intersection(rank, possible)).find(({ length }) => length > 0) ?? [];
+  return uniqBy(best, (column) => JSON.stringify(dayIn(column)));
+}

@@ -1,0 +1,40 @@
+// Asks what an amount without a sign is, where neither a mark nor a running balance shows it.
+import { partition } from 'es-toolkit';
+import { wordsOf } from '@jointly/tables';
+import type { Books } from '../list';
+import { hasMinus } from './directions';
+import { isPayment, type Entry, type Payment } from './entry';
+import type { BankTable } from './meanings';
+
+const cardWords = /\b(credit ?card|card ?member|kreditkarten?|(carte|carta|cartao|tarjeta) d[ei] credito?)\b/;
+/** What the issuer of a card writes beside a repayment. */
+const thanks = /\b(payment received|thank you|vielen dank|merci|gracias|obrigado|grazie|bedankt)\b/;
+const outWords = /\b(refund|chargeback|payout|withdraw|rembours|retrait|reembols|retiro|erstatt|auszahl|rimbors)/;
+
+/** Whether it may be the list of a credit card, where purchases have no sign and repayments have a minus. */
+function looksLikeCard(payments: readonly Payment[], { title, heading }: BankTable): boolean {
+  const [withMinus, plain] = partition(payments, hasMinus);
+  if (withMinus.length === 0 || withMinus.length > plain.length) return false;
+  const isNamedSo = cardWords.test(wordsOf(`${title} ${heading.cells.join(' ')}`));
+  return isNamedSo || withMinus.some(({ text }) => thanks.test(wordsOf(text)));
+}
+
+/** Gives each payment its sign by the answer. An amount with a minus goes the other way. */
+export function askAboutPlainAmounts(entries: readonly Entry[], table: BankTable, { isUnattended }: Books): void {
+  const payments = entries.filter(isPayment);
+  const plain = payments.filter(({ sign }) => !sign);
+  const [example] = plain;
+  const isCard = looksLikeCard(payments, table);
+  if (!example || (!isCard && entries.some(({ balance }) => balance !== undefined))) return;
+  const { line, written, text } = example;
+  const values = { row: line.place, amount: line.text(written.column), text: text.slice(0, 60) };
+  const proposed = isCard && !isUnattended ? undefined : 'IN';
+  const isIn = table.report.require('PLAIN_AMOUNTS', ['IN', 'OUT'], values, proposed) === 'IN';
+  const isAllIn = isIn && plain.length === payments.length;
+  if (isAllIn) table.report.note('ALL_RECEIVED');
+  if (isIn && isCard) table.report.note('CARD_SIGNS');
+  for (const payment of payments) {
+    if (!payment.sign || !isIn) payment.sign = hasMinus(payment) === isIn ? -1 : 1;
+    if (isAllIn && outWords.test(wordsOf(payment.line.cells.join(' ')))) payment.doubts.push('DIRECTION');
+  }
+}

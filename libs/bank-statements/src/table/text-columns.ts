@@ -1,0 +1,27 @@
+// Finds the columns that say who paid and what for, and the one with the bank's own number.
+import { difference, uniq } from 'es-toolkit';
+import { wordsOf } from '@jointly/tables';
+import type { Sample } from './sample';
+
+/** Banks number their bookings with digits and codes. Words come from the payer. */
+const hasWords = (text: string): boolean => /(?:^|\s)\p{L}{3,}(?:\s|$)/u.test(text) && !/^(NONREF|NOTPROVIDED)$/.test(text);
+
+/** Such a heading names a reference. Others name the number of a customer, a card or an item. */
+const namesReference = (heading: string): boolean => /r[ei]f(?:er|\b)/.test(wordsOf(heading));
+
+/** @param free the columns that have no other meaning */
+export function findTextColumns(sample: Sample, amounts: readonly number[], free: readonly number[]) {
+  const { table, lines } = sample;
+  const numbered = uniq([...sample.headed('reference'), ...(table.proposed.reference ?? [])]);
+  const filled = sample.columnsWith(() => true, numbered.filter((column) => free.includes(column)));
+  const withWords = filled.filter((column) => lines.some((line) => hasWords(line.text(column))));
+  const chosen = sample.headed('reference').filter((column) => table.chosen.has(column));
+  const reference = [...chosen, ...difference(filled, withWords)].slice(0, 1);
+  const ofPayer = filled.filter((column) => withWords.includes(column) || namesReference(table.headingOf(column)));
+  // Words below an unknown heading may name the payer.
+  const headed = sample.headed('text');
+  const others = headed.length > 0 ? sample.unknown : difference(sample.columns, sample.headed('other'));
+  const unknown = sample.columnsWith((cell) => /\p{L}/u.test(`${cell}`), difference(others, [...amounts, ...numbered]));
+  const text = uniq([...headed, ...ofPayer, ...unknown]).filter((column) => free.includes(column));
+  return { reference, text: difference(text, reference) };
+}
