@@ -17,7 +17,9 @@ async function read(...list: Parameters<typeof reading>): Promise<string[]> {
   const open = [...faults, ...questions.filter(({ answer }) => !answer)];
   if (open.length > 0) return open.map(({ code }) => code);
   return withFeeRows(rows).map(({ value, remarks }) =>
-    [value && (value.direction === 'IN' ? '+' : '-') + value.amount, ...remarks.map(({ code }) => code)].join(' ').trim(),
+    [value && (value.direction === 'IN' ? '+' : '-') + value.amount, ...remarks.map(({ code }) => code)]
+      .join(' ')
+      .trim(),
   );
 }
 
@@ -30,17 +32,20 @@ describe('A column of fees', () => {
   const [gross, net] = [withBalances('80.00', '118.00'), withBalances('80.00', '120.00')];
   const ownRow = [...net, '2026-03-03,Service,-2.00,0.00,118.00'];
 
-  it.each([[gross], [net], [ownRow], [withBalances('', '')]])('is asked about, whatever the balance: %j', async (list) => {
-    const { questions, rows } = await reading(list);
-    expect(questions).toContainEqual(
-      expect.objectContaining({
-        code: 'FEES',
-        answer: undefined,
-        values: { row: '3', text: 'Farm', heading: 'Fee', amount: '40.00', fee: '2.00', gross: '42.00' },
-      }),
-    );
-    expect(new Set(rows.map(({ status }) => status))).toEqual(new Set(['WAITING']));
-  });
+  it.each([[gross], [net], [ownRow], [withBalances('', '')]])(
+    'is asked about, whatever the balance: %j',
+    async (list) => {
+      const { questions, rows } = await reading(list);
+      expect(questions).toContainEqual(
+        expect.objectContaining({
+          code: 'FEES',
+          answer: undefined,
+          values: { row: '3', text: 'Farm', heading: 'Fee', amount: '40.00', fee: '2.00', gross: '42.00' },
+        }),
+      );
+      expect(new Set(rows.map(({ status }) => status))).toEqual(new Set(['WAITING']));
+    },
+  );
 
   it.each([
     ['BESIDE_AMOUNT', gross, ['+80', '+40', '-2']],
@@ -63,7 +68,11 @@ describe('A column of fees', () => {
   });
 
   it('is added to a second one, and refused in another currency', async () => {
-    const list = ['Date,Paid in,Paid out,Fee,Commission', '2026-03-02,120.00,,2.00,1.00', '2026-03-03,,50.00,1.00 USD,'];
+    const list = [
+      'Date,Paid in,Paid out,Fee,Commission',
+      '2026-03-02,120.00,,2.00,1.00',
+      '2026-03-03,,50.00,1.00 USD,',
+    ];
     expect(await read(list, { answers: { FEES: 'BESIDE_AMOUNT' } })).toEqual(['+120', '-3', 'NO_AMOUNT']);
   });
 });

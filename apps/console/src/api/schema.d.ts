@@ -491,6 +491,13 @@ export type introspection_types = {
       'onlyInBookTotal': { name: 'onlyInBookTotal'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'onlyInList': { name: 'onlyInList'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'UnbookedBankRow'; ofType: null; }; }; }; } };
       'onlyInListTotal': { name: 'onlyInListTotal'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } }; }; };
+    'BankQuestion': { kind: 'OBJECT'; name: 'BankQuestion'; fields: { 'answer': { name: 'answer'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
+      'code': { name: 'code'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'example': { name: 'example'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; } };
+      'options': { name: 'options'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } }; }; };
+    'BankReading': { kind: 'OBJECT'; name: 'BankReading'; fields: { 'id': { name: 'id'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'ID'; ofType: null; }; } };
+      'questions': { name: 'questions'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BankQuestion'; ofType: null; }; }; }; } };
+      'unusedColumns': { name: 'unusedColumns'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'SCALAR'; name: 'String'; ofType: null; }; }; }; } }; }; };
     'BankRow': { kind: 'OBJECT'; name: 'BankRow'; fields: { 'amount': { name: 'amount'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Money'; ofType: null; }; } };
       'categoryAccount': { name: 'categoryAccount'; type: { kind: 'SCALAR'; name: 'String'; ofType: null; } };
       'certainty': { name: 'certainty'; type: { kind: 'NON_NULL'; name: never; ofType: { kind: 'ENUM'; name: 'Certainty'; ofType: null; }; } };
@@ -3843,6 +3850,7 @@ export type introspection_types = {
       'balanceSheet': { name: 'balanceSheet'; type: { kind: 'OBJECT'; name: 'BalanceSheet'; ofType: null; } };
       'bankColumns': { name: 'bankColumns'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'ListColumn'; ofType: null; }; }; } };
       'bankComparison': { name: 'bankComparison'; type: { kind: 'OBJECT'; name: 'BankComparison'; ofType: null; } };
+      'bankReading': { name: 'bankReading'; type: { kind: 'OBJECT'; name: 'BankReading'; ofType: null; } };
       'bankRows': { name: 'bankRows'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'BankRow'; ofType: null; }; }; } };
       'batchDisputes': { name: 'batchDisputes'; type: { kind: 'LIST'; name: never; ofType: { kind: 'NON_NULL'; name: never; ofType: { kind: 'OBJECT'; name: 'Dispute'; ofType: null; }; }; } };
       'bookSummary': { name: 'bookSummary'; type: { kind: 'OBJECT'; name: 'BookSummary'; ofType: null; } };

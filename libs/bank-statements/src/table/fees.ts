@@ -71,7 +71,7 @@ function readingByBalance(currencies: readonly (readonly Entry[])[]): FeeReading
 function findRepeated(payments: readonly Payment[]): Set<Payment> {
   const withFee = payments.filter(({ fee }) => fee > 0);
   const paidOut = new Set(payments.flatMap(({ amount, sign, fee }) => (sign !== 1 && fee === 0 ? amount : [])));
-  const groups = [...withFee.map((one) => [one]), ...groupBy(withFee, ({ day }) => day).values(), withFee];
+  const groups = [...withFee.map((one) => [one]), ...groupBy(withFee, ({ written }) => written.day).values(), withFee];
   return new Set(groups.filter((group) => paidOut.has(sumBy(group, ({ fee }) => fee))).flat());
 }
 

@@ -83,7 +83,9 @@ function readAmounts(line: BankLine, format: TableFormat): Omit<Written, 'day'> 
   if (unreadable !== undefined) return { remark: 'NO_AMOUNT', at: unreadable };
   const [column = gross[0] ?? 'net', another] = gross.filter((meaning) => read(meaning)!.minor !== 0);
   if (another) return { remark: 'NO_AMOUNT', at: another };
-  const foreignFee = columns.fee?.find((at) => isOtherCurrency(read(at), read(column)?.currency ?? currencyOf(line, format)));
+  const foreignFee = columns.fee?.find((at) =>
+    isOtherCurrency(read(at), read(column)?.currency ?? currencyOf(line, format)),
+  );
   if (foreignFee !== undefined) return { remark: 'NO_AMOUNT', at: foreignFee };
   const net = column === 'net' || isBlank(line.cell('net')) ? undefined : read('net')!.minor;
   return { ...read(column)!, column, net, fee: sumBy(columns.fee ?? [], (at) => read(at)!.minor) };

@@ -25,7 +25,11 @@ const hasMoney = ({ lines }: Sample, column: number): boolean =>
   lines.some((line) => isFilled(line, column) && /[.,]\d{1,3}\D*$|\p{Sc}|\b[A-Z]{3}\b/u.test(line.text(column)));
 
 /** @param amounts the columns whose cells are amounts */
-export function findMoneyColumns(sample: Sample, amounts: readonly number[], { currency, decimals }: Books): MoneyColumns {
+export function findMoneyColumns(
+  sample: Sample,
+  amounts: readonly number[],
+  { currency, decimals }: Books,
+): MoneyColumns {
   const unknown = intersection(sample.unknown, amounts);
   const payments = findPayments(sample, amounts);
   const paid = Object.values(payments).flat();
@@ -36,9 +40,14 @@ export function findMoneyColumns(sample: Sample, amounts: readonly number[], { c
   const named = union(sample.whole('fee'), intersection(sample.headed('fee'), amounts));
   const fee = difference(named, [...paid, ...rates, ...codes]);
   const refund = difference(intersection(sample.headed('refund'), amounts), paid);
-  const unused = difference([...unknown, ...headedAmong(sample, amounts, 'amount', 'in', 'out')], [...paid, ...balance]);
+  const unused = difference(
+    [...unknown, ...headedAmong(sample, amounts, 'amount', 'in', 'out')],
+    [...paid, ...balance],
+  );
   // Beside columns for money in and out, a column of amounts may only repeat them.
-  const unexplained = unused.filter((column) => (decimals === 0 || hasMoney(sample, column)) && !repeats(sample, column, paid));
+  const unexplained = unused.filter(
+    (column) => (decimals === 0 || hasMoney(sample, column)) && !repeats(sample, column, paid),
+  );
   return { ...payments, balance, fee, refund, unexplained };
 }
 
@@ -54,7 +63,14 @@ function headedAmong(sample: Sample, amounts: readonly number[], ...meanings: re
 /** Whether a column has in each row the size that one of the others has. */
 function repeats({ lines }: Sample, column: number, others: readonly number[]): boolean {
   const sizeIn = (line: BankLine, at: number | undefined) => Math.abs(toNumber(line.cell(at), 0)) || 0;
-  return lines.every((line) => sizeIn(line, column) === sizeIn(line, others.find((one) => isFilled(line, one))));
+  return lines.every(
+    (line) =>
+      sizeIn(line, column) ===
+      sizeIn(
+        line,
+        others.find((one) => isFilled(line, one)),
+      ),
+  );
 }
 
 /** One column of amounts, or one for each direction. Empty if the headings have both, and neither is clearly meant. */
@@ -64,7 +80,10 @@ function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns 
   // Headings such as "Value" or "Debit credit" can also stand above the amounts.
   const amount = headed('amount').length > 0 ? headed('amount') : headed('valueDay', 'side');
   const net = headed('net');
-  const single = { amount: amount.length + net.length > 0 ? amount : guessAmount(sample, unknown, headed('balance')), net };
+  const single = {
+    amount: amount.length + net.length > 0 ? amount : guessAmount(sample, unknown, headed('balance')),
+    net,
+  };
   if (headed('in', 'out').length === 0 || sample.isChosen('amount')) return single;
   const pair = withOpposite(sample, headed('in'), headed('out'), [...unknown, ...headed('fee', 'refund')]);
   const sides = Object.values(pair).flat();

@@ -4,7 +4,8 @@ import { wordsOf } from '@jointly/tables';
 import type { Sample } from './sample';
 
 /** Banks number their bookings with digits and codes. Words come from the payer. */
-const hasWords = (text: string): boolean => /(?:^|\s)\p{L}{3,}(?:\s|$)/u.test(text) && !/^(NONREF|NOTPROVIDED)$/.test(text);
+const hasWords = (text: string): boolean =>
+  /(?:^|\s)\p{L}{3,}(?:\s|$)/u.test(text) && !/^(NONREF|NOTPROVIDED)$/.test(text);
 
 /** Such a heading names a reference. Others name the number of a customer, a card or an item. */
 const namesReference = (heading: string): boolean => /r[ei]f(?:er|\b)/.test(wordsOf(heading));
@@ -13,7 +14,10 @@ const namesReference = (heading: string): boolean => /r[ei]f(?:er|\b)/.test(word
 export function findTextColumns(sample: Sample, amounts: readonly number[], free: readonly number[]) {
   const { table, lines } = sample;
   const numbered = uniq([...sample.headed('reference'), ...(table.proposed.reference ?? [])]);
-  const filled = sample.columnsWith(() => true, numbered.filter((column) => free.includes(column)));
+  const filled = sample.columnsWith(
+    () => true,
+    numbered.filter((column) => free.includes(column)),
+  );
   const withWords = filled.filter((column) => lines.some((line) => hasWords(line.text(column))));
   const chosen = sample.headed('reference').filter((column) => table.chosen.has(column));
   const reference = [...chosen, ...difference(filled, withWords)].slice(0, 1);

@@ -9,7 +9,10 @@ import { readBankList } from './read-bank-list';
 const question = defineDocument('BankQuestion', 'A way in which a bank statement can mean several things.', {
   code: described(Type.String(), 'Its name in `choices.answers`, such as "FEES" or "COLUMN:amount".'),
   options: described(Type.Array(Type.String()), 'The possible answers.'),
-  answer: nullable(Type.String(), 'What was sent, or else what is assumed. While it is null, `bankRows` reads nothing.'),
+  answer: nullable(
+    Type.String(),
+    'What was sent, or else what is assumed. While it is null, `bankRows` reads nothing.',
+  ),
   example: described(Type.String(), 'What the statement says, such as the text of a row or the headings in question.'),
 });
 

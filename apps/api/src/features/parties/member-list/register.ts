@@ -1,4 +1,5 @@
 // The register of enterprises, as a list of members is compared with it.
+import { uniq } from 'es-toolkit';
 import {
   associationStream,
   enterpriseStream,
@@ -11,6 +12,7 @@ import {
 } from '@jointly/domain';
 import { wholeList, type EnterpriseDocument, type MandateDocument, type PersonDocument } from '@jointly/read-models';
 import type { ReadModels } from '@jointly/installation';
+import type { PersonId } from '@jointly/kernel';
 import { plain } from '../../../core/lists/search';
 import { hasEnded } from '../has-ended';
 import { nextMemberNumber } from '../member-numbers.queries';
@@ -97,9 +99,9 @@ export async function loadRegister(models: ReadModels): Promise<Register> {
   };
 }
 
-async function loadOfficerIds({ association, load, clock }: ReadModels): Promise<string[]> {
+async function loadOfficerIds({ association, load, clock }: ReadModels): Promise<PersonId[]> {
   const grants = grantsIn((await load<AssociationState>(associationStream(association))).state);
-  return [...new Set(grants.flatMap(({ personId, end }) => (end === undefined || clock.now() < end ? personId : [])))];
+  return uniq(grants.flatMap(({ personId, end }) => (end === undefined || clock.now() < end ? personId : [])));
 }
 
 /** The enterprise that the number is reserved for, unless a correction has freed the number. */

@@ -8,7 +8,9 @@ async function read(lines: readonly string[], answers: Readonly<Record<string, s
   const open = [...list.faults, ...list.questions.filter(({ answer }) => !answer)];
   if (open.length > 0) return open.map(({ code, values }) => `${code} ${values['text'] ?? ''}`.trim()).join();
   const unused = list.notes.find(({ code }) => code === 'UNUSED_COLUMNS')?.values['text'];
-  return `${Object.values(list.rows[0]?.value ?? {}).flat().join()}; unused: ${unused ?? ''}`;
+  return `${Object.values(list.rows[0]?.value ?? {})
+    .flat()
+    .join()}; unused: ${unused ?? ''}`;
 }
 
 const withRows = (headings: string, row: (number: number) => string) => [headings, ...[1, 2, 3, 4].map(row)];
@@ -21,7 +23,9 @@ describe('The columns of a list of members', () => {
   ])('are asked about with the headings %s', async (headings, asked) => {
     const list = withRows(headings, (number) => `Hills ${number};Elm ${number};091122334${number}`);
     expect(await read(list)).toBe(asked);
-    expect(await read(list, { 'COLUMN:enterprise': 'B' })).toBe(`Elm 1,+251911223341; unused: ${headings.split(';')[0]}`);
+    expect(await read(list, { 'COLUMN:enterprise': 'B' })).toBe(
+      `Elm 1,+251911223341; unused: ${headings.split(';')[0]}`,
+    );
   });
 
   it('never name the members after a region that repeats', async () => {
@@ -31,7 +35,11 @@ describe('The columns of a list of members', () => {
 
   it.each([
     ['Name;Business type', (number: number) => `Elm ${number};Dairy`, 'Elm 1; unused: Business type'],
-    ['Name;Registration date', (number: number) => `Elm ${number};2020-01-0${number}`, 'Elm 1; unused: Registration date'],
+    [
+      'Name;Registration date',
+      (number: number) => `Elm ${number};2020-01-0${number}`,
+      'Elm 1; unused: Registration date',
+    ],
     ['Name;Web address', (number: number) => `Elm ${number};www.elm${number}.example`, 'Elm 1; unused: Web address'],
     ['Business;Owner;Ring', (number: number) => `Elm ${number};Ada;091122334${number}`, 'Elm 1,Ada; unused: Ring'],
     ['Name;TIN;Member no', (number: number) => `Elm ${number};77${number};${number}`, 'Elm 1,771; unused: Member no'],

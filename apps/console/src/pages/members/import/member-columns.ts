@@ -42,7 +42,8 @@ function fits(table: Table, meaning: Meaning, column: number): boolean {
   if (meaning === 'phone' || meaning === 'email') return hasMostly(meaning === 'phone' ? isPhone : isEmail);
   if (meaning === 'yearOfBirth') return hasMostly((text) => /(19|20)\d\d/.test(text));
   if (meaning === 'sex' || meaning === 'village') return hasMostly(isName);
-  if (meaning === 'registrationNumber' || meaning === 'memberNumber') return hasMostly(isNumber) && isVaried(table, column);
+  if (meaning === 'registrationNumber' || meaning === 'memberNumber')
+    return hasMostly(isNumber) && isVaried(table, column);
   const isContact = (meaning === 'person' || meaning === 'contact') && (hasMostly(isPhone) || hasMostly(isEmail));
   return isContact || (hasMostly(isName) && isVaried(table, column));
 }
@@ -93,7 +94,7 @@ function withNames(table: Table, { name, ...others }: Found): Found {
 }
 
 function unknownNames(table: Table): number[] {
-  const known = [...Object.values(table.columns).flat(), ...table.chosen.keys()];
+  const known = [...Object.values(table.columns).flatMap((columns = []) => columns), ...table.chosen.keys()];
   return difference(range(Math.min(60, table.heading.cells.length)), known).filter((one) => fits(table, 'name', one));
 }
 

@@ -34,7 +34,7 @@ function findOpenAmounts(table: Table, amountsDue: readonly number[]): number[] 
   const named = uniq([...balance, ...hinted, ...amountsDue]);
   const isClear = (named.length > 0 ? named : amount).every((column) => isSure(table, column));
   if (isClear || (named.length === 0 && paid)) return named;
-  const known = [...Object.values(columns).flat(), ...chosen.keys()];
+  const known = [...Object.values(columns).flatMap((some = []) => some), ...chosen.keys()];
   const unknown = difference(range(Math.min(60, heading.cells.length)), known);
   const rivals = [...(paid ? [] : amount), ...unknown.filter((column) => table.hasMostly(column, hasDecimals))];
   return uniq([...named, ...rivals]);

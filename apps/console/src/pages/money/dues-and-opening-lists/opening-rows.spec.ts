@@ -98,7 +98,9 @@ describe('An imported list of opening debts', () => {
     ['Opening balance;Year end', ['B', 'C']],
   ])('asks which of %s is still open', async (amounts, options) => {
     const content = `Name;${amounts}\nAlmaz Oil;700.00;55.00`;
-    expect((await readList(opening, { content, known })).questions).toMatchObject([{ code: 'COLUMN:balance', options }]);
+    expect((await readList(opening, { content, known })).questions).toMatchObject([
+      { code: 'COLUMN:balance', options },
+    ]);
     const answers = [{ question: 'COLUMN:balance', answer: 'C' }];
     expect(await read(content, { answers })).toEqual(['almaz RECEIVABLE 55.00']);
   });

@@ -1,0 +1,64 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
+import { signIn } from '../driver';
+
+const statement = (day: number) =>
+  [
+    'ID,Date,Description,Amount,Fees,Balance,Channel no',
+    `A-1,2025-12-${day},Presser 0,70.00,0.00,370.00,5`,
+    `A-2,2025-12-${day},Presser 1,40.00,2.00,410.00,5`,
+    `A-3,2025-12-${day},Cost of A-2,-2.00,0.00,408.00,5`,
+  ].join('\n');
+
+test('A statement that can mean several things', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2, ['coordinator', 'treasurer']);
+  const { treasurer } = village.by;
+  const [page] = await signIn(server, village, [treasurer]);
+
+  async function paste(text: string): Promise<void> {
+    await page.goto(`${server.url}/village/money/bank`);
+    await page.locator('textarea[name=text]').fill(text);
+    await page.getByRole('button', { name: 'Preview' }).click();
+  }
+  const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
+  const amounts = async () =>
+    (await page.getByRole('table', { name: 'Rows as they will be saved' }).locator('td.num').allInnerTexts()).sort();
+
+  await step('makes the page ask about its fees with one of its rows, and remember the answer', async () => {
+    await paste(statement(15));
+    await page.getByText('Row 3 (Presser 1) has the amount 40.00, and 2.00 under “Fees”.').waitFor();
+    expect(await page.getByRole('button', { name: /^Enter/ }).count()).toBe(0);
+    await page.getByLabel('The fee has a row of its own').check();
+    await update();
+    expect(await amounts()).toEqual(['40.00', '70.00', '−2.00']);
+    await page.getByLabel('Another member').first().fill('Presser 0');
+    await page.getByRole('button', { name: /^Enter/ }).click();
+    await paste(statement(29));
+    expect(await amounts()).toEqual(['40.00', '70.00', '−2.00']);
+  });
+
+  await step('makes the page ask which of two columns has the amounts', async () => {
+    await paste('Date,Name,Source amount,Target amount\n2025-12-16,Presser 0,10.00,11.00');
+    await page.getByText('Source amount, Target amount').first().waitFor();
+    expect(await amounts()).toEqual([]);
+  });
+
+  await step('shows a program the question, and takes its answer', async () => {
+    const text = JSON.stringify(statement(16));
+    const { bankReading } = await treasurer.ask(
+      `{ bankReading(text: ${text}) { questions { code options answer } unusedColumns } }`,
+    );
+    expect(bankReading).toEqual({
+      questions: [{ code: 'FEES', options: ['BESIDE_AMOUNT', 'IN_AMOUNT', 'OWN_ROW'], answer: null }],
+      unusedColumns: ['Channel no'],
+    });
+    const read = (choices: string) =>
+      treasurer.ask(`{ bankRows(text: ${text}, choices: ${choices}) { amount { amount } } }`);
+    await expect(read('{}')).rejects.toThrow(/Answer FEES in `choices.answers`/);
+    const { bankRows } = await read('{ answers: [{ question: "FEES", answer: "OWN_ROW" }] }');
+    expect(bankRows).toEqual(['70.00', '40.00', '2.00'].map((amount) => ({ amount: { amount } })));
+  });
+});
