@@ -80,6 +80,7 @@ export async function castFor(server: SpawnedServer, roles: readonly string[]) {
     readingId: reading.id,
     runId: assetId,
     lotId: saleId,
+    placeId: roundId,
     offerId: purchaseId,
     deliveryId: purchaseId,
     invoiceId: purchaseId,

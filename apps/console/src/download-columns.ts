@@ -67,6 +67,8 @@ export const downloadColumns = {
   participants,
   'participants.shared': participants,
   payments: ['date', 'name', 'kind', 'purpose', 'reference', 'amount', 'in', 'out', 'currency', 'status', 'recorded'],
+  placeGoods: ['place', 'article', 'code', 'quantity', 'unit'],
+  placeMembers: ['member', 'place', 'goods'],
   priceChanges: ['article', 'kind', 'before', 'after'],
   priceList: ['name', 'code', 'unit', 'case', 'tax', 'alone', 'price'],
   purchaseOrder: ['article', 'code', 'quantity', 'cases', 'price', 'amount', 'unit', 'number'],

@@ -8,6 +8,7 @@ import { advance, anyBook, bookField, ending, reason, type Course, type Detours 
 import { payIn } from './payments';
 import { correctBasket } from './round-correcting';
 import { otherPapers } from './round-papers';
+import { assignPlace, choosePlaces } from './round-places';
 import { afterBilling, afterReceipt, handOut, invoiceAndBill, receive, roundOf } from './round-settling';
 
 const articles = [
@@ -85,6 +86,7 @@ const whileOpen: Detours = {
   'it is called off': ending((play, roundId) => play.officer(domain.CancelOrderRound, { roundId, reason })),
   'a member empties its basket': (play, roundId) =>
     play.member(domain.SetBasket, { roundId, enterpriseId: play.dice.pick(members), lines: [] }),
+  'members choose among several places': choosePlaces,
   'a member orders by phone': (play, roundId) => {
     const enterpriseId = play.dice.pick(members.toReversed());
     play.officer(domain.RecordPhoneOrder, { roundId, enterpriseId, lines: basketLines({ FLOUR: 5, OIL: 6 }) });
@@ -135,6 +137,7 @@ export const round: Course = {
         'an unsigned excess stays unpaid': leaveUnsignedUnpaid,
         ...afterReceipt,
         ...otherPapers,
+        'an officer enters where a member collects': assignPlace,
         'a basket is corrected after the delivery': correctBasket,
         'a basket is taken out after the delivery': takeOutDeliveredBasket,
       },

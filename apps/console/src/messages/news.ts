@@ -95,6 +95,10 @@ function moreAbout({ t, format }: MemberVisit, news: News, withAmounts: boolean)
         ? { sentences: [most], details: [withFullStop(goods.join('; ') || t('round.answer.EMPTY'))] }
         : {};
     }
+    case 'PLACE_CHANGED':
+      return { sentences: [place && withFullStop(t('message.collectAt', { place }))] };
+    case 'PLACE_REMOVED':
+      return { sentences: [place && t('message.placeRemoved', { place })] };
     case 'COLLECTION_CHANGED': {
       const day = news.at && t('message.goodsExpected', { time: format.dayAndTime(news.at) });
       return { sentences: [day && withFullStop(day), place && withFullStop(t('message.collectAt', { place }))] };

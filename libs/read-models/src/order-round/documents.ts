@@ -3,6 +3,7 @@ import { Type } from '@sinclair/typebox';
 import {
   approvalGroundSchema,
   baselineBasisSchema,
+  collectionPlaceSchema,
   dueAtSchema,
   freeLineSchema,
   frozenFields,
@@ -141,6 +142,10 @@ export const orderRoundShape = defineDocument('OrderRound', 'One order of many a
   ...frozenFields,
   agreementId: described(idSchema, 'The supply agreement. Null for members.'),
   priceListId: described(idSchema, 'The price list. Null for members, who read `articles`.'),
+  places: described(
+    Type.Array(collectionPlaceSchema),
+    'The places to collect, if it has several. Empty if all members collect as `pickUp` says.',
+  ),
   phase: described(roundPhaseSchema, 'The step that it has reached, in the words of its own kind.'),
   progress: nullable(
     progressSchema,
@@ -176,6 +181,22 @@ export interface AnswerDocument extends Listed {
   readonly leftOutReason?: SealedAt;
   /** Set if a basket was moved to the member or away from it. */
   readonly mended?: { readonly how: 'ADDED' | 'REMOVED' | 'CORRECTED'; readonly at: Instant };
+}
+
+export interface PlaceChoice {
+  readonly placeId: string;
+  /** The last name of the place, which the round may no longer have. */
+  readonly name: string;
+  /** Set if it was chosen in an earlier round. */
+  readonly isCarried?: true;
+  /** Set if somebody else chose, changed or removed the place. The member is told of that. */
+  readonly changed?: { readonly at: Instant; readonly sequence: number };
+}
+
+/** The places that members have chosen, for the round with this id. */
+export interface PlaceChoicesDocument extends Listed {
+  readonly id: string;
+  readonly members: Readonly<Record<string, PlaceChoice>>;
 }
 
 /** The last hand-out to a member in a round. `since` is the number of its event. */

@@ -4,6 +4,7 @@ import type {
   AnswerDocument,
   HandOutDocument,
   OrderRoundDocument,
+  PlaceChoicesDocument,
   PriceListDocument,
   SupplyAgreementDocument,
 } from './documents';
@@ -54,6 +55,12 @@ export class OrderRoundQueries {
 
   memberHandOuts(enterprise: string, page: PageRequest): Promise<Page<HandOutDocument>> {
     return this.reader.newestFirst('handOuts', page, { enterprise });
+  }
+
+  /** The place that each member chose last, by its id. The round may no longer have that place. */
+  async placeChoices(roundId: string): Promise<PlaceChoicesDocument['members']> {
+    const [choices] = await this.reader.byIds('placeChoices', [roundId]);
+    return choices?.members ?? {};
   }
 
   roundAnswers(roundId: string, enterprises: readonly string[]): Promise<AnswerDocument[]> {

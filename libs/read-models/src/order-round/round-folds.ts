@@ -12,6 +12,7 @@ import {
   type FoldsInto,
 } from '../documents';
 import type { AnswerDocument, OrderRoundDocument } from './documents';
+import { carryChoices, choosePlace, setPlaces } from './places';
 import type { RoundTables } from './tables';
 
 type Event<Type extends RoundEvent['type']> = RecordedOfType<RoundEvent, Type>;
@@ -58,6 +59,7 @@ function openRound(event: Event<'OrderRoundOpened'>, { rounds, agreements }: Rou
   rounds.put(id, {
     id,
     bookId: bookIdOf(id),
+    places: [],
     ...round,
     since: event.sequence,
     phase: 'OPEN',
@@ -108,7 +110,12 @@ const setInvoiceStatus =
   });
 
 export const roundFolds: FoldsInto<RoundTables, RoundEvent> = {
-  OrderRoundOpened: openRound,
+  OrderRoundOpened: (event, tables) => {
+    openRound(event, tables);
+    carryChoices(event, tables);
+  },
+  RoundPlacesSet: setPlaces,
+  RoundPlaceChosen: choosePlace,
   PhoneOrderRecorded: documentsUnchanged,
   PhoneOrderTold: documentsUnchanged,
   BasketSet: setBasket,

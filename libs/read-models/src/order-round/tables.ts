@@ -6,6 +6,7 @@ import type {
   AnswerDocument,
   HandOutDocument,
   OrderRoundDocument,
+  PlaceChoicesDocument,
   PriceListDocument,
   SupplyAgreementDocument,
 } from './documents';
@@ -23,6 +24,7 @@ export const tables = {
     { enterprise: 'enterpriseId', agreement: 'agreementId', status: 'status' },
     [['enterprise']],
   ),
+  placeChoices: listed<PlaceChoicesDocument>(),
   handOuts: listed<HandOutDocument, 'enterprise'>({ enterprise: 'enterpriseId' }, [['enterprise']]),
 };
 

@@ -52,6 +52,9 @@ const laterActions = new Set([
   'withdrawAgendaItem',
   'correctBasket',
   'moveSalePromise',
+  'setRoundPlaces',
+  'chooseRoundPlace',
+  'assignRoundPlace',
 ]);
 
 export const inReleasedOrder = (actions: readonly ViewerAction[]): ViewerAction[] =>

@@ -12,6 +12,7 @@ import { loadReports } from '../sign-in/lost-phone.fields';
 import { isReminderHeldBack } from './held-back';
 import { newsOfPurchaseQuality, newsOfSaleQuality, newsOfSalesRules } from './news/edited-terms';
 import { newsOfMarks } from './news/marks';
+import { newsOfPlaces } from './news/places';
 import { newsOfPhoneOrders } from './news/phone-orders';
 import { newsOfDismissedNotices, newsOfInvoices, newsOfPayments } from './news/money';
 import type { FoundNews } from '../joint-actions/news';
@@ -85,6 +86,7 @@ const newsFinders = [
   newsOfRounds,
   newsOfHandOuts,
   newsOfCollection,
+  newsOfPlaces,
   newsOfPayments,
   newsOfDismissedNotices,
   newsOfInvoices,

@@ -1,6 +1,7 @@
 // Finds supply agreements and price lists, for officers.
 import { Type } from '@sinclair/typebox';
 import {
+  collectionPlaceSchema,
   editedRowsSchema,
   idSchema,
   instantSchema,
@@ -135,6 +136,7 @@ const nextRoundShape = defineDocument('NextRound', 'The input of `openOrderRound
   deliveryAt: nullable(instantSchema, 'As long after the deadline as last time.'),
   pickUp: nullable(nameSchema, 'As last time.'),
   deliveryAddress: nullable(nameSchema, 'As last time.'),
+  places: described(Type.Array(collectionPlaceSchema), 'The places to collect, which the round takes over by itself.'),
   refusal: nullable(userErrorShape, 'Why the viewer can’t open it like this. Null if they can.'),
 });
 
@@ -165,6 +167,7 @@ export const nextRound = defineField(supplyAgreementShape, 'nextRound', {
       ...round,
       clusterId: clusterId ?? null,
       pickUp: lastRound?.pickUp ?? null,
+      places: lastRound?.places ?? [],
       deliveryAddress: lastRound?.deliveryAddress ?? null,
       refusal: refusal ? userError(refusal) : null,
     };

@@ -1,6 +1,6 @@
 // What the API shows of baskets and of billing.
 import { Type, type Static } from '@sinclair/typebox';
-import { articleSchema, idSchema, memberIdSchema, unitPriceSchema } from '@jointly/domain';
+import { articleSchema, collectionPlaceSchema, idSchema, memberIdSchema, unitPriceSchema } from '@jointly/domain';
 import { described, enumSchema, moneySchema, nullable, quantityValueSchema } from '@jointly/kernel';
 import { defineDocument, sealedText } from '@jointly/read-models';
 import { userErrorShape } from '../../core/graphql/types/mutation-payload';
@@ -78,6 +78,11 @@ export const basketShape = defineDocument('Basket', 'A member’s part in an ord
   status: basketStatusSchema,
   number: nullable(Type.Integer(), 'Its number in the round. Null for members, and if it never had lines.'),
   ...contentFields,
+  place: nullable(
+    collectionPlaceSchema,
+    'Where the member collects, as chosen in this round or an earlier one. Null if it has not chosen, or if the round has one place.',
+  ),
+  removedPlace: nullable(Type.String(), 'The name of the place that the member chose, if the round no longer has it.'),
   paperWaits: described(Type.Boolean(), 'Whether a basket on paper waits for a second person.'),
   leftOutReason: nullable(sealedText, 'Why the basket is not in the order. Null if it was not left out.'),
   credit: nullable(

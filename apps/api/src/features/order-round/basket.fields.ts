@@ -19,6 +19,7 @@ import { BasketsArgs, LinesArgs } from './round.args';
 import { basketDraftShape, basketShape } from './basket-shapes';
 import { basketContents, basketStatus, draftBasket, shownSums } from './basket-view';
 import { nothingAhead, paidAheadIn } from './paid-ahead';
+import { isAtAskedPlace, loadPlaces, rankOfPlace } from './places';
 import { loadRound, pageOfAll, seesBaskets, type LoadedRound } from './reading';
 
 const waitsFor = [orderRounds, directory];
@@ -29,6 +30,7 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
   const own = await viewer.ownEnterprises();
   const answers = await models.orderRounds.roundAnswers(round.roundId, members);
   const paidAhead = await paidAheadIn(round, models);
+  const placeOf = await loadPlaces(round, models);
   const withPaper = new Set(round.words.valueSeq().map(({ enterpriseId }) => enterpriseId));
   return mapAsync(members, async (enterpriseId) => {
     const [basket, seesAccount] = [round.baskets.get(enterpriseId), viewer.seesMembers || own.includes(enterpriseId)];
@@ -39,6 +41,7 @@ async function shownBaskets(loaded: LoadedRound, members: readonly EnterpriseId[
       enterpriseId,
       status: basketStatus(basket),
       ...content,
+      ...placeOf(enterpriseId),
       paperWaits: withPaper.has(enterpriseId),
       ...ahead,
       number: (viewer.seesTotals && basket?.number) || null,
@@ -101,7 +104,9 @@ async function listMembers(
   models: ReadModels,
 ): Promise<Connection<EnterpriseId>> {
   const own = await viewer.ownEnterprises();
-  const isSeen = (member: EnterpriseId): boolean => seesBaskets(viewer, round) || own.includes(member);
+  const placeOf = await loadPlaces(round, models);
+  const isSeen = (member: EnterpriseId): boolean =>
+    (seesBaskets(viewer, round) || own.includes(member)) && isAtAskedPlace(args, placeOf(member));
   if (args.status === 'NO_ANSWER') {
     const only = { clusterId: round.clusterId, membership: 'MEMBER' } as const;
     const { entries } = await models.directory.enterprises(wholeList, only);
@@ -116,7 +121,8 @@ async function listMembers(
   const sorted = round.baskets
     .filter(fits)
     .sortBy((one) => one.enterpriseId)
-    .sortBy((one) => one.number || Infinity);
+    .sortBy((one) => one.number || Infinity)
+    .sortBy((one) => (args.byPlace ? rankOfPlace(round, placeOf(one.enterpriseId)) : 0));
   const members = [...sorted.keys()];
   return args.orderBy
     ? connectionOf(await pageByName(members, args, models), ({ id }) => id)

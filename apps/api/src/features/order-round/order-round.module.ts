@@ -18,6 +18,7 @@ import * as listChangesFields from './list-changes.fields';
 import * as nextStepFields from './next-step.fields';
 import * as orderFields from './order.fields';
 import * as papersFields from './papers.fields';
+import * as placesFields from './places.fields';
 import { agreementReturns, returns, roundMutations } from './round.mutations';
 import * as roundFields from './round.fields';
 import { roundsShownTo } from './round.fields';
@@ -39,6 +40,7 @@ import { PapersModule } from '../papers/papers.module';
       nextStepFields,
       orderFields,
       papersFields,
+      placesFields,
       priceListColumnsFields,
       roundFields,
     ),

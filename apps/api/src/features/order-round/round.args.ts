@@ -72,6 +72,15 @@ export class BasketsArgs extends MemberPageArgs {
 
   @OptionalArg(Boolean, 'Only those for which a hand-out was recorded.')
   withHandOut?: boolean | null;
+
+  @OptionalArg(ID, 'Only those that are collected at this one of the round’s `places`.')
+  placeId?: string | null;
+
+  @OptionalArg(Boolean, 'Only those whose member has not chosen a place.')
+  withoutPlace?: boolean | null;
+
+  @OptionalArg(Boolean, 'Lists them place by place, and last those without a place. `orderBy` overrides it.')
+  byPlace?: boolean | null;
 }
 
 export class LinesArgs {

@@ -15,8 +15,10 @@ export const roundCommands: CommandTarget = {
   aggregate: orderRound,
   id: 'roundId',
   parts: async (id, models) => {
-    const papers = standingPapers((await loadRound(id, models)).round);
-    return { invoiceId: [...papers.values()].map(({ owed }) => owed.invoiceId) };
+    const { round } = await loadRound(id, models);
+    const invoiceId = [...standingPapers(round).values()].map(({ owed }) => owed.invoiceId);
+    // The same rules hold for every place, so one is enough.
+    return { invoiceId, placeId: round.places?.slice(0, 1).map((place) => place.placeId) ?? [] };
   },
 };
 

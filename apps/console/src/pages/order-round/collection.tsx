@@ -1,19 +1,25 @@
 import { Input } from '../../components';
 import { useVisit } from '../../visit';
 
-type Collection = Readonly<Record<'deliveryAt' | 'pickUp' | 'deliveryAddress', string | null>>;
+type Collection = Readonly<Record<'deliveryAt' | 'pickUp' | 'deliveryAddress', string | null>> & {
+  readonly places: readonly { readonly name: string }[];
+};
 
 /** When and where the goods of a round arrive and are collected. */
 export function CollectionFields({ of }: { readonly of: Collection }) {
-  const { t } = useVisit();
+  const { t, format } = useVisit();
+  const hasPlaces = of.places.length > 0;
   return (
     <>
       <Input name="deliveryAt" label={t('round.open.deliveryAt')} value={of.deliveryAt} />
-      <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={of.pickUp} />
+      {hasPlaces && <p>{t('round.places.are', { names: format.list(of.places.map(({ name }) => name)) })}</p>}
+      {(!hasPlaces || of.pickUp) && (
+        <Input name="pickUp" label={t('round.pickUp')} hint={t('round.open.pickUpHint')} value={of.pickUp} />
+      )}
       <Input
         name="deliveryAddress"
         label={t('round.deliveryAddress')}
-        hint={t('round.open.deliveryAddressHint')}
+        hint={hasPlaces ? undefined : t('round.open.deliveryAddressHint')}
         value={of.deliveryAddress}
       />
     </>

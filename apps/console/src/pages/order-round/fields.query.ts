@@ -38,6 +38,12 @@ export const basketFields = graphql(`
     number
     status
     paperWaits
+    place {
+      placeId
+      name
+      details
+    }
+    removedPlace
     leftOutReason
     isPaidAhead
     waived {
@@ -104,6 +110,11 @@ export const roundFields = graphql(`
     closesAt
     deliveryAt
     pickUp
+    places {
+      placeId
+      name
+      details
+    }
     deliveryAddress
     orderedAt
     receivedAt

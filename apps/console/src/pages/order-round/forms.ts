@@ -3,6 +3,7 @@ import { requireShown } from '../../parts/lists/load-list';
 import { askAboutArticlePrices } from '../../parts/prices-alone/questions';
 import { refuseEmptyBasket, sendAsPhoneOrder } from './basket/editor';
 import { forgetUnsaved } from './basket/unsaved';
+import { dropRemovedPlaces } from './places/edit';
 import { requireQuantity } from './sheet';
 import { refuseUnnoticedReplacement } from './staff/empties';
 import { followCorrectedPrice } from './staff/price-correction';
@@ -11,10 +12,12 @@ import { showCorrection } from '../../parts/corrections/compared-figures';
 import { citeEarlierPaper } from '../../parts/corrections/earlier-paper';
 
 export const orderRoundForms = [
+  defineForm('assignRoundPlace'),
   defineForm('billRound'),
   defineForm('cancelOrderRound'),
   defineForm('changeRoundCollection', { replacesRecord: true }),
   defineForm('changeRoundDeadline', { replacesRecord: true }),
+  defineForm('chooseRoundPlace'),
   defineForm('confirmRoundHandOuts'),
   defineForm('correctBasket', { questions: [showCorrection], replacesRecord: true }),
   defineForm('endSupplierInterest'),
@@ -36,6 +39,7 @@ export const orderRoundForms = [
   defineForm('recordRoundReceipt', { questions: [showCorrectedCount], replacesRecord: true }),
   defineForm('setBasket', { checks: [refuseEmptyBasket, forgetUnsaved, sendAsPhoneOrder] }),
   defineForm('setBaskets'),
+  defineForm('setRoundPlaces', { checks: [dropRemovedPlaces], replacesRecord: true }),
   defineForm('stateSupplierInterest'),
   defineForm('voidRoundInvoice'),
 ];

@@ -3,7 +3,7 @@ import { groupBy } from '@jointly/kernel';
 import { loadAll } from '../../api/all';
 import { graphql, type ResultField } from '../../api/graphql';
 import { maySend } from '../../api/mutations';
-import { Hidden, LinkButton, PrintSheet, Table, type Column } from '../../components';
+import { EmptyState, Hidden, LinkButton, PrintSheet, Table, type Column } from '../../components';
 import type { Check } from '../../forms/define-form';
 import { readText } from '../../forms/form-text';
 import { unclear } from '../../texts/typed';
@@ -13,6 +13,9 @@ import { sumValues, writeValue } from '../../components/table/columns';
 import { isCalledOff } from './progress';
 import { subpage } from './staff/head';
 import { roundFields } from './fields.query';
+import { PlaceTabs, readAskedPlace } from './places/tabs';
+import { describePlace, isAt, placesWithNone } from './places/words';
+import { joinWithDots } from '../../texts/join';
 import { isPositive } from './words';
 import { LineInput, SlipInput, TreasurerWarning } from './article-lines';
 
@@ -35,9 +38,9 @@ const roundDocument = graphql(
 );
 
 const basketsDocument = graphql(`
-  query BasketsOfSheet($id: ID!, $after: String) {
+  query BasketsOfSheet($id: ID!, $after: String, $placeId: ID, $withoutPlace: Boolean) {
     orderRound(id: $id) {
-      baskets(first: 100, after: $after, orderBy: NAME) {
+      baskets(first: 100, after: $after, orderBy: NAME, placeId: $placeId, withoutPlace: $withoutPlace) {
         pageInfo {
           hasNextPage
           endCursor
@@ -46,6 +49,9 @@ const basketsDocument = graphql(`
           enterprise {
             id
             name
+          }
+          place {
+            placeId
           }
           lines {
             planned
@@ -63,17 +69,24 @@ const basketsDocument = graphql(`
   }
 `);
 
+type SheetRound = ResultField<typeof roundDocument, 'orderRound'>;
+
 /** The articles by their names, each with its members by their names. `at` is a share's place in the hand-out. */
-async function loadArticles({ query, format }: MemberVisit, id: string) {
-  const baskets = await loadAll(async (after) => (await query(basketsDocument, { id, after })).orderRound?.baskets);
-  const shares = baskets.flatMap(({ enterprise, lines }, row) =>
-    lines.flatMap(({ article, planned, taken }, place) => {
+async function loadArticles(visit: MemberVisit, round: SheetRound) {
+  const { query, format } = visit;
+  const asked = { id: round.id, ...readAskedPlace(visit, round) };
+  const baskets = await loadAll(
+    async (after) => (await query(basketsDocument, { ...asked, after })).orderRound?.baskets,
+  );
+  const shares = baskets.flatMap(({ enterprise, place, lines }, row) =>
+    lines.flatMap(({ article, planned, taken }, position) => {
       if (!isPositive(planned) && !isPositive(taken)) return [];
-      const at = { member: `members.${row}`, line: `members.${row}.lines.${place}` };
+      const at = { member: `members.${row}`, line: `members.${row}.lines.${position}` };
       const quantity = { value: taken!, unit: article.unit };
       return {
         article,
         at,
+        place,
         quantity,
         expected: isPositive(planned) ? planned : null,
         enterpriseId: enterprise!.id,
@@ -89,7 +102,7 @@ async function loadArticles({ query, format }: MemberVisit, id: string) {
 type Shares = Awaited<ReturnType<typeof loadArticles>>[number];
 
 interface SheetProps {
-  readonly round: ResultField<typeof roundDocument, 'orderRound'>;
+  readonly round: SheetRound;
   readonly articles: readonly Shares[];
 }
 
@@ -99,7 +112,7 @@ const articleColumn = ({ t, format }: MemberVisit): Column<Shares> => ({
   note: (shares) => writeValue(sumValues(shares.map(({ quantity }) => quantity)), format),
 });
 
-function Printed({ round, articles }: SheetProps) {
+function Sheet({ round, articles, where }: SheetProps & { readonly where: string | null }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const list = (shares: Shares) => (
@@ -112,7 +125,7 @@ function Printed({ round, articles }: SheetProps) {
     </ul>
   );
   return (
-    <PrintSheet from={nameOfBook(visit)} title={round.title} details={round.pickUp}>
+    <PrintSheet from={nameOfBook(visit)} title={round.title} details={where}>
       <Table
         name={t('round.sheet.title')}
         rows={articles}
@@ -122,6 +135,18 @@ function Printed({ round, articles }: SheetProps) {
       />
     </PrintSheet>
   );
+}
+
+/** Each place has a sheet of its own, which starts a page. */
+function Printed({ round, articles }: SheetProps) {
+  const visit = useMemberVisit();
+  if (round.places.length === 0) return <Sheet round={round} articles={articles} where={round.pickUp} />;
+  if (articles.length === 0) return <EmptyState icon="basket" title={visit.t('round.places.noGoods')} />;
+  return placesWithNone(round).map((place) => {
+    const here = articles.map((shares) => shares.filter(isAt(place))).filter((shares) => shares.length > 0);
+    const where = joinWithDots(describePlace(visit, place), round.pickUp);
+    return here.length > 0 && <Sheet round={round} articles={here} where={where} />;
+  });
 }
 
 export const requireQuantity: Check = (form) =>
@@ -185,15 +210,16 @@ export const sheetPage: Page = async (visit, id = '') => {
   const { t, query, address } = visit;
   const round = (await query(roundDocument, { id })).orderRound;
   if (!round?.orderedAt || isCalledOff(round) || !(isStaff(visit) || round.disclosure === 'OPEN')) return undefined;
-  const [sheet, title] = [{ round, articles: await loadArticles(visit, id) }, t('round.sheet.title')];
+  const [sheet, title] = [{ round, articles: await loadArticles(visit, round) }, t('round.sheet.title')];
   const isForm =
     maySend(round, 'recordRoundHandOut') && sheet.articles.length > 0 && !address.searchParams.has('paper');
-  if (!isForm)
-    return subpage(visit, round, { title, note: !round.receivedAt && t('round.slips.early') }, <Printed {...sheet} />);
+  const tabs = <PlaceTabs round={round} />;
+  const note = !round.receivedAt && t('round.slips.early');
+  if (!isForm) return subpage(visit, round, { title, note }, [tabs, <Printed {...sheet} />]);
   const actions = (
     <LinkButton href={withParameter(visit, 'paper', '1')} icon="print">
       {t('round.sheet.paper')}
     </LinkButton>
   );
-  return subpage(visit, round, { title, note: t('round.sheet.about'), actions }, <Weights {...sheet} />);
+  return subpage(visit, round, { title, note: t('round.sheet.about'), actions }, [tabs, <Weights {...sheet} />]);
 };

@@ -59,6 +59,9 @@ export const orderRound: Aggregate<RoundState, RoundEvent> = {
       'VoidRoundInvoice',
       'BillRound',
       'CancelOrderRound',
+      'SetRoundPlaces',
+      'ChooseRoundPlace',
+      'AssignRoundPlace',
     ]),
     ...confirmationCommands<Round, RoundEvent, 'roundId'>('OrderRound', roundApproval, [
       commands.SetBasket,

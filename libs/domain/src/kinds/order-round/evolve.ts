@@ -167,6 +167,8 @@ const evolveRoundEvents = evolveByType<RoundState, RoundEvent>({
   TextEdited: unchanged,
   RoundDeadlineChanged: (round, { data: { closesAt } }) => ({ ...round, status: 'OPEN', closesAt }),
   RoundCollectionChanged: (round, { data }) => ({ ...round, ...data }),
+  RoundPlacesSet: (round, { data }) => ({ ...omit(round, ['places', 'pickUp']), ...data }),
+  RoundPlaceChosen: unchanged,
   // It waits like a basket on paper, so the same commands confirm and reject it.
   PhoneOrderRecorded: (round, { data: { wordId, ...basket }, metadata: { actor: recordedBy } }) => {
     const word = {

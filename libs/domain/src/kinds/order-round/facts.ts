@@ -78,6 +78,8 @@ export const roundFacts: FactTable<RoundState, RoundEvent> = {
     'TextEdited',
     'RoundDeadlineChanged',
     'RoundCollectionChanged',
+    'RoundPlacesSet',
+    'RoundPlaceChosen',
     'PhoneOrderRecorded',
     'PhoneOrderTold',
     'PoolProgressTold',

@@ -5,13 +5,14 @@ import { allottedTo, isWeighed, lightestFor, plannedFor } from '@jointly/domain'
 import type { ReadModels } from '@jointly/installation';
 import { Decimal, ifSet, indexBy, sumDecimalsBy, type EnterpriseId } from '@jointly/kernel';
 import { wholeList, type OrderRoundDocument } from '@jointly/read-models';
+import { describeOwnPlace } from '../../order-round/places';
 import { loadRound } from '../../order-round/reading';
 import { isRecent, type FindNews, type FoundNews } from '../../joint-actions/news';
 
 /** The member's newest baskets that are looked at. */
 const newest = { first: 20 };
 
-async function findRoundsOf(member: EnterpriseId, { orderRounds }: ReadModels): Promise<OrderRoundDocument[]> {
+export async function findRoundsOf(member: EnterpriseId, { orderRounds }: ReadModels): Promise<OrderRoundDocument[]> {
   const { entries } = await orderRounds.memberAnswers(member, newest, { status: 'FILLED' });
   const rounds = await orderRounds.roundsById(entries.map(({ roundId }) => roundId));
   return rounds.filter(({ calledOffAt }) => !calledOffAt);
@@ -40,13 +41,12 @@ export const newsOfMovedBaskets: FindNews = async (member, models) => {
 };
 
 export const newsOfCollection: FindNews = async (enterpriseId, models) =>
-  (await findRoundsOf(enterpriseId, models)).flatMap(
-    ({ id: subjectId, title, collectionChangedAt: version, ...round }) => {
-      if (!version || !isRecent(version, models)) return [];
-      const collection = ifSet({ at: round.deliveryAt, place: round.pickUp });
-      return { subjectId, title, became: 'COLLECTION_CHANGED', version, ...collection };
-    },
-  );
+  flatMapAsync(await findRoundsOf(enterpriseId, models), async (round): Promise<FoundNews[]> => {
+    const { id: subjectId, title, collectionChangedAt: version } = round;
+    if (!version || !isRecent(version, models)) return [];
+    const collection = ifSet({ at: round.deliveryAt, place: await describeOwnPlace(enterpriseId, round, models) });
+    return [{ subjectId, title, became: 'COLLECTION_CHANGED', version, ...collection }];
+  });
 
 /** Members without a basket learn a moved deadline from their task. */
 export const newsOfRoundDeadlines: FindNews = async (enterpriseId, models) =>
@@ -65,9 +65,10 @@ export const newsOfRounds: FindNews = async (member, models) => {
 
 async function newsFor(
   enterpriseId: EnterpriseId,
-  { id: subjectId, title, receivedAt: at, pickUp }: OrderRoundDocument,
+  listed: OrderRoundDocument,
   models: ReadModels,
 ): Promise<FoundNews[]> {
+  const { id: subjectId, title, receivedAt: at } = listed;
   const { round, articles } = await loadRound(subjectId, models);
   // The members' parts are still being recorded.
   if (round.allotting) return [];
@@ -92,7 +93,7 @@ async function newsFor(
       ...about,
       became: 'ARRIVED',
       at,
-      place: pickUp ?? null,
+      place: (await describeOwnPlace(enterpriseId, listed, models)) ?? null,
       cuts: lines.filter((one) => one.isReweighed),
     });
   if (cuts.length > 0) found.push({ ...about, became: 'CUT', version, cuts });

@@ -6,6 +6,7 @@ import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { ProposalsToDecide } from '../../../parts/approvals/decisions';
 import { add, subtract } from '../../../parts/money/amounts';
 import { listBillChanges, loadBillChanges, type BillChanges } from '../../../parts/money/bill-changes';
+import { OwnPlace } from '../places/choice';
 import { isCalledOff, Progress } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { describeSums, isPositive } from '../words';
@@ -223,6 +224,7 @@ export const memberPage: Page = async (visit, id = '', part) => {
       <ProposalsToDecide all={phoneOrders} />
       {basket?.paperWaits && phoneOrders.length === 0 && <Notice tone="wait">{t('round.basket.paperWaits')}</Notice>}
       {hasUnsaved && !editing && !round.orderedAt && <Notice tone="wait">{t('round.basket.neverSaved')}</Notice>}
+      <OwnPlace round={round} basket={basket} isOrdering={editing !== undefined} />
       {editing ? (
         <>
           {!part && editing.draft.size === 0 && <SameAsLastTime round={round} />}

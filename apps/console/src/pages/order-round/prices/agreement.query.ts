@@ -21,6 +21,9 @@ const agreementFields = graphql(
         closesAt
         deliveryAt
         pickUp
+        places {
+          name
+        }
         deliveryAddress
         cluster {
           id

@@ -4,6 +4,7 @@ import { unlessWithheld } from '../../../api/withheld';
 import { Card, EmptyState, Table, type TableColumns } from '../../../components';
 import type { PageContent } from '../../../frame';
 import { Send } from '../../../parts/members/send';
+import { placeColumn } from '../places/words';
 import { subpage, tabPage, type RoundPage } from './head';
 import { PlaceOrder } from './place-order';
 import { loadAnswers, loadRound, type StaffRound } from './query';
@@ -85,6 +86,7 @@ export const basketsPage: RoundPage = async (visit, round) => {
       })}
       columns={{
         ...memberColumns(visit, round),
+        place: round.places.length > 0 && placeColumn(visit),
         goods: { label: t('round.sum.goods'), value: (one) => one.goods, total: true, place: 'key' },
         limit: !round.orderedAt && { label: t('round.atMost'), value: 'limitWithTax', place: 'brief' },
         billed: seesBills && {

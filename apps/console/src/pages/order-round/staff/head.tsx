@@ -81,6 +81,7 @@ export function tabPage(
     { href: linkTo('rounds', id), label: t('common.overview') },
     tab('baskets', t('round.baskets'), order?.basketCount),
     phase === 'OPEN' && tab('no-answer', t('round.answer.NO_ANSWER')),
+    round.places.length > 0 && tab('places', t('round.places.title'), round.places.length),
     leftovers > 0 && tab('leftovers', t('round.leftovers.title'), leftovers),
     round.receivedAt && round.depositArticles.length > 0 && tab('empties', t('round.empties.title')),
     billing && tab('billing', t('round.billing')),

@@ -1,5 +1,7 @@
 // The pages of one round for officers.
 import type { Page } from '../../../page';
+import { editPlacesPage } from '../places/edit';
+import { placesPage } from '../places/tab';
 import { basketsPage, silentPage } from './baskets';
 import { billingPage } from './billing';
 import { emptiesPage } from './empties';
@@ -20,6 +22,8 @@ import { invoiceCorrectionPage } from './invoice-correction';
 const parts: Record<string, RoundPage> = {
   baskets: basketsPage,
   'no-answer': silentPage,
+  places: placesPage,
+  'edit-places': editPlacesPage,
   meeting: meetingPage,
   members: memberPage,
   move: movePage,

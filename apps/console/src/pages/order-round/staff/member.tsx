@@ -5,6 +5,7 @@ import { BasketEditor } from '../basket/editor';
 import { loadEditing } from '../basket/editor.query';
 import { BasketLines } from '../basket/lines';
 import { basketFields, type Basket } from '../fields.query';
+import { AssignPlace } from '../places/choice';
 import { isPositive } from '../words';
 import { CorrectBasketForm } from './basket-correction';
 import { subpage, type RoundPage } from './head';
@@ -88,5 +89,8 @@ export const memberPage: RoundPage = async (visit, round, enterpriseId = '') => 
     </>
   );
   const back = [linkTo('rounds', round.id, 'baskets'), round.title] as const;
-  return subpage(visit, round, { title: format.name(basket.enterprise), note, back, isNarrow: true }, content);
+  return subpage(visit, round, { title: format.name(basket.enterprise), note, back, isNarrow: true }, [
+    <AssignPlace round={round} basket={basket} />,
+    content,
+  ]);
 };

@@ -15,6 +15,7 @@ import {
 import { useVisit, useMemberVisit } from '../../../visit';
 import { CollectionFields } from '../collection';
 import { RoundDecisions } from '../decisions';
+import { EditPlacesLink } from '../places/edit';
 import { comesInCases, describePack, isPositive } from '../words';
 import { FormsInCell } from '../../../parts/corrections/row-forms';
 import { priced } from '../../../parts/money/amounts';
@@ -166,6 +167,7 @@ function ChangeRound({ round }: StaffProps) {
           <CollectionFields of={round} />
         </FoldedForm>
       )}
+      <EditPlacesLink round={round} />
       {mayCancel && <FormWithReason title={t('mend.callOff')} mutation="cancelOrderRound" values={values} />}
     </Card>
   );

@@ -261,6 +261,11 @@ const answersDocument = graphql(`
             amount
           }
           leftOutReason
+          place {
+            placeId
+            name
+          }
+          removedPlace
           enterprise {
             id
             name

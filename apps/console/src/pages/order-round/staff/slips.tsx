@@ -1,20 +1,23 @@
 // The slips that are printed for a round, one for each member.
-import { LinkButton, PrintSheet, Table } from '../../../components';
-import { nameOfBook, useMemberVisit } from '../../../visit';
+import { EmptyState, LinkButton, PrintSheet, Table } from '../../../components';
+import { nameOfBook, useMemberVisit, type MemberVisit } from '../../../visit';
 import { basketFields, type Basket } from '../fields.query';
+import { loadGoodsByPlace, PackingList } from '../places/goods';
+import { PlaceTabs, readAskedPlace } from '../places/tabs';
+import { describePlace, isAt } from '../places/words';
 import { isCalledOff } from '../progress';
 import { joinWithDots } from '../../../texts/join';
 import { subpage, type RoundPage } from './head';
-import type { StaffProps } from './query';
+import type { StaffProps, StaffRound } from './query';
 import { linkToNextPage } from '../../../api/all';
 import { articleColumn, quantityColumn } from '../article-lines';
 import { graphql } from '../../../api/graphql';
 
 const slipsDocument = graphql(
   `
-    query RoundSlips($id: ID!, $after: String) {
+    query RoundSlips($id: ID!, $after: String, $placeId: ID, $withoutPlace: Boolean) {
       orderRound(id: $id) {
-        baskets(first: 100, after: $after, status: FILLED) {
+        baskets(first: 100, after: $after, status: FILLED, placeId: $placeId, withoutPlace: $withoutPlace, byPlace: true) {
           pageInfo {
             hasNextPage
             endCursor
@@ -37,6 +40,7 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   const details = joinWithDots(
     round.reference,
     basket.number !== null && t('round.slips.number', { number: basket.number }),
+    round.places.length > 0 && describePlace(visit, basket.place),
     round.pickUp,
   );
   return (
@@ -62,11 +66,22 @@ function Slip({ round, basket }: StaffProps & { readonly basket: Basket }) {
   );
 }
 
+/** With several places, the slips of each place follow a sheet with its totals. */
+async function listSlips(visit: MemberVisit, round: StaffRound, baskets: readonly Basket[]) {
+  const slipOf = (basket: Basket) => <Slip round={round} basket={basket} />;
+  if (round.places.length === 0) return baskets.map(slipOf);
+  if (baskets.length === 0) return <EmptyState icon="basket" title={visit.t('round.places.noGoods')} />;
+  return (await loadGoodsByPlace(visit, round.id)).map((goods) => {
+    const here = baskets.filter(isAt(goods.place));
+    return here.length > 0 && [<PackingList round={round} goods={goods} />, here.map(slipOf)];
+  });
+}
+
 export const slipsPage: RoundPage = async (visit, round) => {
   const { t, linkTo, address } = visit;
   if (!round.orderedAt || isCalledOff(round)) return undefined;
-  const page = (await visit.query(slipsDocument, { id: round.id, after: address.searchParams.get('after') }))
-    .orderRound!.baskets;
+  const asked = { id: round.id, after: address.searchParams.get('after'), ...readAskedPlace(visit, round) };
+  const page = (await visit.query(slipsDocument, asked)).orderRound!.baskets;
   const next = linkToNextPage(visit, page);
   const actions = (
     <>
@@ -81,10 +96,5 @@ export const slipsPage: RoundPage = async (visit, round) => {
     note: t(round.receivedAt ? 'round.slips.about' : 'round.slips.early'),
     actions,
   };
-  return subpage(
-    visit,
-    round,
-    header,
-    page.nodes.map((basket) => <Slip round={round} basket={basket} />),
-  );
+  return subpage(visit, round, header, [<PlaceTabs round={round} />, await listSlips(visit, round, page.nodes)]);
 };

@@ -11,3 +11,4 @@ export * from './move-basket';
 export * from './open';
 export * from './order';
 export * from './phone-order';
+export * from './places';

@@ -28,6 +28,7 @@ import { roundIdOf, type AgreementLookups } from '../agreement/state';
 import type { RoundEvent } from '../events';
 import { collectionFields, roundFields } from '../events/ordering';
 import { refusal } from '../refusals';
+import { placesOf } from '../rules/places';
 import type { RoundState } from '../state';
 import { isNotBusy, isNotOrdered, roundCommand } from './round-command';
 
@@ -90,7 +91,8 @@ export const OpenOrderRound = defineCommand<Opening, RoundState, Lookups, RoundE
     };
     const frozen = { currency, disclosure, fee, ...(Number(salesTax) > 0 && { salesTax }) };
     const round = { roundId: roundIdOf(data.agreementId, data.number), title: reference, ...data };
-    return accept({ type: 'OrderRoundOpened', data: { ...round, ...agreed, ...frozen } });
+    const places = placesOf(known.previous.state);
+    return accept({ type: 'OrderRoundOpened', data: { ...round, ...agreed, ...frozen, ...places } });
   },
 });
 

@@ -5,8 +5,9 @@ import { collectEvents } from '../../../framework/collect';
 import * as billing from './billing';
 import * as corrections from './corrections';
 import * as ordering from './ordering';
+import * as places from './places';
 
-export const roundEvents = collectEvents(ordering, billing, corrections);
+export const roundEvents = collectEvents(ordering, places, billing, corrections);
 export type RoundEvent = EventOf<typeof roundEvents> | EventOf<typeof PoolProgressTold> | ActionEditEvent;
 
 /** The data of the event of this type. */

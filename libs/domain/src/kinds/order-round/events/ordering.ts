@@ -24,6 +24,7 @@ import { consentSchema } from '../../../parts/evidence';
 import { unitPriceSchema } from '../../../framework/price';
 import { supplyTermsSchema, unprovenField, versionNumberSchema } from '../agreement/events';
 import { articleCodeSchema } from '../price-list/article';
+import { severalPlacesField } from './places';
 
 export const ofRound = { roundId: idSchema };
 export const ofMember = { ...ofRound, enterpriseId: enterpriseIdSchema };
@@ -68,6 +69,7 @@ export const OrderRoundOpened = defineEvent('OrderRoundOpened', 'An order round 
   title: nameSchema,
   ...roundFields,
   ...frozenFields,
+  ...severalPlacesField,
 });
 
 export const RoundDeadlineChanged = defineEvent('RoundDeadlineChanged', 'The deadline for baskets was moved.', {

@@ -1,0 +1,53 @@
+// The goods of a round, split by the places at which members collect them.
+import { Type } from '@sinclair/typebox';
+import { articleSchema, collectionPlaceSchema, isInOrder, takenBy, takersIn, type Basket } from '@jointly/domain';
+import { Decimal, described, nullable, quantityValueSchema } from '@jointly/kernel';
+import { defineDocument, orderRounds, orderRoundShape } from '@jointly/read-models';
+import { defineField } from '../../core/fields/define-field';
+import { loadPlaces } from './places';
+import { loadRound, seesBaskets, type LoadedRound } from './reading';
+
+const lineShape = defineDocument('PlaceArticle', 'One article at one place to collect.', {
+  article: described(articleSchema, 'The article, as the supplier’s price list has it.'),
+  quantity: described(quantityValueSchema, 'The sum of `taken` in the baskets of this place.'),
+});
+
+const placeGoodsShape = defineDocument('PlaceGoods', 'What members collect at one place.', {
+  place: nullable(collectionPlaceSchema, 'Null for the members that have not chosen one.'),
+  basketCount: described(Type.Integer(), 'The number of members that have ordered or take goods.'),
+  lines: described(Type.Array(lineShape), 'The articles, in the order of the list. Empty before the order.'),
+});
+
+function addUpGoods({ round, articles }: LoadedRound, baskets: readonly Basket[]) {
+  if (!round.order) return [];
+  const sums = new Map<string, Decimal>();
+  for (const basket of baskets)
+    for (const [code, taken] of takenBy(round, basket))
+      if (taken !== '0') sums.set(code, new Decimal(taken).plus(sums.get(code) ?? 0));
+  return [...articles.values()].flatMap((article) => {
+    const sum = sums.get(article.code);
+    return sum ? [{ article, quantity: sum.toFixed() }] : [];
+  });
+}
+
+export const goodsByPlace = defineField(orderRoundShape, 'goodsByPlace', {
+  description:
+    'The goods for each of its `places`, and last those of members without a place, if there are any. Empty if it has one place. Null unless the viewer sees all baskets.',
+  type: [placeGoodsShape],
+  nullable: true,
+  cost: 3_000,
+  waitsFor: [orderRounds],
+  async answer(viewer, { id }, models) {
+    const loaded = await loadRound(id, models);
+    const { round } = loaded;
+    if (!seesBaskets(viewer, round)) return null;
+    if (!round.places) return [];
+    const placeOf = await loadPlaces(round, models);
+    const collecting = takersIn(round).filter((one) => round.handOuts.has(one.enterpriseId) || isInOrder(one));
+    return [...round.places, null].flatMap((place) => {
+      const baskets = collecting.filter(({ enterpriseId }) => placeOf(enterpriseId).place === place);
+      if (!place && baskets.length === 0) return [];
+      return [{ place, basketCount: baskets.length, lines: addUpGoods(loaded, baskets) }];
+    });
+  },
+});

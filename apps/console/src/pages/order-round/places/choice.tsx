@@ -1,0 +1,98 @@
+// Where one member collects: as the member chooses it, and as an officer enters it.
+import { maySend } from '../../../api/mutations';
+import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../components';
+import { hasRole, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
+import type { MemberRound } from '../basket/member.query';
+import type { Basket, Round } from '../fields.query';
+import { isCalledOff } from '../progress';
+import type { StaffProps } from '../staff/query';
+import { describePlace, type Place } from './words';
+
+const placeOptions = (visit: Visit, { places }: Pick<Round, 'places'>) =>
+  places.map((place) => ({ id: place.placeId, name: describePlace(visit, place) }));
+
+/** Each place has a button that saves at once. A list to tick could be mistaken for a part of the basket's form. */
+function PlaceButtons({ roundId, places }: { readonly roundId: string; readonly places: readonly Place[] }) {
+  const { t, firm } = useMemberVisit();
+  return (
+    <Stack>
+      {places.map(({ placeId, name, details }) => (
+        <Stack isTight>
+          <Form
+            mutation="chooseRoundPlace"
+            values={{ roundId, enterpriseId: firm?.id, placeId }}
+            submit={t('round.places.collectAt', { name })}
+            look="plain"
+          />
+          {details && <small>{details}</small>}
+        </Stack>
+      ))}
+    </Stack>
+  );
+}
+
+interface OwnPlaceProps {
+  readonly round: MemberRound;
+  readonly basket: Basket | null;
+  /** Whether the page shows the form of the basket. */
+  readonly isOrdering: boolean;
+}
+
+export function OwnPlace({ round, basket, isOrdering }: OwnPlaceProps) {
+  const { t } = useMemberVisit();
+  if (!basket || round.places.length === 0 || isCalledOff(round)) return null;
+  const { place, removedPlace: name, status, paperWaits, lines } = basket;
+  const hasGoods = status !== 'LEFT_OUT' && (lines.length > 0 || paperWaits);
+  if (!isOrdering && !hasGoods) return null;
+  const others = round.places.filter(({ placeId }) => placeId !== place?.placeId);
+  const buttons = maySend(round, 'chooseRoundPlace') && <PlaceButtons roundId={round.id} places={others} />;
+  if (place)
+    return (
+      <Card title={t('round.places.yours', { name: place.name })} note={place.details}>
+        {buttons && (
+          <details>
+            <summary>{t('round.places.change')}</summary>
+            {buttons}
+          </details>
+        )}
+      </Card>
+    );
+  if (!buttons) return round.billedAt ? null : <Notice tone="wait">{t('round.places.ask')}</Notice>;
+  return (
+    <Card title={t('round.places.where')} note={t('round.places.remembered')}>
+      <Notice tone="wait">{name ? t('round.places.removed', { name }) : t('round.places.notChosen')}</Notice>
+      {buttons}
+    </Card>
+  );
+}
+
+/** `viewerActions` lists this command only for one given member. */
+export const mayAssignPlaces = (visit: MemberVisit, round: Round): boolean =>
+  !isCalledOff(round) && (keepsBooks(visit) || hasRole(visit, 'INSPECTOR'));
+
+export function AssignPlace({ round, basket: { place, enterprise } }: StaffProps & { readonly basket: Basket }) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  if (round.places.length === 0) return null;
+  return (
+    <Card title={t('round.places.place')} note={describePlace(visit, place)}>
+      {mayAssignPlaces(visit, round) && (
+        <FoldedForm
+          title={t('round.places.assign')}
+          mutation="assignRoundPlace"
+          values={{ roundId: round.id, enterpriseId: enterprise?.id }}
+          submit={t('round.places.savePlace')}
+        >
+          <Input
+            name="placeId"
+            type="radio"
+            label={t('round.places.place')}
+            options={placeOptions(visit, round)}
+            value={place?.placeId}
+            required
+          />
+        </FoldedForm>
+      )}
+    </Card>
+  );
+}

@@ -1,0 +1,64 @@
+// A coordinator adds, renames and removes the places of a round.
+import { maySend } from '../../../api/mutations';
+import { Checkbox, FieldGroup, Form, Hidden, Input } from '../../../components';
+import type { Check } from '../../../forms/define-form';
+import { toForm } from '../../../forms/requests';
+import { formPage } from '../../../parts/page-content';
+import { useMemberVisit } from '../../../visit';
+import type { RoundPage } from '../staff/head';
+import type { StaffProps } from '../staff/query';
+import type { Place } from './words';
+
+const mostPlaces = 20;
+const blankRows = 2;
+
+export const dropRemovedPlaces: Check = (form) => {
+  const isRemoved = (name: string) => form.has(name.replace(/^(places\.\d+\.).*/, '$1isRemoved'));
+  return toForm([...form].filter(([name]) => !name.startsWith('places.') || !isRemoved(name)));
+};
+
+function PlaceRow({ place, row }: { readonly place: Partial<Place>; readonly row: number }) {
+  const { t } = useMemberVisit();
+  const at = `places.${row}`;
+  const number = row + 1;
+  return (
+    <FieldGroup label={place.name ?? t('round.places.new')}>
+      {place.placeId && <Hidden values={{ [`${at}.placeId`]: place.placeId }} />}
+      <Input name={`${at}.name`} label={t('round.places.name', { number })} value={place.name} />
+      <Input name={`${at}.details`} label={t('round.places.details', { number })} value={place.details} />
+      {place.placeId && <Checkbox name={`${at}.isRemoved`}>{t('round.places.remove', { name: place.name })}</Checkbox>}
+    </FieldGroup>
+  );
+}
+
+export const editPlacesPage: RoundPage = (visit, round) => {
+  const { t, linkTo } = visit;
+  if (!maySend(round, 'setRoundPlaces')) return undefined;
+  const hasPlaces = round.places.length > 0;
+  const given = hasPlaces ? round.places : [{ details: round.pickUp }];
+  const rows = [...given, ...Array.from({ length: blankRows }, () => ({}))].slice(0, mostPlaces);
+  const tab = linkTo('rounds', round.id, 'places');
+  const back = hasPlaces ? tab : linkTo('rounds', round.id);
+  return formPage(
+    { title: t('round.places.title'), note: t('round.places.about'), back: [back, round.title] },
+    <Form
+      mutation="setRoundPlaces"
+      values={{ roundId: round.id }}
+      submit={t('round.places.save')}
+      then={tab}
+      cancel={back}
+    >
+      {rows.map((place, row) => (
+        <PlaceRow place={place} row={row} />
+      ))}
+      <small>{t('round.places.whoIsTold')}</small>
+    </Form>,
+  );
+};
+
+export function EditPlacesLink({ round }: StaffProps) {
+  const { t, linkTo } = useMemberVisit();
+  if (!maySend(round, 'setRoundPlaces')) return null;
+  const text = t(round.places.length > 0 ? 'round.places.edit' : 'round.places.offer');
+  return <a href={linkTo('rounds', round.id, 'edit-places')}>{text}</a>;
+}

@@ -1,0 +1,137 @@
+// A round's tab for its places: their sheets and slips, who collects where, and the goods for each.
+import { Input, Notice, Row, Table } from '../../../components';
+import { nameColumn } from '../../../parts/members/member-column';
+import { useMemberVisit, type MemberVisit } from '../../../visit';
+import { articleColumn, quantityColumn } from '../article-lines';
+import { isCalledOff } from '../progress';
+import { tabPage, type RoundPage } from '../staff/head';
+import { overviewPage } from '../staff/overview';
+import { loadAnswers, type StaffProps, type StaffRound } from '../staff/query';
+import { isPositive } from '../words';
+import { mayAssignPlaces } from './choice';
+import { EditPlacesLink } from './edit';
+import { loadGoodsByPlace, type PlaceGoods } from './goods';
+import { isAt, keyOfPlace, nameOfPlace, placeColumn, placesWithNone } from './words';
+
+type Answer = Awaited<ReturnType<typeof loadAnswers>>[number];
+type GoodsProps = StaffProps & { readonly goods: readonly PlaceGoods[] };
+
+const filtersByPlace = (visit: MemberVisit, round: StaffRound) => ({
+  all: visit.t('round.places.all'),
+  ...Object.fromEntries(
+    placesWithNone(round).map((place) => [keyOfPlace(place), { label: nameOfPlace(visit, place), keeps: isAt(place) }]),
+  ),
+});
+
+function Places({ round, goods }: GoodsProps) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const papers = ({ place, basketCount }: PlaceGoods) =>
+    basketCount > 0 && (
+      <Row>
+        <a href={`${linkTo('rounds', round.id, 'sheet')}?place=${keyOfPlace(place)}`}>{t('round.sheet.title')}</a>
+        <a href={`${linkTo('rounds', round.id, 'slips')}?place=${keyOfPlace(place)}`}>{t('round.slips.title')}</a>
+      </Row>
+    );
+  const rows = goods.length > 0 ? goods : round.places.map((place) => ({ place, basketCount: 0, lines: [] }));
+  return (
+    <Table
+      id="places"
+      title={t('round.places.title')}
+      action={<EditPlacesLink round={round} />}
+      rows={rows}
+      columns={{
+        place: {
+          label: t('round.places.place'),
+          value: ({ place }) => nameOfPlace(visit, place),
+          note: ({ place }) => place?.details,
+        },
+        baskets: goods.length > 0 && { label: t('round.baskets'), value: 'basketCount', place: 'key' },
+        papers: round.orderedAt !== null &&
+          !isCalledOff(round) && { label: t('round.slips.title'), cell: papers, place: 'end' },
+      }}
+    />
+  );
+}
+
+function Members({ round, answers }: StaffProps & { readonly answers: readonly Answer[] }) {
+  const visit = useMemberVisit();
+  const { t, linkTo } = visit;
+  const options = round.places.map(({ placeId, name }) => ({ id: placeId, name }));
+  return (
+    <Table
+      id="members"
+      title={t('round.places.who')}
+      rows={answers}
+      hasSearch={answers.length > 8}
+      filters={filtersByPlace(visit, round)}
+      download="placeMembers"
+      empty={false}
+      columns={{
+        member: {
+          ...nameColumn(visit),
+          href: ({ enterprise }) => enterprise && linkTo('rounds', round.id, 'members', enterprise.id),
+        },
+        place: placeColumn(visit),
+        goods: { label: t('round.sum.goods'), value: 'goods', total: true, place: 'key' },
+      }}
+      {...(mayAssignPlaces(visit, round) && {
+        select: { name: 'each..*.', value: ({ enterprise }: Answer) => `enterpriseId=${enterprise?.id}` },
+        form: { mutation: 'assignRoundPlace', values: { roundId: round.id } },
+        buttons: (
+          <>
+            <Input name="placeId" type="radio" label={t('round.places.forTicked')} options={options} required />
+            <button>{t('round.places.savePlace')}</button>
+          </>
+        ),
+      })}
+    />
+  );
+}
+
+function Goods({ round, goods }: GoodsProps) {
+  const visit = useMemberVisit();
+  const { t } = visit;
+  const rows = goods.flatMap(({ place, lines }) => lines.map((line) => ({ ...line, place })));
+  return (
+    <Table
+      id="goods"
+      title={t('round.places.goods')}
+      note={!round.receivedAt && t('round.slips.early')}
+      rows={rows}
+      filters={filtersByPlace(visit, round)}
+      download="placeGoods"
+      empty={false}
+      fileCells={{
+        code: ({ article }) => article.code,
+        quantity: ({ quantity }) => Number(quantity),
+        unit: ({ article }) => article.unit,
+      }}
+      columns={{
+        article: articleColumn(visit),
+        place: { label: t('round.places.place'), value: ({ place }) => nameOfPlace(visit, place), place: 'brief' },
+        quantity: quantityColumn(t('round.toCollect'), 'quantity', 'key'),
+      }}
+    />
+  );
+}
+
+const collects = ({ status, goods, paperWaits }: Answer): boolean =>
+  status === 'FILLED' || paperWaits || (status === 'EMPTY' && isPositive(goods.amount));
+
+export const placesPage: RoundPage = async (visit, round) => {
+  if (round.places.length === 0) return overviewPage(visit, round);
+  const goods = await loadGoodsByPlace(visit, round.id);
+  const answers = (await loadAnswers(visit, round.id, null, 'NAME')).filter(collects);
+  const count = answers.filter(isAt(null)).length;
+  return tabPage(
+    visit,
+    round,
+    <>
+      {count > 0 && <Notice tone="wait">{visit.t('round.places.missing', { count })}</Notice>}
+      <Places round={round} goods={goods} />
+      <Members round={round} answers={answers} />
+      {round.orderedAt && <Goods round={round} goods={goods} />}
+    </>,
+  );
+};

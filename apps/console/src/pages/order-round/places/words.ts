@@ -1,0 +1,36 @@
+// How pages name the places to collect. Members without a place are a group of their own.
+import type { Column } from '../../../components';
+import { joinWithDots } from '../../../texts/join';
+import type { Visit } from '../../../visit';
+import type { Round } from '../fields.query';
+
+export type Place = Round['places'][number];
+type AtPlace = { readonly place: Pick<Place, 'placeId'> | null };
+
+export const placesWithNone = ({ places }: Pick<Round, 'places'>): (Place | null)[] => [...places, null];
+
+/** What stands for a place in an address. */
+export const keyOfPlace = (place: AtPlace['place']): string => place?.placeId ?? 'none';
+
+export const isAt =
+  (place: AtPlace['place']) =>
+  (row: AtPlace): boolean =>
+    keyOfPlace(row.place) === keyOfPlace(place);
+
+export const nameOfPlace = ({ t }: Visit, place: Pick<Place, 'name'> | null): string =>
+  place?.name ?? t('round.places.none');
+
+export const describePlace = (visit: Visit, place: Place | null): string =>
+  joinWithDots(nameOfPlace(visit, place), place?.details);
+
+interface PlaceRow {
+  readonly place: Pick<Place, 'name'> | null;
+  readonly removedPlace: string | null;
+}
+
+export const placeColumn = (visit: Visit): Column<PlaceRow> => ({
+  label: visit.t('round.places.place'),
+  value: ({ place }) => nameOfPlace(visit, place),
+  note: ({ removedPlace: name }) => name && visit.t('round.places.was', { name }),
+  place: 'brief',
+});

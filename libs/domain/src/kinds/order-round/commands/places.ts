@@ -1,0 +1,115 @@
+// A coordinator names the places to collect, and each member collects at one of them.
+import { isEqual } from 'es-toolkit';
+import { accept, described, ifSet, named, optional } from '@jointly/kernel';
+import { requiresMembership, requiresRole, isNotClusterAgent, type MemberLookups } from '../../../authority';
+import { firstRefusalIn } from '../../../framework/first-refusal';
+import { idSchema, memberIdSchema, nonEmptyListSchema, objectSchema } from '../../../framework/schemas';
+import type { RoundData, RoundEvent } from '../events';
+import { mostPlaces, placeFields } from '../events/places';
+import { refusal } from '../refusals';
+import { describePlace, findPlace, plainName, withPlaceIds, type EnteredPlace } from '../rules/places';
+import type { Round } from '../state';
+import { memberRoundCommand, roundCommand, withRoundMember, type RoundLookups, type RoundRule } from './round-command';
+
+const enteredPlaceSchema = named(
+  'PlaceEntry',
+  'A place to collect, as a coordinator enters it.',
+  objectSchema({
+    ...placeFields,
+    placeId: optional(idSchema, 'One of the round’s `places`, which keeps its members. Absent for a new place.'),
+  }),
+);
+
+const hasDistinctPlaces: RoundRule<{ readonly places: readonly EnteredPlace[] }> = (round, { data: { places } }) =>
+  firstRefusalIn(places, (place, index) => {
+    const { placeId, name } = place;
+    if (placeId && !findPlace(round.places, placeId))
+      return refusal('PLACE_NOT_OFFERED', { field: `places.${index}.placeId` });
+    const isSame = (other: EnteredPlace) =>
+      plainName(other) === plainName(place) || (placeId !== undefined && other.placeId === placeId);
+    return places.slice(0, index).some(isSame)
+      ? refusal('PLACE_REPEATED', { name, field: `places.${index}.name` })
+      : undefined;
+  });
+
+const longestPickUp = 200;
+
+/** One place becomes the round's `pickUp`. Several places replace the `pickUp` that named the only one. */
+function collectionWith(round: Round, entered: readonly EnteredPlace[]) {
+  const [only, second] = entered;
+  if (!only || second) return ifSet({ places: withPlaceIds(round, entered), pickUp: round.places && round.pickUp });
+  const whole = describePlace(only);
+  return { pickUp: whole.length <= longestPickUp ? whole : (only.details ?? only.name) };
+}
+
+/** The purchase order names `pickUp` unless there is a `deliveryAddress`. The supplier goes on delivering there. */
+const keepDeliveryAddress = ({ roundId, pickUp, deliveryAddress }: Round): RoundEvent[] =>
+  pickUp && !deliveryAddress ? [{ type: 'RoundCollectionChanged', data: { roundId, deliveryAddress: pickUp } }] : [];
+
+export const SetRoundPlaces = roundCommand({
+  type: 'SetRoundPlaces',
+  description:
+    'A coordinator adds, renames or removes places to collect. Rounds that open later take them over, and the members concerned are told. One person is enough: it changes no money, rights or evidence.',
+  fields: {
+    places: described(
+      nonEmptyListSchema(enteredPlaceSchema, mostPlaces),
+      'All places, 20 at most. A single one becomes the round’s `pickUp`. When a round gets several, its `pickUp` is cleared, and becomes the `deliveryAddress` if it has none.',
+    ),
+  },
+  allowed: [requiresRole('COORDINATOR')],
+  rules: [hasDistinctPlaces],
+  decide: ({ data }, round) => {
+    const { roundId, places, pickUp } = round;
+    const collection = collectionWith(round, data.places);
+    if (isEqual(collection, ifSet({ places, pickUp }))) return accept();
+    const kept = collection.pickUp ? [] : keepDeliveryAddress(round);
+    return accept<RoundEvent>(...kept, { type: 'RoundPlacesSet', data: { roundId, ...collection } });
+  },
+});
+
+const choice = { placeId: described(idSchema, 'One of the round’s `places`.') };
+type ChoiceRule = RoundRule<{ readonly placeId: string }, MemberLookups>;
+
+const hasSeveralPlaces: ChoiceRule = ({ places }) => (places ? undefined : refusal('ROUND_HAS_ONE_PLACE'));
+
+const isMember: ChoiceRule = (round, command, known) => requiresMembership(command, round, known);
+
+/** A member that has left still collects what it ordered. */
+const takesPart: ChoiceRule = (round, command, known) => {
+  const { state } = known.enterprise;
+  return 'enterpriseId' in state && round.baskets.has(state.enterpriseId) ? undefined : isMember(round, command, known);
+};
+
+const goodsAreAwaited: ChoiceRule = ({ receipt }) => (receipt ? refusal('PLACE_FIXED') : undefined);
+
+const isOffered: ChoiceRule = ({ places }, { data }) =>
+  findPlace(places, data.placeId) ? undefined : refusal('PLACE_NOT_OFFERED', { field: 'placeId' });
+
+const recordChoice = (data: Omit<RoundData<'RoundPlaceChosen'>, 'placeName'>, { places }: Round) =>
+  accept<RoundEvent>({
+    type: 'RoundPlaceChosen',
+    data: { ...data, placeName: findPlace(places, data.placeId)?.name ?? '' },
+  });
+
+export const ChooseRoundPlace = memberRoundCommand({
+  type: 'ChooseRoundPlace',
+  description:
+    'A member chooses where it collects, until the goods have arrived. Later rounds keep the choice. One person is enough: it changes no money, rights or evidence.',
+  fields: choice,
+  mandate: 'COMMIT',
+  rules: [hasSeveralPlaces, takesPart, goodsAreAwaited, isOffered],
+  decide: ({ data }, round) => recordChoice(data, round),
+});
+
+const assignment = { enterpriseId: memberIdSchema, ...choice };
+
+export const AssignRoundPlace = roundCommand<RoundLookups & MemberLookups, typeof assignment>({
+  type: 'AssignRoundPlace',
+  description:
+    'A coordinator, a treasurer or an inspector enters where a member collects, also after the goods have arrived. Later rounds keep it, and the member is told. One person is enough: it changes no money, rights or evidence.',
+  fields: assignment,
+  lookups: withRoundMember,
+  allowed: [requiresRole('COORDINATOR', 'TREASURER', 'INSPECTOR'), isNotClusterAgent],
+  rules: [hasSeveralPlaces, takesPart, isOffered],
+  decide: ({ data }, round) => recordChoice(data, round),
+});

@@ -1,0 +1,30 @@
+// How the places to collect pass from round to round, and how they are named.
+import { ifSet, partId } from '@jointly/kernel';
+import type { CollectionPlace } from '../events/places';
+import type { Round, RoundState } from '../state';
+
+export type EnteredPlace = Omit<CollectionPlace, 'placeId'> & { readonly placeId?: string };
+
+/** What a new round takes over from the one before it. */
+export const placesOf = (previous: RoundState) =>
+  previous.status === 'ABSENT' ? {} : ifSet({ places: previous.places });
+
+export const findPlace = (places: readonly CollectionPlace[] | undefined, placeId: string | undefined) =>
+  places?.find((place) => place.placeId === placeId);
+
+export const describePlace = ({ name, details }: EnteredPlace): string => (details ? `${name}, ${details}` : name);
+
+/** Names that differ only in case or blanks are the same name. */
+export const plainName = ({ name }: EnteredPlace): string => name.trim().replace(/\s+/g, ' ').toLowerCase();
+
+/** A new place's id follows from its name. So a place that was removed gets its members back if it is added again. */
+export function withPlaceIds({ agreementId }: Round, entered: readonly EnteredPlace[]): CollectionPlace[] {
+  const taken = new Set(entered.map(({ placeId }) => placeId));
+  const takeId = (name: string): string => {
+    const placeId = partId('place', agreementId, name);
+    if (taken.has(placeId)) return takeId(placeId);
+    taken.add(placeId);
+    return placeId;
+  };
+  return entered.map((place) => ({ ...place, placeId: place.placeId ?? takeId(plainName(place)) }));
+}

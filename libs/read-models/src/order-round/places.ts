@@ -1,0 +1,61 @@
+// Who collects where. A round begins with the choices of the round before it.
+import { isEqual, mapValues } from 'es-toolkit';
+import { findPlace, roundIdOf, type RoundEvent } from '@jointly/domain';
+import { ifSet } from '@jointly/kernel';
+import type { RecordedOfType } from '@jointly/projections';
+import type { OrderRoundDocument, PlaceChoice } from './documents';
+import type { RoundTables } from './tables';
+
+type Event<Type extends RoundEvent['type']> = RecordedOfType<RoundEvent, Type>;
+
+export function carryChoices({ data, sequence }: Event<'OrderRoundOpened'>, { placeChoices }: RoundTables): void {
+  const earlier = placeChoices.get(roundIdOf(data.agreementId, data.number - 1));
+  if (!earlier) return;
+  const members = mapValues(earlier.members, ({ placeId, name }): PlaceChoice => ({ placeId, name, isCarried: true }));
+  placeChoices.put(data.roundId, { id: data.roundId, since: sequence, members });
+}
+
+export function setPlaces(event: Event<'RoundPlacesSet'>, { rounds, placeChoices }: RoundTables): void {
+  const { roundId, places = [], pickUp } = event.data;
+  const { pickUp: _replaced, ...round } = rounds.getOrThrow(roundId);
+  // If only one place is left, all members are told of it, as of any new `pickUp`.
+  const collectionChangedAt = places.length === 0 ? event.occurredAt : undefined;
+  rounds.put(roundId, { ...round, places, ...ifSet({ pickUp, collectionChangedAt }) });
+  const choices = placeChoices.get(roundId);
+  if (!choices) return;
+  const members = mapValues(choices.members, (choice) => {
+    const place = findPlace(places, choice.placeId);
+    if (isEqual(place, findPlace(round.places, choice.placeId))) return choice;
+    return { ...choice, name: place?.name ?? choice.name, changed: { at: event.occurredAt, sequence: event.sequence } };
+  });
+  placeChoices.put(roundId, { ...choices, members });
+}
+
+function storeChoice(
+  event: Event<'RoundPlaceChosen'>,
+  { id, since }: OrderRoundDocument,
+  { placeChoices }: RoundTables,
+): void {
+  const { roundId, enterpriseId, placeId, placeName: name, consent } = event.data;
+  const members = placeChoices.get(id)?.members ?? {};
+  const earlier = members[enterpriseId];
+  const byOfficer = earlier?.placeId === placeId ? earlier.changed : { at: event.occurredAt, sequence: event.sequence };
+  const changed = consent?.how === 'DELEGATE' ? undefined : byOfficer;
+  const choice: PlaceChoice = { placeId, name, ...ifSet({ changed }), ...(id !== roundId && { isCarried: true }) };
+  placeChoices.put(id, { id, since, members: { ...members, [enterpriseId]: choice } });
+}
+
+/** The choice also holds in the later rounds that are open already, up to one with goods or with a choice of its own. */
+export function choosePlace(event: Event<'RoundPlaceChosen'>, tables: RoundTables): void {
+  const { roundId, enterpriseId, placeId } = event.data;
+  const takesItOver = ({ id, receivedAt, places }: OrderRoundDocument): boolean => {
+    const choice = tables.placeChoices.get(id)?.members[enterpriseId];
+    const isOffered = places.length === 0 || findPlace(places, placeId) !== undefined;
+    return !receivedAt && isOffered && (!choice || choice.isCarried === true);
+  };
+  let round: OrderRoundDocument | undefined = tables.rounds.getOrThrow(roundId);
+  do {
+    storeChoice(event, round, tables);
+    round = tables.rounds.get(roundIdOf(round.agreementId, round.number + 1));
+  } while (round && takesItOver(round));
+}
