@@ -500,6 +500,11 @@ const ListedBasketInput: Fields = [
   { name: 'enterpriseId', type: 'ID', isRequired: true },
   { name: 'lines', type: 'BasketLineInput', isRequired: true, isList: true, fields: BasketLineInput },
 ];
+const PlaceEntryInput: Fields = [
+  { name: 'details', type: 'String' },
+  { name: 'name', type: 'String', isRequired: true },
+  { name: 'placeId', type: 'ID' },
+];
 const SelectionCriterionInput: Fields = [
   { name: 'name', type: 'String', isRequired: true },
   { name: 'weight', type: 'Int', isRequired: true },
@@ -608,6 +613,11 @@ export const forms = {
     { name: 'personId', type: 'ID', isRequired: true },
     { name: 'scopes', type: 'MandateScope', isRequired: true, isList: true, codes: MandateScope },
     { name: 'start', type: 'DateTime' },
+  ] as Fields,
+  assignRoundPlace: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'placeId', type: 'ID', isRequired: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   awardDirectly: [
     { name: 'offerId', type: 'ID', isRequired: true },
@@ -754,6 +764,12 @@ export const forms = {
     { name: 'hour', type: 'Int' },
     { name: 'language', type: 'String' },
     { name: 'stopped', type: 'Contact', isRequired: true, isList: true, codes: Contact },
+  ] as Fields,
+  chooseRoundPlace: [
+    { name: 'enterpriseId', type: 'ID', isRequired: true },
+    { name: 'evidence', type: 'EvidenceInput', fields: EvidenceInput },
+    { name: 'placeId', type: 'ID', isRequired: true },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   closeDemand: [
     { name: 'purchaseId', type: 'ID', isRequired: true },
@@ -2026,6 +2042,10 @@ export const forms = {
     { name: 'everyUnits', type: 'Decimal' },
     { name: 'lastDoneAt', type: 'DateTime' },
     { name: 'lastReading', type: 'Decimal' },
+  ] as Fields,
+  setRoundPlaces: [
+    { name: 'places', type: 'PlaceEntryInput', isRequired: true, isList: true, fields: PlaceEntryInput },
+    { name: 'roundId', type: 'ID', isRequired: true },
   ] as Fields,
   setSelectionCriteria: [
     { name: 'criteria', type: 'SelectionCriterionInput', isList: true, defaultValue: '[]', fields: SelectionCriterionInput },

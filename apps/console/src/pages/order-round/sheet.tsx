@@ -13,7 +13,7 @@ import { sumValues, writeValue } from '../../components/table/columns';
 import { isCalledOff } from './progress';
 import { subpage } from './staff/head';
 import { roundFields } from './fields.query';
-import { PlaceTabs, readAskedPlace } from './places/tabs';
+import { linkToSamePlace, PlaceTabs, readAskedPlace } from './places/tabs';
 import { describePlace, isAt, placesWithNone } from './places/words';
 import { joinWithDots } from '../../texts/join';
 import { isPositive } from './words';
@@ -188,7 +188,7 @@ function Weights({ round, articles }: SheetProps) {
       rows={articles}
       pageSize={Math.ceil((articles.length * mostFields) / count)}
       {...(count > mostFields && { hasSearch: true, title: t('round.articles'), note: t('table.saveEachPage') })}
-      form={{ mutation: 'recordRoundHandOut', values: { roundId: round.id } }}
+      form={{ mutation: 'recordRoundHandOut', values: { roundId: round.id }, then: linkToSamePlace(visit, round) }}
       columns={{
         article: articleColumn(visit),
         members: { label: t('round.slips.taken'), cell: fields, place: 'full' },

@@ -1,11 +1,11 @@
 // Where one member collects: as the member chooses it, and as an officer enters it.
 import { maySend } from '../../../api/mutations';
 import { Card, FoldedForm, Form, Input, Notice, Stack } from '../../../components';
-import { hasRole, keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
+import { keepsBooks, useMemberVisit, type MemberVisit, type Visit } from '../../../visit';
 import type { MemberRound } from '../basket/member.query';
 import type { Basket, Round } from '../fields.query';
 import { isCalledOff } from '../progress';
-import type { StaffProps } from '../staff/query';
+import type { StaffProps, StaffRound } from '../staff/query';
 import { describePlace, type Place } from './words';
 
 const placeOptions = (visit: Visit, { places }: Pick<Round, 'places'>) =>
@@ -66,9 +66,9 @@ export function OwnPlace({ round, basket, isOrdering }: OwnPlaceProps) {
   );
 }
 
-/** `viewerActions` lists this command only for one given member. */
-export const mayAssignPlaces = (visit: MemberVisit, round: Round): boolean =>
-  !isCalledOff(round) && (keepsBooks(visit) || hasRole(visit, 'INSPECTOR'));
+/** `viewerActions` lists this command only for a given member. Inspectors get the form once they check in goods. */
+export const mayAssignPlaces = (visit: MemberVisit, round: StaffRound): boolean =>
+  !isCalledOff(round) && (keepsBooks(visit) || maySend(round, 'recordRoundReceipt'));
 
 export function AssignPlace({ round, basket: { place, enterprise } }: StaffProps & { readonly basket: Basket }) {
   const visit = useMemberVisit();

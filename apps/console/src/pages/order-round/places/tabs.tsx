@@ -18,6 +18,12 @@ export function readAskedPlace(visit: Visit, round: WithPlaces) {
   return { placeId: place?.placeId ?? null, withoutPlace: place === null };
 }
 
+/** The page after a form. Without it, the form would lead back to all places. */
+export function linkToSamePlace(visit: Visit, round: WithPlaces): string | undefined {
+  const place = findAskedPlace(visit, round);
+  return place === undefined ? undefined : `${visit.address.pathname}?place=${keyOfPlace(place)}`;
+}
+
 export function PlaceTabs({ round }: { readonly round: WithPlaces }) {
   const visit = useVisit();
   const { t, address } = visit;
