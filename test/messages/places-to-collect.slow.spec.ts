@@ -32,7 +32,10 @@ async function overnight(day: string, happens: () => Promise<unknown>, told: Rec
   const before = receivers.mails.length;
   await moveClock(server, `2026-04-${day}T05:00:00.000Z`);
   for (const [to, what] of Object.entries(told))
-    await receivers.until(() => receivers.mails.slice(before).some((got) => got.to === to && got.text.includes(what)), what);
+    await receivers.until(
+      () => receivers.mails.slice(before).some((got) => got.to === to && got.text.includes(what)),
+      what,
+    );
 }
 
 const placesQuery = `query ($id: ID!) {

@@ -43,7 +43,7 @@ test('Members collect at several places', async () => {
     await coordinator.goto(`${round}/places`);
     expect(await text(coordinator)).toContain('2 members have no place yet.');
     await coordinator.getByRole('row').filter({ hasText: 'Presser 1' }).getByRole('checkbox').check();
-    await coordinator.getByLabel('School', { exact: true }).check();
+    await coordinator.getByLabel('Place for the ticked members').selectOption({ label: 'School' });
     await send(coordinator, 'Save place');
     expect(await row(coordinator, 'Presser 1')).toContain('School');
     expect(await row(coordinator, 'Presser 2')).toContain('No place chosen');
@@ -54,7 +54,7 @@ test('Members collect at several places', async () => {
     await by.coordinator.does('placeRoundOrder', { roundId });
     await inspector.goto(`${round}/sheet`);
     expect(await sheetsOn(inspector)).toEqual([
-      expect.stringMatching(/Hall · Friday[^]*5 pieces\s+Presser 0: 5 pieces\s*$/),
+      expect.stringMatching(/Hall\s+Friday[^]*5 pieces\s+Presser 0: 5 pieces\s*$/),
       expect.stringMatching(/School[^]*6 pieces\s+Presser 1: 6 pieces\s*$/),
       expect.stringMatching(/No place chosen[^]*Presser 2/),
     ]);
@@ -85,7 +85,11 @@ test('Members collect at several places', async () => {
     expect(await row(inspector, 'Salt')).toContain('13 pieces');
     expect(await text(inspector)).not.toContain('Presser 0');
     await inspector.getByLabel('Presser 2: Salt').fill('6');
-    await inspector.locator('form', { has: inspector.getByLabel('Presser 2: Salt') }).getByRole('button').last().click();
+    await inspector
+      .locator('form', { has: inspector.getByLabel('Presser 2: Salt') })
+      .getByRole('button')
+      .last()
+      .click();
     expect(await row(inspector, 'Salt')).toContain('12 pieces');
   });
 

@@ -14,7 +14,7 @@ import { isCalledOff } from './progress';
 import { subpage } from './staff/head';
 import { roundFields } from './fields.query';
 import { linkToSamePlace, PlaceTabs, readAskedPlace } from './places/tabs';
-import { describePlace, isAt, placesWithNone } from './places/words';
+import { isAt, nameOfPlace, placesWithNone } from './places/words';
 import { joinWithDots } from '../../texts/join';
 import { isPositive } from './words';
 import { LineInput, SlipInput, TreasurerWarning } from './article-lines';
@@ -112,7 +112,11 @@ const articleColumn = ({ t, format }: MemberVisit): Column<Shares> => ({
   note: (shares) => writeValue(sumValues(shares.map(({ quantity }) => quantity)), format),
 });
 
-function Sheet({ round, articles, where }: SheetProps & { readonly where: string | null }) {
+function Sheet({
+  articles,
+  title,
+  where,
+}: Pick<SheetProps, 'articles'> & { readonly title: string; readonly where: string | null }) {
   const visit = useMemberVisit();
   const { t, format } = visit;
   const list = (shares: Shares) => (
@@ -125,7 +129,7 @@ function Sheet({ round, articles, where }: SheetProps & { readonly where: string
     </ul>
   );
   return (
-    <PrintSheet from={nameOfBook(visit)} title={round.title} details={where}>
+    <PrintSheet from={nameOfBook(visit)} title={title} details={where}>
       <Table
         name={t('round.sheet.title')}
         rows={articles}
@@ -140,12 +144,14 @@ function Sheet({ round, articles, where }: SheetProps & { readonly where: string
 /** Each place has a sheet of its own, which starts a page. */
 function Printed({ round, articles }: SheetProps) {
   const visit = useMemberVisit();
-  if (round.places.length === 0) return <Sheet round={round} articles={articles} where={round.pickUp} />;
+  if (round.places.length === 0) return <Sheet title={round.title} articles={articles} where={round.pickUp} />;
   if (articles.length === 0) return <EmptyState icon="basket" title={visit.t('round.places.noGoods')} />;
   return placesWithNone(round).map((place) => {
     const here = articles.map((shares) => shares.filter(isAt(place))).filter((shares) => shares.length > 0);
-    const where = joinWithDots(describePlace(visit, place), round.pickUp);
-    return here.length > 0 && <Sheet round={round} articles={here} where={where} />;
+    const title = `${round.title}: ${nameOfPlace(visit, place)}`;
+    return (
+      here.length > 0 && <Sheet title={title} articles={here} where={joinWithDots(place?.details, round.pickUp)} />
+    );
   });
 }
 

@@ -72,9 +72,15 @@ export const roundRefusals = {
     'ASK_SOMEBODY',
   ],
   ROUND_HAS_ONE_PLACE: 'This round has only one place to collect, so there is nothing to choose.',
-  PLACE_NOT_OFFERED: ['This round has no such place to collect. It may have been removed. Load the page again.', 'REFRESH'],
+  PLACE_NOT_OFFERED: [
+    'This round has no such place to collect. It may have been removed. Load the page again.',
+    'REFRESH',
+  ],
   PLACE_REPEATED: 'The place “{name}” appears twice. Give each place its own name.',
-  PLACE_FIXED: ['The goods have arrived, and are split by place. Ask a coordinator to change your place.', 'ASK_SOMEBODY'],
+  PLACE_FIXED: [
+    'The goods have arrived, and are split by place. Ask a coordinator to change your place.',
+    'ASK_SOMEBODY',
+  ],
   BASKETS_STILL_OPEN: ['Members can still change their baskets. Wait for the deadline, or close ordering now.', 'WAIT'],
   ROUND_FULL: 'A round can have {most} baskets at most. Open another round for the other members.',
   MEMBER_HAS_ANSWERED: [

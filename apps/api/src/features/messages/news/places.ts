@@ -10,8 +10,8 @@ export const newsOfPlaces: FindNews = async (member, models) =>
     const about = { subjectId: round.id, title: round.title };
     const choice = (await models.orderRounds.placeChoices(round.id))[member];
     const place = await describeOwnPlace(member, round, models);
-    if (!choice?.changed) return place || round.receivedAt ? [] : [{ ...about, became: 'PLACE_NEEDED' }];
-    if (!isRecent(choice.changed.at, models)) return [];
+    if (!choice?.changed || !isRecent(choice.changed.at, models))
+      return place || round.receivedAt ? [] : [{ ...about, became: 'PLACE_NEEDED' }];
     const version = String(choice.changed.sequence);
     return [{ ...about, became: place ? 'PLACE_CHANGED' : 'PLACE_REMOVED', place: place ?? choice.name, version }];
   });

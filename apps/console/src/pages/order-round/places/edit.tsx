@@ -26,7 +26,9 @@ function PlaceRow({ place, row }: { readonly place: Partial<Place>; readonly row
       {place.placeId && <Hidden values={{ [`${at}.placeId`]: place.placeId }} />}
       <Input name={`${at}.name`} label={t('round.places.name', { number })} value={place.name} />
       <Input name={`${at}.details`} label={t('round.places.details', { number })} value={place.details} />
-      {place.placeId && <Checkbox name={`${at}.isRemoved`}>{t('round.places.remove', { name: place.name ?? '' })}</Checkbox>}
+      {place.placeId && (
+        <Checkbox name={`${at}.isRemoved`}>{t('round.places.remove', { name: place.name ?? '' })}</Checkbox>
+      )}
     </FieldGroup>
   );
 }

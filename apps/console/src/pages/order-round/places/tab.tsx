@@ -1,5 +1,6 @@
 // A round's tab for its places: their sheets and slips, who collects where, and the goods for each.
-import { Input, Notice, Row, Table } from '../../../components';
+import { Input, Notice, Table } from '../../../components';
+import { FormsInCell } from '../../../parts/corrections/row-forms';
 import { nameColumn } from '../../../parts/members/member-column';
 import { useMemberVisit, type MemberVisit } from '../../../visit';
 import { articleColumn, quantityColumn } from '../article-lines';
@@ -28,10 +29,10 @@ function Places({ round, goods }: GoodsProps) {
   const { t, linkTo } = visit;
   const papers = ({ place, basketCount }: PlaceGoods) =>
     basketCount > 0 && (
-      <Row>
+      <FormsInCell>
         <a href={`${linkTo('rounds', round.id, 'sheet')}?place=${keyOfPlace(place)}`}>{t('round.sheet.title')}</a>
         <a href={`${linkTo('rounds', round.id, 'slips')}?place=${keyOfPlace(place)}`}>{t('round.slips.title')}</a>
-      </Row>
+      </FormsInCell>
     );
   const rows = goods.length > 0 ? goods : round.places.map((place) => ({ place, basketCount: 0, lines: [] }));
   return (
@@ -80,7 +81,13 @@ function Members({ round, answers }: StaffProps & { readonly answers: readonly A
         form: { mutation: 'assignRoundPlace', values: { roundId: round.id } },
         buttons: (
           <>
-            <Input name="placeId" type="radio" label={t('round.places.forTicked')} options={options} required />
+            <Input
+              name="placeId"
+              label={t('round.places.forTicked')}
+              blank={t('round.places.pick')}
+              options={options}
+              required
+            />
             <button>{t('round.places.savePlace')}</button>
           </>
         ),

@@ -17,7 +17,14 @@ const slipsDocument = graphql(
   `
     query RoundSlips($id: ID!, $after: String, $placeId: ID, $withoutPlace: Boolean) {
       orderRound(id: $id) {
-        baskets(first: 100, after: $after, status: FILLED, placeId: $placeId, withoutPlace: $withoutPlace, byPlace: true) {
+        baskets(
+          first: 100
+          after: $after
+          status: FILLED
+          placeId: $placeId
+          withoutPlace: $withoutPlace
+          byPlace: true
+        ) {
           pageInfo {
             hasNextPage
             endCursor
