@@ -39,7 +39,12 @@ async function open(page: HttpPage, url: string, form?: FormData) {
 async function preview(page: HttpPage, home: string, members: number): Promise<FormData> {
   const list = new FormData();
   list.set('file', new File([listOf(members)], 'members.csv'));
-  return formFor('registerEnterprises', (await open(page, `${home}/members/import`, list)).html)!;
+  const show = async (sent: FormData) =>
+    formFor('registerEnterprises', (await open(page, `${home}/members/import`, sent)).html)!;
+  const shown = await show(list);
+  if (!shown.has('isUnconfirmed')) return shown;
+  shown.set('ask', JSON.stringify({ unconfirmed: '' }));
+  return show(shown);
 }
 
 async function enter(page: HttpPage, home: string, form: FormData): Promise<void> {

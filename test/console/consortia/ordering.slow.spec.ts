@@ -1,7 +1,7 @@
 import { caughtUp } from '../../harness/caught-up';
 import { step } from '../../harness/story';
 import { millPrices } from '../../scenes/mill';
-import { openTask, send } from '../driver';
+import { confirmColumns, openTask, send } from '../driver';
 import { button, link, quantity } from '../kinds/order-round.steps';
 import { actForFirm, findBrokenLinks, openOffice, textOf } from './office';
 
@@ -17,6 +17,7 @@ test('A consortium’s chair and treasurer run an order round in its name', asyn
     await chair.getByLabel('Supplier', { exact: true }).selectOption({ label: 'Adama Mill' });
     await chair.getByLabel('paste them here').fill(millPrices);
     await button(chair, 'Preview').click();
+    await confirmColumns(chair);
     await send(chair, 'Import price list');
     await link(chair, 'Propose these prices').click();
     await send(chair, 'Send for approval', { 'Short code': 'MILL', 'Yearly limit': '50000', 'Freight for one': '0' });

@@ -53,3 +53,9 @@ export async function send(page: Page, button: string, fields: Record<string, st
   await pressed.click();
   expect(await page.getByRole('alert').allTextContents()).toEqual([]);
 }
+
+/** Confirms the columns in the preview of a list, unless a list with its headings was imported before. */
+export async function confirmColumns(page: Page): Promise<void> {
+  const button = page.getByRole('button', { name: 'Confirm the columns' });
+  if ((await button.count()) > 0) await button.click();
+}

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { flawsOf, isOnOnePage, lookAt, withScript } from '../browser/browser';
-import { openTask, send, signIn, type Page } from '../driver';
+import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
 
 test('A whole purchase from the console alone', async () => {
   let purchase: string;
@@ -190,6 +190,7 @@ test('A whole purchase from the console alone', async () => {
     // Dated a year ahead, the last is refused alone: what was entered beside it is not offered again.
     await cashier.getByLabel('Paste').fill([...rows.slice(0, 2), rows[2]!.replace('2026', '2027')].join('\n'));
     await cashier.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(cashier);
     await cashier.getByRole('button', { name: 'Enter 3' }).click();
     await cashier.getByText('2 recorded already').waitFor();
     await cashier.getByText('Edit row 3').click();

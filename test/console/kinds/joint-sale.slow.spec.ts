@@ -3,7 +3,7 @@ import { eventually, moveClock } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
-import { openTask, send, signIn, type Page } from '../driver';
+import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
 import { mend } from './mend';
 
 test('A whole joint sale from the console alone', async () => {
@@ -100,6 +100,8 @@ test('A whole joint sale from the console alone', async () => {
     await moveClock(server, '2026-03-02T08:00:00Z');
     await cashier.goto(`${server.url}/village/money/bank`);
     await cashier.getByLabel('Paste').fill('2 March 2026\t2400\tSEED UNION');
+    await cashier.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(cashier);
     // The account learns what the buyer owes a moment after the sale does.
     const isSure = cashier.getByRole('button', { name: 'Enter 1' });
     await eventually(

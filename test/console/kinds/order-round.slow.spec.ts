@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { download } from '../browser/browser';
-import { openTask, send, signIn, type Page } from '../driver';
+import { confirmColumns, openTask, send, signIn, type Page } from '../driver';
 import {
   alert,
   button,
@@ -47,8 +47,8 @@ test('Order rounds in the pages', async () => {
     await link(coordinator, 'Import a price list').click();
     await coordinator.getByLabel('Excel or CSV file').setInputFiles(csv(file));
     await button(coordinator, 'Preview').click();
-    await coordinator.getByLabel(/: Bidhaa/).selectOption({ label: 'Name' });
-    await button(coordinator, 'Update preview').click();
+    await coordinator.getByLabel('Name', { exact: true }).selectOption('B');
+    await confirmColumns(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
     await button(coordinator, 'Update preview').click();
     expect(await row(coordinator, 'White flor')).toMatch(/bag\s+4\s+100.00.*\s+400.00.*\s+10%\s+120.00/);
@@ -243,6 +243,7 @@ test('Order rounds in the pages', async () => {
     await open(coordinator, 'rounds/import');
     await coordinator.getByLabel('paste them here').fill(prices.replace('100.00', '110.00'));
     await button(coordinator, 'Preview').click();
+    await confirmColumns(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
     await button(coordinator, 'Update preview').click();
     await send(coordinator, 'Import price list');

@@ -5,7 +5,7 @@ import { caughtUp } from '../../harness/caught-up';
 import { moveClock } from '../../harness/client';
 import type { SpawnedServer } from '../../harness/spawned-server';
 import { hasBrowser, withScript } from '../browser/browser';
-import { openTask, paper, send, type Locator, type Page } from '../driver';
+import { confirmColumns, openTask, paper, send, type Locator, type Page } from '../driver';
 
 export const link = (page: Page, name: string | RegExp) => page.getByRole('link', { name, exact: true }).first();
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).last();
@@ -120,6 +120,8 @@ export async function countClicks(
   const buffer = Buffer.from(`Date;Text;Amount\n13/01/2026;${await referenceOf(members[0]!)};100.00`);
   await treasurer.locator('[name=file]').setInputFiles({ name: 'bank.csv', mimeType: 'text/csv', buffer });
   await click(button(treasurer, 'Preview'));
+  // Only the bank's first list needs this, so it is no click of a round.
+  await confirmColumns(treasurer);
   await click(button(treasurer, 'Enter 1 payment'));
   expect(treasurer.url()).toMatch(/\/money$/);
   return clicks;

@@ -3,7 +3,7 @@ import { jointly } from '../../harness/command-line';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { flawsOf, withScript } from '../browser/browser';
-import { enter, newPage, paper, type Page } from '../driver';
+import { confirmColumns, enter, newPage, paper, type Page } from '../driver';
 
 /** Sixty oil pressers as their secretary keeps them: a title above, two without a phone that can be read, and one twice. */
 const presser = (number: number): string => {
@@ -62,6 +62,7 @@ test('The first day of an association, by two people with their list of members'
     await coordinator.getByRole('link', { name: 'Add your members' }).click();
     await coordinator.getByLabel('Your list').setInputFiles(file(list));
     await press(coordinator, 'Preview');
+    await confirmColumns(coordinator);
     await coordinator.getByRole('heading', { name: '60 members found' }).waitFor();
     const shown = await coordinator.getByText(/^Edit row/).allInnerTexts();
     expect([...shown.slice(0, 2), shown.at(-1)]).toEqual(['Edit row 10', 'Edit row 12', 'Edit row 64']);

@@ -4,7 +4,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { evidence, found } from '../../scenes/village';
 import { flawsOf } from '../browser/browser';
-import { paper, signIn } from '../driver';
+import { confirmColumns, paper, signIn } from '../driver';
 import { submission } from '../driver/form';
 import type { HttpPage } from '../driver/http-page';
 
@@ -20,6 +20,7 @@ test('A coordinator imports a list of members', async () => {
       .getByLabel('Your list')
       .setInputFiles({ name: 'list', mimeType: 'text/csv', buffer: Buffer.from(content) });
     await page.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(page);
   }
   const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
   async function enter(button: string): Promise<void> {
@@ -30,10 +31,11 @@ test('A coordinator imports a list of members', async () => {
   await step('assigns meanings to unknown columns, and corrects a cell in the preview', async () => {
     await upload('Kundi;Tels.;Mahali\nAmbo Mill;0911223344;Ambo\nSara Alemu;0922;Ambo');
     await page.getByText('The column “Business name” was not found.').waitFor();
-    await page.getByLabel('Column A: Kundi').selectOption('Business name');
-    await page.getByLabel('Column B: Tels.').selectOption('Phone');
-    await page.getByLabel('Column C: Mahali').selectOption('Village or town');
-    await update();
+    await page.getByLabel('Business name').selectOption('A: Kundi (Ambo Mill)');
+    await page.getByText(/more fields$/).click();
+    await page.getByLabel('Phone', { exact: true }).selectOption('B');
+    await page.getByLabel('Village or town').selectOption('C');
+    await confirmColumns(page);
     await page.getByText('Edit row 3').click();
     await page.getByLabel('Cell B3').fill('0922334455');
     await enter('Import 2 members');
@@ -79,6 +81,7 @@ test('A coordinator imports a list of members', async () => {
     await coordinator.goto(`${server.url}/town/members/import`);
     await coordinator.getByLabel('paste them here').fill(['Business name;Contact person', ...rows].join('\n'));
     await coordinator.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(coordinator);
     await coordinator.getByRole('button', { name: 'Next' }).click();
     await coordinator.getByText('51–100 of 230').waitFor();
     await coordinator.getByLabel('Signed list').setInputFiles(paper);

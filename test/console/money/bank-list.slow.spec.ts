@@ -5,7 +5,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
 import { flawsOf, lookAt, withScript } from '../browser/browser';
-import { send, signIn, type Page } from '../driver';
+import { confirmColumns, send, signIn, type Page } from '../driver';
 
 test('A bank’s list in the console', async () => {
   const server = await SpawnedServer.here();
@@ -21,6 +21,7 @@ test('A bank’s list in the console', async () => {
     const buffer = Buffer.from(text);
     await page.getByLabel(/^Choose the bank’s list/).setInputFiles({ name, mimeType: 'text/csv', buffer });
     await page.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(page);
   };
 
   await step('is uploaded as a file, and the preview shows how each row will be booked', async () => {
@@ -61,9 +62,9 @@ test('A bank’s list in the console', async () => {
     const list = (amount: string) => `Siku;Nani;Toka;Ingia\n2025-12-21;PRESSER 1;;${amount}\n2025-12-22;FEE;3,50;`;
     await bring('list.csv', list('70,00'));
     await treasurer.getByText('The column “Amount” was not found').waitFor();
-    await treasurer.getByLabel('Column C: Toka').selectOption('Money paid out');
-    await treasurer.getByLabel('Column D: Ingia').selectOption('Money received');
-    await update();
+    await treasurer.getByLabel('Money paid out').selectOption('C');
+    await treasurer.getByLabel('Money received').selectOption('D');
+    await confirmColumns(treasurer);
     await treasurer.getByLabel('Another member').first().fill('Presser 1');
     await treasurer.getByRole('button', { name: /^Enter/ }).click();
     await bring('list.csv', list('80,00'), coordinator);

@@ -3,7 +3,7 @@ import { eventually, moveClock, proposals, verdict } from '../../harness/client'
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
-import { paper, send, signIn, type Page } from '../driver';
+import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => {
   let treasurer: Page;
@@ -28,6 +28,7 @@ test('A treasurer whose supplier quoted 0.415 USD at a rate of 24', async () => 
     await open(treasurer, 'money/bank');
     await treasurer.locator('textarea[name=text]').fill(['Date,Details,Amount,Balance', ...lines].join('\n'));
     await treasurer.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(treasurer);
   };
   const billsOf = (count: number) =>
     eventually(

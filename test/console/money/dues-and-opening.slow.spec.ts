@@ -2,7 +2,7 @@ import { eventually } from '../../harness/client';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, found } from '../../scenes/village';
-import { openTask, paper, send, signIn, type Page } from '../driver';
+import { confirmColumns, openTask, paper, send, signIn, type Page } from '../driver';
 
 test('A treasurer who starts to keep the books here', async () => {
   const open = (page: Page, path: string) => page.goto(`${server.url}/village/${path}`);
@@ -51,6 +51,7 @@ test('A treasurer who starts to keep the books here', async () => {
     rows.push('Presser 1\t#DIV/0!\t\tA-2');
     await treasurer.getByLabel(/paste/i).fill(rows.join('\n'));
     await press(treasurer, 'Preview');
+    await confirmColumns(treasurer);
     expect(await text(treasurer)).toMatch(
       /No member or supplier has this name.*A formula failed.*can’t be imported yet/,
     );

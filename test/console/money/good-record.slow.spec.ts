@@ -3,7 +3,7 @@ import { agreed, millPrices } from '../../scenes/mill';
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
-import { paper, send, signIn, type Page } from '../driver';
+import { confirmColumns, paper, send, signIn, type Page } from '../driver';
 
 test('A member’s record in the pages', async () => {
   let treasurer: Page;
@@ -91,6 +91,7 @@ test('A member’s record in the pages', async () => {
       const list = 'Date;Text;Amount\n2026-03-20;PRESSER 0;500.00';
       await open(treasurer, 'money/bank');
       await send(treasurer, 'Preview', { 'Or paste its rows': list });
+    await confirmColumns(treasurer);
       await treasurer.getByRole('button', { name: /^Enter/ }).click();
       await village.by.cashier.does('decide', verdict(await village.by.cashier.ask(`{ ${proposals} }`)));
       const { countedAt, evidence: kept } = await latestPayment();

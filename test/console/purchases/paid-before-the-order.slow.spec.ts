@@ -3,7 +3,7 @@ import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { birr, evidence, found } from '../../scenes/village';
 import { flawsOf } from '../browser/browser';
-import { send, signIn, type Page } from '../driver';
+import { confirmColumns, send, signIn, type Page } from '../driver';
 
 test('A purchase of bags that members pay for before the order, in the console', async () => {
   let purchase: string;
@@ -88,6 +88,7 @@ test('A purchase of bags that members pay for before the order, in the console',
     await cashier.goto(`${server.url}/village/money/bank`);
     await cashier.getByLabel('Paste').fill('11 Feb 2026\t4750\tPRESSER 0\n11 Feb 2026\t9500\tPRESSER 1');
     await cashier.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(cashier);
     await send(cashier, 'Enter 2 payments');
     await treasurer.goto(`${server.url}/village/money/confirm`);
     await send(treasurer, 'Approve selected');

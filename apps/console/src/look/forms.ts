@@ -37,6 +37,9 @@ textarea { inline-size: 100%; padding-block: .5rem }
 .inline { display: flex; flex-wrap: wrap; align-items: end; gap: .5rem }
 .inline .field { flex: 1 1 10rem; max-inline-size: 22rem }
 .inline .field > :is(input, select) { inline-size: 100% }
+.mapping { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(15rem, 100%), 1fr)); gap: 1rem 1.25rem; align-items: start }
+/* The sample cells stand below the chosen column, so that the lists of one row are level. */
+.mapping .field > div { order: 1; overflow-wrap: anywhere }
 .form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-inline-size: 36rem }
 :where(form:not([class], .card *, .sheet *)) > :where(* + :not([type=hidden])) { margin-block-start: .5rem }
 .form > button { justify-self: start }

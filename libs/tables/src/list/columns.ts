@@ -51,9 +51,13 @@ export function withoutEqualCandidates<Meaning extends string>(kind: Kind<Meanin
   return { ...table.columns, ...Object.fromEntries(different) } as Columns<Meaning>;
 }
 
+/** The meanings that one column should have, and that several have. */
+export const unclearIn = <Meaning extends string>(kind: Kind<Meaning>, { columns }: ListTable<Meaning>): Meaning[] =>
+  singleMeanings(kind).filter((meaning) => (columns[meaning] ?? []).length > 1);
+
 /** Asks which of several columns has a meaning. False if there is nothing to ask. */
 export function asksForColumns<Meaning extends string>(kind: Kind<Meaning>, table: ListTable<Meaning>): boolean {
-  const unclear = singleMeanings(kind).filter((meaning) => (table.columns[meaning] ?? []).length > 1);
+  const unclear = unclearIn(kind, table);
   for (const meaning of unclear) {
     const indexes = (table.columns[meaning] ?? []).toSorted((one, other) => one - other);
     const text = indexes.map((index) => nameOf(table, index)).join(', ');

@@ -1,16 +1,16 @@
 // Reads a list of any kind: headings propose, cells decide, and nothing is dropped without a word.
-import { createHash } from 'node:crypto';
-import { sortBy } from 'es-toolkit';
+import { range, sortBy } from 'es-toolkit';
+import { textIn } from '../cell';
 import { describeColumns } from '../choices';
 import { readSheets, type Sheets } from '../sheets';
-import { noteUnusedColumns, usedIn } from './columns';
+import { noteUnusedColumns, unclearIn, usedIn } from './columns';
 import type { ListKind, TakenLine } from './kind';
 import type { ListRow, ListToRead, Reading } from './reading';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
 import { shapesOf } from './shapes';
 import type { ListLine, ListTable } from './table';
-import { missingIn, prepareTables, type Corrections } from './tables';
+import { haveSameHeadings, layoutOf, missingIn, prepareTables, type Corrections } from './tables';
 
 /** @throws UnreadableTable */
 export async function readList<Meaning extends string, Value, Known, Summary>(
@@ -25,9 +25,17 @@ export async function readList<Meaning extends string, Value, Known, Summary>(
   });
   if ('sheets' in sheets) return readTables(kind, list, sheets);
   const leftOut = new Set(choices.leftOut);
-  const rows = sheets.rows.map((row) => (leftOut.has(row.place) ? { ...row, ...asLeftOut } : row));
+  const lines = sheets.rows.map(({ cells }) => ({ text: (index: number) => textIn(cells[index]) }));
+  const shapes = shapesOf(lines, range(10));
+  const rows = sheets.rows.map((row, at) => ({
+    ...row,
+    ...(leftOut.has(row.place) ? asLeftOut : { shape: withRemarks(shapes[at], row) }),
+  }));
   return { ...report.told, rows, summary: sheets.summary, columns: [] };
 }
+
+const withRemarks = (shape: string | undefined, { remarks }: Pick<ListRow<unknown>, 'remarks'>): string =>
+  [shape, ...remarks.map(({ code }) => code)].join(' ');
 
 const asLeftOut = { status: 'LEFT_OUT', value: undefined, remarks: [] } as const;
 
@@ -44,7 +52,9 @@ function readTables<Meaning extends string, Value, Known, Summary>(
   const meaning = missingIn(kind, main);
   if (meaning) report.fail('NO_COLUMN', { meaning });
   const tables = (meaning ? [] : all).filter((table) => {
-    const isRead = !missingIn(kind, table) && (table.prefix === '' || kind.readsAllSheets);
+    // Columns are chosen only for the headings of the main table, so a question about others could not be answered.
+    const isClear = haveSameHeadings(table, main) || unclearIn(kind, table).length === 0;
+    const isRead = isClear && !missingIn(kind, table) && (table.prefix === '' || kind.readsAllSheets);
     if (!isRead)
       report.note(table.prefix ? 'OTHER_SHEET' : 'OTHER_TABLE', { sheet: table.sheet, row: table.heading.row });
     return isRead;
@@ -81,10 +91,8 @@ function shapesIn<Meaning extends string, Value, Known>(
 ): Map<number, string> {
   const taken = table.lines.filter(({ value }) => value !== undefined) as TakenLine<Meaning, Value>[];
   const shapes = kind.shapeOf ? taken.map(kind.shapeOf) : shapesOf(taken, usedIn(kind, table));
-  const headings = createHash('sha256').update(table.heading.cells.join('\t')).digest('hex').slice(0, 8);
-  return new Map(
-    taken.map(({ row, remarks }, at) => [row, [headings, shapes[at], ...remarks.map(({ code }) => code)].join(' ')]),
-  );
+  const layout = layoutOf(table);
+  return new Map(taken.map((line, at) => [line.row, withRemarks(`${layout} ${shapes[at]}`, line)]));
 }
 
 function rowsOf<Meaning extends string, Value, Known>(

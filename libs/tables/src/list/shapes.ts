@@ -1,6 +1,5 @@
 // Rows that are written alike are read alike, so a person who checks one row of each shape has checked the list.
 import { maxBy } from 'es-toolkit';
-import type { ListLine } from './table';
 
 /** About as many shapes as a person looks at. */
 const wantedShapes = 50;
@@ -32,7 +31,7 @@ function patternsIn(texts: readonly string[]): Patterns {
 }
 
 /** The shape of each line, by the patterns of its cells. While there are too many, the most varied column loses its words. */
-export function shapesOf(lines: readonly Pick<ListLine<string>, 'text'>[], used: readonly number[]): string[] {
+export function shapesOf(lines: readonly { text(index: number): string }[], used: readonly number[]): string[] {
   let columns = used.slice(0, 60).map((index) => patternsIn(lines.map((line) => line.text(index))));
   for (;;) {
     const shapes = lines.map((_, at) => columns.map(({ patterns }) => patterns[at]).join('|'));

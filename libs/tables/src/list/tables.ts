@@ -24,8 +24,11 @@ export const missingIn = <Meaning extends string>(
 ): Meaning | undefined => needs.find((group) => !group.some((meaning) => table.has(meaning)))?.[0];
 
 /** Identifies the headings of a table, and the columns in which they stand. */
-const layoutOf = ({ heading: { cells } }: FoundTable<string>): string | undefined =>
+export const layoutOf = ({ heading: { cells } }: FoundTable<string>): string | undefined =>
   cells.length > 0 ? createHash('sha256').update(cells.join('\t').trimEnd()).digest('hex').slice(0, 16) : undefined;
+
+export const haveSameHeadings = (one: FoundTable<string>, other: FoundTable<string>): boolean =>
+  one === other || (layoutOf(one) !== undefined && layoutOf(one) === layoutOf(other));
 
 export function prepareTables<Meaning extends string, Known>(
   kind: Kind<Meaning, Known>,
@@ -61,7 +64,7 @@ export function prepareTables<Meaning extends string, Known>(
   const chosen = withAnsweredColumns(kind.meanings, choices.columns ?? remembered?.columns ?? [], report);
   const all = found.map((one) => {
     // The choices of columns apply to all tables with the headings of the main one.
-    const columns = one === main || (layout && layoutOf(one) === layout) ? chosen : [];
+    const columns = haveSameHeadings(one, main) ? chosen : [];
     return decide(kind, known, new ListTable(one, prefixOf(one.sheet), report, columns, leftOut));
   });
   return { all, main: all[found.indexOf(main)]!, corrections, layout, remembered };

@@ -22,11 +22,17 @@ export function ListField({ value = '', isTick, ...field }: FieldProps & { reado
   );
 }
 
+interface ButtonProps {
+  readonly says?: Said;
+  readonly isPrimary?: boolean;
+  readonly children?: ComponentChildren;
+}
+
 /** Shows the preview again, and imports nothing. */
-export function UpdateButton({ says = {}, children }: { readonly says?: Said; readonly children?: ComponentChildren }) {
+export function UpdateButton({ says = {}, isPrimary, children }: ButtonProps) {
   const { t } = useVisit();
   return (
-    <button name="ask" value={JSON.stringify(says)} formNoValidate>
+    <button name="ask" value={JSON.stringify(says)} class={isPrimary ? 'primary' : undefined} formNoValidate>
       {children ?? t('list.update')}
     </button>
   );

@@ -6,7 +6,7 @@ import { parsedField, readText } from '../../forms/form-text';
 import { keepLongValues } from '../../forms/kept-values';
 import { unclear } from '../../texts/typed';
 import type { MemberVisit } from '../../visit';
-import { changesIn, readSaid, toChoices, type Said } from './said';
+import { changesIn, layoutIn, readSaid, toChoices, type Said } from './said';
 
 const rememberedDocument = graphql(`
   query RememberedListChoices($list: String!, $book: ID) {
@@ -33,7 +33,9 @@ const rememberDocument = graphql(`
 `);
 
 export interface LoadedList<Value, Summary = unknown> extends Reading<Value, Summary> {
-  readonly kind: { readonly name: string; readonly meanings: readonly string[] };
+  readonly kind: Pick<ListKind<string, unknown, unknown>, 'name' | 'meanings' | 'several' | 'needs' | 'constants'>;
+  /** Whether the person has confirmed the columns, for this list or an earlier one. Until then nothing is imported. */
+  readonly isConfirmed: boolean;
   /** As the API takes it: a file as Base64, or pasted text. */
   readonly content: { readonly file: string } | { readonly text: string };
   /** With these, the API reads the list as it is shown. */
@@ -71,10 +73,14 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
   const content = form && (await readContent(form));
   if (!content || (content.text === '' && !isOptional)) return undefined;
   const key = { list: `${kind.name} ${owner}`.trim(), book };
-  const remembered = (await query(rememberedDocument, key)).rememberedListChoices ?? [];
+  const given = readSaid(form, kind.several);
+  // An answer that the person has emptied does not come back from an earlier list.
+  const remembered = ((await query(rememberedDocument, key)).rememberedListChoices ?? []).map((earlier) => ({
+    ...earlier,
+    answers: earlier.answers.filter(({ question }) => given[`answer.${question}`] !== ''),
+  }));
   const list = { content: content.text ?? Buffer.from(content.file, 'base64'), known, remembered };
   const readWith = (some: Said) => readList(kind, { ...list, choices: toChoices(some, kind.meanings) });
-  const given = readSaid(form, kind.several);
   const first = await readWith(given);
   if ('reason' in first) return first.reason;
   const said = { ...saidEarlier(first), ...given };
@@ -89,23 +95,36 @@ export async function loadList<Meaning extends string, Value, Known, Summary>(
     [...reading.questions, ...first.questions, ...answered.filter(({ code }) => said[`answer.${code}`])],
     ({ code }) => code,
   );
+  const isConfirmed = !said['unconfirmed'] && isSettled(reading, choices);
   const carried = keepLongValues(isAlone, {
     ...content,
+    ...(!isConfirmed && { isUnconfirmed: 'true' }),
+    layout: JSON.stringify(layoutIn(reading.columns)),
     said: JSON.stringify(said),
     questions: JSON.stringify(questions),
     remember: toRemember(reading, choices, key),
   });
-  return { ...reading, kind, content, choices, said, questions, carried };
+  return { ...reading, kind, content, choices, said, questions, isConfirmed, carried };
+}
+
+/** Whether each column that is used or filled was chosen, and none is missing. Earlier releases remembered only changes. */
+function isSettled({ columns, faults, questions }: Reading<unknown, unknown>, choices: ListChoices): boolean {
+  const chosen = new Set(choices.columns?.map(({ column }) => `column.${column}`));
+  const isUnclear = faults.length > 0 || questions.some(({ code }) => code.startsWith('COLUMN:'));
+  return columns.length === 0 || (!isUnclear && Object.keys(layoutIn(columns)).every((name) => chosen.has(name)));
 }
 
 /** What was taken from an earlier list counts as said about this one. */
 const saidEarlier = ({ remembered, questions }: Reading<unknown, unknown>): Said =>
   Object.fromEntries([
     ...(remembered?.columns ?? []).map(({ column, meaning }) => [`column.${column}`, meaning] as const),
+    ...(remembered?.answers ?? [])
+      .filter(({ question }) => question.startsWith('ALL:'))
+      .map(({ question, answer }) => [`answer.${question}`, answer] as const),
     ...questions.flatMap(({ code, answer }) => (answer ? [[`answer.${code}`, answer] as const] : [])),
   ]);
 
-/** Empty if nothing new was chosen. An answer stays until it is replaced. A cell too many is looked at in each list. */
+/** Empty if it is remembered already. An answer stays until it is replaced. A cell too many is looked at in each list. */
 function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: ListChoices, key: object): string {
   const write = ({ columns = [], answers = [] }: ListChoices = {}) => {
     const all = uniqBy([...answers, ...(remembered?.answers ?? [])], ({ question }) => question);
@@ -123,6 +142,7 @@ function toRemember({ layout, remembered }: Reading<unknown, unknown>, choices: 
 export async function requireShown(form: FormData, { query }: MemberVisit) {
   if (form.has('isExpired')) return unclear('LIST_EXPIRED', {});
   if (Object.keys(changesIn(form)).length > 0) return unclear('LIST_CHANGED', {});
+  if (form.has('isUnconfirmed')) return unclear('LIST_UNCONFIRMED', {});
   const [choices, idempotencyKey] = [readText(form, 'remember'), `${readText(form, 'idempotencyKey')}-choices`];
   if (choices) await query(rememberDocument, { input: { ...parsedField(choices), idempotencyKey } as never });
   return form;

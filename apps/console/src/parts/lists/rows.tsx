@@ -6,8 +6,8 @@ import { useVisit } from '../../visit';
 import { ListField, remarkText, UpdateButton } from './fields';
 import type { Said } from './said';
 
-interface Props<Shown> extends Pick<CardProps, 'action'> {
-  readonly group: 'WRONG' | 'TAKEN' | 'OTHER';
+interface Props<Shown> extends Pick<CardProps, 'action' | 'note' | 'count'> {
+  readonly group: 'WAITING' | 'WRONG' | 'SHAPES' | 'TAKEN' | 'OTHER';
   readonly rows: readonly Shown[];
   /** Without them, each row is shown as the list has it. */
   readonly columns?: TableColumns<Shown>;
@@ -15,60 +15,77 @@ interface Props<Shown> extends Pick<CardProps, 'action'> {
   readonly pageSize?: number | undefined;
 }
 
-export function Rows<Shown extends ListRow<unknown>>({
-  group,
-  rows,
-  columns,
-  said,
-  pageSize = 50,
-  action,
-}: Props<Shown>) {
+function pageOf<Shown>({ group, rows, said, pageSize = 50 }: Props<Shown>) {
+  const last = Math.ceil(rows.length / pageSize) - 1;
+  const page = Math.max(0, Math.min(last, Math.trunc(Number(said[`page.${group}`])) || 0));
+  return { page, last, before: page * pageSize, shown: rows.slice(page * pageSize, (page + 1) * pageSize) };
+}
+
+export function PagedRows<Shown>(props: Props<Shown>) {
   const { t } = useVisit();
+  const { group, rows, columns = {}, note, count, action } = props;
   if (rows.length === 0) return null;
   const [title, total] = [t(`list.groups.${group}`), rows.length];
-  const last = Math.ceil(total / pageSize) - 1;
-  const page = Math.max(0, Math.min(last, Math.trunc(Number(said[`page.${group}`])) || 0));
-  const shown = rows.slice(page * pageSize, (page + 1) * pageSize);
+  const { page, last, before, shown } = pageOf(props);
   const turn = (to: number, key: 'table.previous' | 'table.next') =>
     to >= 0 && to <= last && <UpdateButton says={{ [`page.${group}`]: `${to}` }}>{t(key)}</UpdateButton>;
-  // The fields of all rows would make a long page too large, so a row without doubts gets them on request.
-  const correction = (row: Shown) =>
-    shown.length <= 100 || row.original || row.remarks[0] || row.place === said.edit ? (
-      <Correction row={row} isOpen={row.place === said.edit} />
-    ) : (
-      <UpdateButton says={{ edit: row.place }}>{t('list.editRow', { row: row.place })}</UpdateButton>
-    );
-  const footer = (
+  const hasFields = group !== 'SHAPES';
+  const footer = (hasFields || last > 0) && (
     <Row>
-      <UpdateButton />
-      {last > 0 && (
-        <small>{t('table.range', { from: page * pageSize + 1, to: page * pageSize + shown.length, total })}</small>
-      )}
+      {hasFields && <UpdateButton />}
+      {last > 0 && <small>{t('table.range', { from: before + 1, to: before + shown.length, total })}</small>}
       {turn(page - 1, 'table.previous')}
       {turn(page + 1, 'table.next')}
       {action}
     </Row>
   );
   return (
-    <Card title={title} count={total} footer={footer} isFlush>
-      <Table<Shown>
-        isBare
-        name={title}
-        rows={shown}
-        pageSize={Infinity}
-        columns={{
-          ...(columns ?? { cells: { label: t('list.inFile'), value: ({ cells }) => rowText(cells).slice(0, 200) } }),
-          row: { label: t('list.row'), place: 'full', cell: correction },
-        }}
-      />
+    <Card title={title} note={note} count={count ?? total} footer={footer} isFlush>
+      <Table<Shown> isBare name={title} rows={shown} pageSize={Infinity} columns={columns} />
     </Card>
   );
+}
+
+export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { readonly showsCells?: boolean }) {
+  const { t } = useVisit();
+  const { columns, said, showsCells } = props;
+  const isLong = pageOf(props).shown.length > 100;
+  // The fields of all rows would make a long page too large, so a row without doubts gets them on request.
+  const correction = (row: Shown) => (
+    <>
+      {showsCells && <OwnCells row={row} />}
+      {!isLong || row.original || row.remarks[0] || row.place === said.edit ? (
+        <Correction row={row} isOpen={row.place === said.edit} />
+      ) : (
+        <UpdateButton says={{ edit: row.place }}>{t('list.editRow', { row: row.place })}</UpdateButton>
+      )}
+    </>
+  );
+  return (
+    <PagedRows<Shown>
+      {...props}
+      columns={{
+        ...(columns ?? { cells: { label: t('list.inFile'), value: ({ cells }) => rowText(cells).slice(0, 200) } }),
+        row: { label: t(showsCells ? 'list.inFile' : 'list.row'), place: 'full', cell: correction },
+      }}
+    />
+  );
+}
+
+/** The cells that a row was read from, each behind its heading. */
+export function OwnCells({ row: { cells, headings = [], used } }: { readonly row: ListRow<unknown> }) {
+  const filled = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
+  const write = (index: number) =>
+    [textIn(headings[index]).slice(0, 60), textIn(cells[index]).replace(/(?<=^.{120}).+/s, '…')].filter(Boolean).join(': ');
+  return <small>{rowText(filled.slice(0, 30).map(write))}</small>;
 }
 
 /** What is said about a row, and the fields that correct it or leave it out. */
 function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly isOpen: boolean }) {
   const { t } = useVisit();
-  const { place, status, remarks, cells, headings = [], used, original } = row;
+  const { place, status, cells, headings = [], used, original } = row;
+  // An open question is asked once, above the rows. Its answer comes before any row is left out.
+  const [isWaiting, remarks] = [status === 'WAITING', status === 'WAITING' ? [] : row.remarks];
   // Behind the last heading stand the cells that are too many.
   const isShown = (index: number) => used?.includes(index) || (used && !headings[index] && cells[index]);
   const indexes = range(Math.min(100, Math.max(headings.length, cells.length))).filter(isShown);
@@ -97,12 +114,12 @@ function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly 
             })}
           </div>
         )}
-        <ListField
+        {!isWaiting && <ListField
           isTick
           name={`out.${place}`}
           label={t('list.leaveOutRow', { row: place })}
           value={status === 'LEFT_OUT' ? 'true' : ''}
-        />
+        />}
       </details>
     </>
   );

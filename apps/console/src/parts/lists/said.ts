@@ -1,12 +1,16 @@
 /*
  * What a person says about a list travels in the form of its preview. The field `said` has all that was said before, by
  * the names of its fields: `column.C`, `cell.C6`, `out.6`, `answer.DAY_ORDER`. Each field that is shown has a hidden
- * twin, such as `was.column.C`, so that a change is told from what the preview proposed.
+ * twin, such as `was.cell.C6`, so that a change is told from what the preview proposed. The columns are chosen by
+ * field, as in `field.price.0`. `unconfirmed` is set from such a change until the person confirms the columns.
  */
-import { cellPattern, type ListChoices } from '@jointly/tables';
+import { omitBy } from 'es-toolkit';
+import { cellPattern, type ListChoices, type ListColumn } from '@jointly/tables';
 import { parsedField, readText } from '../../forms/form-text';
 
 export type Said = Readonly<Record<string, string>>;
+
+const isColumn = (text: string): boolean => /^[A-Z]{1,2}$/.test(text);
 
 /** What follows the prefix in each such name, with its value. */
 const saidOf = (said: Said, prefix: string) =>
@@ -21,20 +25,49 @@ export function changesIn(form: FormData): Said {
   return Object.fromEntries(changed.map(([name]) => [name, String(fields[name] ?? '')]));
 }
 
-/** A button `ask` can say something too. A meaning moves to the column chosen last, unless `several` columns can have it. */
+/** What the button says that confirms the columns. */
+export const confirmation: Said = { unconfirmed: '' };
+
+/** What each column is taken for. An empty one that is not used is left open, since the next list may fill it. */
+export const layoutIn = (columns: readonly ListColumn[]): Said =>
+  Object.fromEntries(
+    columns
+      .filter(({ meaning, examples }) => meaning !== 'none' || examples.length > 0)
+      .map(({ column, meaning }) => [`column.${column}`, meaning]),
+  );
+
+/** The layout that was shown, after each changed field has given up its column and taken another. */
+function changedLayout(form: FormData, fields: ReturnType<typeof saidOf>, several: readonly string[]): Said {
+  const shown = parsedField(readText(form, 'layout') || '{}') as Said;
+  const meaningOf = (field: string) => field.split('.')[0] ?? '';
+  const isGivenUp = (column: string, meaning: string) =>
+    fields.some(
+      ([field]) =>
+        meaningOf(field) === meaning && (!several.includes(meaning) || form.get(`was.field.${field}`) === column),
+    );
+  const kept = saidOf(shown, 'column.').map(([column, meaning]) => [column, isGivenUp(column, meaning) ? 'none' : meaning]);
+  const taken = fields.flatMap(([field, column]) => (isColumn(column) ? [[column, meaningOf(field)]] : []));
+  return Object.fromEntries([...kept, ...taken].map(([column, meaning]) => [`column.${column}`, meaning]));
+}
+
+/** A button `ask` can say something too. Whoever changes or confirms the columns has chosen all of them as they were shown. */
 export function readSaid(form: FormData, several: readonly string[] = []): Said {
-  const [earlier, byButton] = ['said', 'ask'].map((name) => parsedField(readText(form, name) || '{}') as Said);
+  const [earlier, byButton = {}] = ['said', 'ask'].map((name) => parsedField(readText(form, name) || '{}') as Said);
   const changes = changesIn(form);
-  const moved = saidOf(changes, 'column.').flatMap(([, meaning]) => (several.includes(meaning) ? [] : meaning));
-  const freed = saidOf(earlier!, 'column.').filter(([, meaning]) => moved.includes(meaning));
-  const none = Object.fromEntries(freed.map(([column]) => [`column.${column}`, 'none']));
-  return { ...earlier, ...none, ...changes, ...byButton };
+  const fields = saidOf(changes, 'field.');
+  const isAboutColumns = fields.length > 0 || 'unconfirmed' in byButton;
+  return {
+    ...earlier,
+    ...(isAboutColumns && { ...changedLayout(form, fields, several), unconfirmed: 'true' }),
+    ...omitBy(changes, (_, name) => name.startsWith('field.')),
+    ...byButton,
+  };
 }
 
 /** Without a word about the columns, they are left to what is remembered. */
 export function toChoices(said: Said, meanings: readonly string[]): ListChoices {
   const columns = saidOf(said, 'column.')
-    .filter(([column, meaning]) => /^[A-Z]{1,2}$/.test(column) && [...meanings, 'none'].includes(meaning))
+    .filter(([column, meaning]) => isColumn(column) && [...meanings, 'none'].includes(meaning))
     .map(([column, meaning]) => ({ column, meaning }));
   return {
     ...(columns.length > 0 && { columns }),
@@ -43,6 +76,6 @@ export function toChoices(said: Said, meanings: readonly string[]): ListChoices 
       .slice(0, 500)
       .map(([cell, text]) => ({ cell, text: text.slice(0, 500) })),
     leftOut: saidOf(said, 'out.').flatMap(([place, isTicked]) => (isTicked ? place : [])),
-    answers: saidOf(said, 'answer.').flatMap(([question, answer]) => (answer ? { question, answer } : [])),
+    answers: saidOf(said, 'answer.').flatMap(([question, answer]) => (answer ? { question, answer: answer.slice(0, 30) } : [])),
   };
 }

@@ -1,0 +1,93 @@
+import { SpawnedServer } from '../../harness/spawned-server';
+import { afterTest, step } from '../../harness/story';
+import { found } from '../../scenes/village';
+import { flawsOf } from '../browser/browser';
+import { confirmColumns, paper, send, signIn } from '../driver';
+import { submission } from '../driver/form';
+import type { HttpPage } from '../driver/http-page';
+
+test('A person confirms the layout of a list once, and sees each kind of row', async () => {
+  const server = await SpawnedServer.here();
+  afterTest(() => server.discard());
+  const village = await found(server, 'village', 2);
+  const [page] = await signIn(server, village, [village.by.coordinator]);
+  const text = () => page.getByRole('main').innerText();
+  const buttons = (name: string | RegExp) => page.getByRole('button', { name }).count();
+
+  async function bring(path: string, ...lines: string[]): Promise<void> {
+    await page.goto(`${server.url}/village/${path}`);
+    await page.locator('textarea[name=text]').fill(lines.join('\n'));
+    await page.getByRole('button', { name: 'Preview' }).click();
+  }
+  const headings = 'Zone name;Farm name;Phone;Notes;Village';
+
+  await step('asks beside the field which of two columns counts, and the rows wait', async () => {
+    await bring('members/import', headings, 'North;Elm Dairy;0911223344;new;', 'South;Gorse Honey;0911223355;;');
+    expect(await text()).toMatch(/Zone name, Farm name\. Which one counts\?[^]*Rows that wait for your answer 2/);
+    expect(await text()).not.toMatch(/Rows to correct|Leave out/);
+    expect(await flawsOf(page)).toEqual([]);
+    await confirmColumns(page);
+    expect(await buttons(/^Import/)).toBe(0);
+    await page.getByLabel('Name', { exact: true }).selectOption('B: Farm name (Elm Dairy)');
+    await page.getByRole('button', { name: 'Update preview' }).first().click();
+    expect(await text()).toContain('These columns are not used: Zone name, Notes.');
+  });
+
+  await step('imports nothing before the columns are confirmed', async () => {
+    expect(await buttons(/^Import/)).toBe(0);
+    await page.getByLabel('Signed list').setInputFiles(paper);
+    const [form] = (page as HttpPage).root.querySelectorAll('form:has([value=registerEnterprises])');
+    const { url, body } = submission(form!, undefined, page.url());
+    expect(await (await (page as HttpPage).fetch(url, body)).text()).toContain('Confirm the columns first.');
+    await confirmColumns(page);
+    await send(page, 'Import 2 members');
+  });
+
+  await step('offers the next list with these headings at once, with a summary of its columns', async () => {
+    await bring('members/import', headings, 'East;Ivy Farm;0911223366;old;');
+    expect(await text()).toMatch(/Name from “Farm name” · Phone from “Phone”[^]*not used: Zone name, Notes\./);
+    expect([await buttons('Confirm the columns'), await buttons('Import 1 member')]).toEqual([0, 1]);
+  });
+
+  await step('asks again after a change, and frees the column that a field gives up', async () => {
+    await page.getByText('Change the columns').click();
+    await page.getByLabel('Phone', { exact: true }).selectOption('Not used');
+    await page.getByRole('button', { name: 'Update preview' }).first().click();
+    expect(await text()).toContain('not used: Zone name, Phone, Notes.');
+    expect([await buttons('Confirm the columns'), await buttons(/^Import/)]).toEqual([1, 0]);
+  });
+
+  await step('remembers a layout in which nothing was changed, and asks when an empty column is filled', async () => {
+    await bring('members/import', 'Name;Phone;Remark', 'Oak Mill;0911223377;');
+    await confirmColumns(page);
+    await send(page, 'Import 1 member');
+    await bring('members/import', 'Name;Phone;Remark', 'Ash Mill;0911223388;');
+    expect(await buttons('Import 1 member')).toBe(1);
+    await bring('members/import', 'Name;Phone;Remark', 'Ash Mill;0911223388;left us');
+    expect([await buttons('Confirm the columns'), await buttons(/^Import/)]).toEqual([1, 0]);
+  });
+
+  await step('takes the few choices that an earlier release remembered, and has all of them confirmed', async () => {
+    const { rememberedListChoices: all } = await village.by.coordinator.ask(
+      '{ rememberedListChoices(list: "members") { layout } }',
+    );
+    const columns = [{ column: 'C', meaning: 'village' }];
+    await village.by.coordinator.does('rememberListChoices', { list: 'members', ...all[0], columns, answers: [] });
+    await bring('members/import', 'Name;Phone;Remark', 'Ash Mill;0911223388;Ambo');
+    expect(await buttons(/^Import/)).toBe(0);
+    await confirmColumns(page);
+    expect(await text()).toContain('Village or town from “Remark”');
+  });
+
+  await step('shows above the button one row of each shape of a long list, also of its last row', async () => {
+    const rows = Array.from({ length: 200 }, (_, row) => `2025-12-23;Payer ${row};${row + 1}.00`);
+    await bring('money/bank', 'Date;Text;Amount', ...rows, '2025-12-24;Rent;-30.00');
+    await confirmColumns(page);
+    expect(await page.getByRole('table', { name: 'One row of each kind' }).locator('tbody tr').allInnerTexts()).toEqual([
+      expect.stringMatching(/Row 2 and 199 more like it\s*Date: 2025-12-23 · Text: Payer 0 · Amount: 1\.00/),
+      expect.stringMatching(/−30\.00[^]*Row 202 only[^]*Amount: -30\.00/),
+    ]);
+    expect(await text()).toMatch(/One row of each kind[^]*Enter /);
+    expect(await flawsOf(page)).toEqual([]);
+  });
+});
