@@ -38,3 +38,6 @@ export interface Line {
   readonly row: number;
   readonly cells: readonly Cell[];
 }
+
+/** The cells that are merged over several rows: the number of the last row, by the first row's number and the column's index, as in "2 0". */
+export type Merged = ReadonlyMap<string, number>;

@@ -1,5 +1,7 @@
 // Finds the sheets and rows that a workbook hides. Whoever brings it does not see them, so they are not read.
-import { range } from 'es-toolkit';
+import { memoize, range } from 'es-toolkit';
+import type { Merged } from './cell';
+import { columnIndex } from './choices';
 
 /** The XML files of a workbook, by their paths. */
 export type Parts = ReadonlyMap<string, string>;
@@ -13,6 +15,7 @@ interface Hiding {
 /** A sheet as a library has read it. A sheet that is a chart has no `data`. */
 export interface SheetValues extends Partial<Hiding> {
   readonly sheet: string;
+  readonly merged?: Merged;
   readonly data: readonly (readonly unknown[])[] | undefined;
 }
 
@@ -31,20 +34,27 @@ function hiddenRowsIn(xml: string | undefined): number[] {
   });
 }
 
-/** What each sheet of an .xlsx workbook hides, in their order. */
-export function hiddenIn(parts: Parts): Hiding[] {
+const mergedIn = (xml: string | undefined): Merged =>
+  new Map(
+    tagsIn(xml, 'mergeCell').flatMap((tag) => {
+      const [, letters = '', first, last] = /^([A-Z]{1,3})(\d+):[A-Z]+(\d+)$/.exec(attribute(tag, 'ref')) ?? [];
+      return Number(last) > Number(first) ? [[`${first} ${columnIndex(letters)}`, Number(last)] as const] : [];
+    }),
+  );
+
+/** What each sheet of an .xlsx workbook hides and merges, in their order. */
+export function hiddenIn(parts: Parts): (Hiding & { readonly merged: Merged })[] {
   const relations = tagsIn(parts.get('xl/_rels/workbook.xml.rels'), 'Relationship');
   const targets = new Map(relations.map((tag) => [attribute(tag, 'Id'), attribute(tag, 'Target')]));
   // Several sheets can point to the same file, which is searched once.
-  const rows = new Map<string, number[]>();
+  const search = memoize((path: string) => ({ hiddenRows: hiddenRowsIn(parts.get(path)), merged: mergedIn(parts.get(path)) }));
   return tagsIn(parts.get('xl/workbook.xml'), 'sheet').map((tag) => {
     const path = `xl/${targets.get(attribute(tag, 'id'))?.replace(/^\/?xl\//, '')}`;
-    if (!rows.has(path)) rows.set(path, hiddenRowsIn(parts.get(path)));
-    return { isHidden: /hidden/i.test(attribute(tag, 'state')), hiddenRows: rows.get(path)! };
+    return { isHidden: /hidden/i.test(attribute(tag, 'state')), ...search(path) };
   });
 }
 
-/** The same for the content of an .ods workbook. */
+/** What the sheets in the content of an .ods workbook hide. */
 export function hiddenInOds(xml: string): Hiding[] {
   const styles = xml.split('<style:style ').filter((style) => /^[^>]*>\s*<[^>]*table:display="false"/.test(style));
   const hidingStyles = new Set(styles.map((style) => attribute(` ${style}`, 'name')));

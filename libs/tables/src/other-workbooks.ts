@@ -15,6 +15,11 @@ export function readOtherWorkbook(bytes: Uint8Array): SheetValues[] {
   return SheetNames.map((sheet, index) => ({
     sheet,
     data: valuesIn(Sheets[sheet] ?? {}, date1904),
+    merged: new Map(
+      (Sheets[sheet]?.['!merges'] ?? []).flatMap(({ s: first, e: last }) =>
+        last.r > first.r ? [[`${first.r + 1} ${first.c}`, last.r + 1] as const] : [],
+      ),
+    ),
     isHidden: Boolean(Workbook?.Sheets?.[index]?.Hidden),
     hiddenRows: Sheets[sheet]?.['!rows']?.flatMap(({ hidden }, row) => (hidden ? [row + 1] : [])) ?? [],
   }));

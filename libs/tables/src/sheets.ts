@@ -4,7 +4,7 @@ import { isFilled } from './cell';
 import { decodeText } from './decoded';
 import { rowsOfText } from './text';
 import { UnreadableTable } from './unreadable';
-import { isWorkbook, sheetsOf } from './workbook';
+import { isWorkbook, sheetsOf, type Sheet } from './workbook';
 
 export const limits = { bytes: 20 * 2 ** 20, rows: 50_000 } as const;
 
@@ -23,7 +23,13 @@ export async function readSheets<Own = never>(
   if (isWorkbook(content)) return withinLimit(await sheetsOf(content));
   const text = typeof content === 'string' ? content : decodeText(content);
   if (text.includes('\0') || text.startsWith('%PDF')) throw new UnreadableTable('OTHER_FORMAT');
-  return ownFormat?.(text) ?? withinLimit({ sheets: [{ name: '', rows: rowsOfText(text) }], hidden: [] });
+  return ownFormat?.(text) ?? withinLimit({ sheets: [sheetOfText(text)], hidden: [] });
+}
+
+function sheetOfText(text: string): Sheet {
+  const merged = new Map<string, number>();
+  const rows = rowsOfText(text, merged);
+  return { name: '', rows, ...(merged.size > 0 && { merged }) };
 }
 
 function withinLimit({ sheets, hidden }: Sheets): Sheets {

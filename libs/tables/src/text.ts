@@ -2,6 +2,7 @@ import { parse } from 'papaparse';
 import { orderBy } from 'es-toolkit';
 import { visibleText, type Cell } from './cell';
 import { rowsOfHtml } from './html';
+import { splitLoosely, withoutQuotesAroundLines } from './quotes';
 import { maxCells } from './sheet-size';
 import { UnreadableTable } from './unreadable';
 
@@ -10,19 +11,23 @@ const separators = ['\t', ';', '|', ','];
 /** Whether columns are aligned with spaces. Cells between commas may be padded with them. */
 const isSpaced = /[^\s,] {2,}[^\s,]/;
 
-/** The rows of a text. Empty rows are kept, so that row numbers are those of a spreadsheet. */
-export function rowsOfText(text: string): Cell[][] {
+/** The rows of a text. Empty rows are kept, so that row numbers are those of a spreadsheet. @param merged gets the merged cells of a web page */
+export function rowsOfText(text: string, merged?: Map<string, number>): Cell[][] {
   const lines = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   // For Excel, the first line can name the separator, as in "sep=;".
   const declaration = /^sep=(.)\n/i.exec(lines);
   const rest = declaration ? lines.slice(declaration[0].length) : lines;
   const rows = declaration
     ? split(rest, declaration[1]!)
-    : (rowsOfHtml(rest) ?? bookingsIn(rest) ?? splitBySeparator(rest));
+    : (rowsOfHtml(rest, merged) ?? bookingsIn(rest) ?? splitBySeparator(rest));
   return rows.map((row) => row.map(cellText));
 }
 
 function splitBySeparator(text: string): string[][] {
+  const unwrapped = withoutQuotesAroundLines(text);
+  const inner = unwrapped && separatorOf(unwrapped);
+  // Names in quotes, one in each line, can have commas too. Their heading then has none.
+  if (unwrapped && inner && unwrapped.trimStart().split('\n', 1)[0]?.includes(inner)) return split(unwrapped, inner);
   const separator = separatorOf(text);
   return separator ? split(text, separator) : columnsBySpaces(text.split('\n'));
 }
@@ -39,11 +44,9 @@ function bookingsIn(text: string): string[][] | undefined {
   return lines.map((line) => (cellsOf(line)[2]?.includes(' ') ? [cellsOf(line)[0]!, line] : cellsOf(line)));
 }
 
-/** A quote without a closing one is part of the text. Otherwise a cell like 12" pipe would include the rows below. */
 function split(text: string, delimiter: string): string[][] {
   const { data, errors } = parse<string[]>(text, { delimiter, newline: '\n' });
-  if (!errors.some(({ type }) => type === 'Quotes')) return data;
-  return parse<string[]>(text, { delimiter, newline: '\n', quoteChar: '\0' }).data;
+  return errors.some(({ type }) => type === 'Quotes') ? splitLoosely(text, delimiter) : data;
 }
 
 /**

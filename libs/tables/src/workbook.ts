@@ -1,6 +1,6 @@
 import { strFromU8, strToU8, unzipSync, zipSync, type UnzipFileInfo } from 'fflate';
 import readWorkbook from 'read-excel-file/universal';
-import { visibleText, type Cell } from './cell';
+import { visibleText, type Cell, type Merged } from './cell';
 import { hiddenIn, hiddenInOds, type Parts, type SheetValues } from './hidden';
 import { isXls, readOtherWorkbook } from './other-workbooks';
 import { cellsIn, cellsInOds, maxCells } from './sheet-size';
@@ -12,6 +12,7 @@ const maxUnpackedBytes = 100 * 2 ** 20;
 export interface Sheet {
   readonly name: string;
   readonly rows: Cell[][];
+  readonly merged?: Merged;
 }
 
 /** What a workbook hides, and what was therefore left out: a whole sheet, or these rows of it. */
@@ -29,14 +30,14 @@ export async function sheetsOf(bytes: Uint8Array): Promise<{ sheets: Sheet[]; hi
   // Several names can point to the same sheet, which is read once.
   const seen = new Set<unknown>();
   const [sheets, hidden]: [Sheet[], Hidden[number][]] = [[], []];
-  for (const { sheet, data = [], isHidden = false, hiddenRows = [] } of read) {
+  for (const { sheet, data = [], isHidden = false, hiddenRows = [], merged } of read) {
     if (seen.has(data) || data.length === 0) continue;
     seen.add(data);
     const rows = isHidden ? [] : data.map((row) => row.map(cellOf));
     const leftOut = hiddenRows.filter((number) => rows[number - 1]?.some((cell) => cell !== ''));
     for (const number of leftOut) rows[number - 1]!.fill('');
     if (isHidden || leftOut.length > 0) hidden.push({ sheet, rows: leftOut });
-    if (!isHidden) sheets.push({ name: sheet, rows });
+    if (!isHidden) sheets.push({ name: sheet, rows, ...(merged?.size && { merged }) });
   }
   return { sheets, hidden };
 }

@@ -27,6 +27,11 @@ export interface ListKind<Meaning extends string, Value, Known, Summary = undefi
   readonly takesProposed?: readonly Meaning[];
   /** A table needs a column or a constant for one meaning of each group. */
   readonly needs: readonly (readonly Meaning[])[];
+  /**
+   * A cell that is merged over several rows counts for each, except with these meanings, such as an amount that was paid.
+   * A row that has none of them continues the row above.
+   */
+  readonly countsOnce?: readonly Meaning[];
   /** Whether the tables of all sheets are read. Otherwise the other sheets are only named. */
   readonly readsAllSheets?: boolean;
   /** Reads a text that is no table. Undefined if it is none of the kind's own formats. */

@@ -5,6 +5,7 @@ import { describeColumns } from '../choices';
 import { readSheets, type Sheets } from '../sheets';
 import { noteUnusedColumns, unclearIn, usedIn } from './columns';
 import type { ListKind, TakenLine } from './kind';
+import { fillMerged } from './merged';
 import type { ListRow, ListToRead, Reading } from './reading';
 import { readLines } from './read-lines';
 import { Report, unlessUnanswered } from './report';
@@ -59,7 +60,11 @@ function readTables<Meaning extends string, Value, Known, Summary>(
       report.note(table.prefix ? 'OTHER_SHEET' : 'OTHER_TABLE', { sheet: table.sheet, row: table.heading.row });
     return isRead;
   });
-  for (const table of tables) readLines(kind, table, list.known);
+  for (const table of tables) {
+    const merged = sheets.find(({ name }) => name === table.sheet)?.merged;
+    if (merged) fillMerged(kind, table, merged);
+    readLines(kind, table, list.known);
+  }
   const taken = tables.flatMap(({ lines }) => lines.filter(({ value }) => value !== undefined));
   const summary = kind.check?.(taken as TakenLine<Meaning, Value>[], list.known, report);
   if (report.faults.length === 0) noteUnusedColumns(kind, tables);

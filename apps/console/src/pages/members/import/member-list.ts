@@ -35,6 +35,7 @@ export const members: ListKind<Meaning, ListedMember, Country> = {
   // `decide` checks their cells.
   takesProposed: meanings,
   needs: [nameMeanings],
+  countsOnce: ['enterprise', 'name', 'givenName', 'registrationNumber', 'memberNumber'],
   decide,
   rowReader(table, country) {
     const sexIn = sexReader(table.cells('sex').map(String));

@@ -44,6 +44,7 @@ export const opening: ListKind<Meaning, OpenRow, Known> = {
   name: 'opening',
   file: join(__dirname, 'opening-rows.js'),
   meanings,
+  countsOnce: amountColumns,
   needs: [['name'], ['amount', 'balance', 'receivable', 'payable']],
   takesProposed: ['side', 'currency', 'due', 'document'],
   decide,
