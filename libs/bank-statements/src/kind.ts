@@ -17,7 +17,7 @@ export const bank: ListKind<Meaning, Booking, Books, BankSummary> = {
   // The cells of each column are checked in `decide`.
   takesProposed: bankMeanings,
   needs: [['day'], ['amount', 'net', 'in', 'out']],
-  countsOnce: ['amount', 'in', 'out', 'net', 'fee', 'balance'],
+  countsOnce: ['amount', 'in', 'out', 'net', 'fee', 'refund', 'balance'],
   readsAllSheets: true,
   ownFormat: readOwnFormat,
   reshape: joinSplitTexts,
