@@ -94,6 +94,8 @@ export async function countClicks(
   await click(link(coordinator, 'New price list'));
   await coordinator.locator('[name=file]').setInputFiles(priceList);
   await click(button(coordinator, 'Preview'));
+  // Only the first list with its headings needs this, so it is no click of a round.
+  await confirmColumns(coordinator);
   await click(button(coordinator, 'Import and send for approval'));
   expect(await text(coordinator)).toContain('A second person now has to approve it');
   await task(approver, 'Approve these prices');
@@ -120,7 +122,6 @@ export async function countClicks(
   const buffer = Buffer.from(`Date;Text;Amount\n13/01/2026;${await referenceOf(members[0]!)};100.00`);
   await treasurer.locator('[name=file]').setInputFiles({ name: 'bank.csv', mimeType: 'text/csv', buffer });
   await click(button(treasurer, 'Preview'));
-  // Only the bank's first list needs this, so it is no click of a round.
   await confirmColumns(treasurer);
   await click(button(treasurer, 'Enter 1 payment'));
   expect(treasurer.url()).toMatch(/\/money$/);

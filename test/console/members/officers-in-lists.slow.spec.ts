@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { evidence, found, giveRole } from '../../scenes/village';
-import { paper, signIn } from '../driver';
+import { confirmColumns, paper, signIn } from '../driver';
 
 test('A list of members names officers and has corrected rows', async () => {
   const server = await SpawnedServer.here();
@@ -17,6 +17,7 @@ test('A list of members names officers and has corrected rows', async () => {
     await page.goto(`${server.url}/village/members/import`);
     await page.getByLabel('paste them here').fill(['Business name;Contact person;E-mail', ...rows].join('\n'));
     await page.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(page);
   }
   async function enter(): Promise<void> {
     await page.getByLabel('Signed list').setInputFiles(paper);
@@ -104,6 +105,7 @@ test('A list of members names officers and has corrected rows', async () => {
     await page.locator('[name="opening.day"]').fill('2025-12-31');
     await page.getByLabel('paste them here').fill('Name;Amount\nAmbo Mill;900.00\nBako Oil;20.00');
     await page.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(page);
     await correct('B2', '90.00');
     await page.getByRole('button', { name: 'Send for approval' }).click();
     await approver.goto(page.url());

@@ -159,6 +159,7 @@ test('A treasurer who starts to keep the books here', async () => {
         .getByLabel(/^Choose the bank’s/)
         .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
       await press(treasurer, /^Preview/);
+    await confirmColumns(treasurer);
     };
     await bring();
     await treasurer.getByLabel('Or record as an expense').selectOption('Bank fees');
@@ -175,6 +176,7 @@ test('A treasurer who starts to keep the books here', async () => {
     const buffer = Buffer.from('Date;Text;Amount\n2026-01-04;LEDGER FEE JAN 77;-4,00\n2026-01-04;FEE RETURNED;4,00');
     await treasurer.getByLabel(/^Choose the bank’s/).setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
     await press(treasurer, /^Preview/);
+    await confirmColumns(treasurer);
     await treasurer.getByLabel('Or record as income').selectOption('Refund: Bank fees');
     await press(treasurer, /^Enter/);
     expect(await approveEntries()).toMatch(/(?=.*Refund, received by bank)(?=.*LEDGER FEE JAN 77)/);

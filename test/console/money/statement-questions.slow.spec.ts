@@ -1,7 +1,7 @@
 import { SpawnedServer } from '../../harness/spawned-server';
 import { afterTest, step } from '../../harness/story';
 import { found } from '../../scenes/village';
-import { signIn } from '../driver';
+import { confirmColumns, signIn } from '../driver';
 
 const statement = (day: number) =>
   [
@@ -22,6 +22,7 @@ test('A statement that can mean several things', async () => {
     await page.goto(`${server.url}/village/money/bank`);
     await page.locator('textarea[name=text]').fill(text);
     await page.getByRole('button', { name: 'Preview' }).click();
+    await confirmColumns(page);
   }
   const update = () => page.getByRole('button', { name: 'Update preview' }).first().click();
   const amounts = async () =>

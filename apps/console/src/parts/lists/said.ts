@@ -4,7 +4,6 @@
  * twin, such as `was.cell.C6`, so that a change is told from what the preview proposed. The columns are chosen by
  * field, as in `field.price.0`. `unconfirmed` is set from such a change until the person confirms the columns.
  */
-import { omitBy } from 'es-toolkit';
 import { cellPattern, type ListChoices, type ListColumn } from '@jointly/tables';
 import { parsedField, readText } from '../../forms/form-text';
 
@@ -59,7 +58,7 @@ export function readSaid(form: FormData, several: readonly string[] = []): Said 
   return {
     ...earlier,
     ...(isAboutColumns && { ...changedLayout(form, fields, several), unconfirmed: 'true' }),
-    ...omitBy(changes, (_, name) => name.startsWith('field.')),
+    ...Object.fromEntries(Object.entries(changes).filter(([name]) => !name.startsWith('field.'))),
     ...byButton,
   };
 }
