@@ -47,7 +47,10 @@ export function hiddenIn(parts: Parts): (Hiding & { readonly merged: Merged })[]
   const relations = tagsIn(parts.get('xl/_rels/workbook.xml.rels'), 'Relationship');
   const targets = new Map(relations.map((tag) => [attribute(tag, 'Id'), attribute(tag, 'Target')]));
   // Several sheets can point to the same file, which is searched once.
-  const search = memoize((path: string) => ({ hiddenRows: hiddenRowsIn(parts.get(path)), merged: mergedIn(parts.get(path)) }));
+  const search = memoize((path: string) => ({
+    hiddenRows: hiddenRowsIn(parts.get(path)),
+    merged: mergedIn(parts.get(path)),
+  }));
   return tagsIn(parts.get('xl/workbook.xml'), 'sheet').map((tag) => {
     const path = `xl/${targets.get(attribute(tag, 'id'))?.replace(/^\/?xl\//, '')}`;
     return { isHidden: /hidden/i.test(attribute(tag, 'state')), ...search(path) };

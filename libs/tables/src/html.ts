@@ -21,7 +21,11 @@ export function rowsOfHtml(text: string, merged?: Map<string, number>): string[]
     const row = rows.at(-1);
     if (/^(\/t[dhr]|\/table|tr)$/.test(name)) openCell = -1;
     if (row && /^t[dh]$/.test(name)) {
-      const [before, span, lastRow] = [row.length, spanIn(attributes, 'colspan'), rows.length + spanIn(attributes, 'rowspan') - 1];
+      const [before, span, lastRow] = [
+        row.length,
+        spanIn(attributes, 'colspan'),
+        rows.length + spanIn(attributes, 'rowspan') - 1,
+      ];
       while ((coveredTo[row.length] ?? 0) >= rows.length) row.push('');
       openCell = row.push(...Array<string>(span).fill('')) - span;
       for (let at = openCell; at < row.length; at++) coveredTo[at] = lastRow;

@@ -31,7 +31,7 @@ export function splitLoosely(text: string, delimiter: string): string[][] {
     return [cell, length || cell.length];
   };
   const rows: string[][] = [];
-  for (let at = 0; at <= text.length; ) {
+  for (let at = 0; at <= text.length;) {
     if (at === 0 || text[at - 1] === '\n') rows.push([]);
     const [cell, length] = cellAt(at);
     rows.at(-1)?.push(cell);

@@ -83,10 +83,12 @@ test('A person confirms the layout of a list once, and sees each kind of row', a
     const rows = Array.from({ length: 200 }, (_, row) => `2025-12-23;Payer ${row};${row + 1}.00`);
     await bring('money/bank', 'Date;Text;Amount', ...rows, '2025-12-24;Rent;-30.00');
     await confirmColumns(page);
-    expect(await page.getByRole('table', { name: 'One row of each kind' }).locator('tbody tr').allInnerTexts()).toEqual([
-      expect.stringMatching(/Row 2 and 199 more like it\s*Date: 2025-12-23 · Text: Payer 0 · Amount: 1\.00/),
-      expect.stringMatching(/−30\.00[^]*Row 202 only[^]*Amount: -30\.00/),
-    ]);
+    expect(await page.getByRole('table', { name: 'One row of each kind' }).locator('tbody tr').allInnerTexts()).toEqual(
+      [
+        expect.stringMatching(/Row 2 and 199 more like it\s*Date: 2025-12-23 · Text: Payer 0 · Amount: 1\.00/),
+        expect.stringMatching(/−30\.00[^]*Row 202 only[^]*Amount: -30\.00/),
+      ],
+    );
     expect(await text()).toMatch(/One row of each kind[^]*Enter /);
     expect(await flawsOf(page)).toEqual([]);
   });

@@ -159,7 +159,7 @@ test('A treasurer who starts to keep the books here', async () => {
         .getByLabel(/^Choose the bank’s/)
         .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer });
       await press(treasurer, /^Preview/);
-    await confirmColumns(treasurer);
+      await confirmColumns(treasurer);
     };
     await bring();
     await treasurer.getByLabel('Or record as an expense').selectOption('Bank fees');

@@ -91,7 +91,7 @@ test('A member’s record in the pages', async () => {
       const list = 'Date;Text;Amount\n2026-03-20;PRESSER 0;500.00';
       await open(treasurer, 'money/bank');
       await send(treasurer, 'Preview', { 'Or paste its rows': list });
-    await confirmColumns(treasurer);
+      await confirmColumns(treasurer);
       await treasurer.getByRole('button', { name: /^Enter/ }).click();
       await village.by.cashier.does('decide', verdict(await village.by.cashier.ask(`{ ${proposals} }`)));
       const { countedAt, evidence: kept } = await latestPayment();

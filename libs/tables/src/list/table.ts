@@ -1,5 +1,5 @@
 // A table of a list and its lines, while they are read.
-import { mapValues, partition, pickBy } from 'es-toolkit';
+import { intersection, mapValues, partition, pickBy, union } from 'es-toolkit';
 import { isFilled, textIn, type Cell, type Line } from '../cell';
 import { columnIndex, columnName, type ColumnChoice } from '../choices';
 import type { Language } from '../figure';
@@ -90,7 +90,8 @@ export class ListTable<Meaning extends string> implements FoundTable<Meaning> {
     const chosen: Record<string, number[]> = {};
     for (const [index, meaning] of this.chosen) if (meaning !== 'none') (chosen[meaning] ??= []).push(index);
     const all = mapValues({ ...proposed, ...chosen }, (_, meaning: Meaning) => [
-      ...(chosen[meaning] ?? []),
+      // Chosen columns keep the order in which they were proposed, so a text is joined as it was before.
+      ...union(intersection(proposed[meaning] ?? [], chosen[meaning] ?? []), chosen[meaning] ?? []),
       ...(chosen[meaning] && !several.includes(meaning) ? [] : (proposed[meaning] ?? [])).filter(
         (index) => !this.chosen.has(index),
       ),

@@ -115,7 +115,10 @@ function Fields({ of: list, children }: Props & { readonly children?: ComponentC
 }
 
 const optionFor = ({ column, heading, examples: [example] }: ListColumn) =>
-  [column, `${column}: ${[shorten(heading, 30), example && `(${shorten(example, 20)})`].filter(Boolean).join(' ')}`] as const;
+  [
+    column,
+    `${column}: ${[shorten(heading, 30), example && `(${shorten(example, 20)})`].filter(Boolean).join(' ')}`,
+  ] as const;
 
 function ColumnChoice({ of: list, slot: { meaning, index, column } }: Props & { readonly slot: Slot }) {
   const { t } = useVisit();

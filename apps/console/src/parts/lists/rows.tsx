@@ -76,7 +76,9 @@ export function Rows<Shown extends ListRow<unknown>>(props: Props<Shown> & { rea
 export function OwnCells({ row: { cells, headings = [], used } }: { readonly row: ListRow<unknown> }) {
   const filled = [...cells.keys()].filter((index) => textIn(cells[index]) && (!used || used.includes(index)));
   const write = (index: number) =>
-    [textIn(headings[index]).slice(0, 60), textIn(cells[index]).replace(/(?<=^.{120}).+/s, '…')].filter(Boolean).join(': ');
+    [textIn(headings[index]).slice(0, 60), textIn(cells[index]).replace(/(?<=^.{120}).+/s, '…')]
+      .filter(Boolean)
+      .join(': ');
   return <small>{rowText(filled.slice(0, 30).map(write))}</small>;
 }
 
@@ -114,12 +116,14 @@ function Correction({ row, isOpen }: { readonly row: ListRow<unknown>; readonly 
             })}
           </div>
         )}
-        {!isWaiting && <ListField
-          isTick
-          name={`out.${place}`}
-          label={t('list.leaveOutRow', { row: place })}
-          value={status === 'LEFT_OUT' ? 'true' : ''}
-        />}
+        {!isWaiting && (
+          <ListField
+            isTick
+            name={`out.${place}`}
+            label={t('list.leaveOutRow', { row: place })}
+            value={status === 'LEFT_OUT' ? 'true' : ''}
+          />
+        )}
       </details>
     </>
   );

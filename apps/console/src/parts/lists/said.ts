@@ -44,7 +44,10 @@ function changedLayout(form: FormData, fields: ReturnType<typeof saidOf>, severa
       ([field]) =>
         meaningOf(field) === meaning && (!several.includes(meaning) || form.get(`was.field.${field}`) === column),
     );
-  const kept = saidOf(shown, 'column.').map(([column, meaning]) => [column, isGivenUp(column, meaning) ? 'none' : meaning]);
+  const kept = saidOf(shown, 'column.').map(([column, meaning]) => [
+    column,
+    isGivenUp(column, meaning) ? 'none' : meaning,
+  ]);
   const taken = fields.flatMap(([field, column]) => (isColumn(column) ? [[column, meaningOf(field)]] : []));
   return Object.fromEntries([...kept, ...taken].map(([column, meaning]) => [`column.${column}`, meaning]));
 }
@@ -75,6 +78,8 @@ export function toChoices(said: Said, meanings: readonly string[]): ListChoices 
       .slice(0, 500)
       .map(([cell, text]) => ({ cell, text: text.slice(0, 500) })),
     leftOut: saidOf(said, 'out.').flatMap(([place, isTicked]) => (isTicked ? place : [])),
-    answers: saidOf(said, 'answer.').flatMap(([question, answer]) => (answer ? { question, answer: answer.slice(0, 30) } : [])),
+    answers: saidOf(said, 'answer.').flatMap(([question, answer]) =>
+      answer ? { question, answer: answer.slice(0, 30) } : [],
+    ),
   };
 }

@@ -50,7 +50,10 @@ export function Shapes<Shown extends ListRow<unknown>>({ rows, columns, said }: 
         note={t('list.shapesHelp')}
         rows={samples}
         count={count}
-        columns={{ ...(results as TableColumns<Shown>), inFile: { label: t('list.inFile'), place: 'full', cell: inFile } }}
+        columns={{
+          ...(results as TableColumns<Shown>),
+          inFile: { label: t('list.inFile'), place: 'full', cell: inFile },
+        }}
         pageSize={shapesOnPage}
         said={said}
       />
