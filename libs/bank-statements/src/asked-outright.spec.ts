@@ -99,12 +99,20 @@ it.each([
   expect(await read([headings, row])).toEqual(['+10']);
 });
 
+it('A list without a balance may be that of a card, so the reading of its signs is shown and can be changed', async () => {
+  const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-03,Cafe,7.00', '2026-03-04,Bank,-12.00'];
+  expect((await reading(list)).questions).toMatchObject([{ code: 'PLAIN_AMOUNTS', answer: 'IN', values: { text: 'Shop' } }]);
+  expect(await read(list, { answers: { PLAIN_AMOUNTS: 'OUT' } })).toEqual(['-5', '-7', '+12']);
+  expect(await read(list)).toEqual(['+5', '+7', '-12']);
+});
+
 it('Amounts count cents if the person says so', async () => {
   expect(await read(['Date,AmountCents', '2026-03-02,-1050'], { answers: { AMOUNTS_IN: 'CENTS' } })).toEqual(['-10.5']);
 });
 
 it.each([
   ['a refund in a column', 'Amount,Refunded amount', ['70.00,20.00', '9.00,0.00'], ['+70 REFUND', '+9']],
+  ['a memo', 'Amount,Balance impact', ['70.00,Credit', '-9.00,Memo'], ['+70', 'NO_PAYMENT']],
   ['a refund without a sign', 'Amount,Kind', ['70.00,Sale', '9.00,Refund'], ['+70', '+9 DIRECTION']],
   [
     'a balance that contradicts a sign',

@@ -27,7 +27,7 @@ export function decideColumns(table: BankTable, books: Books): Columns<Meaning> 
   const columns = {
     ...money,
     day: findDayColumns(sample, days),
-    side: findSide(sample, difference(sample.columns, [...days, ...Object.values(money).flat()])),
+    side: money.in ? [] : findSide(sample, difference(sample.columns, [...days, ...Object.values(money).flat()])),
     currency: findCurrencyColumn(sample),
     status: findStatus(sample),
   };

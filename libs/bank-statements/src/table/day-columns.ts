@@ -10,11 +10,11 @@ import type { Sample } from './sample';
 export function findDayColumns(sample: Sample, days: readonly number[]): number[] {
   const dayIn = (column: number) => sample.lines.map((line) => writtenDay(`${withDayForNumber(line.cell(column))}`));
   // Only some payments have a day of a refund or a dispute.
-  const isUsual = (column: number) => dayIn(column).filter(Boolean).length * 2 >= sample.lines.length;
+  const isUsual = (column: number) => dayIn(column).filter(Boolean).length >= sample.lines.length * 0.8;
   const possible = difference(days, sample.headed('other'));
   const [booked, plain] = [sample.whole('bookingDay'), sample.whole('day')];
   const others = difference(possible, sample.headed('valueDay')).filter(isUsual);
-  const ranks = [booked.filter(isUsual), plain, sample.headed('bookingDay'), others, possible];
+  const ranks = [booked, plain, sample.headed('bookingDay'), others, possible];
   const best = ranks.map((rank) => intersection(rank, possible)).find(({ length }) => length > 0) ?? [];
   return uniqBy(best, (column) => JSON.stringify(dayIn(column)));
 }

@@ -15,14 +15,11 @@ export function setWrittenSigns(payments: readonly Payment[], table: BankTable):
   const marks = payments.map(({ line, written }) => readSide(line.text('side')) ?? written.mark);
   const plainOut = payments.filter((one, at) => !hasMinus(one) && marks[at] === 'OUT');
   const isSigned = payments.filter((one, at) => hasMinus(one) && marks[at] !== 'IN').length > plainOut.length;
-  const isMostlyMarked = marks.filter(Boolean).length >= marks.length * 0.8;
   for (const [at, payment] of payments.entries()) {
     const [mark, bySign] = [marks[at] && signs[marks[at]], hasMinus(payment) ? -1 : 1] as const;
     payment.sign = mark ? (isSigned ? bySign : mark) : hasMinus(payment) ? -1 : undefined;
     // In a list without signs, a minus beside "DR" may take the payment back.
     if (mark && (isSigned ? mark !== bySign : hasMinus(payment))) payment.doubts.push('DIRECTION');
-    // Among "Credit" and "Debit", a word such as "Memo" may mean that no money moved.
-    if (!mark && isSigned && isMostlyMarked && payment.line.text('side')) payment.doubts.push('DIRECTION');
   }
   return isSigned;
 }

@@ -56,7 +56,8 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
   const [day, text] = [format.readDay(line.cell('day')), textOf(line)];
   // With a day, "Total Repairs" is a payer.
   const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
-  if (isSum || isBalance(text || line.text('day'))) return { remark: 'NO_PAYMENT' };
+  // Among "Credit" and "Debit", "Memo" marks a row that moves no money.
+  if (isSum || /^memo$/i.test(line.text('side')) || isBalance(text || line.text('day'))) return { remark: 'NO_PAYMENT' };
   const amounts = readAmounts(line, format);
   if ('remark' in amounts) return amounts;
   if (amounts.minor === 0 && amounts.fee === 0) {

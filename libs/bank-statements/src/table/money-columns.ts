@@ -85,7 +85,9 @@ function findPayments(sample: Sample, amounts: readonly number[]): MoneyColumns 
     net,
   };
   if (headed('in', 'out').length === 0 || sample.isChosen('amount')) return single;
-  const pair = withOpposite(sample, headed('in'), headed('out'), [...unknown, ...headed('fee', 'refund')]);
+  // Beside money in, a column such as "Charges" can have all money out.
+  const outgoing = headed('in').length > 0 ? headed('fee', 'refund') : [];
+  const pair = withOpposite(sample, headed('in'), headed('out'), [...unknown, ...outgoing]);
   const sides = Object.values(pair).flat();
   const rival = intersection(amount, sample.whole('amount')).find((column) => !repeats(sample, column, sides));
   if (rival === undefined || sample.isChosen('in', 'out')) return pair;

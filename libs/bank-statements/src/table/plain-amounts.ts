@@ -6,9 +6,9 @@ import { hasMinus } from './directions';
 import { isPayment, type Entry, type Payment } from './entry';
 import type { BankTable } from './meanings';
 
-const cardWords = /\b(credit ?card|card ?member|kreditkarten?|(carte|carta|cartao|tarjeta) d[ei] credito?)\b/;
+const cardWords = /\b(credit ?card|card ?member|purchased by|kreditkarten?|(carte|carta|cartao|tarjeta) d[ei] credito?)\b/;
 /** What the issuer of a card writes beside a repayment. */
-const thanks = /\b(payment received|thank you|vielen dank|merci|gracias|obrigado|grazie|bedankt)\b/;
+const thanks = /\b(payment received|autopay|thank you|vielen dank|merci|gracias|obrigado|grazie|bedankt)\b/;
 const outWords = /\b(refund|chargeback|payout|withdraw|rembours|retrait|reembols|retiro|erstatt|auszahl|rimbors)/;
 
 /** Whether it may be the list of a credit card, where purchases have no sign and repayments have a minus. */
