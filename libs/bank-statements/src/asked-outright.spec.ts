@@ -101,7 +101,9 @@ it.each([
 
 it('A list without a balance may be that of a card, so the reading of its signs is shown and can be changed', async () => {
   const list = ['Date,Name,Amount', '2026-03-02,Shop,5.00', '2026-03-03,Cafe,7.00', '2026-03-04,Bank,-12.00'];
-  expect((await reading(list)).questions).toMatchObject([{ code: 'PLAIN_AMOUNTS', answer: 'IN', values: { text: 'Shop' } }]);
+  expect((await reading(list)).questions).toMatchObject([
+    { code: 'PLAIN_AMOUNTS', answer: 'IN', values: { text: 'Shop' } },
+  ]);
   expect(await read(list, { answers: { PLAIN_AMOUNTS: 'OUT' } })).toEqual(['-5', '-7', '+12']);
   expect(await read(list)).toEqual(['+5', '+7', '-12']);
 });

@@ -57,7 +57,8 @@ export function readLine(line: BankLine, format: TableFormat): Written | NoPayme
   // With a day, "Total Repairs" is a payer.
   const isSum = day ? line.isTotal && !text.includes(' ') : line.isTotal || isTotal(text);
   // Among "Credit" and "Debit", "Memo" marks a row that moves no money.
-  if (isSum || /^memo$/i.test(line.text('side')) || isBalance(text || line.text('day'))) return { remark: 'NO_PAYMENT' };
+  if (isSum || /^memo$/i.test(line.text('side')) || isBalance(text || line.text('day')))
+    return { remark: 'NO_PAYMENT' };
   const amounts = readAmounts(line, format);
   if ('remark' in amounts) return amounts;
   if (amounts.minor === 0 && amounts.fee === 0) {

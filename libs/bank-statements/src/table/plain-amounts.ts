@@ -6,7 +6,8 @@ import { hasMinus } from './directions';
 import { isPayment, type Entry, type Payment } from './entry';
 import type { BankTable } from './meanings';
 
-const cardWords = /\b(credit ?card|card ?member|purchased by|kreditkarten?|(carte|carta|cartao|tarjeta) d[ei] credito?)\b/;
+const cardWords =
+  /\b(credit ?card|card ?member|purchased by|kreditkarten?|(carte|carta|cartao|tarjeta) d[ei] credito?)\b/;
 /** What the issuer of a card writes beside a repayment. */
 const thanks = /\b(payment received|autopay|thank you|vielen dank|merci|gracias|obrigado|grazie|bedankt)\b/;
 const outWords = /\b(refund|chargeback|payout|withdraw|rembours|retrait|reembols|retiro|erstatt|auszahl|rimbors)/;
