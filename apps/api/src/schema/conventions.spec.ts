@@ -52,7 +52,7 @@ describe('the conventions of the API', () => {
   it('a field returns the entity, not only its id', () => {
     // Which line of an invoice, which reading of a meter, which sharing of costs, what took an asset away: names within one thing.
     const within =
-      /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|reportId|creditsId|insteadOf|undoes|corrects|lastMaintenanceId|reserve)$/;
+      /\.(id|lineId|readingId|allocationId|causeId|invoiceId|offerId|placeId|reportId|creditsId|insteadOf|undoes|corrects|lastMaintenanceId|reserve)$/;
     const bare = fieldsWhere(things, (field) => named(field) === 'ID');
     // The advances only mark rows of `accountItems`, and can be thousands: too many to load for a summary.
     // The ids of editable texts are input for `correctEntry`, and can name things of many types.
@@ -72,7 +72,10 @@ describe('the conventions of the API', () => {
       'QualityMark',
     ]);
     const wrong = types.filter(isInputObjectType).filter((input) => {
-      const needed = Object.values(input.getFields()).filter((field) => isRequiredInputField(field));
+      // A place to collect keeps its id from round to round, so it does not say which round is meant.
+      const needed = Object.values(input.getFields()).filter(
+        (one) => isRequiredInputField(one) && one.name !== 'placeId',
+      );
       const named = needed.filter(({ name }) => name.endsWith('Id')).map(({ name }) => findLink(name)?.type ?? 'part');
       return named.some((type) => actions.includes(type)) && !named.every((type) => whole.has(type));
     });

@@ -67,7 +67,7 @@ export const SetRoundPlaces = roundCommand({
   },
 });
 
-const choice = { placeId: described(idSchema, 'One of the round’s `places`.') };
+const choice = { placeId: described(idSchema, 'Where the member collects its goods, as `places` lists it.') };
 type ChoiceRule = RoundRule<{ readonly placeId: string }, MemberLookups>;
 
 const hasSeveralPlaces: ChoiceRule = ({ places }) => (places ? undefined : refusal('ROUND_HAS_ONE_PLACE'));
