@@ -8,7 +8,6 @@ import {
   type AssociationId,
   type Command,
   type CommandDefinition,
-  type Decimal,
   type Decision,
   type DomainEvent,
   type EnterpriseId,
@@ -41,9 +40,8 @@ import { requireExisting, type Absent } from '../framework/existing';
 import { enterpriseOfCommand, withAssociation, withEnterprise, type ByEnterprise } from '../framework/lookups';
 import { enterpriseIdSchema, idSchema, objectSchema, type FieldValues } from '../framework/schemas';
 import { systemOnly } from '../framework/system-only';
-import type { Role } from '../parties/association/roles';
 import { evidenceSchema, type Consent } from '../parts/evidence';
-import type { MandateScope } from '../parties/enterprise/events';
+import type { ByMandate } from './by-mandate';
 import { leavingEvents, type Leaving } from './leaving';
 
 /** A rule about the joint action itself. */
@@ -64,6 +62,8 @@ interface Kind<Action, Id extends string> {
   readonly isUnderway: ActionRule<Action, unknown>;
   /** The streams that the joint action names, and that all its commands look up. */
   readonly lookupsOf?: NamedStreams<Action>;
+  /** The input as rules and decisions get it, where it can name one thing in several ways. */
+  readonly resolve?: <Data>(data: Data, known: unknown) => Data;
 }
 
 type NamedStreams<Action> = (
@@ -98,28 +98,6 @@ interface WithFields<Fields extends TProperties> {
 }
 type NoFields = Record<never, never>;
 
-interface ByMandate<Action, Data> {
-  readonly mandate: MandateScope;
-  /** The amount that the member commits itself to, in minor units. A mandate may be limited to an amount. */
-  readonly worth?: (data: Data, action: Action) => Decimal;
-  /**
-   * Whether the command binds the member or releases it from a commitment, always or at this stage of the joint action.
-   * If it is recorded from a signed paper, it then waits for another person.
-   */
-  readonly binds?: true | ((action: Action) => boolean);
-  /**
-   * Set if the command takes the place of what the member said before. What was recorded from its signed papers and
-   * still waits for confirmation is then rejected, so that nobody confirms an answer that is out of date.
-   * 'SAME_MATTER' rejects only records of the same command that name the same run, item or other part.
-   */
-  readonly replacesUnconfirmed?: true | 'SAME_MATTER';
-  /**
-   * For statements about a member that the member can't make itself. They are made by a person who has one of these
-   * roles and does not act for the member.
-   */
-  readonly witnesses?: readonly Role[];
-}
-
 /** `lookups` is required if a rule or the decision needs more than what is always looked up. */
 type WithLookups<Lookups, Always> = Always extends Lookups ? unknown : { readonly lookups: unknown };
 
@@ -150,10 +128,13 @@ export function commandsOn<
   type ItsId = Readonly<Record<Id, string>>;
   type DataOf<Fields extends TProperties> = FieldValues<Fields> & ItsId;
 
+  const resolved = <Data>(command: Command<Data>, known: unknown): Command<Data> =>
+    kind.resolve ? { ...command, data: kind.resolve(command.data, known) } : command;
+
   const asPolicy =
     <Data, Lookups>(rule: ActionRule<Action, Data, Lookups>): Policy<Data, State, Lookups> =>
     (command, state, known) =>
-      state.status === 'ABSENT' ? kind.notFound : rule(state as Action, command, known);
+      state.status === 'ABSENT' ? kind.notFound : rule(state as Action, resolved(command, known), known);
 
   const define = <Data extends ItsId, Lookups extends Record<string, StreamState>>(
     { type, description, mayBeRecordedLater, isStep, allowed = [], ...options }: Options<Action, E, Lookups, Data>,
@@ -183,7 +164,7 @@ export function commandsOn<
         ...allowed,
         ...[options.allowedWhenClosed ? exists : kind.isUnderway, ...(options.rules ?? [])].map(asPolicy),
       ],
-      decide: (command, state, known) => options.decide(command, requireExisting(state) as Action, known),
+      decide: (command, state, known) => options.decide(resolved(command, known), requireExisting(state) as Action, known),
     });
 
   return {

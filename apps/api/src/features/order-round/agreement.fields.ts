@@ -2,6 +2,7 @@
 import { Type } from '@sinclair/typebox';
 import {
   collectionPlaceSchema,
+  codeIn,
   editedRowsSchema,
   idSchema,
   instantSchema,
@@ -78,7 +79,10 @@ export const listedArticle = defineField(priceListShape, 'article', {
   nullable: true,
   args: CodeArgs,
   waitsFor: [],
-  answer: async (_viewer, { id, code }, models) => (await loadArticles(id, models)).get(code) ?? null,
+  async answer(_viewer, { id, code }, models) {
+    const articles = await loadArticles(id, models);
+    return articles.get(codeIn(articles, code)) ?? null;
+  },
 });
 
 export const editedRows = defineField(priceListShape, 'editedRows', {

@@ -1,5 +1,5 @@
 // Baskets, as far as the viewer may see them.
-import { basketLinesSchema, basketRefusal, type Basket, type BasketLine } from '@jointly/domain';
+import { basketLinesSchema, basketRefusal, withCodes, type Basket, type BasketLine } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { Type, type Static } from '@sinclair/typebox';
 import { compact, mapAsync, sortBy } from 'es-toolkit';
@@ -188,7 +188,7 @@ export const basketQuote = defineField(orderRoundShape, 'basketQuote', {
   waitsFor: [],
   async answer(_viewer, args, models) {
     const loaded = await loadRound(args.id, models);
-    const { lines, malformed } = parseLines(args);
+    const { lines, malformed } = withCodes(loaded.articles, parseLines(args));
     const refusal = malformed ?? basketRefusal(loaded.round, loaded.articles, lines);
     return {
       roundId: null,

@@ -6,6 +6,7 @@ import {
   articleLimits,
   articleRefusal,
   articleSchema,
+  codeIn,
   idSchema,
   ImportPriceList,
   newPriceListId,
@@ -90,13 +91,15 @@ type Base = Awaited<ReturnType<typeof newestVersion.answer>>;
 
 function withChange(base: Base, { article, withdraws = '' }: Input): Articles {
   // A request that is sent again finds the withdrawn article in the approved list only.
-  const isListed = base.articles.has(withdraws) || base.approvedArticles.has(withdraws);
+  const isListed = [base.articles, base.approvedArticles].some((list) => list.has(codeIn(list, withdraws)));
   if (!isListed && (withdraws || !article))
     throw new MalformedCommand([roundRefusal('ARTICLE_NOT_LISTED', { code: withdraws, field: 'withdraws' })]);
   const wrong = article && articleRefusal(article, base.proposal.terms.ceiling.currency, 1, 'article');
   if (wrong) throw new MalformedCommand([wrong]);
-  const kept = base.articles.delete(withdraws);
-  return article ? kept.set(article.code, article) : kept;
+  const kept = base.articles.delete(codeIn(base.articles, withdraws));
+  if (!article) return kept;
+  const code = codeIn(kept, article.code);
+  return kept.set(code, { ...ifSet({ aliases: kept.get(code)?.aliases }), ...article, code });
 }
 
 export const changePrices: MutationHandler = async (work, data) => {

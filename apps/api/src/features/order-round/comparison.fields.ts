@@ -9,6 +9,7 @@ import {
   listPriceOf,
   minorAt,
   unitPriceAt,
+  withCodes,
   type Articles,
 } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
@@ -115,6 +116,7 @@ export const comparison = defineField('Query', 'comparePriceLists', {
     if (malformed) throw badInput(malformed.message, { field: 'lines' });
     const ordered = args.roundId ? await findOrderedLines(args.roundId, viewer, models) : undefined;
     if (args.roundId && !ordered) throw notFound('order');
-    return priceByLists(lists, lines ?? ordered, models);
+    const wanted = lines && withCodes(await loadArticles(args.priceListIds[0] ?? '', models), lines);
+    return priceByLists(lists, wanted ?? ordered, models);
   },
 });

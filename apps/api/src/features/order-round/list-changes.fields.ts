@@ -1,6 +1,6 @@
 // How a price list differs from the one that it replaces, by the codes of their articles.
 import { Type, type Static } from '@sinclair/typebox';
-import { sortBy, uniq } from 'es-toolkit';
+import { omit, sortBy, uniq } from 'es-toolkit';
 import { agreementIdOf, bookOf, articleSchema, idSchema, listPriceOf, type Article } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { canonicalJson, Decimal, described, enumSchema, nullable } from '@jointly/kernel';
@@ -34,7 +34,8 @@ function kindOfChange(before: Article | null, after: Article | null): ChangeKind
   if (!before || !after) return after ? 'ADDED' : 'REMOVED';
   const rise = new Decimal(listPriceOf(after).amount).cmp(listPriceOf(before).amount);
   if (rise !== 0 && before.unit === after.unit) return rise > 0 ? 'DEARER' : 'CHEAPER';
-  return canonicalJson(before) === canonicalJson(after) ? undefined : 'CHANGED';
+  const isSame = canonicalJson(omit(before, ['aliases'])) === canonicalJson(omit(after, ['aliases']));
+  return isSame ? undefined : 'CHANGED';
 }
 
 /** How a list differs from the one that it replaces. Higher prices come first. */

@@ -15,6 +15,7 @@ import {
   receivedOf,
   takenInAll,
   unitPriceSchema,
+  withCodes,
   withLeftOut,
   type ArticleDemand,
   type Articles,
@@ -163,7 +164,7 @@ function computeOrder(round: Round, articles: Articles, roundUp: readonly string
   const demands = demandsIn(round);
   const figures = round.order
     ? { ...round.order, lines: [...round.order.lines.values()] }
-    : orderOf(round, articles, demands, roundUp);
+    : orderOf(round, articles, demands, withCodes(articles, { roundUp }).roundUp);
   return { figures, lines: listOrderLines({ round, articles }, demands, figures) };
 }
 

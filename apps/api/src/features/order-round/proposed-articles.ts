@@ -1,5 +1,5 @@
 // The lines of a round's invoices and baskets have only codes. Whoever approves them also needs the names.
-import type { FieldChange, TypedValue } from '@jointly/domain';
+import { codeIn, type FieldChange, type TypedValue } from '@jointly/domain';
 import type { ReadModels } from '@jointly/installation';
 import { loadRound } from './reading';
 
@@ -11,7 +11,7 @@ export async function withArticleNames(
 ): Promise<FieldChange[]> {
   const { articles } = await loadRound(roundId, models);
   const named = (row: readonly TypedValue[]): readonly TypedValue[] => {
-    const article = articles.get(row.find(({ field }) => field === 'article')?.value as string);
+    const article = articles.get(codeIn(articles, row.find(({ field }) => field === 'article')?.value as string));
     if (!article) return row;
     return [
       ...row,

@@ -23,6 +23,7 @@ export * from './events';
 export { approvalGroundSchema, freeLineSchema, type Sums } from './events/billing';
 export { basketLineSchema, basketLinesSchema, frozenFields, roundFields, type BasketLine } from './events/ordering';
 export { collectionPlaceSchema, type CollectionPlace } from './events/places';
+export * from './price-list/aliases';
 export * from './price-list/article';
 export * from './price-list/price-list';
 export { refusal as roundRefusal } from './refusals';

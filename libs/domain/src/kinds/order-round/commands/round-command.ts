@@ -7,6 +7,7 @@ import { withAssociation, withEnterprise } from '../../../framework/lookups';
 import { noSuch } from '../../../framework/refusals';
 import { orderRoundStream, priceListStream } from '../../../framework/streams';
 import type { RoundEvent } from '../events';
+import { withCodes } from '../price-list/aliases';
 import type { Article } from '../price-list/article';
 import type { Articles, PriceListLookups } from '../price-list/price-list';
 import { refusal } from '../refusals';
@@ -41,6 +42,10 @@ export const {
   stream: orderRoundStream,
   notFound,
   lookupsOf: ({ priceListId }, association) => ({ priceList: priceListStream(association, priceListId) }),
+  resolve(data, known) {
+    const list = (known as Partial<PriceListLookups>).priceList?.state;
+    return list?.status === 'COMPLETE' ? withCodes(list.articles, data) : data;
+  },
   isUnderway: (round, _command, known) => {
     // The price list was not looked up if the round was opened in the same moment.
     if (!('priceList' in (known as object))) return notFound;

@@ -12,7 +12,7 @@ import {
   type Refusal,
 } from '@jointly/kernel';
 import { firstRefusalIn } from '../../../framework/first-refusal';
-import { nonEmptyListSchema, objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
+import { listSchema, nonEmptyListSchema, objectSchema, shareSchema, textSchema } from '../../../framework/schemas';
 import { amountRefusal } from '../../../parts/amounts';
 import { itemSchema, largeQuantityRefusal } from '../../../parts/item';
 import { unitPriceSchema, type UnitPrice } from '../../../framework/price';
@@ -27,6 +27,10 @@ export const articleSchema = named(
   'An article of a price list. Prices are without tax.',
   objectSchema({
     code: described(articleCodeSchema, 'Its code, by which lists are compared and baskets are repeated.'),
+    aliases: optional(
+      listSchema(articleCodeSchema, 2),
+      'Other codes that find it wherever a code is taken, such as its number in a list that counts 1, 2, 3.',
+    ),
     name: described(textSchema(120), 'The name that lists and documents show.'),
     section: optional(textSchema(60), 'The heading that it is listed under, such as "Seed".'),
     unit: itemSchema.properties.unit,

@@ -1,0 +1,31 @@
+// An article is found by its code, or by an alias such as its number in the supplier's file.
+import { isPlainObject, mapValues } from 'es-toolkit';
+import { oncePerState } from '@jointly/kernel';
+import type { Articles } from './price-list';
+
+/** An alias that is the code of another article does not count. */
+const codesByAlias = oncePerState((articles: Articles) => {
+  const pairs = [...articles.values()].flatMap(({ code, aliases = [] }) => aliases.map((one) => [one, code] as const));
+  return new Map(pairs.filter(([alias]) => !articles.has(alias)));
+});
+
+/** The code of the article that has this alias. Any other text is returned as it is. */
+export const codeIn = (articles: Articles, written: string): string => codesByAlias(articles).get(written) ?? written;
+
+/** The fields of an input that name articles. */
+const namingFields = new Set(['article', 'roundUp']);
+
+/** The input with codes in place of aliases, at any depth. It is the same object if it has no alias. */
+export function withCodes<Input>(articles: Articles, input: Input): Input {
+  if (codesByAlias(articles).size === 0) return input;
+  let hasAlias = false;
+  const resolve = (value: unknown, field: string): unknown => {
+    if (Array.isArray(value)) return value.map((one) => resolve(one, field));
+    if (isPlainObject(value)) return mapValues(value, (one, name) => resolve(one, String(name)));
+    if (typeof value !== 'string' || !namingFields.has(field)) return value;
+    hasAlias ||= codeIn(articles, value) !== value;
+    return codeIn(articles, value);
+  };
+  const resolved = resolve(input, '') as Input;
+  return hasAlias ? resolved : input;
+}
