@@ -14,7 +14,7 @@ export type * from './list/reading';
 export type { Report } from './list/report';
 export type { ListLine, ListTable } from './list/table';
 export { prices } from './price-list/kind';
-export type { ListedArticle } from './price-list/meanings';
+export type { ListedArticle, PriceListKnown } from './price-list/meanings';
 export { measureOf } from './price-list/packs';
 export { limits } from './sheets';
 export { readListInThread } from './list/thread';

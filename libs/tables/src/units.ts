@@ -13,6 +13,25 @@ const measuredUnits = [
 ];
 const namesOfUnits = [countedUnits, ...measuredUnits].map((names) => new Set(names.split(' ').map(plainLetters)));
 
+/** Gives the function that writes out these codes, wherever they are whole words. */
+function spellingOut(codes: string) {
+  const words = new Map(codes.split(', ').map((pair) => pair.split(' ') as [string, string]));
+  return (text: string): string => text.replace(/\p{L}[\p{L}\d]*/gu, (code) => words.get(code) ?? code);
+}
+
+/** For the codes of UN/ECE Recommendations 20 and 21, which ordering systems export. */
+export const withUnitsInWords = spellingOut(
+  'KGM kg, GRM g, MLT ml, CLT cl, H87 piece, C62 piece, XPP piece, XBO bottle, XJR jar, XBG bag, XBX box, ' +
+    'XCR crate, XCT carton, XPK package, XSA sack, XBH bunch, XBE bundle, XCX can, XPU tray, XRO roll',
+);
+
+/** For the abbreviations of German wholesalers. */
+export const withGermanUnitsInWords = spellingOut(
+  'KG kg, GR g, G g, LT l, ML ml, ST Stück, STK Stück, STCK Stück, FL Flasche, GL Glas, BD Bund, BE Becher, ' +
+    'BT Beutel, BTL Beutel, DO Dose, DS Dose, PA Packung, PK Packung, PG Packung, KI Kiste, KT Karton, SA Sack, ' +
+    'SC Schale, TF Tafel, TU Tube, EI Eimer, KA Kanister, RO Rolle, NE Netz, TO Topf',
+);
+
 /** The unit or the currency of a figure. */
 export type Measure = { readonly unit: string } | { readonly currency: string } | undefined;
 

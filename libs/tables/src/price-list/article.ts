@@ -1,177 +1,124 @@
 // Reads the rows of a price list as articles.
-import { createHash } from 'node:crypto';
-import { uniq } from 'es-toolkit';
-import { textIn } from '../cell';
+import { wordsOf } from '../headings';
+import { unlessUnanswered } from '../list/report';
 import { isMeasured, namesMeasure } from '../units';
-import { listPrices, unusedColumns } from './columns';
+import { isBnn } from './bnn';
+import { codeColumnsOf, codeFromName, cut, longestCode } from './codes';
+import { listPrices } from './columns';
 import { decimal, Figures, isBlank, roughly } from './figures';
 import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
 import { amountIn, measureOf } from './packs';
 import { Prices } from './prices';
-import type { Sale } from './sale';
-import { taxReader } from './tax';
+import { Sales, type Sale } from './sale';
+import { inclusionAsker, rateReader } from './tax';
 import { means, mentions } from './words';
 
-const longest = { code: 40, name: 120, section: 60, unit: 20 };
+const longest = { name: 120, section: 60, unit: 20 };
 
-/** The code of an article that has none. It is the same in next month's list, and differs for each name. */
-export const codeFrom = (text: string): string =>
-  text.length <= longest.code
-    ? text
-    : `${cut(text, 33)} ${createHash('sha256').update(text).digest('hex').slice(0, 6)}`;
-
-const cut = (text: string, length: number): string =>
-  text
-    .slice(0, length)
-    .replace(/[\ud800-\udbff]$/, '')
-    .trim();
-
-/** The text of a row that has no figure for a price and only one text, as the heading of a section has. */
-export function loneTextIn(line: PriceLine): string | undefined {
-  const { columns } = line.table;
-  const used = Object.entries(columns).flatMap(([meaning, indexes = []]) =>
-    /^(?:other|section)$/.test(meaning) ? [] : indexes,
-  );
-  // Merged cells may repeat the text, and a spreadsheet's formulas may give 0.
-  const textsIn = (cells: readonly (string | number | undefined)[]) =>
-    uniq(cells.map(textIn)).filter((text) => /[\p{L}1-9]/u.test(text));
-  const texts = textsIn(used.map((index) => line.cells[index]));
-  if (texts.length > 1 || listPrices.some((one) => roughly(line.cell(one)) >= 0)) return undefined;
-  return texts[0] ?? textsIn(line.cells).find((text) => /\p{L}/u.test(text) && !text.includes('://')) ?? '';
-}
-
-export class ArticleReader {
-  private readonly figures;
-  private readonly prices;
-  private readonly taxRateIn;
-  private readonly nameAt;
-  private readonly codeAt;
-  private readonly unused;
-  private hasMarks: boolean | undefined;
-
-  constructor(
-    table: PriceTable,
-    private readonly known: PriceListKnown,
-    remarks: readonly string[],
-  ) {
-    const { columns } = table;
-    this.figures = new Figures(table, known.currency);
-    this.prices = new Prices(table, this.figures, known, remarks);
-    this.taxRateIn = taxReader(table, this.figures, this.prices.column, known.taxRate);
-    this.unused = unusedColumns(table);
-    this.nameAt = columns.name ? ('name' as const) : ('article' as const);
-    this.codeAt = (columns.code ?? (columns.name && columns.article) ?? columns.number)?.[0];
-  }
-
-  read(line: PriceLine, heading: string): ListedArticle {
-    this.requireOffered(line);
-    this.doubtNotes(line);
-    const column = this.prices.columnIn(line);
-    const [name, code] = [this.nameIn(line), line.text(this.codeAt)];
-    if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', this.nameAt);
-    if (code.length > longest.code) throw line.refuse('CODE_TOO_LONG', this.codeAt);
-    const sale = this.prices.saleOf(line, column);
-    const taxRate = this.taxRateIn(line);
+/** @param remarks the title, and the rows with one text */
+export function articleReader(table: PriceTable, known: PriceListKnown, remarks: readonly string[]) {
+  const [main = 0] = listPrices.flatMap((meaning) => table.columns[meaning] ?? []);
+  const figures = new Figures(table, known.currency);
+  const sales = new Sales(table, figures, main, remarks, known.isPreview);
+  const prices = new Prices(table, figures, known, main);
+  const [hasTaxIn, rateIn] = [inclusionAsker(table, main, remarks), rateReader(table, figures, main, known.taxRate)];
+  const { codeAt } = codeColumnsOf(table);
+  const requireOffered = offerChecker(table, known, codeAt);
+  return (line: PriceLine, heading: string): ListedArticle => {
+    requireOffered(line);
+    // Without a price for one unit, that of the case counts.
+    const column = [main, ...(table.columns.casePrice ?? [])].find((one) => figures.moneyIn(line, one));
+    const price = figures.moneyIn(line, column);
+    if (column === undefined || !price) throw line.skip('NO_PRICE', main);
+    const [name, code] = [nameIn(line), line.text(codeAt)];
+    if (code.length > longestCode) throw line.refuse('CODE_TOO_LONG', codeAt);
+    // The questions about tax are asked together with those about the pack.
+    const [hasTax, rate] = [unlessUnanswered(() => hasTaxIn(line, column)), unlessUnanswered(() => rateIn(line))];
+    const [sale, taxRate] = [sales.read(line, column, price), rate ?? rateIn(line)];
     // A heading says more than the number of a group.
     const group = /\p{L}/u.test(line.text('section')) ? line.text('section') : heading || line.text('section');
-    const [section, weight] = [cut(group, longest.section), this.weightOf(line, sale)];
+    const weight = weightOf(line, sale, figures) ?? 0;
     return {
-      code: isBlank(code) ? codeFrom(`${name} ${line.text('unit') || line.text('content')}`.trim()) : code,
-      ...this.namesOf(line, name, sale),
-      ...(section && { section }),
-      ...this.sizesOf(line, sale),
-      ...(weight && weight >= 0.000_001 && { weight: decimal(weight) }),
+      code: isBlank(code) ? codeFromName(line, name) : code,
+      ...namesOf(line, name, sale),
+      ...(group && { section: cut(group, longest.section) }),
+      ...sizesOf(line, sale, figures, known),
+      ...(weight >= 0.000_001 && { weight: decimal(weight) }),
       taxRate: decimal(taxRate),
-      ...this.prices.read(line, column, sale, taxRate),
+      ...prices.read(line, price, sale, taxRate, hasTax ?? hasTaxIn(line, column)),
     };
-  }
+  };
+}
 
-  /** "Apples" with the variety "Gala". */
-  private nameIn(line: PriceLine): string {
-    const name = line.text(this.nameAt);
-    const varieties = (line.table.columns.variety ?? []).map((index) => line.text(index));
-    return name && [name, ...varieties.filter((text) => /[\p{L}1-9]/u.test(text) && !name.includes(text))].join(' ');
-  }
+const nameAt = ({ table }: PriceLine) => (table.columns.name ? 'name' : 'article');
 
-  private requireOffered(line: PriceLine): void {
+/** "Apples" with the variety "Gala". */
+function nameIn(line: PriceLine): string {
+  const name = line.text(nameAt(line));
+  if (!/[\p{L}\p{N}]/u.test(name)) throw line.refuse('NOT_FILLED', nameAt(line));
+  const varieties = (line.table.columns.variety ?? []).map((index) => line.text(index));
+  return [name, ...varieties.filter((text) => /[\p{L}1-9]/u.test(text) && !name.includes(text))].join(' ');
+}
+
+/** Gives the function that skips what is not on offer, and doubts what may not be. */
+function offerChecker(table: PriceTable, known: PriceListKnown, codeAt: number | undefined) {
+  const used = new Set([...Object.values(table.columns).flat(), ...table.chosen.keys()]);
+  // Foodsoft marks an article that is no longer listed with an x under "Status".
+  const isStatus = /status/i.test(table.headingOf(table.columns.available?.[0] ?? -1));
+  const needsMark = !isStatus && table.hasMostly('available', (text) => means(text, 'yes'));
+  const changesOffer = (text: string) => mentions(text, 'soldOut') || /^(?:per|par|por|pro|je) (?:\d|k)/i.test(text);
+  return (line: PriceLine): void => {
     const [available, unavailable] = [line.text('available'), line.text('unavailable')];
-    if (line.isTotal && !/\d/.test(line.text(this.nameAt)) && !line.cell(this.codeAt) && !line.cell('pack'))
+    if (line.isTotal && !/\d/.test(line.text(nameAt(line))) && !line.cell(codeAt) && !line.cell('pack'))
       throw line.skip('TOTAL');
     if (!isBlank(unavailable) && !means(unavailable, 'no')) throw line.skip('NOT_AVAILABLE', 'unavailable');
-    // Foodsoft marks an article that is no longer listed with an x under "Status".
-    const isCrossedOut = available === 'x' && /status/i.test(line.table.headingOf(line.table.columns.available![0]!));
-    if (
-      isCrossedOut ||
-      means(available, 'no') ||
-      means(available, 'soldOut') ||
-      /^n\/?a$/i.test(available) ||
-      roughly(available) === 0
-    )
-      throw line.skip('NOT_AVAILABLE', 'available');
-    if (!namesMeasure(line.text('currency'), this.known))
-      throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: this.known.currency });
-    const isClear = available ? means(available, 'yes') || /^[\d.,]+$/.test(available) : !this.marksAvailable(line);
-    if (!isClear) line.doubt('AVAILABILITY_UNCLEAR', 'available');
-  }
+    const isGone = means(available, 'no') || means(available, 'soldOut') || /^n\/?a$/i.test(available);
+    if (isGone || (isStatus && available === 'x') || roughly(available) === 0) throw line.skip('NOT_AVAILABLE', 'available');
+    const soldOut = listPrices.find((meaning) => means(line.text(meaning), 'soldOut'));
+    if (soldOut) throw line.skip('NO_PRICE', soldOut);
+    if (!namesMeasure(line.text('currency'), known))
+      throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
+    const isClear = available ? means(available, 'yes') || /^[\d.,]+$/.test(available) : !needsMark;
+    if (!isClear && !isBnn(table)) line.doubt('AVAILABILITY_UNCLEAR', 'available');
+    const note = table.heading.cells.findIndex((_, index) => !used.has(index) && changesOffer(line.text(index)));
+    if (note >= 0) line.doubt('UNUSED_NOTE', note);
+  };
+}
 
-  /** A column that is not used may still say "sold out" or "per 100 g". */
-  private doubtNotes(line: PriceLine): void {
-    const changesOffer = (text: string) => mentions(text, 'soldOut') || /^(?:per|par|por|pro|je) (?:\d|k)/i.test(text);
-    const note = this.unused.find((index) => changesOffer(line.text(index)));
-    if (note !== undefined) line.doubt('UNUSED_NOTE', note);
-  }
+/** The words for a weighed piece, and a unit that is too long, become part of the name. */
+function namesOf(line: PriceLine, name: string, { unit, piece }: Sale) {
+  const isLong = unit.length > longest.unit;
+  const words = piece?.words || (isLong && unit);
+  const end = words ? ` (${cut(words, 60)})` : '';
+  if (name.length + end.length > longest.name) line.doubt('NAME_SHORTENED', nameAt(line));
+  const short = isLong ? line.text('unit') : unit;
+  const isOwn = short && short.length <= longest.unit && !(isLong && amountIn(short, roughly));
+  return { name: cut(name, longest.name - end.length) + end, unit: isOwn ? short : 'piece' };
+}
 
-  private marksAvailable({ table }: PriceLine): boolean {
-    return (this.hasMarks ??=
-      table.hasMostly('available', (text) => means(text, 'yes')) &&
-      !/status/i.test(table.headingOf(table.columns.available![0]!)));
-  }
+function sizesOf(line: PriceLine, { unit, caseSize, piece }: Sale, figures: Figures, { isPreview }: PriceListKnown) {
+  const unitDecimals = figures.in(line, 'decimals') ?? (isMeasured(unit) ? 3 : 0);
+  if (!Number.isInteger(unitDecimals) || unitDecimals > 6) throw line.refuse('NOT_A_FIGURE', 'decimals');
+  const isWhole = (value: number) => Number.isInteger(Number(decimal(value)));
+  const isLoose = [measureOf('kg'), measureOf('l')].includes(measureOf(unit)) && unitDecimals > 0;
+  const takesTenths = () =>
+    isLoose && isWhole((caseSize ?? 1) * 10) && line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', isPreview ? 'TENTH' : 'WHOLE') === 'TENTH';
+  const step = figures.in(line, 'step', { unit }) || piece?.size || (takesTenths() ? 0.1 : isWhole(caseSize ?? 1) ? 1 : (caseSize ?? 1));
+  if (!isWhole(step * 10 ** unitDecimals) || !isWhole((caseSize ?? step) / step) || decimal(step) === '0')
+    throw line.refuse('CASE_NOT_WHOLE_STEPS', line.cell('step') ? 'step' : 'pack', {
+      code: line.text('code') || line.text(nameAt(line)),
+    });
+  return { unitDecimals, step: decimal(step), caseSize: decimal(caseSize ?? step) };
+}
 
-  /** The words for a weighed piece, and a unit that is too long, become part of the name. */
-  private namesOf(line: PriceLine, name: string, { unit, piece }: Sale) {
-    const isLong = unit.length > longest.unit;
-    const words = piece?.words || (isLong && unit);
-    const end = words ? ` (${cut(words, 60)})` : '';
-    if (name.length + end.length > longest.name) line.doubt('NAME_SHORTENED', this.nameAt);
-    const short = isLong ? line.text('unit') : unit;
-    const isOwn = short && short.length <= longest.unit && !(isLong && amountIn(short, roughly));
-    return { name: cut(name, longest.name - end.length) + end, unit: isOwn ? short : 'piece' };
-  }
-
-  private sizesOf(line: PriceLine, { unit, caseSize, piece }: Sale) {
-    const unitDecimals = this.figures.in(line, 'decimals') ?? (isMeasured(unit) ? 3 : 0);
-    if (!Number.isInteger(unitDecimals) || unitDecimals > 6) throw line.refuse('NOT_A_FIGURE', 'decimals');
-    const isWhole = (value: number) => Number.isInteger(Number(decimal(value)));
-    const isLoose =
-      measureOf(unit)?.size === 1 &&
-      /^(?:kg|l)$/.test(measureOf(unit)!.unit) &&
-      unitDecimals > 0 &&
-      isWhole((caseSize ?? 1) * 10);
-    const takesTenths = () =>
-      isLoose && line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', this.known.isPreview ? 'TENTH' : 'WHOLE') === 'TENTH';
-    const step =
-      this.figures.in(line, 'step', { unit }) ||
-      piece?.size ||
-      (takesTenths() ? 0.1 : isWhole(caseSize ?? 1) ? 1 : caseSize!);
-    const sizes = { unitDecimals, step: decimal(step), caseSize: decimal(caseSize ?? step) };
-    if (!isWhole(step * 10 ** unitDecimals) || !isWhole((caseSize ?? step) / step) || sizes.step === '0')
-      throw line.refuse('CASE_NOT_WHOLE_STEPS', line.cell('step') ? 'step' : 'pack', {
-        code: line.text(this.codeAt) || line.text(this.nameAt),
-      });
-    return sizes;
-  }
-
-  /** In kilograms. Without a weight of its own, an article has the one that its unit names. */
-  private weightOf(line: PriceLine, { unit, piece }: Sale): number | undefined {
-    const text = piece || isBlank(line.text('weight')) ? '' : line.text('weight');
-    if (text && !/\p{L}/u.test(text)) {
-      const measure = /\((\w+)\)|\bin (\w+)/
-        .exec(line.table.headingOf(line.table.columns.weight![0]!))
-        ?.slice(1)
-        .join('');
-      return this.figures.in(line, 'weight')! * (measureOf(measure ?? '')?.size ?? 1);
-    }
-    const amount = amountIn(text || unit, this.figures.inText);
+/** In kilograms. Without a weight of its own, an article has the one that its unit names. */
+function weightOf(line: PriceLine, { unit, piece }: Sale, figures: Figures): number | undefined {
+  const text = piece || isBlank(line.text('weight')) ? '' : line.text('weight');
+  if (!text || /\p{L}/u.test(text)) {
+    const amount = amountIn(text || unit, figures.inText);
     return amount?.unit === 'kg' ? amount.size : undefined;
   }
+  const heading = wordsOf(line.table.headingOf(line.table.columns.weight?.[0] ?? -1)).split(' ');
+  const measure = heading.find(measureOf) ?? line.ask('WEIGHT_IN', ['KG', 'G', 'LB'], 'weight', 'KG');
+  return (figures.in(line, 'weight') ?? 0) * (measureOf(measure)?.size ?? 1);
 }

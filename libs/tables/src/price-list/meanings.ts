@@ -27,6 +27,7 @@ export const meanings = [
   'discount',
   'priceAlone',
   'deposit',
+  'caseDeposit',
   'currency',
   'available',
   'unavailable',
@@ -40,13 +41,20 @@ export interface PriceListKnown {
   readonly currency: string;
   /** The rate of tax of rows that have none, such as "0.06". */
   readonly taxRate?: string | undefined;
-  /** Whether a person sees the result. Then loose goods are proposed in tenths. */
+  /** Whether a person sees the result. Then more questions have no proposal, and loose goods are proposed in tenths. */
   readonly isPreview?: boolean;
+  /** The articles of the supplier's last list. */
+  readonly earlier?: readonly KnownArticle[];
 }
+
+export type KnownArticle = Pick<ListedArticle, 'code' | 'name' | 'unit'> & {
+  readonly aliases?: readonly string[] | null;
+};
 
 /** An article as a list states it. All figures are decimal text. Prices are for one unit, and without tax. */
 export interface ListedArticle {
   readonly code: string;
+  readonly aliases?: string[];
   readonly name: string;
   readonly section?: string;
   readonly unit: string;

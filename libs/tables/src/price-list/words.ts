@@ -6,6 +6,7 @@ import { wordsOf } from '../headings';
 type Word =
   | 'price'
   | 'shop'
+  | 'recommended'
   | 'case'
   | 'wholeCase'
   | 'piece'

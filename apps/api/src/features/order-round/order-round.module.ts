@@ -22,6 +22,7 @@ import * as placesFields from './places.fields';
 import { agreementReturns, returns, roundMutations } from './round.mutations';
 import * as roundFields from './round.fields';
 import { roundsShownTo } from './round.fields';
+import * as knownArticlesFields from './price-import/known-articles.fields';
 import * as priceListColumnsFields from './price-import/price-list-columns.fields';
 import { PapersModule } from '../papers/papers.module';
 
@@ -36,6 +37,7 @@ import { PapersModule } from '../papers/papers.module';
       billingFields,
       comparisonFields,
       confirmationFields,
+      knownArticlesFields,
       listChangesFields,
       nextStepFields,
       orderFields,

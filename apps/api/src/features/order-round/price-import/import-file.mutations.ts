@@ -17,21 +17,23 @@ import {
   type Evidence,
 } from '@jointly/domain';
 import { MalformedCommand, type Outcome } from '@jointly/event-store';
-import { described, enumSchema, ifSet, inputRefusals, optional } from '@jointly/kernel';
-import { defineDocument, priceListShape } from '@jointly/read-models';
-import { editedRows, prices, readListInThread, UnreadableTable } from '@jointly/tables';
+import { enumSchema, ifSet, inputRefusals, optional } from '@jointly/kernel';
+import { orderRounds, priceListShape } from '@jointly/read-models';
+import { editedRows, prices, readListInThread, UnreadableTable, type PriceListKnown } from '@jointly/tables';
 import { defineMutation } from '../../../core/commands/define-mutation';
 import type { MutationContext } from '../../../core/commands/handler';
 import { idOfStream } from '../../../core/commands/mutation';
-import { changedEntity, payloadType, type PayloadField } from '../../../core/commands/payload';
+import { changedEntity, payloadType } from '../../../core/commands/payload';
 import { decodeContent, listChoicesSchema, withAnswers } from '../../../core/fields/list-choices';
 import { domainData } from '../../../core/graphql/types/input';
 import type { Envelope } from '../../../core/graphql/types/mutation-payload';
 import { defineQuery } from '../../../core/queries/query';
 import { refusalNow } from '../../../core/queries/refusal';
 import { EvidenceFiles } from '../../papers/evidence-files.service';
-import { hiddenShape, mostCharacters } from './price-list-columns.fields';
-import { refusalsOf, toArticle, tooLong, type PriceReading } from './refusals';
+import { findKnownArticles } from './known-articles.fields';
+import { readingFields } from './payload';
+import { mostCharacters } from './price-list-columns.fields';
+import { refusalsOf, toArticle, tooLong } from './refusals';
 
 const mostProblems = 50;
 
@@ -73,13 +75,20 @@ const checkImport = defineQuery({
   },
 });
 
+const earlierArticles = defineQuery({
+  waitsFor: [orderRounds],
+  latest: true,
+  answer: (_viewer, { supplierId, book }: Pick<Input, 'supplierId' | 'book'>, models) =>
+    findKnownArticles(supplierId, book, models),
+});
+
 /** @throws MalformedCommand with all that is wrong */
-async function readArticles(data: Input, currency: string) {
+async function readArticles(data: Input, known: PriceListKnown) {
   const { file, taxRate, decimalMark, pricePer, choices = {} } = data;
   const field = file === undefined ? 'text' : 'file';
   const list = {
     content: decodeContent(data),
-    known: { currency, taxRate },
+    known: { ...known, taxRate },
     choices: withAnswers(choices, { DECIMAL_MARK: decimalMark, PRICE_PER: pricePer }),
   };
   const reading = await readListInThread(prices, list).catch((error: unknown) => {
@@ -87,7 +96,7 @@ async function readArticles(data: Input, currency: string) {
     const isTooLong = error.reason === 'TOO_LARGE' || error.reason === 'TOO_MANY_ROWS';
     throw new MalformedCommand([isTooLong ? tooLong(field) : roundRefusal('PRICE_FILE_UNREADABLE', { field })]);
   });
-  const refusals = refusalsOf(reading, currency, field);
+  const refusals = refusalsOf(reading, known.currency, field);
   if (refusals.length > 0) throw new MalformedCommand(refusals.slice(0, mostProblems));
   return reading;
 }
@@ -98,7 +107,7 @@ async function importList({ ask, send }: MutationContext, data: Input, keep: (fi
   if (wrong.length > 0) throw new MalformedCommand(wrong);
   const { currency, refused } = await ask(checkImport, ids);
   if (refused) throw new MalformedCommand([refused]);
-  const reading = await readArticles(data, currency);
+  const reading = await readArticles(data, { currency, earlier: await ask(earlierArticles, ids) });
   const articles = reading.rows.flatMap(({ value }) => (value ? toArticle(value, currency) : []));
   const [edited, file] = [editedRows(reading.rows), data.file && (await keep(Buffer.from(data.file, 'base64')))];
   // A command takes as many edited rows as articles, and needs at least one article.
@@ -120,34 +129,6 @@ async function importList({ ask, send }: MutationContext, data: Input, keep: (fi
   return { ...outcome, state: reading };
 }
 
-const fromReading =
-  (read: (reading: PriceReading) => readonly object[]): PayloadField['read'] =>
-  ({ refusal, state }) =>
-    refusal ? [] : read(state as PriceReading);
-
-const hidden: PayloadField = {
-  field: 'hidden',
-  type: hiddenShape,
-  listDescription:
-    'The sheets and rows that the workbook hides. They were not imported. Empty if the list was refused.',
-  read: fromReading((reading) => reading.hidden ?? []),
-};
-
-const remarks: PayloadField = {
-  field: 'remarks',
-  type: defineDocument('PriceListRemark', 'A row of a price list that was not imported, or should be checked.', {
-    row: described(Type.String(), 'Its number in the file, such as "6", or "Seed!6" in another sheet.'),
-    isImported: described(Type.Boolean(), 'Whether it became an article.'),
-    reason: described(Type.String(), 'Why it is named, such as NO_PRICE, NOT_AVAILABLE or SHOP_PRICE_LOW.'),
-  }),
-  listDescription: 'The rows that were skipped, or are doubtful. Empty if the list was refused.',
-  read: fromReading(({ rows }) =>
-    rows.flatMap(({ place: row, value, remarks: all }) =>
-      all.map(({ code: reason }) => ({ row, isImported: !!value, reason })),
-    ),
-  ),
-};
-
 const name = 'ImportPriceListFile';
 const description =
   'A coordinator imports a supplier’s price list as the supplier wrote it. If rows are wrong or unclear, `userErrors` names up to 50 of them, and nothing is imported.';
@@ -155,7 +136,7 @@ const description =
 export const importPriceListFile = defineMutation(
   { type: name, description, input },
   {
-    type: payloadType({ name, returns: [changedEntity(priceListShape), hidden, remarks], created: 'priceListId' }),
+    type: payloadType({ name, returns: [changedEntity(priceListShape), ...readingFields], created: 'priceListId' }),
     inject: [EvidenceFiles],
     resolve: (given: Envelope, { run }, papers) =>
       run(

@@ -21,7 +21,7 @@ export function refusalsOf({ faults, questions, rows }: PriceReading, currency: 
   if (rows.filter(({ value }) => value).length > articleLimits.inList) return [tooLong(field)];
   const open = questions.filter(({ answer }) => answer === undefined);
   const isOpen = ({ code }: Remark) => open.some((question) => question.code === code);
-  const rowOf = ({ code }: Remark) => rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1';
+  const rowOf = ({ code, values }: Remark) => `${values['row'] ?? ''}` || (rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1');
   const all = [
     ...uniqBy(faults, ({ code }) => code).map((fault) => refusalFor(fault, '1', field)),
     ...open.map((question) => refusalFor(question, rowOf(question), field, question.options)),
@@ -31,6 +31,9 @@ export function refusalsOf({ faults, questions, rows }: PriceReading, currency: 
       return status === 'WRONG' && !isOpen(remark!) ? refusalFor(remark!, place, field) : [];
     }),
   ];
+  // No row is dropped in silence, even if its question got its answer from another row.
+  const waiting = all.length === 0 ? rows.find(({ status }) => status === 'WAITING') : undefined;
+  if (waiting?.remarks[0]) return [refusalFor(waiting.remarks[0], waiting.place, field)];
   return all.length > 0 || rows.some(({ value }) => value) ? all : [refusal('NO_PRICE_TABLE', { field })];
 }
 
@@ -46,11 +49,11 @@ function refusalFor(
   const refusals: Readonly<Record<string, () => Refusal>> = {
     NO_COLUMN: () => refusal('NO_PRICE_TABLE', { field }),
     SIDE_BY_SIDE: () => refusal('TABLES_SIDE_BY_SIDE', { row, field }),
-    SEVERAL_PRICES: () => refusal('SEVERAL_PRICE_COLUMNS', { row, field }),
+    'COLUMN:price': () => refusal('SEVERAL_PRICE_COLUMNS', { row, field }),
     PRICES_IN_OTHER_CURRENCY: () => refusal('PRICE_HEADING_UNFIT', { row, text, field }),
     WITH_TAX: () => refusal('PRICES_WITH_TAX', { text, field }),
     DECIMAL_MARK: () => refusal('DECIMAL_MARK_UNCLEAR', { row, text }),
-    PRICE_PER: () => refusal('PRICE_PER_UNCLEAR', { row, text }),
+    PRICE_PER: () => refusal('PRICE_PER_UNCLEAR', { row, text: `${values['count']} x ${values['unit']}` }),
     TAX_RATE: () => refusal('TAX_RATE_MISSING', { row }),
     NOT_FILLED: () => refusal('CELL_EMPTY', { row, column, field }),
     CODE_TOO_LONG: () => refusal('CELL_TOO_LONG', { row, column, field }),

@@ -1,6 +1,7 @@
 // Imports a supplier's price list from a file or from pasted cells.
-import { prices, type ListedArticle } from '@jointly/tables';
+import { measureOf, prices, type ListedArticle } from '@jointly/tables';
 import { Decimal } from 'decimal.js';
+import { graphql } from '../../../api/graphql';
 import {
   Card,
   EmptyState,
@@ -29,6 +30,24 @@ import { isSeveralTimes } from '../../../parts/prices-alone/gaps';
 
 const mostArticles = 10_000;
 
+const knownDocument = graphql(`
+  query KnownArticles($supplierId: ID!, $book: ID) {
+    knownArticles(supplierId: $supplierId, book: $book) {
+      code
+      aliases
+      name
+      unit
+    }
+  }
+`);
+
+async function loadPrices(visit: MemberVisit, supplierId: string, currency: string) {
+  if (!visit.form) return undefined;
+  const book = visit.book?.id ?? null;
+  const earlier = (await visit.query(knownDocument, { supplierId, book })).knownArticles ?? [];
+  return loadList(visit, prices, { currency, isPreview: true, earlier }, { owner: supplierId, book });
+}
+
 /** An article as it will be stored. */
 function articleColumns({ t, format }: MemberVisit, currency: string): TableColumns<TakenRow<ListedArticle>> {
   const money = (amount: string) => format.exact(priced({ amount, currency }));
@@ -44,29 +63,37 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
     name: {
       label: t('round.article'),
       value: ({ value }) => value.name,
-      note: ({ value }) => joinWithDots(findOwnCode(value), value.section),
+      note: ({ value }) => joinWithDots(value.aliases?.find((one) => /^\d+$/.test(one)) ?? findOwnCode(value), value.section),
     },
     unit: {
-      label: t('round.unit'),
+      label: t('round.import.oneUnit'),
       value: ({ value }) => value.unit,
-      note: ({ value: { step } }) => step !== '1' && t('round.import.step', { step: format.number(step) }),
+      note: ({ value: { step, weight, unit } }) =>
+        joinWithDots(
+          step !== '1' && t('round.import.step', { step: format.number(step) }),
+          weight && !measureOf(unit) && t('round.import.weighs', { weight: format.number(weight) }),
+        ),
       place: 'brief',
     },
-    case: { label: t('round.case'), value: ({ value }) => format.number(value.caseSize), place: 'brief' },
     price: {
-      label: t('list.meanings.prices.unitPrice'),
+      label: t('round.import.unitPrice'),
       value: ({ value }) => money(value.tiers[0]!.price),
       note: ({ value }) => priceNote(value),
       place: 'key',
     },
+    case: {
+      label: t('round.case'),
+      value: ({ value }) => `${format.number(value.caseSize)} × ${value.unit}`,
+      place: 'brief',
+    },
     casePrice: {
-      label: t('list.meanings.prices.casePrice'),
+      label: t('round.import.casePrice'),
       value: ({ value }) => times(value.tiers[0]!.price, value.caseSize),
       place: 'brief',
     },
     tax: { label: t('round.sum.tax'), value: ({ value }) => format.percent(value.taxRate), place: 'brief' },
     alone: {
-      label: t('round.shopPrice'),
+      label: t('round.import.shopPrice'),
       value: ({ value }) => value.priceAlone && money(value.priceAlone),
       place: 'brief',
     },
@@ -89,9 +116,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   const wanted = (form && readText(form, 'supplierId')) || address.searchParams.get('supplier');
   const supplier = suppliers.find(({ id }) => id === wanted) ?? (suppliers.length === 1 ? suppliers[0] : undefined);
   const { currency } = who.association!;
-  const list =
-    supplier &&
-    (await loadList(visit, prices, { currency, isPreview: true }, { owner: supplier.id, book: visit.book?.id }));
+  const list = supplier && (await loadPrices(visit, supplier.id, currency));
   if (!supplier || typeof list !== 'object') {
     return (
       <ListForm

@@ -1,0 +1,46 @@
+// The articles of a supplier's last list. The next list gives them the same codes.
+import { Type } from '@sinclair/typebox';
+import { ID } from '@nestjs/graphql';
+import { agreementIdOf, articleSchema, associationBook } from '@jointly/domain';
+import type { ReadModels } from '@jointly/installation';
+import { described } from '@jointly/kernel';
+import { defineDocument, orderRounds } from '@jointly/read-models';
+import { Arg } from '../../../core/fields/arg-decorators';
+import { defineField } from '../../../core/fields/define-field';
+import { BookArgs } from '../../accounts/book.args';
+import { loadArticles, seesAgreements } from '../reading';
+
+/** The list of the newest terms that were not rejected counts. Before any terms, the last complete list does. */
+export async function findKnownArticles(supplier: string, book: string | null | undefined, models: ReadModels) {
+  const inBook = book ?? associationBook;
+  const [agreement] = await models.orderRounds.agreementsById([agreementIdOf(supplier, inBook)]);
+  const version = agreement?.versions.find(({ status }) => ['PROPOSED', 'CURRENT', 'REPLACED'].includes(status));
+  const { entries } = await models.orderRounds.priceLists({ first: 10 }, { supplier, book: inBook });
+  const id = version?.priceListId ?? entries.find(({ isComplete }) => isComplete)?.id;
+  const articles = id ? [...(await loadArticles(id, models)).values()] : [];
+  return articles.map(({ code, aliases = [], name, unit }) => ({ code, aliases, name, unit }));
+}
+
+class KnownArticlesArgs extends BookArgs {
+  @Arg(ID, 'The supplier, as `suppliers` lists it.')
+  supplierId!: string;
+}
+
+const { code, name, unit } = articleSchema.properties;
+
+const shape = defineDocument('KnownArticle', 'What an article is recognised by in the supplier’s next list.', {
+  code,
+  aliases: described(Type.Array(Type.String()), 'The other codes that find it.'),
+  name,
+  unit,
+});
+
+export const knownArticles = defineField('Query', 'knownArticles', {
+  description: 'The articles of a supplier’s last list, 10,000 at most. An import keeps their codes. Empty for members.',
+  type: [shape],
+  args: KnownArticlesArgs,
+  cost: 3_000,
+  waitsFor: [orderRounds],
+  answer: async (viewer, { supplierId, book }, models) =>
+    (await seesAgreements(viewer, book ?? undefined)) ? findKnownArticles(supplierId, book, models) : [],
+});

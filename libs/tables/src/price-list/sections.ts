@@ -1,0 +1,64 @@
+// A row with one text and no price is the heading of a section. Two such rows in a row are two levels.
+import { uniq } from 'es-toolkit';
+import { textIn, type Cell } from '../cell';
+import { listPrices } from './columns';
+import { roughly } from './figures';
+import type { PriceLine, PriceTable } from './meanings';
+
+/** The text of a row that has no figure for a price and only one text. */
+export function loneTextIn(line: PriceLine): string | undefined {
+  const used = Object.entries(line.table.columns).flatMap(([meaning, indexes = []]) =>
+    /^(?:other|section|number)$/.test(meaning) ? [] : indexes,
+  );
+  // Merged cells may repeat the text, and a spreadsheet's formulas may give 0.
+  const textsIn = (cells: readonly (Cell | undefined)[]) =>
+    uniq(cells.map(textIn)).filter((text) => /[\p{L}1-9]/u.test(text));
+  const texts = textsIn(used.map((index) => line.cells[index]));
+  if (texts.length > 1 || listPrices.some((one) => roughly(line.cell(one)) >= 0)) return undefined;
+  return texts[0] ?? textsIn(line.cells).find((text) => /\p{L}/u.test(text) && !text.includes('://')) ?? '';
+}
+
+/** A name with a row's number or a category beside it is an article. A text with an amount in it may be several cells. */
+function standsAlone(line: PriceLine, text: string): boolean {
+  const { name, article, section } = line.table.columns;
+  const saysMore = (index: number) =>
+    line.text(index) !== text && (section?.includes(index) ? /\p{L}/u : /[\p{L}1-9]/u).test(line.text(index));
+  return (
+    !/\d[.,]\d\d\b/.test(text) && !(line.text((name ?? article)?.[0]) === text && [...line.cells.keys()].some(saysMore))
+  );
+}
+
+interface Heading {
+  readonly row: number;
+  readonly text: string;
+  /** Its column, and whether it is in capitals. */
+  readonly style: string;
+}
+
+/**
+ * The section of each article, and the rows that are headings. Of two texts in a row, the upper one may be an article
+ * without a price. It is a heading if the list begins with two levels, or if it is written in another style.
+ */
+export function findSections({ lines }: PriceTable, loneTexts: ReadonlyMap<number, string | undefined>) {
+  const [sections, headingRows] = [new Map<number, string>(), new Set<number>()];
+  let waiting: Heading[] = [];
+  let levels: Heading[] = [];
+  for (const line of lines) {
+    const text = loneTexts.get(line.row);
+    const style = `${line.cells.findIndex((cell) => textIn(cell) === text)} ${text === text?.toUpperCase()}`;
+    if (text) waiting = standsAlone(line, text) ? [...waiting.slice(-1), { row: line.row, text, style }] : waiting;
+    if (text !== undefined) continue;
+    if (waiting.length > 0) levels = nextLevels(levels, waiting, sections.size === 0);
+    for (const { row } of levels) headingRows.add(row);
+    sections.set(line.row, levels.map((level) => level.text).join(' · '));
+    waiting = [];
+  }
+  return { sections, headingRows };
+}
+
+function nextLevels([upper, lower]: readonly Heading[], found: readonly Heading[], isFirst: boolean): Heading[] {
+  const [one, other] = found;
+  if (other) return isFirst || lower || one?.style !== other.style ? [...found] : [other];
+  const isUpper = one?.style === upper?.style && upper?.style !== lower?.style;
+  return upper && lower && !isUpper ? [upper, ...found] : [...found];
+}
