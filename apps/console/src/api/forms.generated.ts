@@ -373,6 +373,7 @@ const OpeningLineInput: Fields = [
   { name: 'party', type: 'PartyInput', fields: PartyInput },
 ];
 const ArticleInput: Fields = [
+  { name: 'aliases', type: 'String', isList: true },
   { name: 'caseSize', type: 'Decimal', isRequired: true },
   { name: 'code', type: 'String', isRequired: true },
   { name: 'deposit', type: 'UnitPriceInput', fields: UnitPriceInput },

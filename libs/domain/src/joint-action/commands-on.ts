@@ -164,7 +164,8 @@ export function commandsOn<
         ...allowed,
         ...[options.allowedWhenClosed ? exists : kind.isUnderway, ...(options.rules ?? [])].map(asPolicy),
       ],
-      decide: (command, state, known) => options.decide(resolved(command, known), requireExisting(state) as Action, known),
+      decide: (command, state, known) =>
+        options.decide(resolved(command, known), requireExisting(state) as Action, known),
     });
 
   return {

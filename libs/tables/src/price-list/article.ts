@@ -6,7 +6,7 @@ import { isBnn } from './bnn';
 import { codeColumnsOf, codeFromName, cut, longestCode } from './codes';
 import { listPrices } from './columns';
 import { decimal, Figures, isBlank, roughly } from './figures';
-import type { ListedArticle, PriceLine, PriceListKnown, PriceTable } from './meanings';
+import { unusedIn, type ListedArticle, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
 import { amountIn, measureOf } from './packs';
 import { Prices } from './prices';
 import { Sales, type Sale } from './sale';
@@ -27,6 +27,7 @@ export function articleReader(table: PriceTable, known: PriceListKnown, remarks:
   return (line: PriceLine, heading: string): ListedArticle => {
     requireOffered(line);
     // Without a price for one unit, that of the case counts.
+    if (means(line.text(main), 'soldOut')) throw line.skip('NO_PRICE', main);
     const column = [main, ...(table.columns.casePrice ?? [])].find((one) => figures.moneyIn(line, one));
     const price = figures.moneyIn(line, column);
     if (column === undefined || !price) throw line.skip('NO_PRICE', main);
@@ -62,7 +63,7 @@ function nameIn(line: PriceLine): string {
 
 /** Gives the function that skips what is not on offer, and doubts what may not be. */
 function offerChecker(table: PriceTable, known: PriceListKnown, codeAt: number | undefined) {
-  const used = new Set([...Object.values(table.columns).flat(), ...table.chosen.keys()]);
+  const unused = unusedIn(table);
   // Foodsoft marks an article that is no longer listed with an x under "Status".
   const isStatus = /status/i.test(table.headingOf(table.columns.available?.[0] ?? -1));
   const needsMark = !isStatus && table.hasMostly('available', (text) => means(text, 'yes'));
@@ -73,15 +74,14 @@ function offerChecker(table: PriceTable, known: PriceListKnown, codeAt: number |
       throw line.skip('TOTAL');
     if (!isBlank(unavailable) && !means(unavailable, 'no')) throw line.skip('NOT_AVAILABLE', 'unavailable');
     const isGone = means(available, 'no') || means(available, 'soldOut') || /^n\/?a$/i.test(available);
-    if (isGone || (isStatus && available === 'x') || roughly(available) === 0) throw line.skip('NOT_AVAILABLE', 'available');
-    const soldOut = listPrices.find((meaning) => means(line.text(meaning), 'soldOut'));
-    if (soldOut) throw line.skip('NO_PRICE', soldOut);
+    if (isGone || (isStatus && available === 'x') || roughly(available) === 0)
+      throw line.skip('NOT_AVAILABLE', 'available');
     if (!namesMeasure(line.text('currency'), known))
       throw line.refuse('NOT_OWN_CURRENCY', 'currency', { currency: known.currency });
     const isClear = available ? means(available, 'yes') || /^[\d.,]+$/.test(available) : !needsMark;
     if (!isClear && !isBnn(table)) line.doubt('AVAILABILITY_UNCLEAR', 'available');
-    const note = table.heading.cells.findIndex((_, index) => !used.has(index) && changesOffer(line.text(index)));
-    if (note >= 0) line.doubt('UNUSED_NOTE', note);
+    const note = unused.find((index) => changesOffer(line.text(index)));
+    if (note !== undefined) line.doubt('UNUSED_NOTE', note);
   };
 }
 
@@ -102,8 +102,13 @@ function sizesOf(line: PriceLine, { unit, caseSize, piece }: Sale, figures: Figu
   const isWhole = (value: number) => Number.isInteger(Number(decimal(value)));
   const isLoose = [measureOf('kg'), measureOf('l')].includes(measureOf(unit)) && unitDecimals > 0;
   const takesTenths = () =>
-    isLoose && isWhole((caseSize ?? 1) * 10) && line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', isPreview ? 'TENTH' : 'WHOLE') === 'TENTH';
-  const step = figures.in(line, 'step', { unit }) || piece?.size || (takesTenths() ? 0.1 : isWhole(caseSize ?? 1) ? 1 : (caseSize ?? 1));
+    isLoose &&
+    isWhole((caseSize ?? 1) * 10) &&
+    line.ask('STEP', ['TENTH', 'WHOLE'], 'unit', isPreview ? 'TENTH' : 'WHOLE') === 'TENTH';
+  const step =
+    figures.in(line, 'step', { unit }) ||
+    piece?.size ||
+    (takesTenths() ? 0.1 : isWhole(caseSize ?? 1) ? 1 : (caseSize ?? 1));
   if (!isWhole(step * 10 ** unitDecimals) || !isWhole((caseSize ?? step) / step) || decimal(step) === '0')
     throw line.refuse('CASE_NOT_WHOLE_STEPS', line.cell('step') ? 'step' : 'pack', {
       code: line.text('code') || line.text(nameAt(line)),

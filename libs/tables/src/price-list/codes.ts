@@ -4,7 +4,14 @@ import { countBy, groupBy, isEqual, omit, sortBy, uniq } from 'es-toolkit';
 import type { TakenLine } from '../list/kind';
 import type { Report } from '../list/report';
 import { isBlank } from './figures';
-import type { KnownArticle, ListedArticle, Meaning, PriceLine, PriceTable } from './meanings';
+import {
+  unusedIn,
+  type KnownArticle,
+  type ListedArticle,
+  type Meaning,
+  type PriceLine,
+  type PriceTable,
+} from './meanings';
 
 type Taken = TakenLine<Meaning, ListedArticle>;
 
@@ -66,10 +73,10 @@ function nameBySection(uncoded: readonly Taken[]): void {
 }
 
 /** Without a code, a column that is not used may tell two articles apart. */
-function toCompare({ value, table, cells }: Taken, isCoded: boolean) {
-  const known = new Set([...Object.values(table.columns).flat(), ...table.chosen.keys()]);
-  return [omit(value, ['section']), isCoded ? [] : table.heading.cells.map((_, at) => !known.has(at) && cells[at])];
-}
+const toCompare = ({ value, table, cells }: Taken, isCoded: boolean) => [
+  omit(value, ['section']),
+  isCoded ? [] : unusedIn(table).map((index) => cells[index]),
+];
 
 /** Catalogues list some articles twice, such as under "New". Without codes, one name can come in several cases. */
 function refuseRepeated(lines: readonly Taken[], hasCode: (line: Taken) => boolean): void {
@@ -99,7 +106,9 @@ interface Numbered {
 /** Each row with the article that it was in the last list, and the other article that had its number. */
 function compareWithEarlier(rows: readonly Numbered[], earlier: readonly KnownArticle[]) {
   const bySpelling = new Map([
-    ...earlier.flatMap((one) => [`${one.name}\t${one.unit}`, ...(one.aliases ?? [])].map((text) => [text, one] as const)),
+    ...earlier.flatMap((one) =>
+      [`${one.name}\t${one.unit}`, ...(one.aliases ?? [])].map((text) => [text, one] as const),
+    ),
     ...earlier.map((one) => [one.code, one] as const),
   ]);
   return rows.flatMap((row) => {
@@ -107,7 +116,9 @@ function compareWithEarlier(rows: readonly Numbered[], earlier: readonly KnownAr
     const isHolder = holder?.name === name && holder.unit === unit;
     const named = bySpelling.get(row.byName) ?? (isHolder ? holder : bySpelling.get(`${name}\t${unit}`));
     const before = named ?? (holder?.name === name ? holder : undefined);
-    return row.isCounted || before?.aliases?.length ? { ...row, before, other: holder === before ? undefined : holder } : [];
+    return row.isCounted || before?.aliases?.length
+      ? { ...row, before, other: holder === before ? undefined : holder }
+      : [];
   });
 }
 
@@ -116,7 +127,10 @@ function keepIdentities(numbered: readonly Numbered[], earlier: readonly KnownAr
   const rows = compareWithEarlier(numbered, earlier);
   const areRenamed = askAboutNumbers(rows, report) === 'SAME';
   const stillListed = new Set(rows.map(({ before }) => before));
-  const uses = countBy(numbered.flatMap(({ number, byName }) => [number, byName]), (text) => `_${text}`);
+  const uses = countBy(
+    numbered.flatMap(({ number, byName }) => [number, byName]),
+    (text) => `_${text}`,
+  );
   const codes = new Set(numbered.map(({ line }) => line.value.code));
   for (const { line, number, byName, before, other } of rows) {
     const kept = (before ?? (areRenamed && !stillListed.has(other) ? other : undefined))?.code;
@@ -131,7 +145,9 @@ function keepIdentities(numbered: readonly Numbered[], earlier: readonly KnownAr
 /** The question names these very changes, so that its answer is not used for another list. */
 function askAboutNumbers(rows: ReturnType<typeof compareWithEarlier>, report: Report): string | undefined {
   const changed = rows.flatMap(({ line, number, other }) =>
-    other ? { line, isCode: other.code === number, values: { text: number, name: line.value.name, before: other.name } } : [],
+    other
+      ? { line, isCode: other.code === number, values: { text: number, name: line.value.name, before: other.name } }
+      : [],
   );
   const [first] = changed;
   if (!first) return undefined;

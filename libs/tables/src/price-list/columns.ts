@@ -54,7 +54,8 @@ const fittingCells: Partial<Record<Meaning, (text: string) => boolean>> = {
 
 function takeProposed(table: PriceTable, meanings: Meanings): void {
   for (const [meaning, fits] of Object.entries(fittingCells) as [Meaning, (text: string) => boolean][]) {
-    const fitting = table.proposed[meaning]?.filter((index) => !meanings.has(index) && table.hasMostly(index, fits)) ?? [];
+    const fitting =
+      table.proposed[meaning]?.filter((index) => !meanings.has(index) && table.hasMostly(index, fits)) ?? [];
     // "Seeds per pack" counts something else than units.
     const own = fitting.filter((index) => meaning !== 'pack' || !pricedPer.test(wordsOf(table.headingOf(index))));
     if (meanings.of(meaning).length === 0) meanings.setAll(own, meaning);
@@ -69,7 +70,11 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
 function decideNames(table: PriceTable, meanings: Meanings): void {
   const isFree = (index: number) => !table.chosen.has(index);
   const counting = meanings.of('code', 'article').filter((index) => isFree(index) && countsRows(table, index));
-  if (counting.length > 0) meanings.setAll(meanings.of('number').filter((one) => countsRows(table, one)), 'other');
+  if (counting.length > 0)
+    meanings.setAll(
+      meanings.of('number').filter((one) => countsRows(table, one)),
+      'other',
+    );
   meanings.setAll(counting, 'other');
   if (meanings.of('number').length === 0) meanings.setAll(counting.slice(0, 1), 'number');
   // A code that many rows share is that of a group or a tariff.
@@ -78,7 +83,11 @@ function decideNames(table: PriceTable, meanings: Meanings): void {
   const [[name], [article]] = [meanings.of('name'), meanings.of('article')];
   // Beside "Description", the column "Product" has the names if it has words.
   const hasWords = table.hasMostly(article, (text) => /\p{Ll}{3}/u.test(text) && !/^\S*\d\S*$/.test(text));
-  if (hasWords) meanings.setAll(meanings.of('name').filter((one) => isFree(one) && mentions(table.headingOf(one), 'description')), 'other');
+  if (hasWords)
+    meanings.setAll(
+      meanings.of('name').filter((one) => isFree(one) && mentions(table.headingOf(one), 'description')),
+      'other',
+    );
   const hasBoth = article !== undefined && meanings.get(name ?? -1) === 'name';
   if (hasBoth && meanings.of('code').length > 0) meanings.setAll(meanings.of('article'), 'other');
   if (hasBoth || meanings.of('code').length > 0) meanings.setAll(meanings.of('number'), 'other');
@@ -145,7 +154,10 @@ function keepOnePrice(table: PriceTable, meanings: Meanings): void {
   drop(meanings.of(...listPrices), (index) => includesTax(table.headingOf(index)));
   if (meanings.of('unitPrice', 'price', 'grossPrice').some((index) => table.chosen.has(index)))
     drop(meanings.of('unitPrice', 'price', 'grossPrice'), () => true);
-  drop(meanings.of('unitPrice', 'price'), (index) => meanings.get(index) === 'price' && pricedPer.test(table.headingOf(index)));
+  drop(
+    meanings.of('unitPrice', 'price'),
+    (index) => meanings.get(index) === 'price' && pricedPer.test(table.headingOf(index)),
+  );
   const [[price], [ofUnit]] = [meanings.of('price'), meanings.of('unitPrice')];
   const isOfCase = holdsMostly(table, (line) => {
     const ratio = roughly(line.cell(price)) / roughly(line.cell(ofUnit));

@@ -31,7 +31,10 @@ export function goodsIn(line: PriceLine, figures: Figures): Goods {
     return isBlank(text) ? '' : withUnitsInWords(text);
   });
   // With the unit "case", the pack says what is in it.
-  const unit = means(listed, 'wholeCase') && countIn(line) > 1 ? '' : listed || (pack ? '' : withUnitsInWords(line.text('caseName')));
+  const unit =
+    means(listed, 'wholeCase') && countIn(line) > 1
+      ? ''
+      : listed || (pack ? '' : withUnitsInWords(line.text('caseName')));
   const counting = (count: string, one: string, isMultipack = false): Goods => {
     const caseSize = figures.inText(count);
     if (Number.isNaN(caseSize)) throw line.refuse('NOT_A_PACK', pack ? 'pack' : 'unit');

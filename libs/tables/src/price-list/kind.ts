@@ -7,7 +7,14 @@ import { bnnFilter, isBnn, withBnnHeadings } from './bnn';
 import { settleCodes } from './codes';
 import { decideChosenPrices, decideColumns, listPrices } from './columns';
 import { asPlainTable } from './layout';
-import { meanings, type ListedArticle, type Meaning, type PriceLine, type PriceListKnown, type PriceTable } from './meanings';
+import {
+  meanings,
+  type ListedArticle,
+  type Meaning,
+  type PriceLine,
+  type PriceListKnown,
+  type PriceTable,
+} from './meanings';
 import { measureOf } from './packs';
 import { findSections, loneTextIn } from './sections';
 import { mentions } from './words';
@@ -58,17 +65,19 @@ function hasClearPrices(table: PriceTable, { currency }: PriceListKnown, remarks
   const place = prefix + heading.row;
   const isScaled = (text: string) =>
     /\b(?:cents?|centimes|céntimos|pence)\b|\(p\)|[('’] ?(?:in )?1?[.,]?000\b/i.test(text);
-  const foreign = headings.length === (columns.price?.length ?? 0) && headings.length > 1 ? undefined : headings.find((text) => isScaled(text) || namesOtherCurrency(text, currency));
-  const isRepeated = (text: string) => text !== '' && heading.cells.filter((cell) => cell === text).length > 1;
-  const isSideBySide = headings.some(isRepeated) && isRepeated(table.headingOf((columns.name ?? columns.article)?.[0] ?? -1));
-  if (isSideBySide) report.fail('SIDE_BY_SIDE', { place });
-  else if (foreign) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
+  const foreign = headings.find((text) => isScaled(text) || namesOtherCurrency(text, currency));
+  const faults = report.faults.length;
+  const hasRivals = (columns.price?.length ?? 0) > 1;
+  if (hasRivals && (columns.name ?? columns.article ?? []).length > 1 && headings[0] === headings[1])
+    report.fail('SIDE_BY_SIDE', { place });
+  else if (columns.price && columns.unitPrice) report.fail('SEVERAL_PRICES', { place, text: headings.join(', ') });
+  else if (foreign && !hasRivals) report.fail('PRICES_IN_OTHER_CURRENCY', { place, text: foreign, currency });
   const text = remarks.find(
     (one) =>
       mentions(one, 'price') && namesOtherCurrency(one, currency, /\p{Sc}|(?<=\b(?:in|en|em|IN|EN) |\()[A-Z]{3}\b/gu),
   );
   if (text) report.require('CURRENCY', ['OWN'], { text: text.slice(0, 120), currency });
-  return !isSideBySide && !foreign;
+  return report.faults.length === faults;
 }
 
 /** "6 x 500 g" and "12x1 kg" are both "9x9m": a figure, a measure, and "a" for other words. */
@@ -83,5 +92,12 @@ const patternOf = (text: string): string =>
 function shapeOf(line: TakenLine<Meaning, ListedArticle>): string {
   const { unit, caseSize, step, taxRate, tiers, deposit, priceAlone } = line.value;
   const written = (['unit', 'content', 'pack', 'priceUnit', ...listPrices] as const).map((one) => line.text(one));
-  return [...[...written, unit].map(patternOf), caseSize === step, taxRate, tiers.length > 1, !deposit, !priceAlone].join('|');
+  return [
+    ...[...written, unit].map(patternOf),
+    caseSize === step,
+    taxRate,
+    tiers.length > 1,
+    !deposit,
+    !priceAlone,
+  ].join('|');
 }

@@ -29,7 +29,12 @@ function stacked(rows: Rows, headingRow: number): Rows {
   const heading = rows[headingRow - 1] ?? [];
   const start = heading.findIndex(isFilled);
   const width = heading.indexOf(heading[start] ?? '', start + 1) - start;
-  const parts = width > 1 ? chunk(heading.slice(start), width).map((cells) => cells.join('\t').trimEnd()).filter(Boolean) : [];
+  const parts =
+    width > 1
+      ? chunk(heading.slice(start), width)
+          .map((cells) => cells.join('\t').trimEnd())
+          .filter(Boolean)
+      : [];
   if (parts.length < 2 || !parts.every((part) => isEqual(part, parts[0]))) return rows;
   const partOf = (cells: Rows[number], at: number) => [
     ...cells.slice(0, start).map((cell) => (at === 0 ? cell : '')),

@@ -37,6 +37,9 @@ export type Meaning = (typeof meanings)[number] | 'other';
 export type PriceTable = ListTable<Meaning>;
 export type PriceLine = ListLine<Meaning>;
 
+export const unusedIn = ({ columns, heading }: PriceTable): number[] =>
+  [...heading.cells.keys()].filter((index) => !meanings.some((meaning) => columns[meaning]?.includes(index)));
+
 export interface PriceListKnown {
   readonly currency: string;
   /** The rate of tax of rows that have none, such as "0.06". */

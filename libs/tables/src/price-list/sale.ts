@@ -29,7 +29,8 @@ const proposals = {
 } as const;
 type Group = keyof typeof proposals;
 
-const isApproximate = (text: string): boolean => /\d/.test(text) && (mentions(text, 'about') || /[~±]|\+\/-/.test(text));
+const isApproximate = (text: string): boolean =>
+  /\d/.test(text) && (mentions(text, 'about') || /[~±]|\+\/-/.test(text));
 
 const costOf = (price: number, { caseSize = 1, factor }: Sale): number => price * factor * caseSize;
 
@@ -55,9 +56,12 @@ export class Sales {
     const heading = table.headingOf(column);
     const named = [pricedPer.exec(heading)?.[1], /\(([^()]+)\)/.exec(heading)?.[1]];
     this.inHeading = named.find(
-      (text = '', at) => amountIn(text, roughly) || (at === 0 && (/\d/.test(text) || isContainer(text) || isWord(text))),
+      (text = '', at) =>
+        amountIn(text, roughly) || (at === 0 && (/\d/.test(text) || isContainer(text) || isWord(text))),
     );
-    const about = remarks.flatMap((text) => (mentions(text, 'price') && !/\d\//.test(text) && pricedPer.exec(text)?.[1]) || []);
+    const about = remarks.flatMap(
+      (text) => (mentions(text, 'price') && !/\d\//.test(text) && pricedPer.exec(text)?.[1]) || [],
+    );
     this.inTitle = about.find((text) => /^(?:\d+|kg|kilo)\b/i.test(text));
     const ratioIs = (test: (ratio: number, count: number) => boolean) =>
       holdsMostly(table, (line) => {
@@ -71,8 +75,11 @@ export class Sales {
   /** @param column that of the row's price */
   read(line: PriceLine, column: number, price: number): Sale {
     const goods = goodsIn(line, this.figures);
-    const casePrice = this.table.columns.casePrice?.includes(column) ? undefined : this.figures.moneyIn(line, 'casePrice');
-    const per = this.statedIn(line, column, goods) ?? this.ask(line, column, goods, this.groupOf(line, column, goods, casePrice));
+    const casePrice = this.table.columns.casePrice?.includes(column)
+      ? undefined
+      : this.figures.moneyIn(line, 'casePrice');
+    const per =
+      this.statedIn(line, column, goods) ?? this.ask(line, column, goods, this.groupOf(line, column, goods, casePrice));
     const sale = this.salePer(per, goods, line);
     if (!sale) throw line.refuse('PRICE_UNIT_UNFIT', column, { per: per.replace('KILOGRAM', 'kg'), unit: goods.unit });
     return casePrice ? withCasePrice(line, sale, price, casePrice) : sale;
@@ -91,7 +98,13 @@ export class Sales {
     const title = /\d/.test(this.inTitle ?? '') || !unit || isApproximate(unit) ? this.inTitle : undefined;
     const per = (column === this.column && this.inHeading) || title;
     if (!per || !isClear(per)) return undefined;
-    const answer = line.ask('PRICE_PER:STATED', ['STATED', 'UNIT', 'CASE'], column, 'STATED', example(line, goods, per));
+    const answer = line.ask(
+      'PRICE_PER:STATED',
+      ['STATED', 'UNIT', 'CASE'],
+      column,
+      'STATED',
+      example(line, goods, per),
+    );
     return answer === 'STATED' ? per : answer;
   }
 
@@ -115,12 +128,24 @@ export class Sales {
   private ask(line: PriceLine, column: number, goods: Goods, group: Group | 'WEIGHED'): string {
     const values = example(line, goods);
     if (group === 'WEIGHED') {
-      const answer = line.ask('PRICE_OF_PIECE', ['KILOGRAM', 'PIECE'], column, this.isPreview ? undefined : 'PIECE', values);
+      const answer = line.ask(
+        'PRICE_OF_PIECE',
+        ['KILOGRAM', 'PIECE'],
+        column,
+        this.isPreview ? undefined : 'PIECE',
+        values,
+      );
       return answer === 'PIECE' ? 'UNIT' : answer;
     }
     const options = /^(?:SINGLE|NO_UNIT)$/.test(group) ? ['UNIT', 'KILOGRAM'] : ['UNIT', 'CASE', 'KILOGRAM'];
     if (group === 'MULTIPACK') return line.ask('PRICE_PER', options, column, undefined, values);
-    return line.ask(`PRICE_PER:${group}`, options, column, proposals[group] ?? (this.isPreview ? undefined : 'UNIT'), values);
+    return line.ask(
+      `PRICE_PER:${group}`,
+      options,
+      column,
+      proposals[group] ?? (this.isPreview ? undefined : 'UNIT'),
+      values,
+    );
   }
 
   /** For an answer, or for words such as "kg", "100 g", "100" or "case". Undefined if they don't fit the unit. */
@@ -129,7 +154,10 @@ export class Sales {
     const measure = per === 'KILOGRAM' ? (amountIn(unit, roughly)?.unit === 'l' ? 'l' : 'kg') : per;
     const priced = amountIn(measure, this.figures.inText);
     if (priced) return saleByMeasure(priced, goods, line, this.figures);
-    if (/\d/.test(per)) return /^10*( ?\p{L}+\.?)?$|^[1-9]\d* ?\p{L}+\.?$/u.test(per) ? { ...goods, factor: 1 / parseInt(per) } : undefined;
+    if (/\d/.test(per))
+      return /^10*( ?\p{L}+\.?)?$|^[1-9]\d* ?\p{L}+\.?$/u.test(per)
+        ? { ...goods, factor: 1 / parseInt(per) }
+        : undefined;
     const isCase = per === 'CASE' || ((means(per, 'case') || isCaseName(line, per)) && wordsOf(per) !== wordsOf(unit));
     if (isCase) return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };
     return { ...goods, unit: unit || (per === 'UNIT' ? '' : per), factor: 1 };
@@ -174,13 +202,18 @@ function withCasePrice(line: PriceLine, listed: Sale, price: number, casePrice: 
   const counted = { ...listed, caseSize: Math.round((casePrice / price / listed.factor) * parts) / parts };
   const values = example(line, counted);
   const isNamed = line.cells.some((cell) => new RegExp(`(?<![\\d.,])${values.count} ?\\p{L}`, 'u').test(`${cell}`));
-  const mayCount = !listed.caseSize && counted.caseSize > 1 && (listed.unit || !isNamed) && addsUp(price, counted, casePrice);
-  const sale = mayCount && line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', 'YES', values) === 'YES' ? counted : listed;
+  const mayCount =
+    !listed.caseSize && counted.caseSize > 1 && (listed.unit || !isNamed) && addsUp(price, counted, casePrice);
+  const sale =
+    mayCount && line.ask('CASE_FROM_PRICES', ['YES', 'NO'], 'casePrice', 'YES', values) === 'YES' ? counted : listed;
   const byCase = { ...sale, factor: casePrice / price / (sale.caseSize ?? 1) };
   if (addsUp(price, sale, casePrice)) return byCase;
   const differing = { ...example(line, sale), expected: decimal(costOf(price, sale)) };
   line.doubt('CASE_PRICE_DIFFERS', 'casePrice', differing);
-  const isNear = Math.abs(casePrice / costOf(price, sale) - 1) <= 0.25 || (isNamed && addsUp(price, counted, casePrice));
+  const isNear =
+    Math.abs(casePrice / costOf(price, sale) - 1) <= 0.25 || (isNamed && addsUp(price, counted, casePrice));
   const code = isNear ? 'TWO_PRICES:NEAR' : 'TWO_PRICES';
-  return line.ask(code, ['CASE', 'UNIT'], 'casePrice', isNear ? 'CASE' : undefined, differing) === 'CASE' ? byCase : sale;
+  return line.ask(code, ['CASE', 'UNIT'], 'casePrice', isNear ? 'CASE' : undefined, differing) === 'CASE'
+    ? byCase
+    : sale;
 }

@@ -30,7 +30,9 @@ export function inclusionAsker(table: PriceTable, price: number, remarks: readon
  * @param usualRate the rate of rows that have none
  */
 export function rateReader(table: PriceTable, figures: Figures, price: number, usualRate: string | undefined) {
-  const texts = table.columns.tax ? uniq(table.cells('tax').map(textIn)).filter((text) => !isBlank(text) && !means(text, 'exempt')) : [];
+  const texts = table.columns.tax
+    ? uniq(table.cells('tax').map(textIn)).filter((text) => !isBlank(text) && !means(text, 'exempt'))
+    : [];
   const gross = table.columns.grossPrice?.find((index) => index !== price);
   const amountIn = (line: PriceLine) =>
     gross === undefined ? roughly(line.cell('tax')) : roughly(line.cell(gross)) - roughly(line.cell(price));
@@ -45,15 +47,23 @@ export function rateReader(table: PriceTable, figures: Figures, price: number, u
   const read = (line: PriceLine): number | undefined => {
     const text = line.text('tax');
     if (means(text, 'exempt')) return 0;
-    if (keys.includes(text)) return askRate(line, `TAX_KEY:${text}`, 'tax', isBnn(table) ? bnnTaxRates[text] : undefined);
+    if (keys.includes(text))
+      return askRate(line, `TAX_KEY:${text}`, 'tax', isBnn(table) ? bnnTaxRates[text] : undefined);
     if (!isBlank(text)) return hasAmounts ? proposeFor(line, 'tax') : asFraction(figures.in(line, 'tax') ?? 0, text);
-    const mayFollow = gross !== undefined && rates.every((rate) => rate <= 0.27) && [undefined, ...rates].includes(usualRate === undefined ? undefined : Number(usualRate));
-    return (mayFollow ? proposeFor(line, gross) : undefined) ?? (usualRate === undefined ? askRate(line, 'TAX_RATE', 'tax') : Number(usualRate));
+    const mayFollow =
+      gross !== undefined &&
+      rates.every((rate) => rate <= 0.27) &&
+      [undefined, ...rates].includes(usualRate === undefined ? undefined : Number(usualRate));
+    return (
+      (mayFollow ? proposeFor(line, gross) : undefined) ??
+      (usualRate === undefined ? askRate(line, 'TAX_RATE', 'tax') : Number(usualRate))
+    );
   };
   return (line: PriceLine): number => {
     const rate = read(line);
     if (rate === undefined || rate >= highestRate) throw line.refuse('NOT_A_RATE', 'tax');
-    if (gross !== undefined && Math.abs(roughly(line.cell(price)) * rate - amountIn(line)) > 0.011) line.doubt('TAX_DIFFERS', gross);
+    if (gross !== undefined && Math.abs(roughly(line.cell(price)) * rate - amountIn(line)) > 0.011)
+      line.doubt('TAX_DIFFERS', gross);
     return rate;
   };
 }
@@ -106,5 +116,7 @@ function areAmounts({ lines }: PriceTable, price: number, rates: readonly number
   const hasTotal = (line: PriceLine) =>
     line.cells.some((cell) => Math.abs(roughly(cell) - roughly(line.cell(price)) - taxIn(line)) < 0.0051);
   const follow = (rates.length - 1) * 2 < uniq(taxed.map(taxIn)).length;
-  return rates.length > 1 && (follow || taxed.every(hasTotal) || taxed.some((line) => taxIn(line) > 0.27 && taxIn(line) < 1));
+  return (
+    rates.length > 1 && (follow || taxed.every(hasTotal) || taxed.some((line) => taxIn(line) > 0.27 && taxIn(line) < 1))
+  );
 }

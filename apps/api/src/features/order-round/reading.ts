@@ -69,7 +69,9 @@ export function pageOfAll<Entry>(all: readonly Entry[], args: PageArgs): Connect
 }
 
 /** A cache, since a list has up to 10,000 articles and is searched again with each letter that is typed. */
-const searchedTextOf = oncePerState(({ code, aliases = [], name, section = '' }: Article) => plain([code, name, section, ...aliases].join(' ')));
+const searchedTextOf = oncePerState(({ code, aliases = [], name, section = '' }: Article) =>
+  plain([code, name, section, ...aliases].join(' ')),
+);
 
 /** Each word of the search has to occur in the article's code, name or section, in any order. */
 export function articlePage(articles: Articles, { search, section, ...page }: ArticlesArgs): Connection<Article> {

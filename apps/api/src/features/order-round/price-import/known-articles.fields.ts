@@ -36,7 +36,8 @@ const shape = defineDocument('KnownArticle', 'What an article is recognised by i
 });
 
 export const knownArticles = defineField('Query', 'knownArticles', {
-  description: 'The articles of a supplier’s last list, 10,000 at most. An import keeps their codes. Empty for members.',
+  description:
+    'The articles of a supplier’s last list, 10,000 at most. An import keeps their codes. Empty for members.',
   type: [shape],
   args: KnownArticlesArgs,
   cost: 3_000,

@@ -21,7 +21,8 @@ export function refusalsOf({ faults, questions, rows }: PriceReading, currency: 
   if (rows.filter(({ value }) => value).length > articleLimits.inList) return [tooLong(field)];
   const open = questions.filter(({ answer }) => answer === undefined);
   const isOpen = ({ code }: Remark) => open.some((question) => question.code === code);
-  const rowOf = ({ code, values }: Remark) => `${values['row'] ?? ''}` || (rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1');
+  const rowOf = ({ code, values }: Remark) =>
+    `${values['row'] ?? ''}` || (rows.find(({ remarks }) => remarks[0]?.code === code)?.place ?? '1');
   const all = [
     ...uniqBy(faults, ({ code }) => code).map((fault) => refusalFor(fault, '1', field)),
     ...open.map((question) => refusalFor(question, rowOf(question), field, question.options)),
@@ -49,6 +50,7 @@ function refusalFor(
   const refusals: Readonly<Record<string, () => Refusal>> = {
     NO_COLUMN: () => refusal('NO_PRICE_TABLE', { field }),
     SIDE_BY_SIDE: () => refusal('TABLES_SIDE_BY_SIDE', { row, field }),
+    SEVERAL_PRICES: () => refusal('SEVERAL_PRICE_COLUMNS', { row, field }),
     'COLUMN:price': () => refusal('SEVERAL_PRICE_COLUMNS', { row, field }),
     PRICES_IN_OTHER_CURRENCY: () => refusal('PRICE_HEADING_UNFIT', { row, text, field }),
     WITH_TAX: () => refusal('PRICES_WITH_TAX', { text, field }),

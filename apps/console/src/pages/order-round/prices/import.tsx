@@ -63,7 +63,8 @@ function articleColumns({ t, format }: MemberVisit, currency: string): TableColu
     name: {
       label: t('round.article'),
       value: ({ value }) => value.name,
-      note: ({ value }) => joinWithDots(value.aliases?.find((one) => /^\d+$/.test(one)) ?? findOwnCode(value), value.section),
+      note: ({ value }) =>
+        joinWithDots(value.aliases?.find((one) => /^\d+$/.test(one)) ?? findOwnCode(value), value.section),
     },
     unit: {
       label: t('round.import.oneUnit'),
