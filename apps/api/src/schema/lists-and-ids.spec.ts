@@ -45,7 +45,8 @@ it('Everything that a thing, a page or a payload holds has an id, except what is
   expect(uniq(withoutId.map(({ type }) => type.name)).sort()).toEqual(
     words({
       'Plain values': 'Evidence ExchangeRate ForeignCurrency Money Quantity Slot Tier UnitPrice',
-      'Parts of an answer': 'HiddenRows ListedMembers PageInfo PriceListRemark Query UserError',
+      'Parts of an answer':
+        'HiddenRows ListedMembers PageInfo PriceListNote PriceListQuestion PriceListRemark Query UserError',
       'Lines of a document that never changes':
         'ArticleChange ArticleSection BatchLine EditedRow FreeLine InvoiceLine MemberInvoiceLine MemberInvoiceTax OfferCharge PutAside SkippedOccurrence SupplyTerms',
       'Records that are only added to': 'CashBookLine GatePrices JournalEntry LogEntry ReadingCorrection StatementLine',

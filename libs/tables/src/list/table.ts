@@ -162,7 +162,13 @@ export class ListLine<Meaning extends string, Value = unknown> {
   }
 
   /** The answer to a question about the whole list, with this cell as the example. Without one, the row waits. */
-  ask<Option extends string>(code: string, options: readonly Option[], at?: At<Meaning>, proposed?: Option, values: Remark['values'] = {}): Option {
+  ask<Option extends string>(
+    code: string,
+    options: readonly Option[],
+    at?: At<Meaning>,
+    proposed?: Option,
+    values: Remark['values'] = {},
+  ): Option {
     return this.table.report.require(code, options, { row: this.place, ...this.describe(at), ...values }, proposed);
   }
 

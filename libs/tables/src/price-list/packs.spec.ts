@@ -27,7 +27,7 @@ describe('A pack in words', () => {
     ['Unit|Pack|Size|Price', 'CS|6|2 lb|12', '6 × 2 lb at 2'],
     ['Unit|Pack|Price', 'colis|24|12', '24 × piece at 0.5'],
     ['Unit|Pack|Unit price|Case price', 'case|6|2|12', '6 × piece at 2'],
-    ['Content|Unit price|Case price', '1x8 st|1.50|12', '8 × st at 1.5'],
+    ['Content|Unit price|Case price', '1x8 st|1.50|12', '1 × 8 st at 12'],
     ['Content|Price', '40x60 cm|12', '1 × 40x60 cm at 12'],
     ['Pack|Content|Unit|Price', '3.5|1|kg|12', '3.5 × kg at 12'],
     ['Pcs per box|Price', '6|12', '6 × piece at 12'],

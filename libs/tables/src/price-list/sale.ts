@@ -117,7 +117,7 @@ export class Sales {
     const fits = (per: string) => addsUp(roughly(line.cell(column)), this.salePer(per, goods, line), casePrice ?? 0);
     if (casePrice) return !fits('UNIT') && fits('KILOGRAM') ? 'KILOGRAM' : 'UNIT';
     if (caseSize !== 1 && means(line.text('unit'), 'wholeCase')) return 'CASE';
-    const isOfUnit = columns.unitPrice?.includes(column);
+    const isOfUnit = columns.unitPrice?.includes(column) || isBnn(this.table);
     if (caseSize !== 1 && !isOfUnit && this.byShop === 'CASE') return 'CASE';
     if (caseSize !== 1 && !isOfUnit && isMultipack) return 'MULTIPACK';
     if (content && content.size >= 2 && /^(?:kg|l)$/.test(content.unit) && !isBnn(this.table)) return 'SACK';

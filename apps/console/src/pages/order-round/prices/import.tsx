@@ -18,7 +18,7 @@ import type { Page } from '../../../page';
 import { bookValue } from '../../../parts/joint-actions/book';
 import { ListForm } from '../../../parts/lists/list-form';
 import { ListPreview, takenRows, type TakenRow } from '../../../parts/lists/list-preview';
-import { choicesAsInput, loadList } from '../../../parts/lists/load-list';
+import { choicesAsInput, loadList, type LoadedList } from '../../../parts/lists/load-list';
 import { priced } from '../../../parts/money/amounts';
 import { withHeader } from '../../../parts/page-content';
 import { loadActiveSuppliers, type Named } from '../../../parts/pickers/parties';
@@ -40,6 +40,25 @@ const knownDocument = graphql(`
     }
   }
 `);
+
+/** Questions settle what these would say, or only other programs' exports have them. Each is shown only while it is in use. */
+const rareFields = [
+  'number',
+  'article',
+  'decimals',
+  'caseName',
+  'unitPrice',
+  'grossPrice',
+  'caseDeposit',
+  'currency',
+  'unavailable',
+];
+
+function withUsualFields<Value>(list: LoadedList<Value>): LoadedList<Value> {
+  const isShown = (field: string) =>
+    !rareFields.includes(field) || list.columns.some(({ meaning }) => meaning === field);
+  return { ...list, kind: { ...list.kind, meanings: list.kind.meanings.filter(isShown) } };
+}
 
 async function loadPrices(visit: MemberVisit, supplierId: string, currency: string) {
   if (!visit.form) return undefined;
@@ -152,7 +171,7 @@ async function importForm(visit: MemberVisit, suppliers: Named[]) {
   );
   return (
     <ListPreview
-      of={list}
+      of={withUsualFields(list)}
       mutation="importPriceListFile"
       values={{ supplierId: supplier.id, ...bookValue(visit), ...choicesAsInput(list) }}
       then={linkTo('rounds', '{id}')}

@@ -1,0 +1,119 @@
+import { read, remarks, taken, untaxed, type Options } from './reading.fixture';
+
+const inPreview = { ...untaxed, isPreview: true };
+
+/** The questions of a list with their answers, as in "PRICE_PER:SINGLE=UNIT". */
+const asked = async (list: string[], options: Options = inPreview) =>
+  (await read(list, options)).questions.map(({ code, answer }) => `${code}=${answer ?? '?'}`);
+
+const sales = async (list: string[], options: Options) =>
+  (await taken(list, options)).map(({ caseSize, unit, tiers }) => `${caseSize} × ${unit} at ${tiers[0]?.price}`);
+
+describe('What a price is for', () => {
+  it.each([
+    ['Unit;Price', 'jar;4', 'PRICE_PER:SINGLE=UNIT'],
+    ['Price', '4', 'PRICE_PER:NO_UNIT=UNIT'],
+    ['Unit;Case;Price', 'jar;6;4', 'PRICE_PER:COUNT=?'],
+    ['Unit;Price', '10 kg;4', 'PRICE_PER:SACK=?'],
+    ['Unit;Price', '6 x 1 l;4', 'PRICE_PER=?'],
+    ['Unit;Case;Unit price', 'jar;6;4', 'PRICE_PER:UNIT=UNIT'],
+    ['Unit;Case;Case price', 'jar;6;4', 'PRICE_PER:CASE=CASE'],
+    ['Unit;Case;Price per tray', 'plant;24;12', 'PRICE_PER:COUNT=?'],
+    ['Price (litre)', '4', 'PRICE_PER:STATED=STATED'],
+    ['Size;Case;Unit price;Case price', '5kg;5 KG;3;15', 'PRICE_PER:KILOGRAM=KILOGRAM'],
+  ])('is asked in a preview below "%s" for "%s", together with the tax', async (headings, cells, question) => {
+    const questions = await asked([`Name;${headings}`, `Figs;${cells}`]);
+    expect(questions.slice(0, 2)).toEqual(['TAX_INCLUDED:NO=NO', question]);
+  });
+
+  it('has a proposal without a preview, wherever programs needed no answer before', async () => {
+    const list = ['Name;Unit;Case;Price', 'Figs;jar;6;4', 'Rye;10 kg;;12'];
+    expect(await sales(list, untaxed)).toEqual(['6 × jar at 4', '1 × 10 kg at 12']);
+  });
+
+  it('follows the answer for each group of rows, also against a heading', async () => {
+    const list = ['Name;Unit;Case;Unit price;VAT', 'Figs;jar;6;13.20;10', 'Rye;10 kg;;2.20;10', 'Tea;box;;5.50;10'];
+    const answers = { 'PRICE_PER:UNIT': 'CASE', 'PRICE_PER:SACK': 'KILOGRAM', 'TAX_INCLUDED:NO': 'YES' };
+    expect(await sales(list, { answers })).toEqual(['6 × jar at 2', '10 × kg at 2', '1 × box at 5']);
+  });
+
+  it('never changes by the order of sheets or tables', async () => {
+    const list = ['Name;Case;Unit price', 'Figs;6;12', 'Product;Case;Case price', 'Tea;6;12'];
+    const answers = Object.fromEntries((await asked(list)).map((one) => one.split('=')));
+    expect(await sales(list, { ...untaxed, answers })).toEqual(['6 × piece at 12', '6 × piece at 2']);
+  });
+});
+
+describe('Arithmetic', () => {
+  it.each([
+    ['two prices that don’t fit', 'Case;Unit price;Case price', '6;12;2', 'TWO_PRICES'],
+    ['a count that stands twice', 'Size;Case;Unit price;Case price', '4x100g;4;2;8', 'SAME_COUNT'],
+    ['two amounts in one row', 'Size;Case;Price', '500 g;6 kg;2', 'PACK_IN_WORDS'],
+    ['a count within words', 'Unit;Case;Price', 'bottle;12 in a crate;2', 'PACK_IN_WORDS'],
+  ])('does not repair %s', async (_, headings, cells, question) => {
+    const list = [`Name;${headings}`, `Figs;${cells}`];
+    expect(await remarks(list, untaxed)).toEqual([question, `2 WAITING ${question}`]);
+  });
+
+  it.each<[string, string, Record<string, string>, string]>([
+    ['Case;Unit price;Case price', '6;12;3', { TWO_PRICES: 'CASE' }, '6 × piece at 0.5'],
+    ['Case;Unit price;Case price', '6;12;3', { TWO_PRICES: 'UNIT' }, '6 × piece at 12'],
+    ['Size;Case;Unit price', '4x100g;4;2', { SAME_COUNT: 'UNIT' }, '4 × 4x100g at 2'],
+    ['Size;Case;Unit price', '4x100g;4;2', { SAME_COUNT: 'CASE' }, '4 × 100g at 2'],
+    ['Unit;Case;Unit price', 'bottle;12 in a crate;2', { PACK_IN_WORDS: 'COUNT' }, '12 × bottle at 2'],
+  ])('below "%s" with "%s" follows %j', async (headings, cells, answers, sale) => {
+    expect(await sales([`Name;${headings}`, `Figs;${cells}`], { ...untaxed, answers })).toEqual([sale]);
+  });
+
+  it('proposes the rates that follow from two prices, and objects to one that does not fit', async () => {
+    const list = ['Name;Price ex VAT;Price inc VAT', 'Hoe;30.00;36.00', 'Bulbs;8.00;8.40'];
+    expect(await asked(list, {})).toEqual(expect.arrayContaining(['TAX_FOUND:20=20', 'TAX_FOUND:5=5']));
+    expect((await taken(list, { taxRate: '0.2' })).map(({ taxRate }) => taxRate)).toEqual(['0.2', '0.05']);
+    expect(await remarks(list, { answers: { 'TAX_FOUND:5': '20' } })).toEqual(['3 TAKEN TAX_DIFFERS']);
+  });
+
+  it('asks whether a recommended price has tax', async () => {
+    const list = ['Name;Price;VAT;RRP', 'Hoe;3;20;6'];
+    expect(await asked(list)).toContain('SHOP_TAX:NO=?');
+    expect(await taken(list, { answers: { 'SHOP_TAX:NO': 'YES' } })).toMatchObject([{ priceAlone: '5' }]);
+  });
+});
+
+describe('A column', () => {
+  it.each([
+    ['seeds_per_oz', '9000'],
+    ['Bulbs per pack', '25'],
+    ['Unit £', '£4.10'],
+  ])('"%s" changes nothing, and is named', async (heading, cell) => {
+    const list = [`Name;Price;${heading}`, `Leek;18;${cell}`];
+    expect(await sales(list, untaxed)).toEqual(['1 × piece at 18']);
+    expect((await read(list, untaxed)).notes).toMatchObject([{ code: 'UNUSED_COLUMNS', values: { text: heading } }]);
+  });
+
+  it('is not needed for a unit and a rate that all rows have', async () => {
+    const found = await taken(['Name;Price', 'Milk;1.10'], { answers: { 'ALL:unit': 'l', 'ALL:tax': '2' } });
+    expect(found).toMatchObject([{ unit: 'l', taxRate: '0.02' }]);
+  });
+
+  it.each([
+    [
+      [
+        'No.;Product;Description;Size;Case;Price;Price from 12;Note',
+        '1;Figs;Sweet;1 kg;6;4;3;sold out',
+        '2;Tea;Green;1 kg;6;5;4;',
+      ],
+    ],
+    [['Code;Name;Price ex VAT;Price inc VAT;RRP', '1;Hoe;30.00;36.00;50', '2;Rake;10.00;12.00;20']],
+    [['Item;Name;Case;Unit price;Price', 'A1;Figs;6;2;12', 'A2;Tea;4;2;8']],
+  ])('is read alike whether it was found or confirmed: %j', async (list) => {
+    const found = await read(list, untaxed);
+    const confirmed = await read(list, { ...untaxed, columns: found.columns });
+    expect(found.rows.map(({ status }) => status)).toEqual(['TAKEN', 'TAKEN']);
+    expect([confirmed.rows, confirmed.questions]).toEqual([found.rows, found.questions]);
+  });
+
+  it('with the codes of units has them in words', async () => {
+    const list = ['Name;Unit;Price', 'Rice;KGM;2', 'Juice;XBO;3'];
+    expect(await sales(list, untaxed)).toEqual(['1 × kg at 2', '1 × bottle at 3']);
+  });
+});
