@@ -56,9 +56,16 @@ function takeProposed(table: PriceTable, meanings: Meanings): void {
   for (const [meaning, fits] of Object.entries(fittingCells) as [Meaning, (text: string) => boolean][]) {
     const fitting =
       table.proposed[meaning]?.filter((index) => !meanings.has(index) && table.hasMostly(index, fits)) ?? [];
-    // "Seeds per pack" counts something else than units.
-    const own = fitting.filter((index) => meaning !== 'pack' || !pricedPer.test(wordsOf(table.headingOf(index))));
-    if (meanings.of(meaning).length === 0) meanings.setAll(own, meaning);
+    if (meanings.of(meaning).length === 0) meanings.setAll(fitting, meaning);
+  }
+  // "Pieces per box" is the case. "Seeds per pack" and "Per tray" are neither the case nor what the price is for.
+  for (const index of new Set([...meanings.of('pack', 'priceUnit'), ...(table.proposed.priceUnit ?? [])])) {
+    const heading = ` ${wordsOf(table.headingOf(index))}`;
+    const isKnown = meanings.get(index) === 'pack' && !table.proposed.pack?.includes(index);
+    if (isKnown || !pricedPer.test(heading) || mentions(heading, 'price')) continue;
+    if (mentions(heading, 'case') && (mentions(heading, 'piece') || mentions(heading, 'count')))
+      meanings.set(index, 'pack');
+    else meanings.delete(index);
   }
   // Only one column tells what is available.
   for (const index of meanings.of('available').slice(1)) meanings.delete(index);

@@ -68,7 +68,8 @@ function withPack(line: PriceLine, unit: string, text: string, counting: Countin
   if (hasNoCount) return { unit: unit || text };
   // "roll of 75" beside "roll" says what one roll is.
   if (!measureOf(unit) && contains(text.replace(/\d.*/, ''), unit)) return { unit: text };
-  if (pack && !((measureOf(unit)?.size ?? 1) < 0.1))
+  // Neither "12 pcs" beside "kg" nor "7.5" beside "ml" counts those.
+  if (pack && !(measureOf(unit) && (pack.counted || (measureOf(unit)?.size ?? 1) < 0.1)))
     return counting(pack.count, unit || countedUnit(pack.counted), !unit && !isFigure(text));
   const figures = text.match(/\d+(?:[.,]\d+)?/g) ?? [];
   const [count] = figures;
@@ -80,8 +81,8 @@ function withPack(line: PriceLine, unit: string, text: string, counting: Countin
   if (amount && amount.size === amountIn(unit, roughly)?.size) return { unit };
   const answer = line.ask('PACK_IN_WORDS', ['KEEP', 'COUNT'], line.text('pack') ? 'pack' : 'content');
   if (answer === 'COUNT') return counting(count, unit);
-  if (measureOf(unit) && !pack) throw line.refuse('NOT_A_PACK', 'pack');
-  return { unit: pack ? `${text} ${unit}` : joined(unit, text), caseSize: 1 };
+  if (measureOf(unit) && !isFigure(text)) throw line.refuse('NOT_A_PACK', 'pack');
+  return { unit: isFigure(text) ? `${text} ${unit}` : joined(unit, text), caseSize: 1 };
 }
 
 /** "6 x 30 g" beside a case of 6 is one case, or one of its six units. */

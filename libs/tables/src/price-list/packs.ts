@@ -34,7 +34,7 @@ export const measureOf = (text: string): Amount | undefined => measures.find(({ 
 const figure = String.raw`\d+(?:[.,]\d+)?`;
 const oneFigure = new RegExp(String.raw`^\D*?(${figure})[ -]?(\p{L}*)\D*$`, 'u');
 const words = String.raw`\p{L}[\p{L} ]*\.?`;
-const size = String.raw`${figure} ?${words}`;
+const size = String.raw`${figure} ?${words}(?:\(${words}\))?`;
 const caseOf = String.raw`(?:\p{L}+ (?:(?:of|de|da|van|à) )?)?`;
 
 const packForms = [
@@ -44,8 +44,8 @@ const packForms = [
   String.raw`(?<unit>${figure} ?\p{L}+?) ?[x×*] ?(?<count>\d+)`,
   // 12 jars, 500 g and 12/500 g. "1/2 kg" is none.
   String.raw`(?<count>\d+)(?: \p{L}+(?:,| à| of| de) |(?<!^[13]) ?/ ?)(?<unit>${size})`,
-  // 12, case of 12, 24 tins
-  String.raw`${caseOf}(?<count>${figure})(?:er\b.*| ?(?<counted>\p{L}+)\.?)?`,
+  // 12, x12, case of 12, 24 tins, 6-pack
+  String.raw`${caseOf}[x×(]?(?<count>${figure})(?:\)|er\b.*|[ -]?(?<counted>\p{L}+)\.?(?: case)?)?`,
 ].map((form) => new RegExp(String.raw`^${form}$`, 'iu'));
 
 export interface Pack {

@@ -14,6 +14,7 @@ describe('What a price is for', () => {
     ['Unit;Price', 'jar;4', 'PRICE_PER:SINGLE=UNIT'],
     ['Price', '4', 'PRICE_PER:NO_UNIT=UNIT'],
     ['Unit;Case;Price', 'jar;6;4', 'PRICE_PER:COUNT=?'],
+    ['Unit;Case;Price', 'kg;25;4', 'PRICE_PER:LOOSE=?'],
     ['Unit;Price', '10 kg;4', 'PRICE_PER:SACK=?'],
     ['Unit;Price', '6 x 1 l;4', 'PRICE_PER=?'],
     ['Unit;Case;Unit price', 'jar;6;4', 'PRICE_PER:UNIT=UNIT'],
@@ -60,6 +61,7 @@ describe('Arithmetic', () => {
     ['Case;Unit price;Case price', '6;12;3', { TWO_PRICES: 'UNIT' }, '6 × piece at 12'],
     ['Size;Case;Unit price', '4x100g;4;2', { SAME_COUNT: 'UNIT' }, '4 × 4x100g at 2'],
     ['Size;Case;Unit price', '4x100g;4;2', { SAME_COUNT: 'CASE' }, '4 × 100g at 2'],
+    ['Unit;Case;Price', 'tray;24 plants;18', { 'PRICE_PER:COUNT': 'WHOLE' }, '1 × tray (24) at 18'],
     ['Unit;Case;Unit price', 'bottle;12 in a crate;2', { PACK_IN_WORDS: 'COUNT' }, '12 × bottle at 2'],
   ])('below "%s" with "%s" follows %j', async (headings, cells, answers, sale) => {
     expect(await sales([`Name;${headings}`, `Figs;${cells}`], { ...untaxed, answers })).toEqual([sale]);
@@ -83,6 +85,7 @@ describe('A column', () => {
   it.each([
     ['seeds_per_oz', '9000'],
     ['Bulbs per pack', '25'],
+    ['Per tray', '100'],
     ['Unit £', '£4.10'],
   ])('"%s" changes nothing, and is named', async (heading, cell) => {
     const list = [`Name;Price;${heading}`, `Leek;18;${cell}`];

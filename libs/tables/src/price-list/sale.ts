@@ -1,6 +1,6 @@
 // What a listed price is for. The person is asked, and headings and figures only propose the answer.
 import { wordsOf } from '../headings';
-import { isContainer, withUnitsInWords } from '../units';
+import { isCurrencyCode, withUnitsInWords } from '../units';
 import { isBnn } from './bnn';
 import { decimal, holdsMostly, roughly, type Figures } from './figures';
 import { countIn, goodsIn, type Goods } from './goods';
@@ -24,6 +24,7 @@ const proposals = {
   SINGLE: 'UNIT',
   NO_UNIT: 'UNIT',
   COUNT: undefined,
+  LOOSE: undefined,
   SACK: undefined,
   MULTIPACK: undefined,
 } as const;
@@ -54,11 +55,9 @@ export class Sales {
     private readonly isPreview = false,
   ) {
     const heading = table.headingOf(column);
-    const named = [pricedPer.exec(heading)?.[1], /\(([^()]+)\)/.exec(heading)?.[1]];
-    this.inHeading = named.find(
-      (text = '', at) =>
-        amountIn(text, roughly) || (at === 0 && (/\d/.test(text) || isContainer(text) || isWord(text))),
-    );
+    const inBrackets = /\(([^()]+)\)/.exec(heading)?.[1] ?? '';
+    const per = pricedPer.exec(heading)?.[1] ?? (amountIn(inBrackets, roughly) ? inBrackets : '');
+    this.inHeading = isCurrencyCode(per.toUpperCase()) || /^euros?$/i.test(per) || means(per, 'net') ? '' : per;
     const about = remarks.flatMap(
       (text) => (mentions(text, 'price') && !/\d\//.test(text) && pricedPer.exec(text)?.[1]) || [],
     );
@@ -122,7 +121,7 @@ export class Sales {
     if (caseSize !== 1 && !isOfUnit && isMultipack) return 'MULTIPACK';
     if (content && content.size >= 2 && /^(?:kg|l)$/.test(content.unit) && !isBnn(this.table)) return 'SACK';
     if (caseSize === 1) return unit ? 'SINGLE' : 'NO_UNIT';
-    return isOfUnit ? 'UNIT' : (this.byShop ?? 'COUNT');
+    return isOfUnit ? 'UNIT' : (this.byShop ?? (measureOf(unit) ? 'LOOSE' : 'COUNT'));
   }
 
   private ask(line: PriceLine, column: number, goods: Goods, group: Group | 'WEIGHED'): string {
@@ -138,6 +137,8 @@ export class Sales {
       return answer === 'PIECE' ? 'UNIT' : answer;
     }
     const options = /^(?:SINGLE|NO_UNIT)$/.test(group) ? ['UNIT', 'KILOGRAM'] : ['UNIT', 'CASE', 'KILOGRAM'];
+    // The count beside a tray may be that of its plants.
+    if (/^(?:COUNT|UNIT|CASE)$/.test(group)) options.push('WHOLE');
     if (group === 'MULTIPACK') return line.ask('PRICE_PER', options, column, undefined, values);
     return line.ask(
       `PRICE_PER:${group}`,
@@ -155,9 +156,9 @@ export class Sales {
     const priced = amountIn(measure, this.figures.inText);
     if (priced) return saleByMeasure(priced, goods, line, this.figures);
     if (/\d/.test(per))
-      return /^10*( ?\p{L}+\.?)?$|^[1-9]\d* ?\p{L}+\.?$/u.test(per)
-        ? { ...goods, factor: 1 / parseInt(per) }
-        : undefined;
+      return /^[1-9]\d*( ?\p{L}+\.?)?$/u.test(per) ? { ...goods, factor: 1 / parseInt(per) } : undefined;
+    if (per === 'WHOLE')
+      return { unit: caseSize === 1 ? unit : `${unit || 'piece'} (${decimal(caseSize)})`, factor: 1 };
     const isCase = per === 'CASE' || ((means(per, 'case') || isCaseName(line, per)) && wordsOf(per) !== wordsOf(unit));
     if (isCase) return { ...goods, factor: 1 / caseSize, isOfCase: caseSize !== 1 };
     return { ...goods, unit: unit || (per === 'UNIT' ? '' : per), factor: 1 };

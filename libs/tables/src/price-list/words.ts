@@ -10,6 +10,7 @@ type Word =
   | 'case'
   | 'wholeCase'
   | 'piece'
+  | 'count'
   | 'description'
   | 'about'
   | 'tax'
