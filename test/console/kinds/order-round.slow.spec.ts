@@ -51,7 +51,7 @@ test('Order rounds in the pages', async () => {
     await confirmColumns(coordinator);
     await coordinator.getByLabel('Tax rate in % for rows').fill('0');
     await button(coordinator, 'Update preview').click();
-    expect(await row(coordinator, 'White flor')).toMatch(/bag\s+4\s+100.00.*\s+400.00.*\s+10%\s+120.00/);
+    expect(await row(coordinator, 'White flor')).toMatch(/bag\s+100.00.*\s+4 × bag\s+400.00.*\s+10%\s+120.00/);
     expect(await row(coordinator, 'Teff')).toContain('in steps of 0.1');
     await coordinator
       .getByText(/row 4$/)
